@@ -62,12 +62,15 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         let goal = if broken == "agreement" { Goal::Agreement } else { Goal::Most };
         let found = breaking_run(&scenario(&program, &text("breaks")), goal);
         let found = found.unwrap_or_else(|| panic!("{} copes with all", text("file")));
-        let verdict = report(&found).verdict;
-        let as_named = match &*broken {
-            "agreement" => verdict.agreement == Agreement::Violated,
-            _ => verdict.termination == Termination::Capped,
-        };
-        assert!(as_named, "{} keeps its {broken}: {verdict:?} {found}", text("file"));
+        // The page opens these settings as they are, so their own seed must break the program, too.
+        for found in [found, scenario(&program, &text("breaks"))] {
+            let verdict = report(&found).verdict;
+            let as_named = match &*broken {
+                "agreement" => verdict.agreement == Agreement::Violated,
+                _ => verdict.termination == Termination::Capped,
+            };
+            assert!(as_named, "{} keeps its {broken}: {verdict:?} {found}", text("file"));
+        }
     }
 }
 
@@ -308,4 +311,66 @@ fn in_a_ring_of_six_every_program_for_three_breaks_a_guarantee() {
     }
     let errors = preview("v=1&alg=program&n=4&copies=2", Source::Link).errors;
     assert_eq!((errors[0].code, &*errors[0].key), ("E_VALUE", "copies"));
+}
+
+/// A client spends twice, and then a program decides.
+fn after_gossip(program: &str, settings: &str) -> String {
+    let gossip = "alg=gossip&n=7&t=1&adv=honest&produce_count=2&loc=course&until=3000000";
+    scenario(program, settings).replace("alg=program", &format!("{gossip}&then=program"))
+}
+
+#[test]
+fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
+    let failures = |file: &str| {
+        let program = read(file);
+        let text = |seed| after_gossip(&program, &format!("then_adv=equivocate&seed={seed}"));
+        let fails = |seed: &u32| report(&text(*seed)).verdict.agreement != Agreement::Held;
+        (0..100).filter(fails).collect::<Vec<_>>()
+    };
+    assert_eq!(failures("www/programs/phase-king.py"), [0_u32; 0]);
+    assert!(!failures("crate/core/src/protocols/program/first.py").is_empty());
+}
+
+#[test]
+fn after_gossip_a_program_prints_is_watched_and_names_its_error() {
+    let program = "def start(me):\n    print(me.payment, me.input, me.f, me.now)\n";
+    let run = Run::begin(&after_gossip(program, "then_f=2")).expect("valid").finish();
+    let Report { instances, output, .. } = run.report();
+    let printed = output.expect("a program").printed;
+    assert_eq!((instances.len(), printed.len()), (2, 14));
+    let held = instances[1].inputs[6].expect("a version");
+    assert_eq!(printed[13].text, format!("{} {held} 2 0.0", instances[1].id));
+    assert_eq!(run.program_call(2_999_999, None), None);
+    assert!(run.program_call(3_000_000, Some(3)).expect("a call").lines.contains(&2));
+    assert_eq!(run.line_moments(2).expect("a program").len(), 7);
+
+    let wrong = report(&after_gossip("def start(me):\n    me.decide(7)\n", "seed=1"));
+    assert_eq!(wrong.output.and_then(|output| output.fault).map(|it| it.t), Some(3_000_000));
+}
+
+#[test]
+fn an_observer_ends_a_run_whose_peers_hold_one_value() {
+    let program = "def end_round(me, round):\n    if round > me.id:\n        me.value = 'b'\n";
+    let agreed = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed"));
+    assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b"); 3]));
+    let cut_short = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed&rounds=2"));
+    assert_eq!(cut_short.verdict.termination, Termination::Capped);
+}
+
+#[test]
+fn at_a_time_out_peers_decide_by_what_has_arrived() {
+    let text = "v=1&alg=program&n=3&inputs=b.a.a";
+    assert_eq!(report(text).decisions[0], Some("a"));
+    assert_eq!(report(&format!("{text}&timeout=5")).decisions[0], Some("b"));
+}
+
+#[test]
+fn settings_of_programs_are_refused_where_they_have_no_effect() {
+    for (settings, key) in [
+        ("alg=gossip&then=majority&py=pass", "py"),
+        ("alg=program&messengers=own", "messengers"),
+        ("alg=program&promise=order&end=agreed", "end"),
+    ] {
+        assert_eq!(preview(&format!("v=1&n=4&{settings}"), Source::Link).errors[0].key, key);
+    }
 }

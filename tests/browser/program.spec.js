@@ -17,6 +17,8 @@ def receive(me, message):
     me.heard = message.value
     me.decide(message.value)
 `;
+/** The digest that the command computes for this program after gossip. */
+const AFTER_GOSSIP = 'c410c88d85cb2871';
 
 /** @param {import('@playwright/test').Page} page @param {string} text */
 async function write(page, text) {
@@ -107,6 +109,35 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
   await page.keyboard.press('End');
   await page.locator('#tab-logs').click();
   await expect(page.locator('.program-logs .committed').first()).toContainText('✓');
+});
+
+test('a program decides about a double spend, and the log shows what it prints', async ({
+  page }) => {
+  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await write(page, `${TRUSTING}    print('got', message.value)\n`);
+  await expect(page).toHaveURL(/py=def/);
+  await page.locator('[data-action=program-gossip]').click();
+  await expect(page).toHaveURL(/then=program.*py=def/);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', AFTER_GOSSIP);
+  await page.keyboard.press('End');
+  await expect(page.locator('.program-variables')).toContainText('me.payment');
+  await page.locator('#tab-log').click();
+  await expect(page.locator('.log-list')).toContainText(/Peer \d prints “got [ab]”/);
+
+  await page.locator('[data-action=settings]').click();
+  await page.locator('#field-then').selectOption('majority');
+  await expect(page).toHaveURL(/then=majority/);
+  await expect(page.locator('#tab-editor')).toHaveCount(0);
+});
+
+test('the library opens a program with settings that break it', async ({ page }) => {
+  await page.goto('./?view=editor#v=1&alg=program&n=4');
+  await page.locator('[data-action=program-library]').selectOption('leader fails');
+  await expect(page).toHaveURL(/adv=split/);
+  await page.locator('[data-digest]').first().waitFor();
+  await page.locator('[data-action=run-program]').focus();
+  await page.keyboard.press('End');
+  await expect(page.locator('[data-verdict-name=agreement]')).toContainText('Agreement broken');
 });
 
 test('a text that is written while a program runs stays', async ({ page }) => {

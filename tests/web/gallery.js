@@ -26,7 +26,7 @@ export const goldens = () => rowsOf('digests')
   .map(([name = '', digest = '', scenario = '']) => ({ name, digest, scenario }));
 
 /** @returns {Golden[]} programs that do the same as the built-in algorithms, a thousand of each */
-export const programs = () => ['ben-or', 'neighbours', 'oral-messages'].flatMap((name) => {
+export const programs = () => ['ben-or', 'majority', 'oral-messages'].flatMap((name) => {
   const lines = read(new URL(`../program/${name}.py`, golden)).split('\n');
   // A link has no room for comments.
   const program = lines.filter((line) => line && !line.startsWith('#')).join('\n');

@@ -99,3 +99,23 @@ test('a faulty peer can become honest, not loyal', () => {
   assert.match(card, /Make it honest/);
   assert.doesNotMatch(card, /loyal/i);
 });
+
+test('a commander need not decide, and the others hold no value before they do', () => {
+  const program = readFileSync(new URL('../program/oral-messages.py', import.meta.url), 'utf8');
+  const settings = 'n=4&bad=3&promise=order&inputs=b.a.a.a';
+  const store = storeAt(`v=1&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
+  const run = /** @type {Run} */ (store.run());
+  const heldAfter = (/** @type {number} */ round) =>
+    [0, 1, 2].map((node) => run.index.votes?.heldAfter(round, node));
+  assert.deepEqual([heldAfter(1), heldAfter(2)], [[1, null, null], [1, 1, 1]]);
+  assert.ok(log(run).includes('Peer 1 decides B in round 2.'));
+  assert.match(plainText(voteEnding(run)), /agree on .*B.* Peer 0 started with B\./);
+});
+
+test('the log has each printed line once, also if nothing else happens at its moment', () => {
+  const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
+  const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a.b'), 1).run());
+  assert.deepEqual(log(run), ['Peer 0 starts with value A. Peer 0 prints “early”.',
+    'Peer 1 starts with value B. Peer 1 prints “early”. Peer 0 prints “late”. '
+    + 'Peer 1 prints “late”.']);
+});

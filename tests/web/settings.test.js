@@ -43,8 +43,8 @@ test('the drawer has a field for everything that a scenario can say, in a group 
   () => {
     const description = describe();
     /** These keys have no field of their own: they are set by the choice of the algorithm, the
-     * boxes for faulty participants, a general's menu, the playhead, or the link. */
-    const elsewhere = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 'do'];
+     * boxes for faulty participants, a general's menu, the playhead, the editor, or the link. */
+    const elsewhere = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
     for (const { name } of description.algorithms) {
       const { main, rest } = settingsOf(description, name);
       const found = new Set([...main, ...rest].map(({ key, group }) => {

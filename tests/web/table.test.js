@@ -108,7 +108,7 @@ test('two stores side by side: what is in both, in which version, at which place
   assert.deepEqual(besides([], []).lines, []);
 });
 
-const METHODS = methodsOf(describe(), 'gossip');
+const METHODS = methodsOf(describe(), parse('v=1&alg=gossip&n=7').valid);
 for (const then of METHODS) {
   // Seed row 47.
   test(`decisions by ${then} agree with the report, and each item has a sentence`,

@@ -27,3 +27,15 @@ export function behaviourOf({ preview, description }, text) {
   const usual = param?.default.type === 'value' ? param.default.text : '';
   return { choices: choices.filter((one) => one !== LISTED), now: paramOf(text, 'adv') ?? usual };
 }
+
+/**
+ * @param {import('../pkg/types.js').Description | null} description @param {string} algorithm
+ * @param {string} key @param {string} value
+ * @returns {Record<string, null>} changes that remove the settings that need another value of `key`
+ */
+export function unusedWith(description, algorithm, key, value) {
+  const unused = description?.params.filter(({ needs, algorithms }) =>
+    algorithms.includes(algorithm)
+    && needs.some(([other, values]) => other === key && !values.includes(value))) ?? [];
+  return Object.fromEntries(unused.map((param) => [param.key, null]));
+}

@@ -28,7 +28,7 @@ export function createCompareMethods(store, engine, pool) {
   async function compareMethods(signal) {
     const state = store.state();
     const { methods: { runs }, scenario, description, preview } = state;
-    const ways = methodsOf(description, preview?.valid?.algorithm);
+    const ways = methodsOf(description, preview?.valid);
     const textOf = (/** @type {string} */ way) => methodText(scenario, way, description);
     set({ phase: 'running', message: '', rows: [], left: ways.length,
       text: withoutMethod(scenario) });

@@ -1,16 +1,22 @@
 // The algorithms that can decide between versions after gossip, and a scenario for each of them.
 
 import { forManyRuns } from '../address/many-runs.js';
-import { withParams } from '../address/params.js';
+import { paramOf, withParams } from '../address/params.js';
+import { unusedWith } from '../app/algorithms.js';
 
-/** @import { Description, Outcome } from '../pkg/types.js' */
+/** @import { Description, Outcome, Valid } from '../pkg/types.js' */
 
-/** @param {Description | null} description @param {string | undefined} algorithm
- * @returns {string[]} the algorithms that can decide after this one */
-export function methodsOf(description, algorithm = '') {
-  const then = description?.params.find(({ key, algorithms }) =>
-    key === 'then' && algorithms.includes(algorithm));
-  return then?.kind.type === 'choice' ? then.kind.values.filter((way) => way !== 'none') : [];
+/** @param {Description | null} description
+ * @param {Pick<Valid, 'algorithm' | 'traits'> | null | undefined} valid
+ * @returns {string[]} the algorithms that can decide after this scenario; a reader's program only
+ * if the scenario has one */
+export function methodsOf(description, valid) {
+  if (!description || !valid) return [];
+  const then = description.params.find(({ key, algorithms }) =>
+    key === 'then' && algorithms.includes(valid.algorithm));
+  const offered = description.algorithms
+    .filter(({ traits }) => valid.traits.editable || !traits.editable).map(({ name }) => name);
+  return then?.kind.type === 'choice' ? then.kind.values.filter((it) => offered.includes(it)) : [];
 }
 
 /** The most runs of each algorithm. */
@@ -26,9 +32,7 @@ export function withoutMethod(scenario) {
  * @returns {string} the scenario that decides in this way, without settings that only other ways
  * need */
 export function methodText(scenario, way, description) {
-  const foreign = description?.params.filter(({ needs }) =>
-    needs.some(([key, ways]) => key === 'then' && !ways.includes(way))) ?? [];
-  const gone = Object.fromEntries(foreign.map(({ key }) => [key, null]));
+  const gone = unusedWith(description, paramOf(scenario, 'alg') ?? '', 'then', way);
   return withParams(withoutMethod(scenario), { ...gone, then: way });
 }
 

@@ -80,10 +80,10 @@ export function createProgramCommands(store, engine, openRun, pause) {
       askedLine = { run, line };
       loadMoments(run, line);
     },
-    /** Runs the scenario with this program. @param {string} program
+    /** Runs a scenario with this program. @param {string} program
      * @returns {Promise<InputError | null>} what is wrong with the program */
-    async runProgram(program) {
-      const text = withParams(store.state().scenario, { py: program });
+    async runProgram(program, scenario = store.state().scenario) {
+      const text = withParams(scenario, { py: program });
       const preview = await engine.parse(text, true);
       const wrong = preview.errors.find(({ key }) => key === 'py');
       if (!wrong) await openRun(text, { from: 'settings' });

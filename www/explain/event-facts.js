@@ -1,5 +1,6 @@
 // The meaning of a row of the trace as plain facts, from which each language makes a sentence.
 
+import { printedByRow } from './printed.js';
 import { absent } from '../trace/decode.js';
 import { valueName } from '../trace/votes.js';
 import { netFacts } from './network-facts.js';
@@ -25,6 +26,7 @@ import { netFacts } from './network-facts.js';
  *   message
  * @property {number[]} signers who signed the message, in the order of signing
  * @property {string} fields what a program sends with the value, such as about=2
+ * @property {import('../pkg/types.js').Printed[]} [printed] what programs printed with this event
  */
 
 /** @param {any} column @param {number} at @returns {number | null} */
@@ -45,13 +47,15 @@ export function factsOf(run, row, hideTraitors = false) {
 }
 
 /** @param {Run} run @param {number} row @param {boolean} hideTraitors @returns {Facts} */
-function plainFacts({ trace, index, report }, row, hideTraitors) {
+function plainFacts(run, row, hideTraitors) {
+  const { trace, index, report } = run;
   const { header, rows } = trace;
   const message = present(rows.message, row);
   const value = present(rows.value, row);
   const held = message === null ? null : present(trace.messages.held, message);
+  const kind = header.kinds[rows.kind[row]];
   return {
-    kind: header.kinds[rows.kind[row]],
+    kind,
     t: rows.time[row],
     node: rows.node[row],
     peer: present(rows.peer, row),
@@ -59,12 +63,13 @@ function plainFacts({ trace, index, report }, row, hideTraitors) {
     value, held,
     letter: valueName(header, value),
     heldLetter: valueName(header, held),
-    round: rows.round[row],
+    round: (kind === 'decide' && index.votes?.decidedIn(rows.node[row])) || rows.round[row],
     phase: message === null ? 0 : trace.messages.phase[message],
     about: message === null ? null : index.votes?.about(message) ?? null,
     lie: !hideTraitors && message !== null && index.isLie(message),
     path: message === null ? [] : index.path(message),
     signers: message === null ? [] : index.signers(message),
     fields: report.output?.fields?.[message ?? -1] ?? '',
+    printed: hideTraitors ? undefined : printedByRow(run).get(row),
   };
 }

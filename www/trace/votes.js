@@ -11,7 +11,7 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
  * @typedef {Object} VoteHistory
  * @property {number} peers           ids from here on are clients
  * @property {boolean} complete        whether every peer can reach every other
- * @property {number[]} loyal         the honest peers
+ * @property {number[]} loyal         the honest peers, without one that gives an order
  * @property {number} rounds          the number of rounds
  * @property {Band[]} bands           the period of each round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
@@ -63,17 +63,21 @@ export function voteHistory(trace, kinds) {
   const { header, rows } = trace;
   const bad = new Set(header.bad);
   const peers = header.n - header.clients;
-  const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
-  const holds = kinds.rows('hold');
+  const hasOrder = header.traits.valid === 'order';
+  const loyal = Array.from({ length: peers }, (_, id) => id)
+    .filter((id) => !bad.has(id) && !(hasOrder && id === 0));
+  const ends = endsOf(trace, kinds);
+  const { holds, rounds } = hasOrder ? ofLieutenants(trace, kinds, ends)
+    : { holds: kinds.rows('hold'), rounds: rows.round };
   const { start, items } = groupItems(holds, rows.node, header.n);
   const upTo = (/** @type {Trace['rows']['time']} */ key, /** @type {number} */ limit,
     /** @type {number} */ node) => {
     const end = upperBoundBy(items, key, limit, start[node], start[node + 1]);
-    return end > start[node] ? rows.value[items[end - 1]] : null;
+    if (end > start[node]) return rows.value[items[end - 1]];
+    return hasOrder && node === 0 ? header.inputs[0] : null;
   };
   const steps = stepsOf(trace, holds, new Set(loyal));
   const width = header.values.length;
-  const ends = endsOf(trace, kinds);
   // What the messages of a reader's own program mean, only the program knows.
   const phases = header.traits.proposals && !header.traits.editable ? 2 : 1;
   return {
@@ -85,7 +89,7 @@ export function voteHistory(trace, kinds) {
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),
-    heldAfter: (round, node) => upTo(rows.round, round, node),
+    heldAfter: (round, node) => upTo(rounds, round, node),
     counts: (t) => {
       const place = upperBound(steps.times, t) - 1;
       return Array.from({ length: width }, (_, value) =>
@@ -93,8 +97,22 @@ export function voteHistory(trace, kinds) {
     },
     proposal: phases > 1 ? proposals(trace) : () => null,
     toss: byRound(trace, kinds.rows('toss')),
-    decidedIn: decisionRounds(trace, kinds.rows('decide')),
+    decidedIn: decisionRounds(trace, kinds.rows('decide'), rounds),
   };
+}
+
+/**
+ * Where peer 0 gives an order, a peer gets its value by its decision. The row of such a decision
+ * names no round, so the round follows from its time.
+ * @param {Trace} trace @param {Kinds} kinds @param {Float64Array} ends
+ */
+function ofLieutenants({ rows }, kinds, ends) {
+  const rounds = rows.round.slice();
+  for (const row of kinds.rows('decide')) {
+    rounds[row] = Math.min(upperBound(ends, rows.time[row]), ends.length - 1);
+  }
+  const holds = Uint32Array.from([...kinds.rows('hold'), ...kinds.rows('decide')]).sort();
+  return { holds, rounds };
 }
 
 /**
@@ -110,7 +128,7 @@ function endsOf({ header, rows, messages }, kinds) {
     for (const row of kinds.rows(kind)) last = Math.max(last, rows.round[row]);
   }
   // Otherwise the next messages have already been sent when the run ends.
-  const ahead = header.traits.synchronous ? 0 : 1;
+  const ahead = header.traits.synchronous || header.traits.valid === 'order' ? 0 : 1;
   for (let id = 0; id < messages.length; id++) last = Math.max(last, messages.round[id] - ahead);
   const ends = new Float64Array(last + 1);
   for (let id = 0; id < messages.length; id++) {
@@ -194,10 +212,11 @@ function byRound({ header, rows }, list) {
 /**
  * @param {Trace} trace
  * @param {Uint32Array} list  rows
+ * @param {ArrayLike<number>} roundOf  by row
  * @returns {(node: number) => number | null}
  */
-function decisionRounds({ header, rows }, list) {
+function decisionRounds({ header, rows }, list, roundOf) {
   const rounds = new Array(header.n).fill(null);
-  for (const row of list) rounds[rows.node[row]] ??= rows.round[row];
+  for (const row of list) rounds[rows.node[row]] ??= roundOf[row];
   return (node) => rounds[node];
 }

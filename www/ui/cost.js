@@ -67,7 +67,7 @@ export function costCard(valid, change) {
   const { cost, traits } = valid;
   const refused = cost.band === 'refuse';
   // Nobody knows how many messages a reader's program sends, so a small estimate is not shown.
-  const unknown = traits.editable && ['draw', 'run'].includes(cost.band);
+  const unknown = traits.editable && !traits.payments && ['draw', 'run'].includes(cost.band);
   return html`<section class="cost cost-${cost.band}" aria-live="polite">
     ${unknown ? null : html`<p class="cost-count">${messageCount(cost)}</p>`}
     ${refused ? html`<p>${strings.beyond}</p>

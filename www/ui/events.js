@@ -20,6 +20,13 @@ export function eventSentence(facts, run, when) {
 
 /** @param {Facts} facts @param {Run} run @returns {string} */
 export function eventText(facts, run) {
+  const printed = (facts.printed ?? []).map(({ node, text }) =>
+    strings.capital(strings.program.prints(nodeNamesOf(run.trace.header).name(node), text)));
+  return [whatHappened(facts, run), ...printed].join(' ');
+}
+
+/** @param {Facts} facts @param {Run} run @returns {string} */
+function whatHappened(facts, run) {
   if (facts.kind === 'hidden') return strings.verdictHidden;
   if (facts.kind in strings.interventions.events) return interventionText(facts, run);
   if (run.index.network) return networkEvent(run, facts);

@@ -32,6 +32,9 @@ function startsOf(run) {
 export function introduction(run, bad) {
   const { header } = run.trace;
   const peers = header.n - header.clients;
+  if (header.traits.valid === 'order') {
+    return words.introductionOfOrder(words.said(valueName(header, header.inputs[0])));
+  }
   return words.introduction(peers, bad, words.several(startsOf(run)));
 }
 
@@ -88,7 +91,7 @@ function unfinished({ report, trace, index }, counts) {
 /** What a decision must agree with, if it is not valid. @param {Run} run @returns {string} */
 export function startSentence(run) {
   const { header } = run.trace;
-  return paramOf(header.scenario, 'promise') === 'sender'
+  return ['sender', 'order'].includes(paramOf(header.scenario, 'promise') ?? '')
     ? words.senderStarted(words.said(valueName(header, run.index.votes?.heldAfter(0, 0) ?? null)))
     : words.started(words.several(startsOf(run)));
 }
@@ -96,6 +99,7 @@ export function startSentence(run) {
 /** @param {Run} run @param {string | null} letter @returns {string} whether this value is valid */
 function judged(run, letter) {
   const isInvalid = run.report.verdict.validity === 'violated';
+  if (run.trace.header.traits.valid === 'order') return startSentence(run);
   if (run.trace.header.traits.valid !== 'unanimous') {
     return isInvalid ? words.endWrong : words.endRight;
   }
@@ -110,7 +114,7 @@ export function voteEnding(run) {
   const { trace, index, report } = run;
   const loyal = index.votes?.loyal ?? [];
   if (loyal.length === 0) return words.endNobody;
-  const counts = words.several(holdings(run, trace.header.ticks));
+  const counts = words.held(holdings(run, trace.header.ticks));
   const { lost_rounds: lost = 0, wrong_stops: wrong = 0 } = report.measures;
   const after = (lost > 0 ? words.endLost(lost) : '') + (wrong > 0 ? words.wrongStops(wrong) : '');
   const { agreement } = report.verdict;

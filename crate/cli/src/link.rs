@@ -56,9 +56,11 @@ pub(crate) fn of_program(path: &str, settings: &[String]) -> io::Result<Option<S
         _ => text + &format!("%{byte:02X}"),
     });
     let mut algorithms = bivouac::describe().algorithms.into_iter();
-    let runs_programs = |one: &&Algorithm| one.analyses.names().contains(&"program_call");
+    let runs_programs = |one: &&Algorithm| one.traits.editable;
     let name = algorithms.find(runs_programs).expect("one algorithm runs programs").name;
-    Ok(Some(format!("v=1&alg={name}&{}&py={program}", pairs.join("&"))))
+    // If the settings name an algorithm, the program runs after it.
+    let key = if settings.iter().any(|pair| pair.starts_with("alg=")) { "then" } else { "alg" };
+    Ok(Some(format!("v=1&{key}={name}&{}&py={program}", pairs.join("&"))))
 }
 
 /// The value of `s`. It may be escaped as a whole; if not, the pairs after it belong to the

@@ -79,6 +79,11 @@ pub(crate) trait Protocol: Sync {
         None
     }
 
+    /// The node that does not have to decide, where there is one.
+    fn need_not_decide(&self, scenario: &Scenario) -> Option<NodeId> {
+        self.command(scenario).filter(|command| !command.decides).map(|command| command.commander)
+    }
+
     /// The conditions under which the protocol keeps its promise.
     fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
         Vec::new()

@@ -37,6 +37,7 @@ const crowd = (count, bad) => `${peers(count)}, ${
 
 /** How the peers decide after gossip. @type {Record<string, string>} */
 const THEN = {
+  program: 'eigener Algorithmus',
   majority: 'Mehrheit aller Peers', neighbours: 'Mehrheit der Nachbarn',
   benor: 'Ben-Or-Algorithmus', om: 'mündliche Nachrichten', lottery: 'Blockchain',
 };

@@ -33,6 +33,12 @@ export const program = {
   momentBefore: 'Voriger Moment', momentAfter: 'Nächster Moment',
   variables: (/** @type {string} */ who) => `Variablen: ${who}`,
   changed: 'geändert', printed: 'Ausgabe',
+  failing: 'Mit Einstellungen, bei denen es scheitert',
+  afterGossip: 'Über eine doppelte Zahlung entscheiden lassen',
+  withoutGossip: 'Ohne Gossip ausführen',
+  payments: 'Nach dem Gossip führt jeder Peer das Programm für jede Zahlung ohne Übereinstimmung '
+    + 'einmal aus. me.input ist die Version, die der Peer hält, oder None.',
+  prints: (/** @type {string} */ who, /** @type {string} */ text) => `${who} gibt „${text}“ aus.`,
   search: {
     begin: 'Einen Lauf suchen, der scheitert', stop: 'Anhalten', open: 'Diesen Lauf zeigen',
     progress: (/** @type {number} */ tried) => `${plural(tried, 'Lauf', 'Läufe')} versucht.`,

@@ -81,12 +81,15 @@ export const benorHelp = {
   },
 };
 
+const ofSender = validity(
+  'Wenn Peer 0 ehrlich ist, entscheiden sich alle ehrlichen Peers für den Wert, '
+  + 'mit dem er beginnt.',
+  'Hier ist Peer 0 fehlerhaft, also dürfen sie sich für jeden Wert entscheiden.');
+
 /** What is valid for a reader's program, by the setting. */
 export const promiseHelp = {
   unanimous: benorHelp.validity,
-  sender: validity('Wenn Peer 0 ehrlich ist, entscheiden sich alle ehrlichen Peers für den Wert, '
-    + 'mit dem er beginnt.',
-  'Hier ist Peer 0 fehlerhaft, also dürfen sie sich für jeden Wert entscheiden.'),
+  sender: ofSender, order: ofSender,
   commit: validity('Die ehrlichen Peers entscheiden sich nur dann für A, wenn alle von ihnen mit A '
     + 'beginnen.',
   'Hier beginnen alle mit A, also dürfen sie sich für jeden Wert entscheiden.'),

@@ -14,6 +14,8 @@ const said = (letter) =>
 /** @param {Count[]} counts */
 const several = (counts) => counts.filter(({ count }) => count > 0)
   .map(({ letter, count }) => `${said(letter)} ${number(count)}`).join(' · ');
+/** @param {Count[]} counts */
+const held = (counts) => several(counts) || 'keinen Wert';
 
 /** @param {number} since */
 const round = (since) => (since === 0 ? 'dem Start' : `Runde ${number(since)}`);
@@ -73,7 +75,7 @@ const EVENTS = {
 };
 
 export const votes = Object.freeze({
-  said, several,
+  said, several, held,
   role: { loyal: 'Ehrlicher Peer', faulty: 'Fehlerhafter Peer', client: 'Client, stimmt nicht ab' },
   untitled: (/** @type {string} */ algorithm, /** @type {number} */ n,
     /** @type {number} */ bad) => `${algorithm}: ${peers(n)}, ${
@@ -103,15 +105,17 @@ export const votes = Object.freeze({
   introduction: (n, bad, counts) =>
     `${peers(n)}, ${bad === 0 ? 'keiner davon' : `davon ${number(bad)}`} fehlerhaft. Die ehrlichen `
     + `Peers beginnen mit ${counts}. Einigen sie sich auf einen Wert?`,
+  introductionOfOrder: (/** @type {string} */ value) =>
+    `Peer 0 gibt den Befehl ${value}. Sind sich die anderen einig, und gehorchen sie?`,
   computing: 'Der Lauf wird berechnet…',
   roundLine: (/** @type {number} */ round, /** @type {number} */ all,
     /** @type {number | null} */ phase) => `Runde ${number(round)} von ${number(all)}${
     phase === null ? '' : phase === 1 ? ' · Phase 1, Werte' : ' · Phase 2, Vorschläge'}`,
   /** @param {Count[]} counts @param {boolean} all */
   tellValues: (counts, all) => `Jeder Peer sagt ${all ? 'allen anderen' : 'seinen Nachbarn'} `
-    + `seinen Wert. Die ehrlichen Peers halten ${several(counts)}.`,
+    + `seinen Wert. Die ehrlichen Peers halten ${held(counts)}.`,
   /** @param {Count[]} counts */
-  tellHeld: (counts) => `Die ehrlichen Peers halten ${several(counts)}.`,
+  tellHeld: (counts) => `Die ehrlichen Peers halten ${held(counts)}.`,
   /** @param {Count[]} proposals */
   tellProposals: (proposals) => {
     const open = proposals.find(({ letter }) => letter === 'u')?.count ?? 0;
@@ -132,7 +136,7 @@ export const votes = Object.freeze({
   roundOver: (changed, round, counts) =>
     `Runde ${round} ist vorbei. ${changed === 0 ? 'Kein Wert hat'
     : plural(changed, 'Wert hat', 'Werte haben')} sich geändert. Jetzt halten die ehrlichen Peers ${
-    several(counts)}.`,
+    held(counts)}.`,
   /** @param {Facts} facts @param {number} decided @param {number} loyal @param {NodeNames} nodes */
   decides: (facts, decided, loyal, nodes) =>
     `${EVENTS.decide(facts, nodes)} ${number(decided)} von ${
@@ -144,7 +148,7 @@ export const votes = Object.freeze({
 
   // How it ended.
   /** While the faulty peers are hidden. @param {Count[]} counts of all peers */
-  tellHidden: (counts) => `Die Peers halten ${several(counts)}.`,
+  tellHidden: (counts) => `Die Peers halten ${held(counts)}.`,
   endNobody: 'Kein ehrlicher Peer nimmt teil.',
   endAgreed: (/** @type {string | null} */ letter, /** @type {number} */ count) => 'Alle ehrlichen '
     + `Peers sind sich nach ${plural(count, 'Runde', 'Runden')} einig: ${said(letter)}.`,

@@ -52,7 +52,8 @@ export const networkSettings = Object.freeze({
     downtime: { none: 'never', random: 'sometimes', list: 'as listed' },
     then: { none: 'nothing', majority: 'majority of all peers', neighbours: 'majority of '
       + 'neighbours',
-      benor: 'Ben-Or’s algorithm', om: 'oral messages (OM)', lottery: 'a blockchain' },
+      benor: 'Ben-Or’s algorithm', om: 'oral messages (OM)', lottery: 'a blockchain',
+      program: 'your own algorithm' },
     adv: { tamper: 'forge half of the payments', withhold: 'keep their blocks',
       two_blocks: 'make two blocks', censor: 'leave payments out',
       private: 'mine a chain of their own',

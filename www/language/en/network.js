@@ -33,6 +33,7 @@ const crowd = (peers, bad) => `${plural(peers, 'peer')}, ${
 
 /** How the peers decide after gossip. @type {Record<string, string>} */
 const THEN = {
+  program: 'your own algorithm',
   majority: 'a majority of all peers', neighbours: 'a majority of neighbours',
   benor: 'Ben-Or’s algorithm', om: 'oral messages', lottery: 'a blockchain',
 };

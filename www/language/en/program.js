@@ -31,6 +31,11 @@ export const program = {
   momentBefore: 'Previous moment', momentAfter: 'Next moment',
   variables: (/** @type {string} */ who) => `Variables: ${who}`,
   changed: 'changed', printed: 'Printed',
+  failing: 'With settings that break it',
+  afterGossip: 'Let it decide about a double spend', withoutGossip: 'Run it without gossip',
+  payments: 'After gossip, each peer runs the program once for each payment without agreement. '
+    + 'me.input is the version that the peer holds, or None.',
+  prints: (/** @type {string} */ who, /** @type {string} */ text) => `${who} prints “${text}”.`,
   search: {
     begin: 'Find a run that breaks it', stop: 'Stop', open: 'Show this run',
     progress: (/** @type {number} */ tried) => `${plural(tried, 'run')} tried.`,

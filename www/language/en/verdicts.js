@@ -77,11 +77,14 @@ export const benorHelp = {
   },
 };
 
+const ofSender = validity(
+  'If peer 0 is honest, all honest peers decide the value that it starts with.',
+  'Here peer 0 is faulty, so they may decide any value.');
+
 /** What is valid for a reader's program, by the setting. */
 export const promiseHelp = {
   unanimous: benorHelp.validity,
-  sender: validity('If peer 0 is honest, all honest peers decide the value that it starts with.',
-    'Here peer 0 is faulty, so they may decide any value.'),
+  sender: ofSender, order: ofSender,
   commit: validity('The honest peers decide A only if all of them start with A.',
     'Here all start with A, so they may decide any value.'),
 };

@@ -20,6 +20,8 @@ const said = (letter) =>
 /** @param {Count[]} counts */
 const several = (counts) => counts.filter(({ count }) => count > 0)
   .map(({ letter, count }) => `${said(letter)} ${number(count)}`).join(' · ');
+/** @param {Count[]} counts */
+const held = (counts) => several(counts) || 'no value';
 
 /** @param {number} since */
 const round = (since) => (since === 0 ? 'the start' : `round ${number(since)}`);
@@ -79,7 +81,7 @@ const EVENTS = {
 };
 
 export const votes = Object.freeze({
-  said, several,
+  said, several, held,
   role: { loyal: 'Honest peer', faulty: 'Faulty peer', client: 'Client, does not vote' },
   untitled: (/** @type {string} */ algorithm, /** @type {number} */ n,
     /** @type {number} */ bad) => `${algorithm}: ${plural(n, 'peer')}, ${
@@ -108,16 +110,18 @@ export const votes = Object.freeze({
   introduction: (n, bad, counts) =>
     `${plural(n, 'peer')}, ${bad === 0 ? 'none' : number(bad)} of them faulty. The honest peers `
     + `start with ${counts}. Watch whether they agree on one value.`,
+  introductionOfOrder: (/** @type {string} */ value) =>
+    `Peer 0 gives the order ${value}. Watch whether the others agree and obey.`,
   computing: 'The run is being computed…',
   roundLine: (/** @type {number} */ round, /** @type {number} */ rounds,
     /** @type {number | null} */ phase) => `Round ${number(round)} of ${number(rounds)}${
     phase === null ? '' : phase === 1 ? ' · phase 1, values' : ' · phase 2, proposals'}`,
   /** @param {Count[]} counts @param {boolean} all */
   tellValues: (counts, all) => `Every peer tells ${all ? 'all others' : 'its neighbours'} its `
-    + `value. The honest peers hold ${several(counts)}.`,
+    + `value. The honest peers hold ${held(counts)}.`,
   passOn: 'Every peer tells the others which values it heard.',
   /** @param {Count[]} counts */
-  tellHeld: (counts) => `The honest peers hold ${several(counts)}.`,
+  tellHeld: (counts) => `The honest peers hold ${held(counts)}.`,
   /** @param {Count[]} proposals */
   tellProposals: (proposals) => {
     const open = proposals.find(({ letter }) => letter === 'u')?.count ?? 0;
@@ -137,7 +141,7 @@ export const votes = Object.freeze({
   /** @param {number} changed @param {number} round @param {Count[]} counts */
   roundOver: (changed, round, counts) => `Round ${round} is over. ${
     changed === 0 ? 'No value' : plural(changed, 'value')} changed. Now the honest peers hold ${
-    several(counts)}.`,
+    held(counts)}.`,
   /** @param {Facts} facts @param {number} decided @param {number} loyal @param {NodeNames} nodes */
   decides: (facts, decided, loyal, nodes) =>
     `${EVENTS.decide(facts, nodes)} ${number(decided)} of ${
@@ -147,7 +151,7 @@ export const votes = Object.freeze({
     + 'They cannot know this. An observer sees it.',
 
   /** While the faulty peers are hidden. @param {Count[]} counts of all peers */
-  tellHidden: (counts) => `The peers hold ${several(counts)}.`,
+  tellHidden: (counts) => `The peers hold ${held(counts)}.`,
 
   // How it ended.
   endNobody: 'No honest peer takes part.',

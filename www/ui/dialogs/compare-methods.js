@@ -68,7 +68,7 @@ function table(state, commands) {
 export function methodsDialog(store, commands) {
   const state = store.state();
   const { methods: now, scenario, preview, description } = state;
-  const ways = methodsOf(description, preview?.valid?.algorithm);
+  const ways = methodsOf(description, preview?.valid);
   if (ways.length === 0) return html`<p>${words.notHere}</p>`;
   const count = Number(now.runs);
   const fits = /^\d+$/.test(now.runs) && count >= 1 && count <= METHOD_RUNS_MAX;

@@ -2,6 +2,7 @@
 // the scenario as text.
 
 import { html, nothing } from 'lit';
+import { unusedWith } from '../../app/algorithms.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { costCard } from '../cost.js';
@@ -26,6 +27,8 @@ import { strings } from '../../language/strings.js';
 
 /** The field that holds the whole text; no parameter has such a key. */
 const TEXT = '';
+/** With each value of these keys, the core refuses the settings of their other values. */
+const EXCLUSIVE = ['then', 'promise'];
 const BOXES_MAX = 30;
 /** The longest name that fits into a box. */
 const SHORT = 3;
@@ -78,11 +81,13 @@ function completed(text, changes) {
  * it. If older rules have an error here, the changed run uses the newest rules.
  * @param {State} state @param {string} text @param {Record<string, string | null>} changes
  */
-function changedText({ history, preview }, text, changes) {
+function changedText({ history, preview, description }, text, changes) {
   const older = preview?.notices.find(({ code }) => code === 'OLDER_RULES');
   /** @type {Record<string, string>} */
   const rules = older && 'newest' in older ? { e: String(older.newest) } : {};
-  const next = withParams(text, { ...completed(text, changes), ...rules, d: null });
+  const key = EXCLUSIVE.find((one) => changes[one]);
+  const unused = key && unusedWith(description, paramOf(text, 'alg') ?? '', key, `${changes[key]}`);
+  const next = withParams(text, { ...unused, ...completed(text, changes), ...rules, d: null });
   const fits = sameRun(text, next) || isOwnTitle(history, paramOf(next, 'title'));
   return fits ? next : withParams(next, { title: null });
 }

@@ -4,7 +4,7 @@
 /** @import { Description, Param } from '../../pkg/types.js' */
 
 /** Keys that have a control of their own, or that readers do not change. */
-const HIDDEN = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 'do'];
+const HIDDEN = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
 
 /** Settings that show who is faulty. */
 const TELLING = ['pick', 'say'];

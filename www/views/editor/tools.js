@@ -2,10 +2,12 @@
 // can be done with the line at the cursor, and the search for a run that breaks the promise.
 
 import { html, nothing } from 'lit';
+import { withParams } from '../../address/params.js';
+import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { strings } from '../../language/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { help } from './help.js';
-import { LIBRARY, scenarioOf } from './library.js';
+import { LIBRARY, programText } from './library.js';
 import { ring } from './ring.js';
 import { breakingRun } from './search.js';
 
@@ -18,17 +20,24 @@ const words = strings.program;
 /** Lines that do nothing in a call: comments, branches, and what stands outside functions. */
 const SILENT = /^(?:\S|\s*(?:#|def |else:|$))/;
 
-/** @param {Commands} commands */
-function library({ openRun }) {
+/** After gossip, a program of the library runs in the network on the page. Else it has settings of
+ * its own. @param {Store} store @param {Commands} commands @param {boolean} afterGossip */
+function library(store, { openRun }, afterGossip) {
   const open = async (/** @type {Event} */ { target }) => {
     const choice = /** @type {HTMLSelectElement} */ (target);
-    const entry = LIBRARY.find(({ file }) => file === choice.value);
+    const [file, fails] = choice.value.split(' ');
+    const entry = LIBRARY.find((one) => one.file === file);
     choice.value = '';
-    if (entry) openRun(await scenarioOf(entry), { from: 'gallery' });
+    if (!entry) return;
+    const scenario = afterGossip ? store.state().scenario
+      : `${PROGRAM}&${fails ? entry.breaks : entry.opens}`;
+    openRun(withParams(scenario, { py: await programText(file) }), { from: 'gallery' });
   };
   return html`<select class="field" data-action="program-library" aria-label=${words.library}
     @change=${open}><option value="">${words.library}</option>${LIBRARY.map(({ file, name }) =>
-      html`<option value=${file}>${name}</option>`)}</select>`;
+      html`<option value=${file}>${name}</option>`)}${afterGossip ? nothing
+      : html`<optgroup label=${words.failing}>${LIBRARY.map(({ file, name }) =>
+        html`<option value="${file} fails">${name}</option>`)}</optgroup>`}</select>`;
 }
 
 /** The moments at which a line ran, and the ways to them.
@@ -72,18 +81,24 @@ function lineTools(editor, store, run) {
 
 /**
  * @param {Store} store @param {Commands} commands
- * @param {{ editor: Editor, run: () => void, isRun: boolean }} program  whether the text is that of
- *   the run
+ * @param {{ editor: Editor, run: (scenario?: string) => void, isRun: boolean }} program  `isRun`:
+ *   whether the text is that of the run
  */
 export function tools(store, commands, { editor, run, isRun }) {
   const shown = isRun && store.state().phase === 'ready' ? store.run() : null;
   const { number, isStruck, text } = editor.line();
   if (shown && !isStruck && !SILENT.test(text)) commands.loadLineMoments(number);
+  const { n, bad = [], traits } = store.state().preview?.valid ?? {};
+  const afterGossip = traits?.payments ?? false;
+  const other = afterGossip ? `${PROGRAM}&n=${n}&t=${bad.length}` : PROGRAM_AFTER_GOSSIP;
   return {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"
-      @click=${run}>${words.run}</button>${library(commands)}
+      @click=${() => run()}>${words.run}</button>${library(store, commands, afterGossip)}
       <span class="quiet">${words.keys}</span></p>`,
-    below: html`${lineTools(editor, store, shown)}${breakingRun(store.state(), commands)}
-      ${ring(store.state(), shown, commands)}${help()}`,
+    below: html`${lineTools(editor, store, shown)}
+      ${afterGossip ? html`<p class="small">${words.payments}</p>`
+        : [breakingRun(store.state(), commands), ring(store.state(), shown, commands)]}
+      <p><button data-action="program-gossip" @click=${() => run(other)}>${
+        afterGossip ? words.withoutGossip : words.afterGossip}</button></p>${help()}`,
   };
 }

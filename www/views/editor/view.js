@@ -75,10 +75,10 @@ export function mount(el, store, { commands }) {
   let marks = '';
   let removed = false;
 
-  async function run() {
+  async function run(scenario = store.state().scenario) {
     if (!editor) return;
     ran = editor.text();
-    refused = await commands.runProgram(ran);
+    refused = await commands.runProgram(ran, scenario);
     marks = '';
     draw();
   }

@@ -3,6 +3,7 @@
 /** @type {import('../index.js').View} */
 export const logs = {
   name: 'logs',
-  applies: ({ editable }, { py }) => editable && /\bme\.log\b/.test(decodeURIComponent(py ?? '')),
+  applies: ({ editable, payments }, { py }) =>
+    editable && !payments && /\bme\.log\b/.test(decodeURIComponent(py ?? '')),
   load: () => import('./view.js'),
 };

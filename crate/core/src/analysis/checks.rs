@@ -46,9 +46,8 @@ pub enum Termination {
 
 /// The loyal participants that have to decide: a commander does only if he waits for receipts.
 pub fn deciders(scenario: &Scenario) -> impl Iterator<Item = NodeId> + '_ {
-    let command = scenario.protocol.command(scenario).filter(|command| !command.decides);
-    let idle = command.map(|command| command.commander);
-    (0..scenario.n).filter(move |&node| scenario.loyal(node) && Some(node) != idle)
+    let exempt = scenario.protocol.need_not_decide(scenario);
+    (0..scenario.n).filter(move |&node| scenario.loyal(node) && Some(node) != exempt)
 }
 
 fn decided<'a>(

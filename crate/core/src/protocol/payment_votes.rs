@@ -3,6 +3,7 @@
 
 use super::{Config, Participants};
 use crate::analysis::conditions::Condition;
+use crate::analysis::report::Output;
 use crate::scenario::params::Param;
 use crate::scenario::{Graph, ParamReader, Scenario};
 use crate::simulation::engine::{Engine, World};
@@ -15,7 +16,7 @@ pub(crate) type Decision = Option<(Value, Round)>;
 
 /// Votes about contested payments.
 pub(crate) trait PaymentVotes: Sync {
-    /// The parameters that only these votes need. Their keys begin with `then_`.
+    /// The parameters that these votes need beside those of gossip.
     fn params(&self) -> Vec<Param> {
         Vec::new()
     }
@@ -40,7 +41,15 @@ pub(crate) trait PaymentVotes: Sync {
         engine: &Engine,
         contested: &ContestedPayments,
         place: usize,
-    ) -> Vec<Decision>;
+    ) -> Vec<Decision> {
+        let n = contested.scenario.n as usize;
+        engine.trace().tallies()[place + 1].decided[..n].to_vec()
+    }
+
+    /// What a reader's program printed, where the peers run one.
+    fn output(&self, _engine: &Engine) -> Option<Output> {
+        None
+    }
 
     /// How many instances of the protocol run for each payment. With more than one, the decisions
     /// are in the report alone.

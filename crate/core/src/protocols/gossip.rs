@@ -30,12 +30,12 @@ pub(super) use peer::{Peer, WIN};
 pub(super) use run::NetworkRun;
 pub(super) use store::Store;
 
-use super::lottery;
+use super::{lottery, program};
 use crate::analysis::conditions::Condition;
 use crate::analysis::measures::Measure;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, Participants, PaymentTerms, Protocol, ProtocolRun,
-    RunTraits, STEP, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Config, Participants, PaymentTerms, Protocol, ProtocolRun, RunTraits,
+    STEP, Speed, ValidDecision,
 };
 use crate::scenario::cost::Cost;
 use crate::scenario::params::Param;
@@ -90,7 +90,7 @@ static ALGORITHM: Algorithm = Algorithm {
     tolerance: None,
     speed: Speed::Slow,
     steps: STEPS,
-    analyses: Analyses::NONE,
+    analyses: program::CALLS,
 };
 
 impl Protocol for Gossip {
@@ -135,7 +135,18 @@ impl Protocol for Gossip {
 
     fn traits(&self, scenario: &Scenario) -> RunTraits {
         let blocks = scenario.config::<GossipConfig>().any_lottery().is_some();
-        RunTraits { blocks, ..ALGORITHM.traits }
+        let editable = matches!(
+            &scenario.config::<GossipConfig>().then,
+            Some(Then::Votes(protocol, _)) if protocol.algorithm().traits.editable
+        );
+        RunTraits { blocks, editable, ..ALGORITHM.traits }
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        let Some(Then::Votes(protocol, _)) = &scenario.config::<GossipConfig>().then else {
+            return None;
+        };
+        protocol.derived(&run::following_scenario(scenario), key)
     }
 
     fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {

@@ -16,7 +16,7 @@ mod voter;
 pub(super) use params::ROUNDS_OF_VOTES;
 pub use params::{NeighbourTie, Stop, Update, VoteRule, VotingConfig};
 pub use vote_counts::VoteCounts;
-pub use voter::{Vote, Voter, voters};
+pub use voter::{Vote, Voter, slot, voters};
 
 use crate::analysis::checks::{Agreement, Validity, agreement, decided_among, deciders};
 use crate::analysis::measures::Measure;

@@ -3,13 +3,14 @@
 //! Each node runs its own copy of the program. The program can do what any node can do, so
 //! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
 //! promise that the program must keep: the validity of consensus (Fischer, Lynch, Paterson 1985),
-//! of a broadcast, or of an atomic commit.
+//! of a broadcast, of a commander's order, or of an atomic commit.
 
 #[cfg(feature = "interpreter")]
 mod host;
 #[cfg(feature = "interpreter")]
 mod node;
 mod params;
+mod payment_votes;
 #[cfg(feature = "interpreter")]
 mod ring;
 #[cfg(feature = "interpreter")]
@@ -18,14 +19,16 @@ mod run;
 mod search;
 #[cfg(feature = "interpreter")]
 mod signatures;
+#[cfg(feature = "interpreter")]
+mod watch;
 
 pub use params::{End, ProgramConfig, Promise};
 
 use crate::analysis::checks::{Validity, decided_among};
 use crate::analysis::conditions::Condition;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, Protocol, ProtocolRun,
-    RunTraits, STEP, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
+    ProtocolRun, RunTraits, STEP, Speed, ValidDecision,
 };
 use crate::scenario::cost::Cost;
 use crate::scenario::params::Param;
@@ -71,16 +74,18 @@ static ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
-    analyses: Analyses {
-        program_call: Some(program_call),
-        line_moments: Some(line_moments),
-        search: Some(begin_search),
-        ..Analyses::NONE
-    },
+    analyses: Analyses { search: Some(begin_search), ..CALLS },
+};
+
+/// What a program did at a moment, and when a line ran. The program may follow gossip.
+pub(super) const CALLS: Analyses = Analyses {
+    program_call: Some(program_call),
+    line_moments: Some(line_moments),
+    ..Analyses::NONE
 };
 
 #[cfg(feature = "interpreter")]
-use run::{last_call as program_call, line_moments};
+use watch::{last_call as program_call, line_moments};
 
 #[cfg(feature = "interpreter")]
 use search::begin as begin_search;
@@ -100,7 +105,7 @@ fn line_moments(_: &Scenario, _: u32) -> Vec<LineMoment> {
     Vec::new()
 }
 
-/// The node whose value the others must decide, if the promise is `sender`.
+/// The node whose value the others must decide, if the promise is `sender` or `order`.
 const SENDER: NodeId = 0;
 /// The value that a single node can forbid, if the promise is `commit`.
 const COMMIT: Value = Value(0);
@@ -151,7 +156,7 @@ impl Protocol for OwnProgram {
         let honest = (0..scenario.n).filter(counts).map(|node| inputs[node as usize]);
         let honest: Vec<Value> = honest.collect();
         match scenario.config::<ProgramConfig>().promise {
-            Promise::Sender if scenario.loyal(SENDER) => {
+            Promise::Sender | Promise::Order if scenario.loyal(SENDER) => {
                 decided_among(scenario, decisions, &inputs[..1])
             }
             Promise::Commit if honest.iter().any(|&input| input != COMMIT) => {
@@ -163,6 +168,23 @@ impl Protocol for OwnProgram {
             }
             _ => Validity::Vacuous,
         }
+    }
+
+    fn need_not_decide(&self, scenario: &Scenario) -> Option<NodeId> {
+        (scenario.config::<ProgramConfig>().promise == Promise::Order).then_some(SENDER)
+    }
+
+    fn traits(&self, scenario: &Scenario) -> RunTraits {
+        let config: &ProgramConfig = scenario.config();
+        let valid = match config.promise {
+            Promise::Order => ValidDecision::Order,
+            _ => ValidDecision::Unanimous,
+        };
+        RunTraits { valid, observer: config.end == End::Agreed, ..ALGORITHM.traits }
+    }
+
+    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
+        Some(&payment_votes::Votes)
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

@@ -188,7 +188,11 @@ impl ParamReader<'_> {
     fn network(&mut self, n: u32) -> Network {
         self.at_most("miss", (0, n), "n");
         Network {
-            messengers: self.settings.word("messengers").map(Messengers::named),
+            messengers: self
+                .settings
+                .word("messengers")
+                .filter(|&it| it != "none")
+                .map(Messengers::named),
             delay: self.int("delay"),
             jitter_pm: self.int("jitter_pm"),
             loss_pm: self.int("loss_pm"),

@@ -29,6 +29,7 @@ use crate::simulation::node::{Effect, Node};
 use crate::simulation::queue::Queue;
 use crate::terms::{NodeId, Tick, Value};
 use crate::trace::{NONE, Outcome, Record, RowKind, Trace};
+use std::any::Any;
 
 /// How many messages to reserve memory for: only where their number is exact.
 fn room(scenario: &Scenario) -> usize {
@@ -199,6 +200,11 @@ impl Engine {
     /// The trace so far.
     pub fn trace(&self) -> &Trace {
         &self.world.trace
+    }
+
+    /// The first node of the first instance, if there is one of this type.
+    pub fn first_node<N: Node + 'static>(&self) -> Option<&N> {
+        (&self.nodes as &dyn Any).downcast_ref::<Nodes<N>>()?.nodes.first()?.first()
     }
 
     /// What every node of an instance holds.

@@ -2,9 +2,7 @@
 
 use super::params::{BenOrConfig, Coin, Mode};
 use super::peers;
-use crate::protocol::{
-    Config, ContestedPayment, ContestedPayments, Decision, Participants, PaymentVotes,
-};
+use crate::protocol::{Config, ContestedPayment, ContestedPayments, Participants, PaymentVotes};
 use crate::scenario::params::Fallback::Derived;
 use crate::scenario::params::{Group, NODES_OR_NONE, Param, param};
 use crate::scenario::{ParamReader, Scenario};
@@ -17,14 +15,9 @@ pub(super) struct Votes;
 /// Version a of a payment.
 const A: Value = Value(0);
 
-#[rustfmt::skip]
-const PARAMS: &[Param] = &[
-    param("then_f", Group::Algorithm, NODES_OR_NONE, Derived("t")).needs(&[("then", &["benor"])]),
-];
-
 impl PaymentVotes for Votes {
     fn params(&self) -> Vec<Param> {
-        PARAMS.to_vec()
+        vec![param("then_f", Group::Algorithm, NODES_OR_NONE, Derived("t"))]
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
@@ -50,15 +43,5 @@ impl PaymentVotes for Votes {
         };
         let (instances, nodes) = contested.payments.iter().map(instance).unzip();
         Engine::several(world, instances, nodes)
-    }
-
-    fn decisions(
-        &self,
-        engine: &Engine,
-        contested: &ContestedPayments,
-        place: usize,
-    ) -> Vec<Decision> {
-        let n = contested.scenario.n as usize;
-        engine.trace().tallies()[place + 1].decided[..n].to_vec()
     }
 }

@@ -1,5 +1,6 @@
 //! The parameters of gossip as types, and how they are read.
 
+use super::params::OF_VOTES;
 use crate::protocol::{Config, Participants, Protocol};
 use crate::protocols::PROTOCOLS;
 use crate::protocols::lottery::{self, Lottery, LotteryConfig};
@@ -184,21 +185,13 @@ fn then(reader: &mut ParamReader, participants: &Participants) -> Option<Then> {
             reader.only_with(param.key, &needs);
         }
     }
-    let mut chosen = None;
-    for &protocol in PROTOCOLS {
-        let Some(votes) = protocol.payment_votes() else { continue };
-        if protocol.name() == then {
-            chosen = Some((protocol, votes));
-        } else {
-            let needs = [format!("then={}", protocol.name())];
-            for param in votes.params() {
-                reader.only_with(param.key, &needs);
-            }
-        }
+    for (param, names) in OF_VOTES.iter().filter(|(_, names)| !names.contains(&then)) {
+        let needs: Vec<String> = names.iter().map(|name| format!("then={name}")).collect();
+        reader.only_with(param.key, &needs);
     }
     if then == lottery {
         return Some(Then::Lottery(lottery::configure(reader, participants)));
     }
-    let (protocol, votes) = chosen?;
-    Some(Then::Votes(protocol, votes.configure(reader, participants)))
+    let &protocol = PROTOCOLS.iter().find(|protocol| protocol.name() == then)?;
+    Some(Then::Votes(protocol, protocol.payment_votes()?.configure(reader, participants)))
 }

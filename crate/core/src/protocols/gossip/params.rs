@@ -1,7 +1,7 @@
 //! The parameters of gossip.
 
 use super::config::{Client, KnownMode, Overdraft, Service};
-use crate::protocol::Protocol;
+use crate::protocol::{PaymentVotes, Protocol, declared};
 use crate::protocols::PROTOCOLS;
 use crate::protocols::lottery::{self, Lottery};
 use crate::scenario::ParamType;
@@ -11,6 +11,7 @@ use crate::scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
 use crate::scenario::params::{
     NODES, Param, ROUNDS, SOME, SOME_TICKS, SWITCH, TICKS, choice, param,
 };
+use std::sync::LazyLock;
 
 /// The parameters of all protocols whose peers pass on payments.
 #[rustfmt::skip]
@@ -66,14 +67,19 @@ const PARAMS: &[Param] = &[
     param("until", Network, SOME_TICKS, Value("5200000")).unit("ticks"),
 ];
 
+/// The parameters of the votes that can follow gossip, each with the protocols that have it.
+pub(super) static OF_VOTES: LazyLock<Vec<(Param, &[&str])>> = LazyLock::new(|| {
+    declared(|protocol| protocol.payment_votes().map_or_else(Vec::new, PaymentVotes::params))
+});
+
 /// All parameters, with those of the protocols that can follow gossip.
 pub(super) fn params() -> Vec<Param> {
-    let votes = PROTOCOLS.iter().filter_map(|it| Some((it.name(), it.payment_votes()?)));
-    let (mut names, votes): (Vec<&str>, Vec<_>) = votes.unzip();
+    let can_follow = PROTOCOLS.iter().filter(|it| it.payment_votes().is_some());
+    let mut names: Vec<&str> = can_follow.map(|it| it.name()).collect();
     names.insert(0, "none");
     names.push(Lottery.name());
     let mut params = [PAYMENTS, PARAMS, lottery::PARAMS, ANY_GRAPH, PEER_NETWORK].concat();
-    params.extend(votes.iter().flat_map(|votes| votes.params()));
+    params.extend(OF_VOTES.iter().map(|&(param, names)| param.needs(vec![("then", names)].leak())));
     let names: &[&str] = names.leak();
     let chosen = vec![("then", &names[1..])].leak();
     params.extend([

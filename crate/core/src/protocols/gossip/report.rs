@@ -27,7 +27,7 @@ pub(super) fn report(scenario: &Scenario, run: &NetworkRun) -> ProtocolReport {
         measures,
         instances,
         generals: None,
-        output: None,
+        output: run.output(),
     }
 }
 

@@ -7,6 +7,7 @@ use super::config::{GossipConfig, Then};
 use super::contested::contested;
 use super::peer::{Peer, peers};
 use super::report;
+use crate::analysis::report::Output;
 use crate::protocol::{
     ContestedPayment, ContestedPayments, Decision, PaymentVotes, ProtocolReport, ProtocolRun,
 };
@@ -107,6 +108,12 @@ impl NetworkRun {
             Stage::Votes(engine, votes) => votes.decisions(engine, &contested, place),
             _ => self.decisions_in_chains(left.contested[place].id),
         }
+    }
+
+    /// What a reader's program printed, if one follows gossip.
+    pub(super) fn output(&self) -> Option<Output> {
+        let Stage::Votes(engine, votes) = &self.stage else { return None };
+        votes.output(engine)
     }
 
     /// The version of a payment in each peer's chain, if it is final there.

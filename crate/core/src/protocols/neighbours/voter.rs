@@ -3,7 +3,7 @@
 use super::params::{NeighbourTie, Stop, Update, VotingConfig};
 use super::vote_counts::VoteCounts;
 use crate::scenario::{Scenario, Strategy};
-use crate::simulation::engine::{Observation, Observer};
+use crate::simulation::engine::Observer;
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::network::latency::longest;
 use crate::simulation::network::topology::neighbours;
@@ -72,7 +72,7 @@ struct VoterConfig {
 }
 
 /// The longest time that a message takes, and two ticks more.
-fn slot(scenario: &Scenario) -> Tick {
+pub fn slot(scenario: &Scenario) -> Tick {
     let places = scenario.network_config.as_ref().and_then(|network| network.places.as_ref());
     2 + places.map_or(2 * scenario.network.delay, longest)
 }
@@ -148,18 +148,13 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
             (slot + round, round)
         }
     };
-    let loyal: Vec<NodeId> = (0..scenario.n).filter(|&node| scenario.loyal(node)).collect();
     Observer {
-        start: loyal.iter().map(|&node| scenario.inputs[node as usize].0).collect(),
-        loyal,
         first,
-        every,
-        rounds: voting.rounds,
         until_decided: voting.stop == Stop::Local,
         after: voting.after,
         repeats: repeats(scenario, voting),
         constant_lies: constant_lies(scenario),
-        observation: Observation::default(),
+        ..Observer::new(scenario, every, voting.rounds)
     }
 }
 

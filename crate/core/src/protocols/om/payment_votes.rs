@@ -20,8 +20,7 @@ pub(super) struct Votes;
 
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
-    param("then_m", Group::Algorithm, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("t"))
-        .needs(&[("then", &["om"])]),
+    param("then_m", Group::Algorithm, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("t")),
 ];
 
 impl PaymentVotes for Votes {

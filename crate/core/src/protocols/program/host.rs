@@ -1,13 +1,12 @@
 //! The functions that a program can call on `me`, and what they ask the engine to do.
 
-use super::ProgramConfig;
 use super::node::ProgramMessage;
 use super::run::Shared;
 use super::signatures::{Signatures, Signers};
+use super::{ProgramConfig, Promise, SENDER};
 use crate::scenario::Scenario;
 use crate::simulation::message_key::Step;
 use crate::simulation::network::latency::ticks;
-use crate::simulation::network::topology;
 use crate::simulation::node::Context;
 use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, Value};
 use bivouac_program::{Arguments, Data, Host, Problem};
@@ -46,21 +45,32 @@ pub(super) struct Outbox {
     /// The value that it holds.
     pub(super) held: Value,
     decided: Option<Value>,
+    /// Whether the nodes are a commander and his lieutenants. Their trace is that of generals: it
+    /// has no inputs, and a decision belongs to no round.
+    pub(super) generals: bool,
     pub(super) signatures: Rc<RefCell<Signatures>>,
+    /// The loyal nodes of its instance that still have to decide.
+    pub(super) undecided: Rc<RefCell<Vec<NodeId>>>,
 }
 
 impl Outbox {
     pub(super) fn new(
         me: NodeId,
+        neighbours: Vec<NodeId>,
         scenario: &Scenario,
         signatures: &Rc<RefCell<Signatures>>,
+        undecided: &Rc<RefCell<Vec<NodeId>>>,
     ) -> Self {
+        let config: &ProgramConfig = scenario.config();
+        let (ids, generals) = (scenario.n / config.copies, config.promise == Promise::Order);
+        let is_lieutenant = generals && me % ids != SENDER;
+        let input = if is_lieutenant { NO_PROPOSAL } else { scenario.inputs[me as usize] };
         Self {
             me,
-            ids: scenario.n / scenario.config::<ProgramConfig>().copies,
+            ids,
             nodes: scenario.n,
-            neighbours: topology::neighbours(scenario).swap_remove(me as usize),
-            input: scenario.inputs[me as usize],
+            neighbours,
+            input,
             values: scenario.values,
             round: 1,
             ending: None,
@@ -68,9 +78,11 @@ impl Outbox {
             tosses: (0, 0),
             heard: BTreeMap::new(),
             timers: Vec::new(),
-            held: scenario.inputs[me as usize],
+            held: input,
             decided: None,
+            generals,
             signatures: signatures.clone(),
+            undecided: undecided.clone(),
         }
     }
 
@@ -297,10 +309,14 @@ impl NodeHost<'_> {
                 return Err(Problem::Decided { before: name(before), now: name(value) });
             }
             None => {
-                self.hold(value);
                 self.outbox.decided = Some(value);
-                self.shared.borrow_mut().decided(self.outbox.me);
-                self.cx.decide(value, self.outbox.round_of_value());
+                self.outbox.undecided.borrow_mut().retain(|&node| node != self.outbox.me);
+                if self.outbox.generals {
+                    self.cx.decide(value, 0);
+                } else {
+                    self.hold(value);
+                    self.cx.decide(value, self.outbox.round_of_value());
+                }
             }
         }
         Ok(())

@@ -1,19 +1,26 @@
 //! A node that runs a program.
 
-use super::ProgramConfig;
 use super::host::{NodeHost, Outbox, data_of, names_of};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers};
+use super::{End, ProgramConfig};
+use crate::analysis::checks::deciders;
+use crate::protocols::neighbours::slot;
 use crate::scenario::Scenario;
+use crate::simulation::ledger::{ItemId, creator, sequence_of};
 use crate::simulation::message_key::{MessageKey, Step};
+use crate::simulation::network::topology;
 use crate::simulation::node::{Context, Message, MessageMeta, Node, Timer};
-use crate::terms::{NodeId, Round, Tick, Value};
+use crate::terms::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use bivouac_program::{Argument, Data, Machine};
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// How many characters of a message's fields are shown.
 const FIELDS_MAX: usize = 200;
+
+/// The timer that ends a round of fixed length, one tick before the observer looks.
+const END_OF_ROUND: Timer = Timer::MAX;
 
 /// The fields that a program gives to a message.
 pub(super) type Fields = Rc<Vec<(String, Data)>>;
@@ -65,19 +72,33 @@ pub(super) struct ProgramNode {
     machine: Option<Machine>,
     outbox: Outbox,
     config: ProgramConfig,
-    shared: Rc<RefCell<Shared>>,
+    /// The payment that it decides about, after gossip.
+    payment: Option<ItemId>,
+    /// When its program started. The program counts time from there.
+    started: Tick,
+    /// How long a round takes, if an observer ends the run.
+    round_ticks: Tick,
+    pub(super) shared: Rc<RefCell<Shared>>,
 }
 
 /// The nodes of a scenario, by id.
-pub(super) fn nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<ProgramNode> {
+pub(super) fn nodes(
+    scenario: &Scenario,
+    payment: Option<ItemId>,
+    shared: &Rc<RefCell<Shared>>,
+) -> Vec<ProgramNode> {
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.bad)));
-    let node = |id: NodeId| ProgramNode {
+    let undecided = Rc::new(RefCell::new(deciders(scenario).collect()));
+    let node = |(id, neighbours)| ProgramNode {
         machine: None,
-        outbox: Outbox::new(id, scenario, &signatures),
+        outbox: Outbox::new(id, neighbours, scenario, &signatures, &undecided),
         config: scenario.config::<ProgramConfig>().clone(),
+        payment,
+        started: 0,
+        round_ticks: slot(scenario),
         shared: shared.clone(),
     };
-    (0..scenario.n).map(node).collect()
+    (0..scenario.n).zip(topology::neighbours(scenario)).map(node).collect()
 }
 
 /// Milliseconds, as programs count time.
@@ -89,7 +110,13 @@ impl Node for ProgramNode {
     type Message = ProgramMessage;
 
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
-        cx.hold(self.outbox.input, 0);
+        self.started = cx.now;
+        if !self.outbox.generals {
+            cx.hold(self.outbox.input, 0);
+        }
+        if self.config.end == End::Agreed && self.config.program.defines("end_round") {
+            cx.wake_in(self.round_ticks - 1, END_OF_ROUND);
+        }
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         match Machine::new(self.config.program.clone(), &mut host) {
             Ok(machine) => self.machine = Some(machine),
@@ -116,13 +143,17 @@ impl Node for ProgramNode {
     }
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
+        if timer == END_OF_ROUND {
+            cx.wake_in(self.round_ticks, END_OF_ROUND);
+            return self.round_ended(cx.now.div_ceil(self.round_ticks) as Round, cx);
+        }
         let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
         self.call("wake", vec![Argument::Data(name)], cx);
     }
 
     /// After the last loyal node has decided, programs are not told about rounds any more.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
-        if self.shared.borrow().all_decided() {
+        if self.outbox.undecided.borrow().is_empty() {
             return;
         }
         self.outbox.ending = Some(self.outbox.round.max(round));
@@ -145,7 +176,7 @@ impl Node for ProgramNode {
     }
 
     fn held(&self) -> Option<Value> {
-        Some(self.outbox.held)
+        Some(self.outbox.held).filter(|&held| held != NO_PROPOSAL)
     }
 }
 
@@ -169,6 +200,10 @@ impl ProgramNode {
             ("now", milliseconds(0)),
         ];
         if let Some(machine) = &mut self.machine {
+            if let Some(id) = self.payment {
+                let name = format!("{}_{}", creator(id), sequence_of(id));
+                machine.set_field("payment", &name.as_str().into());
+            }
             for (name, data) in &fields {
                 machine.set_field(name, data);
             }
@@ -181,8 +216,8 @@ impl ProgramNode {
             return;
         }
         let Some(machine) = &mut self.machine else { return };
-        machine.set_field("now", &milliseconds(cx.now));
-        let watched = self.shared.borrow().watches(self.outbox.me, cx.now);
+        machine.set_field("now", &milliseconds(cx.now - self.started));
+        let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
         machine.lines = watched.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
         arguments.insert(0, Argument::Me);
@@ -191,7 +226,7 @@ impl ProgramNode {
         let mut shared = self.shared.borrow_mut();
         if watched {
             let lines = machine.lines.take().unwrap_or_default();
-            shared.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
+            shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
         }
         if let Err(fault) = result {
             shared.fail(self.outbox.me, cx.now, fault);

@@ -5,7 +5,7 @@ use crate::protocols::neighbours::ROUNDS_OF_VOTES;
 use crate::scenario::params::Fallback::{Derived, Nothing, Value};
 use crate::scenario::params::Group::{Algorithm, Generals, Network};
 use crate::scenario::params::groups::{ANY_GRAPH, INPUTS};
-use crate::scenario::params::{NODES_OR_NONE, Param, choice, param};
+use crate::scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
 #[cfg(not(feature = "interpreter"))]
 use crate::scenario::{Allowed, Reason};
 use crate::scenario::{InputError, ParamReader, ParamType, Topology, choice};
@@ -36,6 +36,9 @@ pub struct ProgramConfig {
     pub end: End,
     /// How many nodes have the same id: 2 in the ring of Fischer, Lynch and Merritt.
     pub copies: u32,
+    /// Which calls of the program are recorded. This does not change the run.
+    #[cfg(feature = "interpreter")]
+    pub(super) watched: Option<super::watch::Watched>,
 }
 
 /// The program that runs where none is given: a majority in one round. Links without a program
@@ -58,6 +61,9 @@ choice! {
         Unanimous = "unanimous",
         /// The value that node 0 starts with, if it is loyal.
         Sender = "sender",
+        /// The same, but node 0 is a commander: only he has an input, and only the others have to
+        /// decide (Lamport, Shostak, Pease 1982, IC1 and IC2).
+        Order = "order",
         /// Not `a`, if a loyal node starts with another value.
         Commit = "commit",
     }
@@ -70,6 +76,8 @@ choice! {
         Decided = "decided",
         /// When nothing is left to do.
         Quiet = "quiet",
+        /// When an observer sees that all loyal nodes hold one value. Rounds have a fixed length.
+        Agreed = "agreed",
     }
 }
 
@@ -82,11 +90,18 @@ const PARAMS: &[Param] = &[
     param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values"),
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty"),
     param("promise", Algorithm, choice(Promise::NAMES), Value("unanimous")),
-    param("end", Algorithm, choice(End::NAMES), Value("decided")),
+    param("end", Algorithm, choice(End::NAMES), Value("decided"))
+        .needs(&[("promise", &["unanimous", "sender", "commit"])]),
     param("copies", Algorithm, ParamType::Int { min: 1, max: 2 }, Value("1")),
     param("adv", Generals, choice(STRATEGIES), Value("random")),
-    param(KEY, Algorithm, ParamType::Program { max: 8_192 }, Nothing),
+    param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
+        .needs(&[("promise", &["order"])]),
+    param("timeout", Network, SOME_TICKS, Nothing).unit("ticks"),
+    PROGRAM,
 ];
+
+/// The program's text.
+pub(super) const PROGRAM: Param = param(KEY, Algorithm, ParamType::Program { max: 8_192 }, Nothing);
 
 /// Everybody reaches everybody, unless the scenario says otherwise.
 const GRAPH: &[Param] = &[param("topo", Network, choice(Topology::NAMES), Value("complete"))];
@@ -99,27 +114,54 @@ pub(super) fn params() -> Vec<Param> {
 
 /// Reads the parameters, and the program.
 pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -> Config {
-    let Participants { n, faulty, .. } = *participants;
-    reader.at_most("f", (0, n - 1), "n - 1");
-    let f = reader.optional_int("f").map(|f| f as u32);
-    if reader.int("copies") == 2 && (n, reader.word("topo")) != (6, "ring") {
+    if reader.int("copies") == 2 && (participants.n, reader.word("topo")) != (6, "ring") {
         reader.only_with("copies", &["n=6&topo=ring".into()]);
     }
+    let promise = Promise::named(reader.word("promise"));
+    let end = if promise == Promise::Order {
+        let others = ["promise=unanimous", "promise=sender", "promise=commit"];
+        reader.only_with("end", &others.map(Into::into));
+        End::Quiet
+    } else {
+        reader.only_with("messengers", &["promise=order".into()]);
+        End::named(reader.word("end"))
+    };
+    let copies = reader.int("copies") as u32;
+    Config::new(ProgramConfig {
+        promise,
+        end,
+        copies,
+        ..basic(reader, participants, "f", "rounds")
+    })
+}
+
+/// Reads the program and the two numbers that it always needs. The rest has its default.
+pub(super) fn basic(
+    reader: &mut ParamReader,
+    participants: &Participants,
+    f_key: &'static str,
+    rounds_key: &str,
+) -> ProgramConfig {
+    let Participants { n, faulty, .. } = *participants;
+    reader.at_most(f_key, (0, n - 1), "n - 1");
+    let f = reader.optional_int(f_key).map(|f| f as u32);
     let text = reader.text(KEY).unwrap_or_else(|| FIRST.into());
     #[cfg(not(feature = "interpreter"))]
     reader.refuse_with(KEY, InputError::new(Reason::Interpreter, KEY, "", Allowed::Nothing));
     #[cfg(feature = "interpreter")]
     let (text, program) = program(reader, text);
-    Config::new(ProgramConfig {
+    ProgramConfig {
         #[cfg(feature = "interpreter")]
         program,
+        #[cfg(feature = "interpreter")]
+        watched: None,
         text,
         f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
-        rounds: reader.int("rounds") as Round,
-        promise: Promise::named(reader.word("promise")),
-        end: End::named(reader.word("end")),
-        copies: reader.int("copies") as u32,
-    })
+        rounds: reader.int(rounds_key) as Round,
+        promise: Promise::Unanimous,
+        end: End::Decided,
+        copies: 1,
+    }
 }
 
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the

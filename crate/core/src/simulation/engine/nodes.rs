@@ -5,6 +5,7 @@
 
 use crate::simulation::node::{Context, Effect, Message, MessageView, Node, Randomness, Timer};
 use crate::terms::{NodeId, Round, SubjectId, Tick, Value};
+use std::any::Any;
 use std::fmt;
 
 /// An event for a node.
@@ -26,7 +27,7 @@ pub enum Input {
 pub(super) type Whom = (usize, NodeId);
 
 /// Nodes of any protocol, and the messages that nobody has read yet. Each message has a place.
-pub trait AnyNodes {
+pub trait AnyNodes: Any {
     /// Lets a node act at a tick, with a source of randomness. What it asks for is put into
     /// `effects`, which must be empty.
     fn handle(
@@ -84,7 +85,7 @@ impl<N: Node> Nodes<N> {
     }
 }
 
-impl<N: Node> AnyNodes for Nodes<N> {
+impl<N: Node + 'static> AnyNodes for Nodes<N> {
     fn handle(
         &mut self,
         (it, id): Whom,

@@ -1,6 +1,7 @@
 //! An observer outside the nodes. At the end of each round it sees the values of all loyal nodes.
 //! It ends a run that has converged, will never converge, or has reached the limit of rounds.
 
+use crate::scenario::Scenario;
 use crate::terms::{NodeId, Round, Tick, Value};
 
 /// Stands for no value. No value has this number.
@@ -60,6 +61,23 @@ pub(crate) struct Look {
 }
 
 impl Observer {
+    /// An observer that looks every `round_ticks`, until all loyal nodes hold one value.
+    pub(crate) fn new(scenario: &Scenario, round_ticks: Tick, rounds: Round) -> Self {
+        let loyal: Vec<NodeId> = (0..scenario.n).filter(|&node| scenario.loyal(node)).collect();
+        Self {
+            start: loyal.iter().map(|&node| scenario.inputs[node as usize].0).collect(),
+            loyal,
+            first: round_ticks,
+            every: round_ticks,
+            rounds,
+            until_decided: false,
+            after: 0,
+            repeats: false,
+            constant_lies: false,
+            observation: Observation::default(),
+        }
+    }
+
     /// When it looks first.
     pub(crate) fn first(&self) -> Tick {
         self.first

@@ -1,0 +1,42 @@
+//! A program decides about contested payments: each peer runs one copy of it for each payment. The
+//! input is the version that the peer holds, or `None`.
+
+use super::params::{self, PROGRAM};
+use crate::protocol::{Config, ContestedPayments, Participants, PaymentVotes};
+use crate::scenario::params::Fallback::Derived;
+use crate::scenario::params::{Group, NODES_OR_NONE, Param, param};
+use crate::scenario::{ParamReader, Scenario};
+use crate::simulation::engine::{Engine, World};
+
+/// A reader's program that decides about payments.
+pub(super) struct Votes;
+
+impl PaymentVotes for Votes {
+    fn params(&self) -> Vec<Param> {
+        vec![param("then_f", Group::Algorithm, NODES_OR_NONE, Derived("t")), PROGRAM]
+    }
+
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
+        Config::new(params::basic(reader, participants, "then_f", "then_rounds"))
+    }
+
+    /// Nobody knows how many messages a program sends before it runs: this is two rounds.
+    fn cost(&self, scenario: &Scenario, _config: &Config) -> u128 {
+        2 * u128::from(scenario.n).pow(2)
+    }
+
+    #[cfg(feature = "interpreter")]
+    fn start(&self, contested: &ContestedPayments, world: World) -> Box<Engine> {
+        super::run::about_payments(contested, world)
+    }
+
+    #[cfg(not(feature = "interpreter"))]
+    fn start(&self, _contested: &ContestedPayments, _world: World) -> Box<Engine> {
+        unreachable!("without the interpreter no such scenario is valid")
+    }
+
+    #[cfg(feature = "interpreter")]
+    fn output(&self, engine: &Engine) -> Option<crate::analysis::report::Output> {
+        Some(super::run::output(engine))
+    }
+}

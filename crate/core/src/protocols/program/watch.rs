@@ -1,0 +1,118 @@
+//! What a call of a program did, and when a line ran. The run is repeated to find out.
+
+use super::ProgramConfig;
+use super::node::ProgramNode;
+use crate::analysis::moment::{LineMoment, ProgramCall, Variable};
+use crate::protocol::{Config, ProtocolRun};
+use crate::protocols::gossip::{GossipConfig, Then};
+use crate::scenario::Scenario;
+use crate::terms::{NodeId, Tick};
+use crate::trace::Record;
+use std::cell::Ref;
+use std::collections::BTreeSet;
+
+/// The most moments of a line that are listed.
+const MOMENTS_MAX: usize = 1_000;
+
+/// Which calls are recorded.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Watched {
+    /// Those of a node, or of all, up to a tick. The last one is kept.
+    Calls(Option<NodeId>, Tick),
+    /// Those in which a line ran. Their moments are kept.
+    Line(u32),
+}
+
+/// Records calls of a program.
+#[derive(Debug, Default)]
+pub(super) struct Recorder {
+    watched: Option<Watched>,
+    call: Option<ProgramCall>,
+    /// When a line ran, and in which node.
+    moments: BTreeSet<(Tick, NodeId)>,
+}
+
+type Fields = Vec<(String, String)>;
+
+impl Recorder {
+    pub(super) fn new(watched: Option<Watched>) -> Self {
+        Self { watched, ..Self::default() }
+    }
+
+    pub(super) fn watches(&self, node: NodeId, now: Tick) -> bool {
+        match self.watched {
+            Some(Watched::Calls(one, until)) => {
+                now <= until && one.is_none_or(|watched| watched == node)
+            }
+            Some(Watched::Line(_)) => true,
+            None => false,
+        }
+    }
+
+    /// Keeps what a call did. What a node did at the same tick before belongs to it.
+    pub(super) fn saw(
+        &mut self,
+        (node, t): (NodeId, Tick),
+        lines: Vec<u32>,
+        (before, after): (Fields, Fields),
+    ) {
+        if let Some(Watched::Line(line)) = self.watched {
+            if lines.contains(&line) {
+                self.moments.insert((t, node));
+            }
+            return;
+        }
+        let earlier = self.call.take().filter(|call| (call.node, call.t) == (node, t));
+        let (lines_before, variables_before) =
+            earlier.map_or_else(Default::default, |call| (call.lines, call.variables));
+        let lines = [lines_before, lines].concat();
+        let variable = |(name, value): (String, String)| Variable {
+            changed: !before.iter().any(|old| *old == (name.clone(), value.clone()))
+                || variables_before.iter().any(|old| old.changed && old.name == name),
+            name,
+            value,
+        };
+        let variables = after.into_iter().map(variable).collect();
+        self.call = Some(ProgramCall { node, t, lines, variables });
+    }
+}
+
+/// The same parameters, with these calls recorded. `None` if no program runs, alone or after
+/// gossip.
+fn watching(config: &Config, watched: Watched) -> Option<Config> {
+    if let Some(program) = config.get::<ProgramConfig>() {
+        return Some(Config::new(ProgramConfig { watched: Some(watched), ..program.clone() }));
+    }
+    let gossip = config.get::<GossipConfig>()?;
+    let Some(Then::Votes(protocol, then)) = &gossip.then else { return None };
+    let then = Some(Then::Votes(*protocol, watching(then, watched)?));
+    Some(Config::new(GossipConfig { then, ..gossip.clone() }))
+}
+
+fn begin(scenario: &Scenario, watched: Watched) -> Option<Box<dyn ProtocolRun>> {
+    let mut scenario = scenario.clone();
+    scenario.config = watching(&scenario.config, watched)?;
+    Some(scenario.protocol.start(&scenario, Record::Sums))
+}
+
+/// The recorder of a run; `None` before its program has started.
+fn recorder(run: &dyn ProtocolRun) -> Option<Ref<'_, Recorder>> {
+    let node = run.engine().first_node::<ProgramNode>()?;
+    Some(Ref::map(node.shared.borrow(), |shared| &shared.recorder))
+}
+
+/// The last call of a node's program up to tick `t`, with what the node did before it at the same
+/// tick; of any node, if none is named.
+pub(super) fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
+    let mut run = begin(scenario, Watched::Calls(node, t))?;
+    while run.engine().now() <= t && !run.advance(64) {}
+    recorder(&*run)?.call.clone()
+}
+
+/// When a line of the program ran, and in which node: the first moments, in order.
+pub(super) fn line_moments(scenario: &Scenario, line: u32) -> Vec<LineMoment> {
+    let Some(mut run) = begin(scenario, Watched::Line(line)) else { return Vec::new() };
+    while recorder(&*run).is_none_or(|it| it.moments.len() < MOMENTS_MAX) && !run.advance(64) {}
+    let Some(recorder) = recorder(&*run) else { return Vec::new() };
+    recorder.moments.iter().take(MOMENTS_MAX).map(|&(t, node)| LineMoment { t, node }).collect()
+}
