@@ -78,6 +78,7 @@ test('the sentence about the end agrees with the table for every way to decide',
   const { ticks } = run.trace.header;
   assert.equal(itemVerdicts(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
   assert.match(networkEnding(run), /Now they agree on 2 of 2 payments\./);
+  assert.doesNotMatch(networkEnding(run), /agree on 0 of 2/);
 });
 
 test('coverage never falls, and a verdict shows it', () => {

@@ -117,7 +117,7 @@ export const network = Object.freeze({
     `${number(same)} von ${number(all)} Peers haben dieselbe Kette mit ${blocks(height)}.`,
   /** @param {number} cells @param {number} all @param {number} unanimous @param {number} count */
   endGossip: (cells, all, unanimous, count) => (count === 0 ? 'Es gab keine Zahlungen.'
-    : `Die ehrlichen Peers haben ${percent(cells, all)} der Zahlungen bekommen. Sie sind sich `
+    : `Die ehrlichen Peers haben ${percent(cells, all)} der Zahlungen bekommen. Sie waren sich `
       + `bei ${number(unanimous)} von ${plural(count, 'Zahlung', 'Zahlungen')} einig.`),
   /** @param {string} then @param {number} agreed @param {number} count */
   endThen: (then, agreed, count) => ` Dann haben sie entschieden (${THEN[then] ?? then}). Jetzt `

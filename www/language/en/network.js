@@ -111,7 +111,7 @@ export const network = Object.freeze({
     `${number(same)} of ${number(peers)} peers have the same chain of ${plural(height, 'block')}.`,
   /** @param {number} cells @param {number} all @param {number} unanimous @param {number} items */
   endGossip: (cells, all, unanimous, items) => (items === 0 ? 'There were no payments.'
-    : `The honest peers received ${percent(cells, all)} of the payments. They agree on ${
+    : `The honest peers received ${percent(cells, all)} of the payments. They agreed on ${
       number(unanimous)} of ${plural(items, 'payment')}.`),
   /** @param {string} then @param {number} agreed @param {number} items */
   endThen: (then, agreed, items) => ` Then they decided with ${THEN[then] ?? then}. Now they agree `
