@@ -9,27 +9,64 @@ async function open(page, address) {
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
 }
 
+/** Runs in the page. Replaces each text by a `font` element, as Chrome does.
+ * @param {Element[]} roots */
+function translate(roots) {
+  for (const root of roots) {
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    /** @type {Text[]} */
+    const texts = [];
+    while (walker.nextNode()) texts.push(/** @type {Text} */ (walker.currentNode));
+    for (const text of texts.filter(({ data }) => data.trim())) {
+      const font = document.createElement('font');
+      font.textContent = `[${text.data}]`;
+      text.replaceWith(font);
+    }
+  }
+}
+
 test('verdicts and sentences still change after the browser has translated them', async ({
   page }) => {
   await open(page, './#v=1&alg=om&n=7&t=2&rule=flat');
-  await page.evaluate(() => {
-    for (const part of ['narration', 'verdicts']) {
-      const root = /** @type {Element} */ (document.getElementById(part));
-      const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-      /** @type {Text[]} */
-      const texts = [];
-      while (walker.nextNode()) texts.push(/** @type {Text} */ (walker.currentNode));
-      for (const text of texts.filter(({ data }) => data.trim())) {
-        const font = document.createElement('font');
-        font.textContent = `[${text.data}]`;
-        text.replaceWith(font);
-      }
-    }
-  });
+  await page.locator('#narration, #verdicts').evaluateAll(translate);
   await page.keyboard.press('End');
   await expect(page.locator('#narration')).toContainText('decide to retreat');
   await expect(page.locator('#narration')).not.toContainText('[');
   await expect(page.locator('[data-verdict-name=validity]')).toContainText('Validity broken');
+});
+
+for (const [name, address, part, control] of [
+  ['verdicts', '#v=1&alg=om&n=7&t=2&rule=flat', '#verdicts', 'button'],
+  ['details', '#v=1&alg=om&n=7&t=2&rule=flat', '#panel-body', '[type=checkbox]'],
+  ['tables', '?view=table#v=1&alg=gossip&n=7&produce_count=2', '#panel-body', 'button'],
+]) {
+  test(`translated ${name} still change while they have the focus`, async ({ page }) => {
+    await open(page, `./${address}`);
+    const focused = page.locator(part).locator(control).first();
+    const text = async () => (await page.locator(part).textContent())?.replace(/[[\]\s]/g, '');
+    await focused.waitFor();
+    const atStart = await text();
+    await page.keyboard.press('End');
+    await expect.poll(text).not.toBe(atStart);
+    await page.locator(part).evaluateAll(translate);
+    await focused.press('Home');
+    await expect.poll(text).toBe(atStart);
+    await expect(focused).toBeFocused();
+  });
+}
+
+test('the stage is drawn again at once on a sharper screen', async ({ page, browserName }) => {
+  await open(page, './#v=1&alg=om&n=4&t=1');
+  const ratio = () => page.locator('#stage canvas').evaluate(
+    (/** @type {HTMLCanvasElement} */ canvas) => Math.round(canvas.width / canvas.clientWidth));
+  await expect.poll(ratio).toBe(1);
+  if (browserName !== 'chromium') return;
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setDeviceMetricsOverride',
+    { width: 1280, height: 720, deviceScaleFactor: 2, mobile: false });
+  // After this command alone Chromium does not look at its media queries again.
+  await page.emulateMedia({ media: 'screen' });
+  await expect.poll(ratio).toBe(2);
 });
 
 test('a long log prints 400 events, in light colours even if the screen is dark',

@@ -19,6 +19,7 @@ import { titleOf } from '../ui/node-names.js';
 import { copier } from '../ui/clipboard.js';
 import { saver } from '../ui/save-file.js';
 import { createSpeaker } from '../ui/speaker.js';
+import { allowTranslation } from '../ui/template.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from './reducer.js';
@@ -137,6 +138,7 @@ export function start(options) {
   client.onStall = (stalled) => store.dispatch({ type: 'stalled', stalled });
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   applyTheme(store, window);
+  allowTranslation();
   // The panel needs this view soon: it loads while the other parts are mounted.
   viewNamed(store.state().tab).load().catch(() => {});
   const commands = createCommands({ store, client, setTimer, otherClient: new Client(environment),

@@ -6,6 +6,17 @@ import { render } from 'lit';
 /** @import { State } from '../app/state.js' */
 
 /**
+ * A browser that translates the page replaces each text node by a `font` element. Lit updates a
+ * text by setting `data` of the node in its place, so this turns the element into a text again.
+ */
+export function allowTranslation() {
+  Object.defineProperty(Object.getPrototypeOf(document.createElement('font')), 'data', {
+    configurable: true,
+    set(text) { this.replaceWith(String(text)); },
+  });
+}
+
+/**
  * @param {HTMLElement} el
  * @param {Store} store
  * @param {(state: State, store: Store) => unknown} template
@@ -16,8 +27,8 @@ import { render } from 'lit';
 export function renderOnChange(el, store, template, reads, drawn = () => {}) {
   function draw() {
     const state = store.state();
-    // When a browser translates the page, it replaces texts by elements, which a template cannot
-    // update. So all elements are created again, unless one of them has the focus.
+    // A translation can move words between the texts of a sentence. So all elements are created
+    // again, unless one of them has the focus.
     const isUsed = el.contains(el.ownerDocument.activeElement);
     if (!isUsed && el.querySelector('font')) render(null, el);
     render(template(state, store), el);
