@@ -8,7 +8,7 @@ import { slowEngine } from './slow-engine.js';
 
 const KEY_MS = 150;
 const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random';
-const TITLE = 'What peers hear';
+const TITLE = 'What 25 peers hear while some of them go offline at times';
 
 /** Opens a run and all its settings. @param {Page} page
  * @param {string} text @param {number} [lateMs] */

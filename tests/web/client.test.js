@@ -144,9 +144,15 @@ test('5 s of silence are reported, 20 s end the run unless the reader waits', as
   assert.deepEqual([await codeOf(ran), stalls.at(-1), worker.ended], ['SILENT', false, true]);
 });
 
-test('a run continues after the machine slept for an hour', async () => {
+test('a run continues after the machine slept for 25 s or an hour', async ({ mock }) => {
+  let now = 0;
+  mock.method(Date, 'now', () => now);
+  mock.method(performance, 'now', () => now);
   const { worker, ran, stalls, sleep } = await running();
-  for (let nap = 0; nap < 3; nap++) sleep(3_600_000);
+  for (const ms of [25_000, 3_600_000, 3_600_000]) {
+    now += ms;
+    sleep(ms);
+  }
   worker.answer('run', 'done');
   assert.deepEqual([await ran, stalls], ['done', []]);
 });

@@ -182,6 +182,7 @@ test('where the flat count decides, settings and map say so and do not judge OM'
   const text = 'v=1&alg=om&n=7&t=2&rule=flat';
   const plan = planOf(OM, text, parse(text).valid);
   assert.ok(plan);
+  assert.equal(plan.down.values[0], '3');
   const cells = cellsOf(plan).map(() => cellOf('alg=om&n=5&t=1&rule=flat', false));
   const store = storeAt(text, 0, { description, map: { ...START.map, plan, cells } });
   const commands = /** @type {any} */ ({});

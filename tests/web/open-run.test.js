@@ -86,3 +86,14 @@ test('the end of a run does not replace the text that the reader is writing', as
   await openRun(`${TEXT}&title=b`, { from: 'settings' });
   assert.deepEqual([store.state().draft, store.state().scenario], [null, `${TEXT}&title=b`]);
 });
+
+test('a link that a chat changed opens with a notice, and is the shared run', async () => {
+  const link = 'v=1&alg=om&n=4&t_pm=250';
+  const { scenario } = await opened({ text: link });
+  for (const text of [link.replace('_', '\\_'), `${link}»`, `${link}”`, `${link}**`,
+    link.replace('alg', 'a\u200blg'), link.replace('alg', 'a\nlg'), encodeURIComponent(link)]) {
+    const found = await opened({ text });
+    assert.deepEqual([found.scenario, found.codes, found.matchesLink],
+      [scenario, ['MENDED'], true], text);
+  }
+});

@@ -19,7 +19,7 @@ const INSIDE = ['flag-text', 'peer-letter', 'bar-text', 'peer-count', 'hop-text'
   'inbox-text'];
 /** Every other text is a `text`. @type {Record<string, Kind>} */
 const KINDS = { name: 'name', 'peer-name': 'name', label: 'label', 'label-lie': 'label',
-  'peer-letter': 'letter' };
+  'peer-letter': 'letter', 'peer-count': 'letter' };
 /** What each kind may not cover. Messengers and their labels pass by counts and captions.
  * @type {Record<Kind, Kind[]>} */
 const CLASHES = {
@@ -46,7 +46,7 @@ function partsOf(picture) {
   const own = {
     text(text, x, y, name, ink) {
       if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, FLAG);
-      if (INSIDE.includes(name.split('.')[0]) && name !== 'peer-letter') return;
+      if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
       const style = styleOf(name);
       const size = ink?.size ?? style.size ?? 12;
       const width = WIDE * textWidth(text, size, style.weight);

@@ -131,12 +131,16 @@ test('nothing is said about how many messages a small run of a program needs', (
 
 test('an algorithm that cannot decide after gossip has a reason beside the conditions that hold',
   () => {
-    const text = 'v=1&alg=gossip&n=9&produce_count=1';
-    const preview = parse(`${text}&then=om&then_adv=crash`);
-    const methods = { ...START.methods, text: withoutMethod(text),
-      rows: [{ then: 'om', preview, outcome: null }] };
-    const store = storeAt(text, 0, { description: describe(), methods });
-    const table = markupOf(methodsDialog(store, /** @type {any} */ ({})));
-    assert.match(table, /not possible: then_adv: “crash”/);
-    assert.match(table, /condition-holds/);
+    for (const [text, reason] of /** @type {[string, RegExp][]} */ ([
+      ['v=1&alg=gossip&n=9&produce_count=1&then=om&then_adv=crash', /possible: then_adv: “crash”/],
+      ['v=1&alg=gossip&n=25&t=5&produce_count=6&then=om', /possible: This run .* can compute/],
+    ])) {
+      const methods = { ...START.methods, text: withoutMethod(text),
+        rows: [{ then: 'om', preview: parse(text), outcome: null }] };
+      const store = storeAt(text.split('&then=')[0], 0,
+        { description: describe(), methods, scenario: text });
+      const table = markupOf(methodsDialog(store, /** @type {any} */ ({})));
+      assert.match(table, reason);
+      assert.equal(table.match(/condition-holds/g)?.length, 2);
+    }
   });

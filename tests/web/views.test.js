@@ -34,7 +34,7 @@ test('every view has a name in every language, and each shortcut opens one view'
 
 test('a link opens every tab in both places, and the run keeps it if it applies', () => {
   const tabs = VIEWS.map(({ name }) => name).filter(isTab);
-  assert.ok(tabs.includes('map'));
+  assert.ok(tabs.includes('map') && tabs.includes('algorithm'));
   for (const tab of tabs) {
     const secondTab = tabs[(tabs.indexOf(tab) + 1) % tabs.length];
     const asked = readViewOptions(`https://host.example/?view=${tab}&beside=${secondTab}`);
