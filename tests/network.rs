@@ -58,7 +58,7 @@ fn the_conflicting_client_splits_the_network_as_in_the_course() {
         ("delay", "delay_mean", 1e3),
         ("delay_p95", "delay_p95", 1e3),
         ("seen_pm", "times_seen_mean", 1e3),
-        ("letters", "recv_msgs", 1.0),
+        ("received", "recv_msgs", 1.0),
         ("bytes", "recv_bytes", 1.0),
     ] {
         let (one, two) = (measure(&row, ours), column(&runs, theirs, scale));
@@ -114,7 +114,7 @@ fn every_service_spreads_payments_as_in_the_course() {
             ("delay_p95", "p95", 1e3, 0.15),
             ("seen_pm", "seen", 1e3, 0.10),
             ("tampered_pm", "tampered", 1e3, 0.10),
-            ("letters", "msg_per_peer_s", a_second, 0.10),
+            ("received", "msg_per_peer_s", a_second, 0.10),
             ("bytes", "bytes_per_peer_s", a_second, 0.10),
         ] {
             let measured = &variants["variants"][name][theirs];

@@ -37,10 +37,20 @@ fn digests_by(version: u32) -> String {
     texts.iter().filter_map(line).collect()
 }
 
-/// The text of the first rules as a text of others.
+/// A text with this version of the rules in place of its own.
 fn with_version(version: u32, text: &str) -> String {
-    let text = text.replace("&e=1", "");
+    let text = text.split('&').filter(|pair| !pair.starts_with("e=")).collect::<Vec<_>>().join("&");
     if version == 1 { text } else { text.replacen("v=1&", &format!("v=1&e={version}&"), 1) }
+}
+
+/// Programs came after the files of versions 1 and 2 were written.
+#[test]
+fn a_program_replays_by_the_rules_of_its_link() {
+    let king = read(&golden("../../www/scenarios/program-king.bivouac"));
+    for version in [1, 2] {
+        let text = with_version(version, king.trim());
+        rules::replays(&text, "f030346cce437afe", &digest(&text).expect("a small run"));
+    }
 }
 
 #[test]

@@ -28,6 +28,7 @@ fn check_digests(name: &str, found: &[String]) {
         std::fs::write(path(&table), found.join("\n") + "\n").expect("the file can be written");
     }
     let kept = read(&table);
+    assert!(kept.lines().count() >= found.len(), "{table} is too short");
     let changed = found.iter().zip(kept.lines()).find(|(found, kept)| found != kept);
     assert_eq!(changed, None, "run with BLESS=1 and LONG_TESTS=1 if the change is meant");
 }

@@ -127,3 +127,36 @@ fn random_agreement_in_which_messages_get_lost_is_not_accepted() {
         assert!(evaluate_random_agreement(&scenario).is_none(), "{fault}");
     }
 }
+
+/// A random network of gossip, with or without a vote after it, or of a lottery.
+fn any_network(seed: u64) -> String {
+    let mut pick = Pick::new(seed);
+    let algorithm = pick.one_of(&[
+        "gossip",
+        "gossip&then=majority&then_rounds=9",
+        "gossip&then=benor&then_rounds=9",
+        "lottery&mine_mean=300000",
+        "lottery&mine_mean=300000&adv=two_blocks",
+    ]);
+    let service = pick.one_of(&["push", "pull", "ranged", "push_pull", "flood", "uniform_push"]);
+    let network = pick.one_of(&["loc=course", "downtime=random", "loss_pm=100", "part=0.1"]);
+    let (n, t) = (pick.between(4, 12), pick.between(0, 1));
+    format!(
+        "e=2&alg={algorithm}&n={n}&t={t}&gossip={service}&{network}&produce_count=3&until=2500000\
+         &seed={seed}"
+    )
+}
+
+#[test]
+fn a_network_without_a_trace_equals_a_run_with_one() {
+    for seed in 0..2_000 {
+        let text = any_network(seed);
+        let fast = RunResult::of(parse(&text)).expect("a small run");
+        let whole = bivouac::Run::begin(&text).expect("a small run").finish().report();
+        assert_eq!(
+            (fast.verdict, fast.rounds, fast.sent, fast.measures),
+            (whole.verdict, whole.rounds, whole.messages.sent.into(), whole.measures),
+            "{text}"
+        );
+    }
+}

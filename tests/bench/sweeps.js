@@ -26,7 +26,8 @@ function sweep(command, text, seeds, threads = 1) {
   const lines = execFileSync('bash', ['-c', `{ ${script}; } 2>&1`,
     command, text, String(seeds), String(threads)], { encoding: 'utf8' }).trim().split('\n');
   const [seconds, user, system] = (lines.pop() ?? '').split(' ').map(Number);
-  const [names, values] = lines.map((line) => line.split(','));
+  // The earlier build has another name for one measure.
+  const [names, values] = lines.map((line) => line.replaceAll('letters', 'received').split(','));
   const table = Object.fromEntries(names.map((name, column) => [name, values[column]]));
   return { seconds, processor: user + system, table };
 }

@@ -4,7 +4,7 @@
 export const DEFAULT = 'v=1&alg=om&n=4&bad=3&order=a';
 
 /** How every scenario with a program starts. */
-export const PROGRAM = 'v=1&alg=program';
+export const PROGRAM = 'v=1&e=3&alg=program';
 
 /** A client spends twice. Then a program decides which version of each payment counts. */
 export const PROGRAM_AFTER_GOSSIP = 'v=1&alg=gossip&n=7&t=1&adv=honest&produce_count=2&loc=course'

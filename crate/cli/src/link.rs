@@ -49,8 +49,10 @@ pub(crate) fn of_program(path: &str, settings: &[String]) -> io::Result<Option<S
     }
     let named = |error: io::Error| io::Error::new(error.kind(), format!("{path}: {error}"));
     let program = fs::read_to_string(path).map_err(named)?;
-    let nodes = settings.iter().all(|pair| !pair.starts_with("n=")).then_some("n=4".into());
-    let pairs: Vec<String> = settings.iter().cloned().chain(nodes).collect();
+    let given = |key: &str| settings.iter().any(|pair| pair.starts_with(key));
+    let nodes = (!given("n=")).then_some("n=4".into());
+    let rules = (!given("e=")).then(|| format!("e={}", bivouac::ENGINE_VERSION));
+    let pairs: Vec<String> = settings.iter().cloned().chain(nodes).chain(rules).collect();
     let program = program.bytes().fold(String::new(), |text, byte| match byte {
         b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => text + &char::from(byte).to_string(),
         _ => text + &format!("%{byte:02X}"),
@@ -59,7 +61,7 @@ pub(crate) fn of_program(path: &str, settings: &[String]) -> io::Result<Option<S
     let runs_programs = |one: &&Algorithm| one.traits.editable;
     let name = algorithms.find(runs_programs).expect("one algorithm runs programs").name;
     // If the settings name an algorithm, the program runs after it.
-    let key = if settings.iter().any(|pair| pair.starts_with("alg=")) { "then" } else { "alg" };
+    let key = if given("alg=") { "then" } else { "alg" };
     Ok(Some(format!("v=1&{key}={name}&{}&py={program}", pairs.join("&"))))
 }
 

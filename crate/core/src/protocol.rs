@@ -94,7 +94,7 @@ pub(crate) trait Protocol: Sync {
         None
     }
 
-    /// Whether newer rules correct a mistake that changes the run of this scenario.
+    /// Whether rules newer than its own correct a mistake that changes the run of this scenario.
     fn newer_rules_differ(&self, _scenario: &Scenario) -> bool {
         false
     }

@@ -2,7 +2,7 @@
 
 /// The newest version of the engine's rules. A change that alters any digest needs a new version,
 /// and the older rules stay in the code, see `tests/replay.rs`.
-pub const ENGINE_VERSION: u32 = 2;
+pub const ENGINE_VERSION: u32 = 3;
 
 /// A participant: `0..n`.
 pub type NodeId = u32;

@@ -116,7 +116,7 @@ impl Protocol for Lottery {
         let loses =
             network.is_some_and(|it| it.partition.is_some() || it.downtime != Downtime::None);
         let floods = scenario.config::<GossipConfig>().service == Service::Flood;
-        floods && (loses || scenario.network.loss_pm > 0)
+        scenario.rules() < 2 && floods && (loses || scenario.network.loss_pm > 0)
     }
 
     fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {

@@ -118,7 +118,9 @@ impl Protocol for MajorityVote {
     /// By the first rules, a node that keeps its own value in a tie gives it up if others have the
     /// most votes.
     fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
-        scenario.values > 2 && scenario.config::<VotingConfig>().tie == NeighbourTie::Own
+        scenario.rules() < 2
+            && scenario.values > 2
+            && scenario.config::<VotingConfig>().tie == NeighbourTie::Own
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

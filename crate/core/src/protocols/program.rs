@@ -183,6 +183,12 @@ impl Protocol for OwnProgram {
         RunTraits { valid, observer: config.end == End::Agreed, ..ALGORITHM.traits }
     }
 
+    #[cfg(feature = "interpreter")]
+    fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
+        let config: &ProgramConfig = scenario.config();
+        config.counts_to_next_round && config.program.defines("end_round")
+    }
+
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
         Some(&payment_votes::Votes)
     }

@@ -83,7 +83,7 @@ impl Notice {
 
 /// The notices about a run.
 pub(super) fn about_run(scenario: &Scenario) -> Vec<Notice> {
-    let old = scenario.rules() < ENGINE_VERSION && scenario.protocol.newer_rules_differ(scenario);
+    let old = scenario.protocol.newer_rules_differ(scenario);
     let older = old.then_some(Notice::OlderRules { key: "e", newest: ENGINE_VERSION });
     let own = scenario.protocol.notice(scenario);
     let mut notices: Vec<Notice> = own.into_iter().chain(older).collect();

@@ -14,7 +14,7 @@ use crate::trace::Trace;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) const MEASURES: &[Measure] = &[
-    measure("letters", "messages"),
+    measure("received", "messages"),
     measure("bytes", "bytes"),
     measure("payments", "payments"),
     measure("overdraft", "coins"),
@@ -91,7 +91,7 @@ fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
     let all = trace.tallies().iter().flat_map(|tally| loyal().map(|id| tally.handled[id as usize]));
     let (messages, bytes) =
         all.fold((0, 0), |sum: (u64, u64), one| (sum.0 + u64::from(one.0), sum.1 + one.1));
-    measures.insert("letters", messages);
+    measures.insert("received", messages);
     measures.insert("bytes", bytes);
 }
 

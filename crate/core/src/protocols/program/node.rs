@@ -156,7 +156,9 @@ impl Node for ProgramNode {
         if self.outbox.undecided.borrow().is_empty() {
             return;
         }
-        self.outbox.ending = Some(self.outbox.round.max(round));
+        if !self.config.counts_to_next_round {
+            self.outbox.ending = Some(self.outbox.round.max(round));
+        }
         self.outbox.round = self.outbox.round.max(round.saturating_add(1));
         let now = Data::from(u32::from(self.outbox.round));
         if let Some(machine) = &mut self.machine {
