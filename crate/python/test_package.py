@@ -14,6 +14,7 @@ import unittest
 import urllib.request
 import zipfile
 from pathlib import Path
+from xml.etree import ElementTree
 
 import bivouac
 import nbformat
@@ -51,9 +52,31 @@ class ThePackage(unittest.TestCase):
         self.assertEqual(len(blocks), 1)
         exec(blocks[0], {})
 
+    def test_a_program_is_a_text_or_functions(self):
+        def start(me):
+            me.decide(me.input)
+
+        scenario = bivouac.program(start, settings="n=2&inputs=a.b")
+        text = "def start(me):\n    me.decide(me.input)\n"
+        self.assertEqual(scenario, bivouac.program(text, settings="n=2&inputs=a.b"))
+        self.assertEqual(bivouac.run(scenario).decisions, ["a", "b"])
+        self.assertEqual(bivouac.sweep(scenario, seeds=5).agreed.tolist(), [0])
+        self.assertIsNotNone(bivouac.search(scenario)["scenario"])
+        after = bivouac.run(bivouac.program(start, settings="alg=gossip&n=7&produce_count=1"))
+        [payment] = after.report["instances"]
+        self.assertEqual(payment["decisions"], payment["inputs"])
+
+    def test_without_javascript_a_scene_is_a_picture(self):
+        data, _ = bivouac.Scene("v=1&alg=om&n=3&t=1")._repr_mimebundle_()
+        heading, _, *nodes = ElementTree.fromstring(data["image/svg+xml"]).itertext()
+        self.assertIn("validity violated", heading)
+        self.assertEqual(nodes, ["–", "0", "R", "1", "A", "2: faulty"])
+
     def test_a_refusal_says_what_is_allowed(self):
         with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 4"):
             bivouac.run("v=1&alg=om&n=4&t=9")
+        with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 3"):
+            bivouac.Scene("v=1&alg=om&n=4", selection=4)
 
 
 class TheZipOfTheSite(unittest.TestCase):
@@ -83,8 +106,8 @@ class InJupyterLab(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        cells = ["import bivouac\nscene = bivouac.Scene('v=1&alg=om&n=7&t=2')\nscene",
-                 "print(scene.result.verdict['agreement'], scene.t > 0)"]
+        cells = ["import bivouac\nscene = bivouac.Scene('v=1&alg=om&n=7&t=2', selection=3)\nscene",
+                 "print(scene.result.verdict['agreement'], scene.t > 0, scene.selection)"]
         notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(cell) for cell in cells])
         notebook.metadata.kernelspec = {"name": "python3", "display_name": "Python 3"}
         nbformat.write(notebook, Path(folder.name) / "scene.ipynb")
@@ -120,7 +143,7 @@ class InJupyterLab(unittest.TestCase):
             second.locator(".cm-content").click()
             page.keyboard.press("Shift+Enter")
             second.locator(".jp-OutputArea-output").wait_for()
-            self.assertEqual(second.locator(".jp-OutputArea-output").inner_text().strip(), "held True")
+            self.assertEqual(second.locator(".jp-OutputArea-output").inner_text().strip(), "held True 3")
             browser.close()
 
 

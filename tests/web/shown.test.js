@@ -10,6 +10,7 @@ import { commandsFor } from '../../www/embed/commands.js';
 import { playInView } from '../../www/embed/shown.js';
 import { watchSharpness } from '../../www/ui/canvas-view.js';
 import { settle } from './controlled-workers.js';
+import { storeAt } from './store.js';
 
 /** @import { State } from '../../www/app/state.js' */
 
@@ -54,6 +55,16 @@ test('a command right after the frame is ready waits for the first run', async (
   store.dispatch(READY);
   assert.equal((await answer).ok, true);
   assert.equal(store.state().playing, true);
+});
+
+test('a frame selects a node that exists, and refuses others', async () => {
+  const shown = storeAt('v=1&alg=om&n=4', 0);
+  const store = { ...storeWith(shown.state()), run: shown.run };
+  const commands = commandsFor(/** @type {any} */ ({ store }));
+  const select = (/** @type {number} */ node) =>
+    commands.select({ ns: 'bivouac', v: 1, id: 1, type: 'select', node });
+  assert.equal((await select(3)).value.selection, 3);
+  assert.match((await select(4)).problem?.message ?? '', /4.*0–3/);
 });
 
 test('a picture is drawn again each time the page moves to a sharper screen', () => {

@@ -36,12 +36,16 @@ const SNAPSHOT_SIZE = { width: 1200, height: 760 };
 const done = (value = null) => ({ ok: true, value, problem: null });
 /** @param {Problem} problem @returns {Answer} */
 const failed = (problem) => ({ ok: false, value: null, problem });
+/** @param {string} key @param {string} got @param {string} allowed @returns {Answer} */
+const refused = (key, got, allowed) => failed({ code: 'E_VALUE', key, estimate: null,
+  message: strings.embedFrame.badValue({ key, got, allowed, used: null }) });
 
 /** @param {State} state @param {Run | null} run @returns {Status} */
 export function statusOf(state, run) {
   const { phase, scenario, t, ticks, playing, speed } = state;
   const digest = phase === 'ready' && run ? run.report.digest : null;
-  return { phase, scenario, title: titleOf(state), t, ticks, playing, speed, digest };
+  const selection = state.selection?.kind === 'node' ? state.selection.id : null;
+  return { phase, scenario, title: titleOf(state), t, ticks, playing, speed, selection, digest };
 }
 
 /** @param {Run} run @returns {Outcome} */
@@ -108,11 +112,7 @@ async function snapshot(services, form) {
 
 /** @param {CommandServices} services @param {string} lang @returns {Answer} */
 function setLanguage({ languageMenu: { all, now, change } }, lang) {
-  if (!Object.hasOwn(all, lang)) {
-    const message = strings.embedFrame.badValue(
-      { key: 'lang', got: lang, allowed: Object.keys(all).join(', '), used: null });
-    return failed({ code: 'E_VALUE', key: 'lang', message, estimate: null });
-  }
+  if (!Object.hasOwn(all, lang)) return refused('lang', lang, Object.keys(all).join(', '));
   if (lang !== now) change(lang);
   return done();
 }
@@ -175,6 +175,15 @@ export function commandsFor(services) {
     step: ({ by = 1 }) => running(() =>
       store.dispatch({ type: 'seek', t: stepFrom(store, by) })),
     seek: ({ t }) => running(() => store.dispatch({ type: 'seek', t })),
+    select: async ({ node }) => {
+      await untilReady(store);
+      const n = store.run()?.trace.header.n;
+      if (n && node !== null && (node < 0 || node >= n)) {
+        return refused('node', String(node), `0–${n - 1}`);
+      }
+      return running(() => store.dispatch({ type: 'select',
+        pick: node === null ? null : { kind: 'node', id: node } }));
+    },
     speed: ({ speed }) => {
       store.dispatch({ type: 'speed', speed });
       return status();

@@ -156,6 +156,8 @@ export class BivouacScene extends HTMLElement {
   step(by = 1) { return this.#ask('step', { by }); }
   /** @param {number} t a tick @returns {Promise<Status>} */
   seek(t) { return this.#ask('seek', { t }); }
+  /** @param {number | null} node its id @returns {Promise<Status>} */
+  select(node) { return this.#ask('select', { node }); }
   /** @returns {Promise<Status>} */
   reset() { return this.#ask('reset'); }
   /** @param {number} speed @returns {Promise<Status>} */

@@ -69,7 +69,7 @@ export function tellEvents(store, { tell, setTimer, recovers }) {
   }
 
   return store.subscribe((state, before) => {
-    const keys = /** @type {const} */ (['phase', 'scenario', 't', 'playing', 'speed']);
+    const keys = /** @type {const} */ (['phase', 'scenario', 't', 'playing', 'speed', 'selection']);
     if (keys.some((key) => state[key] !== before[key])) tellState();
     for (const notice of state.notices) {
       if (!before.notices.includes(notice)) tellNotice(notice, tell, recovers);

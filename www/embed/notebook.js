@@ -50,11 +50,12 @@ function follow(scene, model) {
   const commands = {
     scenario: (scenario) => scene.load(scenario),
     t: (t) => scene.seek(t),
+    selection: (node) => scene.select(node),
     playing: (playing) => (playing ? scene.play() : scene.pause()),
   };
-  /** The last state of the frame. If Python sets the same value, no command is needed. @type {any}
-   * */
-  let told = {};
+  /** The last state of the frame. If Python sets the same value, no command is needed.
+   * @type {any} */
+  let told = { scenario: model.get('scenario'), t: 0, selection: null, playing: false };
   scene.addEventListener('bivouac-state', (event) => {
     told = /** @type {CustomEvent} */ (event).detail;
     for (const name of Object.keys(commands)) model.set(name, told[name]);
@@ -66,6 +67,7 @@ function follow(scene, model) {
       // Python checks a scenario before it sends it. The frame itself shows other errors.
       if (value !== told[name]) command(value).catch(() => {});
     };
+    hear();
     model.on(`change:${name}`, hear);
     return () => model.off(`change:${name}`, hear);
   });

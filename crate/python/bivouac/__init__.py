@@ -5,6 +5,7 @@ run here, on the command line and on the page.
 """
 
 from ._command import BivouacError, Run, describe, run, search, sweep
+from ._program import program
 from ._scene import Scene
 
-__all__ = ["BivouacError", "Run", "Scene", "describe", "run", "search", "sweep"]
+__all__ = ["BivouacError", "Run", "Scene", "describe", "program", "run", "search", "sweep"]

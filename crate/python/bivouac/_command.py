@@ -18,7 +18,7 @@ class BivouacError(ValueError):
     """A scenario, or a setting of a sweep, that is refused. The text says what would be allowed."""
 
 
-def _program():
+def _executable():
     """The command beside this package, or the one on the path."""
     name = "bivouac.exe" if os.name == "nt" else "bivouac"
     schemes = [sysconfig.get_default_scheme(), sysconfig.get_preferred_scheme("user")]
@@ -32,7 +32,7 @@ def _program():
 
 def _call(*words):
     """What the command prints on standard output, as bytes."""
-    done = subprocess.run([_program(), *words], capture_output=True, check=False)
+    done = subprocess.run([_executable(), *words], capture_output=True, check=False)
     if done.returncode:
         reason = done.stderr.decode(errors="replace").strip()
         raise BivouacError(reason.removeprefix("bivouac: "))

@@ -6,7 +6,8 @@ from pathlib import Path
 import anywidget
 import traitlets
 
-from ._command import run
+from ._command import BivouacError, run
+from ._picture import picture
 
 _PARTS = Path(__file__).parent / "pkg"
 
@@ -19,14 +20,16 @@ def _page():
 class Scene(anywidget.AnyWidget):
     """Plays a scenario, with the controls of the page.
 
-    `scenario`, `t` (the moment, in ticks) and `playing` follow what the reader does, and can be set. The other
-    settings hold for scenes that are shown later; docs/embedding.md explains their values.
+    `scenario`, `t` (the moment, in ticks), `selection` (the id of a node, or None) and `playing` follow what
+    the reader does, and can be set. The other settings hold for scenes that are shown later;
+    docs/embedding.md explains their values.
     """
 
     _esm = _PARTS / "notebook.js"
 
     scenario = traitlets.Unicode().tag(sync=True)
     t = traitlets.Int(0).tag(sync=True)
+    selection = traitlets.Int(None, allow_none=True).tag(sync=True)
     playing = traitlets.Bool(False).tag(sync=True)
     controls = traitlets.Enum(["full", "basic", "none"], "basic").tag(sync=True)
     view = traitlets.Unicode("stage").tag(sync=True)
@@ -44,6 +47,13 @@ class Scene(anywidget.AnyWidget):
         run(proposal.value)
         return proposal.value
 
+    @traitlets.validate("selection")
+    def _checked_selection(self, proposal):
+        node = proposal.value
+        if node is not None and not 0 <= node < (count := len(self.result.decisions)):
+            raise BivouacError(f"selection: got {node}; allowed is None or a node from 0 to {count - 1}")
+        return node
+
     @property
     def result(self):
         """The run that is shown: its verdict, decisions and trace."""
@@ -54,10 +64,12 @@ class Scene(anywidget.AnyWidget):
             self.send({"page": _page()})
 
     def _repr_mimebundle_(self, **options):
-        """The widget, and for places without JavaScript the verdict in words."""
+        """The widget, and for places without JavaScript a picture and the verdict in words."""
         bundle = super()._repr_mimebundle_(**options)
-        words = ", ".join(f"{name} {word}" for name, word in self.result.verdict.items())
+        result = self.result
+        words = ", ".join(f"{name} {word}" for name, word in result.verdict.items())
         for data in bundle if isinstance(bundle, tuple) else (bundle,):
             if "text/plain" in data:
                 data["text/plain"] = f"{self.scenario}: {words}"
+                data["image/svg+xml"] = picture(result.report, words.capitalize())
         return bundle
