@@ -374,3 +374,15 @@ fn settings_of_programs_are_refused_where_they_have_no_effect() {
         assert_eq!(preview(&format!("v=1&n=4&{settings}"), Source::Link).errors[0].key, key);
     }
 }
+
+#[test]
+fn a_faulty_peer_with_the_highest_id_gets_the_last_call_of_end_round() {
+    assert!(report("v=1&e=3&alg=program&n=4&bad=3").decisions[3].is_some());
+}
+
+#[test]
+fn the_search_keeps_a_strategy_whose_lies_never_end() {
+    let settings = "n=5&t=1&inputs=a.a.b.b.a&end=agreed&rounds=150";
+    let found = breaking_run(&scenario(&read("tests/program/majority.py"), settings), Goal::Most);
+    assert!(found.expect("a vote without an end").contains("adv=split"));
+}

@@ -64,8 +64,8 @@ fn ben_or_as_a_program_has_the_digest_of_the_built_in_algorithm() {
 }
 
 /// Random generals, traitors, messengers and lies: as settings of a program, and as a scenario of
-/// OM(1). Random numbers about a message follow from its path there, and from its round here. So
-/// each lie is listed, and there is no jitter.
+/// OM(1). In OM, a message's random numbers depend on its path. In a program, they depend on its
+/// round. So each lie is listed, and there is no jitter.
 fn generals(seed: u32, with_silence: bool) -> (String, String) {
     let mut draws = Draws::new(seed.into(), Purpose::Lie, &[]);
     let mut below = |limit: usize| (draws.next_u64() >> 40) as usize % limit;
@@ -100,8 +100,8 @@ fn om_1_as_a_program_has_the_digest_of_the_built_in_algorithm() {
 }
 
 /// A built-in general records that it misses a message, and a program does not. And a program is
-/// not told about rounds once all loyal nodes have decided, so a traitor may never decide. All
-/// other events are the same, and so is the verdict.
+/// not told about later rounds once all loyal nodes have decided, so a traitor may never decide.
+/// All other events are the same, and so is the verdict.
 #[test]
 fn om_1_as_a_program_treats_silence_as_the_built_in_algorithm_does() {
     let program = program("oral-messages");

@@ -67,7 +67,7 @@ test('the sentence about the end has the numbers of the run', () => {
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(networkEnding(crashes), new RegExp(`received ${share} %`));
   assert.match(networkEnding(realIndex(THEN)),
-    /decided with a majority of all peers\. Now they agree on 3 of 3 payments\./);
+    /used a majority of all peers\. Now they agree on 3 of 3 payments\./);
   assert.match(networkEnding(realIndex(LOTTERY)), /honest peers have the same chain of \d+ blocks/);
 });
 

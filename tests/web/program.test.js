@@ -6,6 +6,9 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
+import { stepFrom } from '../../www/app/step.js';
+import { decidedAt } from '../../www/explain/network-verdicts.js';
+import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { errorText } from '../../www/language/core.js';
 import { eventText } from '../../www/ui/events.js';
@@ -108,6 +111,7 @@ test('a commander need not decide, and the others hold no value before they do',
   const heldAfter = (/** @type {number} */ round) =>
     [0, 1, 2].map((node) => run.index.votes?.heldAfter(round, node));
   assert.deepEqual([heldAfter(1), heldAfter(2)], [[1, null, null], [1, 1, 1]]);
+  assert.deepEqual(run.index.votes?.counts(run.report.ticks), [0, 3]);
   assert.ok(log(run).includes('Peer 1 decides B in round 2.'));
   assert.match(plainText(voteEnding(run)), /agree on .*B.* Peer 0 started with B\./);
 });
@@ -118,4 +122,12 @@ test('the log has each printed line once, also if nothing else happens at its mo
   assert.deepEqual(log(run), ['Peer 0 starts with value A. Peer 0 prints “early”.',
     'Peer 1 starts with value B. Peer 1 prints “early”. Peer 0 prints “late”. '
     + 'Peer 1 prints “late”.']);
+});
+
+test('after gossip, what peers only hold is no decision, and a step is one event', () => {
+  const program = encodeURIComponent("def start(me):\n    me.value = 'a'\n    me.broadcast('a')");
+  const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { tab: 'editor' });
+  const run = /** @type {Run} */ (store.run());
+  assert.deepEqual(decidedAt(run, run.report.ticks), { items: 2, agreed: 0, split: 0 });
+  assert.equal(stepFrom(store, -1), run.index.previousTick(run.report.ticks));
 });

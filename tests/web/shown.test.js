@@ -63,7 +63,7 @@ test('a frame selects a node that exists, and refuses others', async () => {
   const commands = commandsFor(/** @type {any} */ ({ store }));
   const select = (/** @type {number} */ node) =>
     commands.select({ ns: 'bivouac', v: 1, id: 1, type: 'select', node });
-  assert.equal((await select(3)).value.selection, 3);
+  assert.equal(/** @type {any} */ (await select(3)).value.selection, 3);
   assert.match((await select(4)).problem?.message ?? '', /4.*0–3/);
 });
 

@@ -21,8 +21,10 @@ export function stepFrom(store, by) {
     known.set(t, sentence);
     return sentence;
   };
-  const isNews = (/** @type {number} */ t) =>
-    t === 0 || t === state.ticks || sentenceAt(t) !== sentenceAt(previousTick(t) ?? 0);
+  // Beside the editor every event of the program is a step, because it runs other lines.
+  const programFrom = state.tab === 'editor' ? run.trace.header.network?.phase ?? 0 : Infinity;
+  const isNews = (/** @type {number} */ t) => t >= programFrom
+    || t === 0 || t === state.ticks || sentenceAt(t) !== sentenceAt(previousTick(t) ?? 0);
   const onward = (/** @type {number} */ t) =>
     (by === 1 ? nextTick(t) ?? state.ticks : previousTick(t) ?? 0);
   const start = startOf(run.trace);

@@ -27,7 +27,7 @@ const NODES_TIMES_RUNS = 1600;
 export const chunkFor = (speed = 'slow', n) =>
   Math.min(Math.max(Math.floor(NODES_TIMES_RUNS / n), 1), RUNS[speed]);
 
-/** Runs one of the runs that did not end again, and asks whether the program of a reader has an
+/** Repeats one unfinished run to find out whether the program that the reader has written has an
  * error. @param {Pool} pool @param {Outcome} outcome @param {AbortSignal} [signal]
  * @returns {Promise<InputError | null>} */
 async function faultIn(pool, { scenario, seeds: { capped } }, signal) {

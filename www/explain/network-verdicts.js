@@ -84,9 +84,13 @@ export function decidedAt(run, t) {
   const net = netOf(run);
   const phase = run.trace.header.network?.phase ?? run.trace.header.ticks;
   const asked = madeBy(run, phase);
+  // What peers hold at the end of a vote that did not finish is no decision.
+  const unfinished = new Set(run.report.instances
+    ?.filter(({ verdict }) => verdict.termination === 'capped').map(({ payment }) => payment));
   const found = { items: asked.length, agreed: 0, split: 0 };
   for (const item of asked) {
-    const seen = net.unanimous(t, item.id) || t >= run.trace.header.ticks;
+    const isOver = t >= run.trace.header.ticks && !unfinished.has(item.id);
+    const seen = net.unanimous(t, item.id) || isOver;
     const settled = (/** @type {number} */ node) =>
       settlementOf(run)?.settled(t, node, item.place)?.value ?? null;
     // With oral messages each peer first decides about each of the others, then about the payment.

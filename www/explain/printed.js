@@ -7,7 +7,8 @@ import { oncePer } from '../trace/memoize.js';
 /** @import { Run } from '../app/store.js' */
 /** @import { Printed } from '../pkg/types.js' */
 
-/** The lines by row: the first row of their peer at their tick, or else the last row up to then. */
+/** Assigns each line to its peer's first row at that tick. If there is none, it uses the last row
+ * up to that tick. */
 export const printedByRow = oncePer((/** @type {Run} */ { trace: { rows }, report }) => {
   /** @type {Map<number, Printed[]>} */
   const byRow = new Map();

@@ -83,7 +83,7 @@ function event(run, t, span, hideTraitors) {
   const { rows, header } = run.trace;
   const told = ['decide', 'unanimous'].map((kind) => header.kinds.indexOf(kind));
   const end = upperBound(rows.time, t);
-  const { loyal } = votesOf(run);
+  const loyal = votesOf(run).deciders;
   for (let row = end - 1; row >= 0 && rows.time[row] > t - span; row--) {
     if (!told.includes(rows.kind[row])) continue;
     if (header.bad.includes(rows.node[row])) continue;

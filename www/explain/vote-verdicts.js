@@ -19,7 +19,7 @@ export function observed({ report, index }) {
  */
 function outcomes(run, t) {
   const votes = /** @type {NonNullable<Run['index']['votes']>} */ (run.index.votes);
-  if (!observed(run)) return votes.loyal.map((id) => run.index.decision(t, id));
+  if (!observed(run)) return votes.deciders.map((id) => run.index.decision(t, id));
   const seen = run.index.milestones().find(({ kind }) => kind === 'first-unanimous');
   const over = seen !== undefined && seen.t <= t;
   return votes.loyal.map((id) => (over ? votes.held(t, id) : null));

@@ -1,6 +1,6 @@
 # PBFT for one decision: Castro, Liskov, "Practical Byzantine Fault Tolerance", 1999.
 # If n > 3f, f peers that lie cannot make two honest peers decide differently, however long messages
-# take. Each view has another primary, which proposes a value. That of view 0 is peer 0.
+# take. Each view has another primary, which proposes a value. Peer 0 is the first.
 
 VIEWS = 8
 

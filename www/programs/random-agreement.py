@@ -17,7 +17,7 @@ def end_round(me, round):
         # Propose the value that most peers have, or none.
         me.broadcast(best if many else None)
         return
-    # One honest peer has proposed it, or nobody knows: then the coin chooses.
+    # Take a value that more than f peers proposed. Otherwise toss a coin.
     me.value = best if count > me.f else me.toss()
     if many:
         me.decide(me.value)

@@ -14,7 +14,7 @@ def receive(me, message):
     if message.signers[:1] != [0] or message.value in me.orders:
         return
     me.orders.append(message.value)
-    # With m + 1 signatures, a honest peer has signed it, too, and has told all others.
+    # With m + 1 signatures, an honest peer has signed it, too, and has told all others.
     if len(message.signers) <= me.f:
         signed = me.sign(message)
         for other in me.neighbours:
@@ -22,5 +22,5 @@ def receive(me, message):
                 me.send(other, signed)
 
 def end_round(me, round):
-    # No more messages can come. Two orders prove that peer 0 lies, and so does none.
+    # No more messages can come. If two orders arrived, or none, peer 0 is faulty.
     me.decide(me.orders[0] if len(me.orders) == 1 else me.values[0])

@@ -11,7 +11,8 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
  * @typedef {Object} VoteHistory
  * @property {number} peers           ids from here on are clients
  * @property {boolean} complete        whether every peer can reach every other
- * @property {number[]} loyal         the honest peers, without one that gives an order
+ * @property {number[]} loyal         the honest peers
+ * @property {number[]} deciders      those of them that have to decide: all but a commander
  * @property {number} rounds          the number of rounds
  * @property {Band[]} bands           the period of each round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
@@ -64,8 +65,9 @@ export function voteHistory(trace, kinds) {
   const bad = new Set(header.bad);
   const peers = header.n - header.clients;
   const hasOrder = header.traits.valid === 'order';
-  const loyal = Array.from({ length: peers }, (_, id) => id)
-    .filter((id) => !bad.has(id) && !(hasOrder && id === 0));
+  const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
+  // In the ring of six, peer 3 is a copy of peer 0.
+  const commanders = !hasOrder ? [] : header.scenario.includes('&copies=2') ? [0, 3] : [0];
   const ends = endsOf(trace, kinds);
   const { holds, rounds } = hasOrder ? ofLieutenants(trace, kinds, ends)
     : { holds: kinds.rows('hold'), rounds: rows.round };
@@ -74,14 +76,15 @@ export function voteHistory(trace, kinds) {
     /** @type {number} */ node) => {
     const end = upperBoundBy(items, key, limit, start[node], start[node + 1]);
     if (end > start[node]) return rows.value[items[end - 1]];
-    return hasOrder && node === 0 ? header.inputs[0] : null;
+    return commanders.includes(node) ? header.inputs[node] : null;
   };
-  const steps = stepsOf(trace, holds, new Set(loyal));
+  const steps = stepsOf(trace, holds, new Set(loyal), commanders);
   const width = header.values.length;
   // What the messages of a reader's own program mean, only the program knows.
   const phases = header.traits.proposals && !header.traits.editable ? 2 : 1;
   return {
     peers, loyal, steps, phases, rounds: ends.length - 1,
+    deciders: loyal.filter((id) => !commanders.includes(id)),
     complete: header.complete,
     about: (id) => (header.traits.relays && trace.messages.round[id] > 1
       ? trace.messages.phase[id] - 1 : null),
@@ -156,9 +159,10 @@ function bandsOf(ends, ticks) {
  * @param {Trace} trace
  * @param {Uint32Array} holds  rows
  * @param {Set<number>} counted
+ * @param {number[]} commanders  they hold their inputs without a row
  * @returns {Steps}
  */
-function stepsOf({ header, rows }, holds, counted) {
+function stepsOf({ header, rows }, holds, counted, commanders) {
   const width = header.values.length;
   const now = new Map();
   const counts = new Uint32Array(width);
@@ -166,19 +170,18 @@ function stepsOf({ header, rows }, holds, counted) {
   const times = [];
   /** @type {Uint32Array[]} */
   const states = [];
-  for (const row of holds) {
-    const node = rows.node[row];
-    if (!counted.has(node)) continue;
+  /** @param {number} t @param {number} node @param {number} value */
+  const hold = (t, node, value) => {
+    if (!counted.has(node)) return;
     const before = now.get(node);
     if (before !== undefined) counts[before]--;
-    counts[rows.value[row]]++;
-    now.set(node, rows.value[row]);
-    if (times.at(-1) === rows.time[row]) states[states.length - 1] = counts.slice();
-    else {
-      times.push(rows.time[row]);
-      states.push(counts.slice());
-    }
-  }
+    counts[value]++;
+    now.set(node, value);
+    if (times.at(-1) !== t) times.push(t);
+    states[times.length - 1] = counts.slice();
+  };
+  for (const node of commanders) hold(0, node, header.inputs[node]);
+  for (const row of holds) hold(rows.time[row], rows.node[row], rows.value[row]);
   const all = new Uint32Array(states.length * width);
   states.forEach((state, i) => all.set(state, i * width));
   return { times: Float64Array.from(times), counts: all };

@@ -6,13 +6,18 @@ import { errorText } from '../language/core.js';
 import { strings } from '../language/strings.js';
 import { labelOf, optionName } from './fields.js';
 
-/** @import { InputError, RunTraits } from '../pkg/types.js' */
+/** @import { InputError, Valid } from '../pkg/types.js' */
 
 const words = strings.sweepDialog;
 
-/** @param {RunTraits} traits @param {string} adv what the faulty did */
-export const behaviourLine = (traits, adv) => html`<p class="small" data-behaviour=${adv}><b>${
-  labelOf({ traits }, 'adv')}: ${optionName({ traits }, 'adv', adv)}.</b> ${words.others}</p>`;
+/** @param {Valid} valid @param {string} adv what the faulty did */
+export function behaviourLine(valid, adv) {
+  const { then = 'none', then_adv: later = '' } = valid.values;
+  const said = (/** @type {string} */ key, /** @type {string} */ value) =>
+    `${labelOf(valid, key)}: ${optionName(valid, key, value)}.`;
+  return html`<p class="small" data-behaviour=${adv}><b>${said('adv', adv)}${
+    then === 'none' ? '' : ` ${said('then_adv', later)}`}</b> ${words.others}</p>`;
+}
 
 /** @param {{ [key: string]: string }} settings of the runs */
 export const fewHonest = ({ n, t }) => (words.few[Number(n) - Number(t)]

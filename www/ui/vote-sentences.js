@@ -83,12 +83,12 @@ function unfinished({ report, trace, index }, counts) {
   if (period === 1) return words.endStill(since, counts);
   if (period !== undefined) return words.endCycle(period, since, counts);
   if (trace.header.traits.observer) return words.endCapped(report.rounds, counts);
-  const loyal = index.votes?.loyal ?? [];
+  const loyal = index.votes?.deciders ?? [];
   const open = loyal.filter((id) => report.decisions[id] === null).length;
   return words.endOpen(open, loyal.length, counts);
 }
 
-/** What a decision must agree with, if it is not valid. @param {Run} run @returns {string} */
+/** Says which values the peers started with. @param {Run} run @returns {string} */
 export function startSentence(run) {
   const { header } = run.trace;
   return ['sender', 'order'].includes(paramOf(header.scenario, 'promise') ?? '')
@@ -112,7 +112,7 @@ function judged(run, letter) {
 /** @param {Run} run @returns {string} how it ended */
 export function voteEnding(run) {
   const { trace, index, report } = run;
-  const loyal = index.votes?.loyal ?? [];
+  const loyal = index.votes?.deciders ?? [];
   if (loyal.length === 0) return words.endNobody;
   const counts = words.held(holdings(run, trace.header.ticks));
   const { lost_rounds: lost = 0, wrong_stops: wrong = 0 } = report.measures;

@@ -38,7 +38,7 @@ pub(crate) trait Protocol: Sync {
     fn algorithm(&self) -> &'static Algorithm;
 
     /// Its parameters, beside those that every scenario has. `n` must be among them. Their order
-    /// does not matter.
+    /// does not matter. Nodes have inputs only with `groups::INPUTS`, and lie only with `adv`.
     fn params(&self) -> Vec<Param>;
 
     /// Reads its parameters. A value that the table allows, but the participants do not, is
@@ -51,7 +51,7 @@ pub(crate) trait Protocol: Sync {
     /// Sets up a run, its first messages in the queue.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
 
-    // What follows has a default that is right for a simple vote.
+    // The other methods have defaults.
 
     /// Its name in a scenario's text.
     fn name(&self) -> &'static str {
@@ -79,9 +79,9 @@ pub(crate) trait Protocol: Sync {
         None
     }
 
-    /// The node that does not have to decide, where there is one.
-    fn need_not_decide(&self, scenario: &Scenario) -> Option<NodeId> {
-        self.command(scenario).filter(|command| !command.decides).map(|command| command.commander)
+    /// Whether a node has to decide if it is loyal.
+    fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
+        self.command(scenario).is_none_or(|command| command.decides || command.commander != node)
     }
 
     /// The conditions under which the protocol keeps its promise.
@@ -94,7 +94,7 @@ pub(crate) trait Protocol: Sync {
         None
     }
 
-    /// Whether rules newer than its own correct a mistake that changes the run of this scenario.
+    /// Whether this scenario runs differently with a newer version of the rules.
     fn newer_rules_differ(&self, _scenario: &Scenario) -> bool {
         false
     }

@@ -1,4 +1,4 @@
-//! The list of protocols. To add one, write its folder and one line here.
+//! The list of protocols. To add one, declare its module here and put it into the list.
 
 pub mod benor;
 pub mod consistency;

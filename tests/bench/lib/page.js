@@ -70,7 +70,7 @@ ${rows.flatMap(({ say, measured, unit }) =>
 
 \`cargo xtask bench\` measures all of this and writes this page. "The earlier build" is commit
 e02f147 of 26 November 2026. What is compared takes turns, so that a busy machine slows both.
-The time is the median, or that of 95 of 100 (p95). ${met} of ${rows.length} goals are met.
+Times are medians; p95 marks the 95th percentile. ${met} of ${rows.length} goals are met.
 
 | what | measured | goal | |
 |---|---|---|---|

@@ -135,7 +135,8 @@ export const pages = {
     aims: 'Was es garantieren soll',
     promises: [
       `[agreement:Übereinstimmung]: ${PEERS.agreement}`,
-      `[validity:Gültigkeit]: ${PEERS.benor} Die Einstellungen bieten andere Regeln an.`,
+      '[validity:Gültigkeit]: Die ehrlichen Peers entscheiden sich für einen erlaubten Wert. Das '
+      + 'Urteil unter der Animation erklärt die Regel dieses Laufs.',
       `[termination:Terminierung]: ${PEERS.termination}`,
       'Diese Seite beurteilt, ob ein Lauf das einhält. Sie kann nicht beweisen, dass es jeder Lauf '
         + 'tut.',

@@ -6,9 +6,9 @@ import { number, plural } from './format.js';
 const perCent = (share) => `${number(Math.round(share * 1000) / 10)}\u00a0%`;
 
 export const methodsDialog = Object.freeze({
-  title: 'Fünf Wege zu einer Entscheidung',
+  title: 'Wege zu einer Entscheidung',
   intro: 'Nach dem Gossip haben die Peers verschiedene Versionen einiger Zahlungen. Hier kannst du '
-    + 'fünf Algorithmen vergleichen, die entscheiden, welche Version zählt. Alle beginnen mit '
+    + 'Algorithmen vergleichen, die entscheiden, welche Version zählt. Alle beginnen mit '
     + 'denselben Versionen.',
   notHere: 'Öffne zuerst ein Gossip-Szenario. In diesem gibt es keine Zahlungen, über die man '
     + 'entscheiden könnte.',
@@ -24,6 +24,7 @@ export const methodsDialog = Object.freeze({
   way: /** @type {Record<string, string>} */ ({
     majority: 'Mehrheit aller Peers', neighbours: 'Mehrheit der Nachbarn',
     benor: 'Ben-Or-Algorithmus', om: 'Mündliche Nachrichten (OM)', lottery: 'Blockchain',
+    program: 'Dein eigener Algorithmus',
   }),
   open: (/** @type {string} */ way) => `Einen Lauf zeigen mit: ${way}`,
   ofAll: (/** @type {number} */ count, /** @type {number} */ all) =>

@@ -26,7 +26,7 @@ export const exportDialog = {
     table: 'Die gezeigte Tabelle', stores: 'Die Zahlungen zweier Peers', items: 'Alle Zahlungen',
     settled: 'Die Entscheidung über jede Zahlung', blocks: 'Alle Blöcke',
     book: 'Die Zahlungen des Händlers', map: 'Die Karte', sweep: 'Die Ergebnisse vieler Läufe',
-    methods: 'Der Vergleich von fünf Wegen zu einer Entscheidung',
+    methods: 'Der Vergleich von Wegen zu einer Entscheidung',
     rows: 'Alle Ereignisse', messages: 'Alle Nachrichten', log: 'Das Protokoll',
     trace: 'Der aufgezeichnete Lauf (binär)', scenario: 'Das Szenario',
   },

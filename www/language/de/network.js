@@ -120,7 +120,7 @@ export const network = Object.freeze({
     : `Die ehrlichen Peers haben ${percent(cells, all)} der Zahlungen bekommen. Sie waren sich `
       + `bei ${number(unanimous)} von ${plural(count, 'Zahlung', 'Zahlungen')} einig.`),
   /** @param {string} then @param {number} agreed @param {number} count */
-  endThen: (then, agreed, count) => ` Dann haben sie entschieden (${THEN[then] ?? then}). Jetzt `
+  endThen: (then, agreed, count) => ` Dann haben sie abgestimmt (${THEN[then] ?? then}). Jetzt `
     + `sind sie sich bei ${number(agreed)} von ${plural(count, 'Zahlung', 'Zahlungen')} einig.`,
   /** @param {number} same @param {number} all @param {number} height */
   endLottery: (same, all, height) => `${same === all ? `Alle ${number(all)}`

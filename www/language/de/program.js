@@ -37,14 +37,15 @@ export const program = {
   afterGossip: 'Über eine doppelte Zahlung entscheiden lassen',
   withoutGossip: 'Ohne Gossip ausführen',
   payments: 'Nach dem Gossip führt jeder Peer das Programm für jede Zahlung ohne Übereinstimmung '
-    + 'einmal aus. me.input ist die Version, die der Peer hält, oder None.',
+    + 'einmal aus. me.input ist die Version, die der Peer hält, oder None. '
+    + 'Jeder Peer muss me.decide aufrufen.',
   prints: (/** @type {string} */ who, /** @type {string} */ text) => `${who} gibt „${text}“ aus.`,
   search: {
     begin: 'Einen Lauf suchen, der scheitert', stop: 'Anhalten', open: 'Diesen Lauf zeigen',
     progress: (/** @type {number} */ tried) => `${plural(tried, 'Lauf', 'Läufe')} versucht.`,
     none: (/** @type {number} */ tried) =>
       `In ${plural(tried, 'Lauf', 'Läufen')} keinen gefunden. Das beweist nicht, dass es keinen `
-        + 'gibt.',
+        + 'gibt. Probiere auch andere fehlerhafte Peers.',
     found: (/** @type {number} */ tried, /** @type {number} */ lies) =>
       `Nach ${plural(tried, 'Lauf', 'Läufen')} gefunden, mit ${plural(lies, 'Lüge', 'Lügen')}.`,
     shown: 'Das ist der gefundene Lauf.',

@@ -121,5 +121,5 @@ export const table = Object.freeze({
     + 'nicht entschieden.',
   endOpen: (/** @type {number} */ left) => `Keine Übereinstimmung: ${
     plural(left, 'Peer hat', 'Peers haben')} sich nicht entschieden.`,
-  compare: 'Fünf Wege zu einer Entscheidung vergleichen',
+  compare: 'Wege zu einer Entscheidung vergleichen',
 });

@@ -85,6 +85,8 @@ export const votes = Object.freeze({
   verdictHelp: { majority: majorityHelp, neighbours: majorityHelp, benor: benorHelp,
     consistency: benorHelp, program: benorHelp },
   promiseHelp,
+  byObserver: ' Hier gilt ein Wert, den alle halten, als ihre Entscheidung.',
+  butCommander: ' Der Befehlshaber muss sich nicht entscheiden.',
   validity: { held: 'Gültigkeit', violated: 'Gültigkeit verletzt', undecided: 'Gültigkeit',
     vacuous: 'Gültigkeit: jeder Wert' },
   termination: { reached: 'Terminierung', capped: 'Terminierung verletzt',
@@ -106,7 +108,7 @@ export const votes = Object.freeze({
     `${peers(n)}, ${bad === 0 ? 'keiner davon' : `davon ${number(bad)}`} fehlerhaft. Die ehrlichen `
     + `Peers beginnen mit ${counts}. Einigen sie sich auf einen Wert?`,
   introductionOfOrder: (/** @type {string} */ value) =>
-    `Peer 0 gibt den Befehl ${value}. Sind sich die anderen einig, und gehorchen sie?`,
+    `Peer 0 ist der Befehlshaber und beginnt mit ${value}. Einigen sich die anderen?`,
   computing: 'Der Lauf wird berechnet…',
   roundLine: (/** @type {number} */ round, /** @type {number} */ all,
     /** @type {number | null} */ phase) => `Runde ${number(round)} von ${number(all)}${

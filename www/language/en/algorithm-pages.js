@@ -133,7 +133,8 @@ export const pages = {
     aims: 'What it should guarantee',
     promises: [
       `[agreement:Agreement]: ${PEERS.agreement}`,
-      `[validity:Validity]: ${PEERS.benor} The settings offer other rules.`,
+      '[validity:Validity]: The honest peers decide a value that is allowed. The verdict below the '
+      + 'animation explains the rule of this run.',
       `[termination:Termination]: ${PEERS.termination}`,
       'This page judges whether a run keeps these promises. It cannot prove that every run does.',
     ],

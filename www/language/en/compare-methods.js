@@ -6,9 +6,9 @@ import { number, plural } from './format.js';
 const perCent = (share) => `${Math.round(share * 1000) / 10}\u00a0%`;
 
 export const methodsDialog = Object.freeze({
-  title: 'Five ways to decide',
+  title: 'Ways to decide',
   intro: 'After gossip the peers have different versions of some payments. Here you can compare '
-    + 'five algorithms that decide which version counts. All of them start with the same versions.',
+    + 'algorithms that decide which version counts. All of them start with the same versions.',
   notHere: 'Open a gossip scenario first. This one has no payments to decide about.',
   runs: 'Runs per algorithm',
   run: 'Compare', stop: 'Stop',
@@ -21,6 +21,7 @@ export const methodsDialog = Object.freeze({
   way: /** @type {Record<string, string>} */ ({
     majority: 'Majority of all peers', neighbours: 'Majority of neighbours',
     benor: 'Ben-Or’s algorithm', om: 'Oral messages (OM)', lottery: 'Blockchain',
+    program: 'Your own algorithm',
   }),
   open: (/** @type {string} */ way) => `Show a run with: ${way}`,
   ofAll: (/** @type {number} */ count, /** @type {number} */ all) =>

@@ -17,14 +17,14 @@ export const exportDialog = {
   take: (form, what) => `${form} of ${what}`,
   data: 'Data',
   dataNote: 'Tables show this moment. Lists of events and messages contain the whole run.',
-  hidden: 'Who lies is hidden, so only pictures can be saved. The data tell who lies.',
+  hidden: 'You can save only pictures, because the data would reveal the traitors.',
   /** @type {Record<string, string>} */
   table: {
     nodes: 'Participants', rounds: 'The value of each peer in each round',
     table: 'The table shown', stores: 'The payments of two peers', items: 'All payments',
     settled: 'The decision about each payment', blocks: 'All blocks',
     book: 'The merchant’s payments', map: 'The map', sweep: 'The results of many runs',
-    methods: 'The comparison of five ways to decide',
+    methods: 'The comparison of ways to decide',
     rows: 'All events', messages: 'All messages', log: 'The log',
     trace: 'The recorded run (binary)', scenario: 'The scenario',
   },

@@ -114,7 +114,7 @@ export const network = Object.freeze({
     : `The honest peers received ${percent(cells, all)} of the payments. They agreed on ${
       number(unanimous)} of ${plural(items, 'payment')}.`),
   /** @param {string} then @param {number} agreed @param {number} items */
-  endThen: (then, agreed, items) => ` Then they decided with ${THEN[then] ?? then}. Now they agree `
+  endThen: (then, agreed, items) => ` Then they used ${THEN[then] ?? then}. Now they agree `
     + `on ${number(agreed)} of ${plural(items, 'payment')}.`,
   /** @param {number} same @param {number} peers @param {number} height */
   endLottery: (same, peers, height) => `${same === peers ? `All ${number(peers)}`

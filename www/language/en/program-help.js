@@ -29,7 +29,8 @@ export const help = {
     } },
     { title: 'What a message has', entries: {
       'message.sender, message.value': 'who sent it, and the value',
-      'message.round, message.phase': 'its round, and its number among those to this peer',
+      'message.round, message.phase': 'its round, and its phase: 1 for the sender’s first message '
+        + 'to this peer in the round, 2 for the second',
       'message.about': "or any other name: what you sent with it, as in me.send(2, 'a', about=1)",
     } },
   ],

@@ -34,13 +34,14 @@ export const program = {
   failing: 'With settings that break it',
   afterGossip: 'Let it decide about a double spend', withoutGossip: 'Run it without gossip',
   payments: 'After gossip, each peer runs the program once for each payment without agreement. '
-    + 'me.input is the version that the peer holds, or None.',
+    + 'me.input is the version that the peer holds, or None. Each peer must call me.decide.',
   prints: (/** @type {string} */ who, /** @type {string} */ text) => `${who} prints “${text}”.`,
   search: {
     begin: 'Find a run that breaks it', stop: 'Stop', open: 'Show this run',
     progress: (/** @type {number} */ tried) => `${plural(tried, 'run')} tried.`,
     none: (/** @type {number} */ tried) =>
-      `None found in ${plural(tried, 'run')}. This does not prove that there is none.`,
+      `None found in ${plural(tried, 'run')}. This does not prove that there is none. `
+        + 'Try other faulty peers, too.',
     found: (/** @type {number} */ tried, /** @type {number} */ lies) =>
       `Found after ${plural(tried, 'run')}, with ${plural(lies, 'lie')}.`,
     shown: 'This is the run that was found.',

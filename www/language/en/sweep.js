@@ -39,7 +39,7 @@ export const sweepDialog = {
   share: (share) => (share ? perCent(share.share) : perCent(0)),
   /** @param {number} of how many runs could be judged */
   judged: (of) => `of ${plural(of, 'run')}`,
-  note: 'In some runs validity promises nothing. Such runs do not count for it.',
+  note: 'Validity is counted only in the runs where it applies.',
   /** How many are honest, where there are too few to disagree. */
   few: ['nobody is honest', 'only one is honest'],
   others: 'If they do something else, the results can be worse.',

@@ -114,5 +114,5 @@ export const table = Object.freeze({
   open: (/** @type {number} */ left) => `${plural(left, 'peer')} ${
     left === 1 ? 'has' : 'have'} not decided yet.`,
   endOpen: (/** @type {number} */ left) => `No agreement: ${plural(left, 'peer')} did not decide.`,
-  compare: 'Compare five ways to decide',
+  compare: 'Compare ways to decide',
 });

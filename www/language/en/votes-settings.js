@@ -36,7 +36,7 @@ export const votesSettings = Object.freeze({
       crash: 'crash', silent: 'stay silent', scripted: 'say what the list says',
       cell: 'as in the notebook' },
     promise: { unanimous: 'the value that all start with', sender: 'the value of peer 0',
-      order: 'the order of peer 0', commit: 'a only if all start with a' },
+      order: 'the order of peer 0', commit: 'A only if all start with A' },
     end: { decided: 'when all have decided', quiet: 'when nothing is left to do',
       agreed: 'when all hold one value' },
     messengers: { none: 'none', own: 'one per peer', each: 'one per message' },

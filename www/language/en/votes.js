@@ -91,6 +91,8 @@ export const votes = Object.freeze({
   verdictHelp: { majority: majorityHelp, neighbours: majorityHelp, benor: benorHelp,
     consistency: benorHelp, program: benorHelp },
   promiseHelp,
+  byObserver: ' Here a value that all of them hold counts as their decision.',
+  butCommander: ' The commander does not have to decide.',
   validity: { held: 'Validity', violated: 'Validity broken', undecided: 'Validity',
     vacuous: 'Validity: any value' },
   termination: { reached: 'Termination', capped: 'Termination broken', undecided: 'Termination' },
@@ -111,7 +113,7 @@ export const votes = Object.freeze({
     `${plural(n, 'peer')}, ${bad === 0 ? 'none' : number(bad)} of them faulty. The honest peers `
     + `start with ${counts}. Watch whether they agree on one value.`,
   introductionOfOrder: (/** @type {string} */ value) =>
-    `Peer 0 gives the order ${value}. Watch whether the others agree and obey.`,
+    `Peer 0 is the commander and starts with ${value}. Watch whether the others agree.`,
   computing: 'The run is being computed…',
   roundLine: (/** @type {number} */ round, /** @type {number} */ rounds,
     /** @type {number | null} */ phase) => `Round ${number(round)} of ${number(rounds)}${

@@ -1,7 +1,7 @@
 // The dialog that compares the algorithms that can decide between versions after gossip.
 
 import { html } from 'lit';
-import { condition, refusalOf } from '../cost.js';
+import { conditionList, refusalOf } from '../cost.js';
 import {
   METHOD_RUNS_MAX, methodsOf, methodText, settledOf, withoutMethod,
 } from '../../commands/methods.js';
@@ -43,14 +43,13 @@ function outcome({ preview }, row) {
 function line(way, { scenario, description }, { openRun }) {
   const { then, preview, outcome: row } = way;
   const name = words.way[then] ?? then;
-  const conditions = preview?.valid?.conditions ?? [];
   const open = () => openRun(methodText(scenario, then, description));
   return html`<tr data-method=${then}><th scope="row"><button class="plain link"
     aria-label=${words.open(name)} @click=${open}>${name}</button></th>
     ${row && row.runs > 0 ? outcome(way, row) : html`<td colspan="5">${
       row || !preview?.ok ? `${words.refused}: ${refusalOf(preview)}` : '…'}</td>`}</tr>
-    <tr class="method-conditions"><td colspan="6"><ul class="conditions">${conditions.map(
-      condition)}</ul>${
+    <tr class="method-conditions"><td colspan="6">${
+      preview?.valid && conditionList(preview.valid)}${
       words.sure[then] ?? null}</td></tr>`;
 }
 

@@ -161,7 +161,7 @@ function quoteList(texts, copy) {
  * @param {() => void} redraw
  */
 export function exportDialog(store, services, redraw) {
-  /** Without them the lists would grow under the pointer. @type {Modules | null} */
+  /** The dialog waits for these, so no button moves later. @type {Modules | null} */
   let views = null;
   /** What was done last; `text` is what could not be copied.
    * @type {{ text: string, status: string | null }} */

@@ -89,15 +89,15 @@ function table({ rows, text, commander }, { openRun }) {
 /** What the faulty do in all runs. @param {State} state @param {(adv: string) => void} choose */
 function behaviour(state, choose) {
   const { choices, now } = behaviourOf(state, sweepText(state));
-  const traits = state.preview?.valid?.traits;
-  if (!traits || choices.length === 0) return { field: null, line: null };
+  const valid = state.preview?.valid;
+  if (!valid || choices.length === 0) return { field: null, line: null };
   return {
-    field: html`<label>${labelOf({ traits }, 'adv')}<select class="field" name="adv"
+    field: html`<label>${labelOf(valid, 'adv')}<select class="field" name="adv"
       ?disabled=${state.sweep.phase === 'running'}
       @change=${(/** @type {Event} */ event) => choose(valueIn(event))}>
       ${choices.map((one) => html`<option value=${one} .selected=${one === now}>${
-        optionName({ traits }, 'adv', one)}</option>`)}</select></label>`,
-    line: behaviourLine(traits, now),
+        optionName(valid, 'adv', one)}</option>`)}</select></label>`,
+    line: behaviourLine(valid, now),
   };
 }
 

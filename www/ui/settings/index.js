@@ -27,7 +27,8 @@ import { strings } from '../../language/strings.js';
 
 /** The field that holds the whole text; no parameter has such a key. */
 const TEXT = '';
-/** With each value of these keys, the core refuses the settings of their other values. */
+/** When one of these keys changes, the settings for its old value are removed. The core would
+ * refuse them. */
 const EXCLUSIVE = ['then', 'promise'];
 const BOXES_MAX = 30;
 /** The longest name that fits into a box. */

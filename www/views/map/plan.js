@@ -51,7 +51,7 @@ const FIRST = {
  * lies of a scenario */
 export const triesLies = ({ analyses }) => analyses.includes('judge');
 
-/** The values with n among them, unless n is larger than all of them and its runs take long.
+/** Adds n to the sizes, unless n is larger than all of them. Such runs could take too long.
  * @param {string} values @param {number} n */
 function including(values, n) {
   const sizes = (readValues(values) ?? []).map(Number);

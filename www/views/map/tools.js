@@ -98,7 +98,7 @@ function aboutRuns(state, plan) {
   const fault = cells[at]?.fault;
   const varies = [plan.across.key, plan.down.key].includes('adv');
   return html`${varies ? nothing
-    : behaviourLine(preview.valid.traits, behaviourOf(state, plan.base).now)}${
+    : behaviourLine(preview.valid, behaviourOf(state, plan.base).now)}${
     fault ? programFault(cellsOf(plan)[at], fault) : nothing}`;
 }
 

@@ -53,13 +53,15 @@ export function verdicts(state, run) {
   const help = peers ? votes.verdictHelp[valid?.algorithm ?? ''] : texts.verdictHelp;
   const validityHelp = valid?.traits.editable ? votes.promiseHelp[valid.values.promise]
     : help.validity;
+  const exception = valid?.traits.observer ? votes.byObserver
+    : peers && valid?.traits.valid === 'order' ? votes.butCommander : '';
   const start = run && peers && validity === 'violated' ? plainText(startSentence(run)) : '';
   return html`<ul class="verdicts" aria-label=${strings.verdicts}>
     ${verdictItem('agreement', agreement, texts.agreement[agreement], help.agreement[agreement])}
     ${verdictItem('validity', validity, (peers ? votes : texts).validity[validity],
       validityHelp[validity] + start)}
     ${verdictItem('termination', termination, (peers ? votes : texts).termination[termination],
-      help.termination[termination])}
+      help.termination[termination] + exception)}
   </ul>`;
 }
 

@@ -46,8 +46,8 @@ pub enum Termination {
 
 /// The loyal participants that have to decide: a commander does only if he waits for receipts.
 pub fn deciders(scenario: &Scenario) -> impl Iterator<Item = NodeId> + '_ {
-    let exempt = scenario.protocol.need_not_decide(scenario);
-    (0..scenario.n).filter(move |&node| scenario.loyal(node) && Some(node) != exempt)
+    (0..scenario.n)
+        .filter(move |&node| scenario.loyal(node) && scenario.protocol.must_decide(scenario, node))
 }
 
 fn decided<'a>(

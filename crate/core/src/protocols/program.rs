@@ -170,8 +170,10 @@ impl Protocol for OwnProgram {
         }
     }
 
-    fn need_not_decide(&self, scenario: &Scenario) -> Option<NodeId> {
-        (scenario.config::<ProgramConfig>().promise == Promise::Order).then_some(SENDER)
+    fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
+        let config: &ProgramConfig = scenario.config();
+        let id = if config.copies == 2 { node % 3 } else { node };
+        config.promise != Promise::Order || id != SENDER
     }
 
     fn traits(&self, scenario: &Scenario) -> RunTraits {
@@ -186,7 +188,7 @@ impl Protocol for OwnProgram {
     #[cfg(feature = "interpreter")]
     fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
         let config: &ProgramConfig = scenario.config();
-        config.counts_to_next_round && config.program.defines("end_round")
+        config.older_rules && config.program.defines("end_round")
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {

@@ -23,7 +23,7 @@ pub(crate) struct Queue<E> {
     due: VecDeque<E>,
     /// The later events, by the place and the value of the digit.
     later: Vec<Vec<(Tick, E)>>,
-    /// For each place, one bit for each of these lists that is not empty.
+    /// One bit mask for each wheel. A bit is set if its list has events.
     filled: [u64; DIGITS],
 }
 
@@ -56,8 +56,8 @@ impl<E> Queue<E> {
         Some(self.now)
     }
 
-    /// Goes on to the next tick with events. The others of its list move to lists of later digits,
-    /// in their order.
+    /// Goes on to the next tick with events. Later events of the same list move to finer wheels and
+    /// keep their order.
     fn turn(&mut self) -> Option<()> {
         let Some(place) = self.filled.iter().position(|&lists| lists != 0) else {
             self.now = 0;

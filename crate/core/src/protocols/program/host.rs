@@ -34,7 +34,7 @@ pub(super) struct Outbox {
     pub(super) values: u8,
     /// The round of the messages that it sends.
     pub(super) round: Round,
-    /// The round whose end it is being told about. What it decides then belongs to that round.
+    /// The round for which `end_round` is running. A decision in this call belongs to that round.
     pub(super) ending: Option<Round>,
     /// How many messages of this round each node has got.
     sent: (Round, Vec<u8>),
@@ -49,8 +49,16 @@ pub(super) struct Outbox {
     /// has no inputs, and a decision belongs to no round.
     pub(super) generals: bool,
     pub(super) signatures: Rc<RefCell<Signatures>>,
-    /// The loyal nodes of its instance that still have to decide.
-    pub(super) undecided: Rc<RefCell<Vec<NodeId>>>,
+    pub(super) progress: Rc<RefCell<Progress>>,
+}
+
+/// How far the nodes of an instance are.
+#[derive(Debug)]
+pub(super) struct Progress {
+    /// The loyal nodes that still have to decide.
+    pub(super) undecided: Vec<NodeId>,
+    /// The last round whose end a node was told.
+    pub(super) ended: Round,
 }
 
 impl Outbox {
@@ -59,7 +67,7 @@ impl Outbox {
         neighbours: Vec<NodeId>,
         scenario: &Scenario,
         signatures: &Rc<RefCell<Signatures>>,
-        undecided: &Rc<RefCell<Vec<NodeId>>>,
+        progress: &Rc<RefCell<Progress>>,
     ) -> Self {
         let config: &ProgramConfig = scenario.config();
         let (ids, generals) = (scenario.n / config.copies, config.promise == Promise::Order);
@@ -82,7 +90,7 @@ impl Outbox {
             decided: None,
             generals,
             signatures: signatures.clone(),
-            undecided: undecided.clone(),
+            progress: progress.clone(),
         }
     }
 
@@ -310,7 +318,7 @@ impl NodeHost<'_> {
             }
             None => {
                 self.outbox.decided = Some(value);
-                self.outbox.undecided.borrow_mut().retain(|&node| node != self.outbox.me);
+                self.outbox.progress.borrow_mut().undecided.retain(|&node| node != self.outbox.me);
                 if self.outbox.generals {
                     self.cx.decide(value, 0);
                 } else {

@@ -1,6 +1,6 @@
 //! A node that runs a program.
 
-use super::host::{NodeHost, Outbox, data_of, names_of};
+use super::host::{NodeHost, Outbox, Progress, data_of, names_of};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers};
 use super::{End, ProgramConfig};
@@ -88,10 +88,11 @@ pub(super) fn nodes(
     shared: &Rc<RefCell<Shared>>,
 ) -> Vec<ProgramNode> {
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.bad)));
-    let undecided = Rc::new(RefCell::new(deciders(scenario).collect()));
+    let undecided = deciders(scenario).collect();
+    let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0 }));
     let node = |(id, neighbours)| ProgramNode {
         machine: None,
-        outbox: Outbox::new(id, neighbours, scenario, &signatures, &undecided),
+        outbox: Outbox::new(id, neighbours, scenario, &signatures, &progress),
         config: scenario.config::<ProgramConfig>().clone(),
         payment,
         started: 0,
@@ -151,12 +152,15 @@ impl Node for ProgramNode {
         self.call("wake", vec![Argument::Data(name)], cx);
     }
 
-    /// After the last loyal node has decided, programs are not told about rounds any more.
+    /// After the last loyal node has decided, programs are not told about later rounds.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
-        if self.outbox.undecided.borrow().is_empty() {
+        let mut progress = self.outbox.progress.borrow_mut();
+        if progress.undecided.is_empty() && (round > progress.ended || self.config.older_rules) {
             return;
         }
-        if !self.config.counts_to_next_round {
+        progress.ended = round;
+        drop(progress);
+        if !self.config.older_rules {
             self.outbox.ending = Some(self.outbox.round.max(round));
         }
         self.outbox.round = self.outbox.round.max(round.saturating_add(1));

@@ -36,9 +36,9 @@ pub struct ProgramConfig {
     pub end: End,
     /// How many nodes have the same id: 2 in the ring of Fischer, Lynch and Merritt.
     pub copies: u32,
-    /// Whether what a node decides in `end_round` counts to the next round, as before version 3 of
-    /// the rules. Settings that came with that version never do so.
-    pub counts_to_next_round: bool,
+    /// Whether `end_round` works as before version 3 of the rules: a decision counts to the next
+    /// round, and nodes after the last loyal one miss the last call. Never with newer settings.
+    pub older_rules: bool,
     /// Which calls of the program are recorded. This does not change the run.
     #[cfg(feature = "interpreter")]
     pub(super) watched: Option<super::watch::Watched>,
@@ -134,9 +134,7 @@ pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -
         promise,
         end,
         copies,
-        counts_to_next_round: reader.int("e") < 3
-            && end != End::Agreed
-            && promise != Promise::Order,
+        older_rules: reader.int("e") < 3 && end != End::Agreed && promise != Promise::Order,
         ..basic(reader, participants, "f", "rounds")
     })
 }
@@ -167,7 +165,7 @@ pub(super) fn basic(
         promise: Promise::Unanimous,
         end: End::Decided,
         copies: 1,
-        counts_to_next_round: false,
+        older_rules: false,
     }
 }
 

@@ -10,13 +10,15 @@ use crate::protocol::{ProtocolReport, ProtocolRun};
 use crate::scenario::{Allowed, InputError, Lie, Scenario, Strategy, script_text};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::rng::{Purpose, draw};
-use crate::terms::Value;
+use crate::terms::{Round, Value};
 use crate::trace::{Outcome, Record};
 
 /// The most runs of a search.
 const TRIES_MAX: u64 = 100_000;
 /// The most events of a run. A longer run is not judged.
 const EVENTS_MAX: u32 = 200_000;
+/// Lies that go on after this round are not removed one by one, because that takes too long.
+const ROUNDS_MAX: Round = 100;
 /// How many steps of other searches take as long as a run.
 const STEPS_A_RUN: u64 = 100;
 /// What liars do, in turn.
@@ -86,7 +88,8 @@ impl Search {
         let piece = lies.len().div_ceil(2).max(1);
         let mut found = Found { seed, text, harm, lies, piece, place: 0, done: false };
         // If the lies of the run, listed one by one, do not break the promise, the strategy stays.
-        match self.without(&found, 0, 0) {
+        let is_short = found.lies.iter().all(|lie| lie.key.round() <= ROUNDS_MAX);
+        match self.without(&found, 0, 0).filter(|_| is_short) {
             Some((text, harm)) => (found.text, found.harm) = (text, harm),
             None => found.done = true,
         }

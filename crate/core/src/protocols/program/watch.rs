@@ -49,7 +49,7 @@ impl Recorder {
         }
     }
 
-    /// Keeps what a call did. What a node did at the same tick before belongs to it.
+    /// Records a call. Consecutive calls of one node at the same tick are merged.
     pub(super) fn saw(
         &mut self,
         (node, t): (NodeId, Tick),
@@ -101,8 +101,8 @@ fn recorder(run: &dyn ProtocolRun) -> Option<Ref<'_, Recorder>> {
     Some(Ref::map(node.shared.borrow(), |shared| &shared.recorder))
 }
 
-/// The last call of a node's program up to tick `t`, with what the node did before it at the same
-/// tick; of any node, if none is named.
+/// The last call of a node's program up to tick `t`, merged with its earlier calls at that tick. If
+/// no node is given, all nodes count.
 pub(super) fn last_call(scenario: &Scenario, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
     let mut run = begin(scenario, Watched::Calls(node, t))?;
     while run.engine().now() <= t && !run.advance(64) {}
