@@ -60,7 +60,7 @@ class ThePackage(unittest.TestCase):
         text = "def start(me):\n    me.decide(me.input)\n"
         self.assertEqual(scenario, bivouac.program(text, settings="n=2&inputs=a.b"))
         self.assertEqual(bivouac.run(scenario).decisions, ["a", "b"])
-        self.assertEqual(bivouac.sweep(scenario, seeds=5).agreed.tolist(), [0])
+        self.assertEqual(bivouac.sweep(scenario, seeds=5).disagreed.tolist(), [5])
         self.assertIsNotNone(bivouac.search(scenario)["scenario"])
         after = bivouac.run(bivouac.program(start, settings="alg=gossip&n=7&produce_count=1"))
         [payment] = after.report["instances"]
