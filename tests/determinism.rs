@@ -184,3 +184,11 @@ fn a_refused_estimate_names_settings_that_help() {
         assert!(bivouac::preview(&smaller, Source::File).ok, "{smaller}");
     }
 }
+
+#[test]
+fn no_scenario_of_the_gallery_opens_with_a_notice_about_older_rules() {
+    for (name, text) in gallery() {
+        let notices = serde_json::json!(preview(&text, Source::File).notices).to_string();
+        assert!(!notices.contains("OLDER_RULES"), "{name}");
+    }
+}

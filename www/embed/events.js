@@ -12,7 +12,7 @@ const STATE_MS = 100;
 const BROKEN = ['CRASH', 'SILENT', 'NO_START'];
 /** Codes of notices that do not prevent the run. */
 const MILD = ['UNKNOWN', 'APART', 'GROUPS', 'NO_BLOCKS', 'MOSTLY_CHECKS', 'E_CUT', 'E_DIGEST',
-  'PARAMETER'];
+  'PARAMETER', 'OLDER_RULES'];
 /** Codes of notices that are not sent. */
 const PRIVATE = ['COPIED'];
 
