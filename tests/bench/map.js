@@ -53,7 +53,9 @@ try {
   const times = [];
   for (let i = 0; i < 3; i++) times.push(await fill(now.url, GENERALS));
   within('Map of generals, 1,000 runs of every cell that lies can break', median(times), 'ms', 3000,
-    { say: 'The map of all armies of 3 to 16 generals is complete after {}.' });
+    { why: 'The time depends on the machine. The map also has more cells than in the earlier '
+        + 'build, and all of its code is now compiled for size.',
+      say: 'The map of all armies of 3 to 16 generals is complete after {}.' });
   const { ratio } = await race(() => fill(now.url, AGREEMENT),
     () => fill(before.url, AGREEMENT), 3);
   within('Map of random agreement, against the earlier build', ratio, '×', 0.4,

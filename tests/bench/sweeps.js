@@ -44,7 +44,7 @@ for (const { name, text, seeds, limit, why } of SWEEPS) {
 
 const { processor } = sweep(COMMAND, GENERALS, 10_000_000, 2);
 within('Ten million runs of OM(2) among 7 on two idle cores, by processor time', processor / 2, 's',
-  20, { why: BUSY,
+  20, { why: 'The time depends on the machine. Side by side, the earlier build took as long.',
     say: 'Ten million runs of seven generals take the command {} on two cores.' });
 const timed = (/** @type {number} */ count) => async () =>
   sweep(COMMAND, GENERALS, 1_000_000, count).seconds;
