@@ -130,7 +130,7 @@ impl Protocol for OwnProgram {
         params::configure(reader, participants)
     }
 
-    /// Nobody knows how many messages a program sends before it runs: this is two rounds.
+    /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
     fn cost(&self, scenario: &Scenario) -> Cost {
         Cost::about(Some(2 * scenario.links()))
     }

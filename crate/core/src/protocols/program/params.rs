@@ -37,7 +37,8 @@ pub struct ProgramConfig {
     /// How many nodes have the same id: 2 in the ring of Fischer, Lynch and Merritt.
     pub copies: u32,
     /// Whether `end_round` works as before version 3 of the rules: a decision counts to the next
-    /// round, and nodes after the last loyal one miss the last call. Never with newer settings.
+    /// round, and nodes after the last loyal one miss the last call. It is always false with
+    /// `end=agreed`, with `promise=order` and after gossip, because no old link has these.
     pub older_rules: bool,
     /// Which calls of the program are recorded. This does not change the run.
     #[cfg(feature = "interpreter")]

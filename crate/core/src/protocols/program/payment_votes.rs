@@ -20,7 +20,7 @@ impl PaymentVotes for Votes {
         Config::new(params::basic(reader, participants, "then_f", "then_rounds"))
     }
 
-    /// Nobody knows how many messages a program sends before it runs: this is two rounds.
+    /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
     fn cost(&self, scenario: &Scenario, _config: &Config) -> u128 {
         2 * u128::from(scenario.n).pow(2)
     }

@@ -86,7 +86,7 @@ pub(super) fn about_payments(contested: &ContestedPayments, world: World) -> Box
     engine
 }
 
-/// What the program has printed, and its fault.
+/// What the program has printed, and the error that ended it, if any.
 pub(super) fn output(engine: &Engine) -> Output {
     let output = engine.first_node::<ProgramNode>().map(|node| node.shared.borrow().output.clone());
     Output { fields: engine.trace().fields().to_vec(), ..output.unwrap_or_default() }
