@@ -3,6 +3,8 @@
 
 import { expect, test } from '@playwright/test';
 import { unzipSync } from 'fflate';
+import { unpack } from '../../www/address/packed-text.js';
+import { lessonIn } from '../../www/lessons/address.js';
 import { saved, watchSaves } from './downloads.js';
 import { onPlatform } from './platform.js';
 
@@ -11,6 +13,15 @@ import { onPlatform } from './platform.js';
 const MARKUP = '<b data-markup onfocus="alert(1)" autofocus>x</b>';
 const STEPS = 10;
 const LAST = `Step ${STEPS} of ${STEPS}`;
+
+/** The address follows the editor after a pause, so this waits until it has the whole text.
+ * @param {Page} page @returns {Promise<string>} the fragment that opens the first step */
+async function linkOfText(page) {
+  const packed = () => lessonIn(new URL(page.url()).hash.slice(1))?.packed ?? '';
+  const text = await page.locator('.lesson-editor > textarea').inputValue();
+  await expect.poll(() => unpack(packed(), Infinity)).toBe(text);
+  return `#lesson-text=${packed()}.1`;
+}
 
 test('a lesson is written on the page, and its link opens it in a frame', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=5&t=1');
@@ -51,13 +62,29 @@ test('a lesson is written on the page, and its link opens it in a frame', async 
   for (const _ of '::film') await page.keyboard.press('Backspace');
   await expect(page.locator('.lesson-problems')).toBeHidden();
 
-  await expect(page).toHaveURL(/#lesson-text=[\w-]+\.1$/);
-  const link = new URL(page.url()).hash;
-  await page.goto(`./embed.html?controls=basic${link}`);
+  await page.goto(`./embed.html?controls=basic${await linkOfText(page)}`);
   await expect(heading).toHaveText('First step');
   await page.locator('[data-answer=held]').click();
   await page.locator('[data-action=to-end]').click();
   await expect(page.locator('#lesson .outcome')).toContainText('Say why');
+});
+
+test('a package is made from the text as it is, also before the preview shows it', async ({
+  page }) => {
+  await watchSaves(page);
+  await page.goto('./#v=1&alg=om&n=4&t=1');
+  await page.locator('[data-digest]').first().waitFor();
+  await page.locator('[data-action=more]').click();
+  await page.locator('[data-action=lessonEditor]').click();
+  await expect(page.locator('#lesson h2')).toHaveText('First step');
+  const { name } = await saved(page, () => page.locator('.lesson-editor').evaluate((editor) => {
+    const text = /** @type {HTMLTextAreaElement} */ (editor.querySelector('textarea'));
+    text.value = text.value.replace(/^# .*/, '# Homework');
+    for (const button of ['[data-part=question]', '[data-action=save-scorm]']) {
+      /** @type {HTMLElement} */ (editor.querySelector(button)).click();
+    }
+  }));
+  expect(name).toMatch(/^homework-scorm/i);
 });
 
 /** Writes a lecture of ten steps with the buttons of the page: a question in the first step, and a
@@ -70,14 +97,15 @@ async function writeLecture(page) {
   await page.locator('[data-action=more]').click();
   await page.locator('[data-action=lessonEditor]').click();
   const text = page.locator('.lesson-editor > textarea');
+  const place = page.locator('#lesson .lesson-place');
   for (const part of ['question', ...Array(STEPS - 1).fill('step'), 'goal', 'notes']) {
+    // The preview shows the last step before that has its goal.
+    if (part === 'goal') await expect(place).toHaveAttribute('aria-label', LAST);
     await text.press('ControlOrMeta+End');
     await page.locator(`[data-part=${part}]`).click();
   }
-  await expect(page.locator('#lesson .lesson-place')).toHaveAttribute('aria-label', LAST);
-  await expect(page).toHaveURL(/#lesson-text=/);
   const { bytes } = await saved(page, () => page.locator('[data-action=save-scorm]').click());
-  return { address: new URL(page.url()).hash.replace(/\.\d+$/, '.1'), files: unzipSync(bytes) };
+  return { address: await linkOfText(page), files: unzipSync(bytes) };
 }
 
 /** Shows a lecture with Page Down alone. @param {Page} page @param {Locator} lesson */

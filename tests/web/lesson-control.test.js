@@ -28,7 +28,9 @@ function openLesson(schedule = () => {}) {
     commands: /** @type {any} */ ({ ask: () => answered,
       openRun: async (/** @type {string} */ text) => opened.push(text) > 0 }),
     progress: createProgress(() => { throw new Error('no storage'); }),
-    opener: /** @type {any} */ ({ lesson: () => lesson, go }), names: ['a'], firstRun: '',
+    opener: /** @type {any} */ ({ lesson: () => lesson, go,
+      solution: () => answered.then(() => ({ n: '4' })) }),
+    names: ['a'], firstRun: '',
   });
   go(0);
   return { store, control, go, opened, reply };
@@ -79,4 +81,24 @@ test('a goal is reached when the run that shows it has ended', async () => {
   store.dispatch({ type: 'seek', t: 0 });
   store.dispatch({ type: 'seek', t: 9 });
   assert.deepEqual([store.state().lesson?.phase, store.state().lesson?.results], ['done', own]);
+});
+
+test('a late solution changes nothing after the lesson was closed', async () => {
+  const { control, go, opened, reply } = openLesson();
+  go(2);
+  const shown = control.showSolution();
+  control.close();
+  reply({ answer: 'yes', scenario: null });
+  await shown;
+  assert.deepEqual(opened, []);
+});
+
+test('a reader who goes to the end before the answer came stays there', async () => {
+  const { store, control, reply } = openLesson((notify) => notify());
+  store.dispatch({ type: 'ready', ticks: 9, n: 3, bad: [2], at: 0 });
+  const guessed = control.answer('attack');
+  store.dispatch({ type: 'seek', t: 9 });
+  reply({ answer: 'retreat', scenario: control.lesson()?.steps[0].scenario ?? '' });
+  await guessed;
+  assert.deepEqual([store.state().t, store.state().lesson?.phase], [9, 'done']);
 });

@@ -38,17 +38,23 @@ export async function problemsOfRuns({ steps }, { preview }) {
   return problems;
 }
 
-/** @param {string} text @param {Core} core
- * @returns {Promise<{ lesson: Lesson | null, problems: readonly Problem[] }>} */
-export async function readLesson(text, core) {
+/** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */
+
+/** Reads a text without asking the core. @param {string} text @returns {Reading} */
+export function tryLesson(text) {
   try {
-    const lesson = parseLesson(text);
-    const problems = await problemsOfRuns(lesson, core);
-    return { lesson: problems.length > 0 ? null : lesson, problems };
+    return { lesson: parseLesson(text), problems: [] };
   } catch (error) {
     if (error instanceof LessonError) return { lesson: null, problems: error.problems };
     throw error;
   }
+}
+
+/** @param {string} text @param {Core} core @returns {Promise<Reading>} */
+export async function readLesson(text, core) {
+  const read = tryLesson(text);
+  const problems = read.lesson ? await problemsOfRuns(read.lesson, core) : read.problems;
+  return { lesson: problems.length > 0 ? null : read.lesson, problems };
 }
 
 /** @param {unknown} cause an error of the core @returns {string} its message for the reader */

@@ -24,6 +24,9 @@ function replay(store) {
 const isShown = ({ lesson, phase, t, ticks }) => lesson?.phase === 'playing'
   && lesson.answer !== null && (phase !== 'ready' || t >= ticks);
 
+/** Whether the reader went to the end of the run. @param {State} state @param {number} from */
+const hasSkipped = ({ t, ticks }, from) => t !== from && t >= ticks;
+
 /** The results with that of the current step. For a question only the first answer counts.
  * @param {LessonState} lesson @param {boolean} isGoal */
 function resultsOf({ step, guess, answer, settings, isGiven, results }, isGoal) {
@@ -31,6 +34,15 @@ function resultsOf({ step, guess, answer, settings, isGiven, results }, isGoal) 
   if (isGoal) return { ...results, [step]: { given: settingsText(settings), right: true } };
   if (guess === null || results[step]) return results;
   return { ...results, [step]: { given: guess, right: guess === answer } };
+}
+
+/** Shows the solution of a goal, unless the reader has left or changed the step in the meantime.
+ * @param {Store} store @param {Opener} opener
+ * @param {(changes: Record<string, string>, isGiven: boolean) => Promise<void>} change */
+async function solve(store, opener, change) {
+  const settings = store.state().lesson?.settings;
+  const solution = await opener.solution();
+  if (store.state().lesson?.settings === settings) await change(solution, true);
 }
 
 /**
@@ -60,13 +72,14 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const { question, scenario } = step();
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing' });
-    const asked = state();
+    const { lesson: asked, t } = store.state();
     const found = await commands.ask(question.ask, scenario);
     // The reader may have closed the lesson or opened another step in the meantime.
     if (state() !== asked) return;
     // If the reader answers before the run is ready, it is opened again.
-    if (found.scenario === scenario && store.state().phase === 'ready') replay(store);
-    else if (found.scenario !== null) await showRun(found.scenario, true);
+    const isOpen = found.scenario === scenario && store.state().phase === 'ready';
+    if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
+    else if (isOpen && !hasSkipped(store.state(), t)) replay(store);
     if (state() !== asked) return;
     update({ answer: found.answer });
     if (found.scenario === null) finishStep();
@@ -100,7 +113,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
 
   return {
     ...opener, answer, change, playAgain: () => replay(store),
-    showSolution: async () => change(await opener.solution(), true),
+    showSolution: () => solve(store, opener, change),
     /** @returns {string | null} */
     next: () => (state().packed ? null : names[names.indexOf(state().name) + 1] ?? null),
     /** Closes the lesson. Its run stays on the page. */

@@ -10,7 +10,7 @@ import { copier } from '../ui/clipboard.js';
 import { fileName, saver } from '../ui/save-file.js';
 import { strings } from '../language/strings.js';
 import { lessonAddress } from './address.js';
-import { problemsOfAnswers } from './check.js';
+import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
 import { problemList } from './panel.js';
 import { lessonPackage } from './scorm.js';
@@ -19,7 +19,9 @@ import { lessonPackage } from './scorm.js';
 /** @import { Commands } from '../commands/index.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Row } from './homework.js' */
-/** @import { Problem } from './parse.js' */
+/** @import { Lesson, Problem } from './parse.js' */
+
+/** @typedef {Pick<Lesson, 'title' | 'steps'>} Outline */
 
 const words = strings.teaching;
 const KEY = 'bivouac-lesson-text';
@@ -85,16 +87,16 @@ function createExports(store, href, page) {
     lessonAddress({ name: '', packed: await pack(text), step: 0 });
 
   return {
-    /** @param {string} text @param {string} title */
-    async file(text, title) {
+    /** @param {string} text @param {Outline} lesson */
+    async file(text, { title }) {
       save(`${fileName(title)}.md`, new Blob([text], { type: 'text/markdown' }));
       return '';
     },
     /** @param {string} text */
     link: async (text) => copy(addressOf(href(), await addressFor(text))),
-    /** @param {string} text @param {string} title */
-    async scorm(text, title) {
-      if (store.state().lesson?.tasks.length === 0) return words.noTasks;
+    /** @param {string} text @param {Outline} lesson */
+    async scorm(text, { title, steps }) {
+      if (!steps.some(({ question, goal }) => question ?? goal)) return words.noTasks;
       const address = await addressFor(text);
       if (addressOf(href(), address) === null) return words.tooLong;
       const made = await lessonPackage(new URL('bivouac-scorm.zip', href()), address, title);
@@ -102,8 +104,8 @@ function createExports(store, href, page) {
       save(`${fileName(title)}-scorm.zip`, made);
       return '';
     },
-    /** @param {string} text @param {string} title */
-    frame: async (text, title) => copy(
+    /** @param {string} text @param {Outline} lesson */
+    frame: async (text, { title }) => copy(
       snippet({ ...store.state().embed, ...FRAME }, href(), await addressFor(text), title)),
   };
 }
@@ -128,7 +130,7 @@ export function createEditor(el, store, { control, commands, href }) {
   const draw = () => render(template(view, { typed, close, give, field, check }), el);
 
   /** Shows the step that is being written, and asks the core whether its answers are right. */
-  const show = latest(async (signal) => {
+  const show = latest(async () => {
     const text = field().value;
     const step = stepOf(field());
     if (seen === `${step} ${text}`) return;
@@ -138,12 +140,12 @@ export function createEditor(el, store, { control, commands, href }) {
     const lesson = control.lesson();
     const problems = found.length === 0 && lesson
       ? await problemsOfAnswers(lesson, commands) : found;
-    if (signal.aborted) return;
-    Object.assign(view, { problems, said: '' });
+    view.problems = problems;
     draw();
   });
 
   function typed() {
+    if (field().value !== draft.text()) view.said = '';
     draft.write(field().value);
     scope.clearTimeout(timer);
     timer = scope.setTimeout(show, TYPING_MS);
@@ -151,7 +153,12 @@ export function createEditor(el, store, { control, commands, href }) {
 
   /** @param {keyof typeof exports} form */
   async function give(form) {
-    view.said = await exports[form](field().value, control.lesson()?.title ?? '');
+    const text = field().value;
+    // The preview may still show an older text. A file is saved even if the text has mistakes.
+    const { lesson, problems } = tryLesson(text);
+    const outline = lesson ?? { title: control.lesson()?.title ?? '', steps: [] };
+    if (lesson || form === 'file') view.said = await exports[form](text, outline);
+    else view.problems = problems;
     draw();
   }
 
