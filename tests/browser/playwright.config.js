@@ -20,7 +20,9 @@ const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 /** What the page's own script does the same way in every browser: one of them is enough. What
  * depends on a browser, such as its history, frames, files and keys, runs in both. */
 const OWN_SCRIPT = ['axe', 'conceal', 'idle', 'interventions', 'map', 'network', 'path-messages',
-  'search', 'sweep', 'table', 'views', 'votes'].map((name) => `${name}.spec.js`);
+  'search', 'sweep', 'table', 'views', 'votes'];
+/** These take long in Firefox, so it runs them only with `--long`. Chromium always runs them. */
+const SLOW = process.env.LONG_TESTS ? [] : ['accessibility', 'reader', 'typing'];
 
 export default defineConfig({
   testDir: '.',
@@ -48,7 +50,7 @@ export default defineConfig({
     },
     {
       name: 'firefox',
-      testIgnore: OWN_SCRIPT,
+      testIgnore: [...OWN_SCRIPT, ...SLOW].map((name) => `${name}.spec.js`),
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',

@@ -37,26 +37,27 @@ async function write(page, text) {
 const numberOf = (page, line) => page.locator('.cm-lineNumbers .cm-gutterElement')
   .filter({ hasText: new RegExp(`^${line}$`) });
 
-/** @param {import('@playwright/test').Page} page @returns {string[]} which cores it downloads */
-function coresOf(page) {
+/** @param {import('@playwright/test').Page} page @returns {string[]} which modules it downloads */
+function modulesOf(page) {
   /** @type {string[]} */
-  const cores = [];
+  const modules = [];
   page.on('request', (request) => {
-    if (request.url().endsWith('.wasm')) cores.push(request.url());
+    const name = /\/(\w+)-[\w-]+\.wasm$/.exec(request.url())?.[1];
+    if (name) modules.push(name);
   });
-  return cores;
+  return modules;
 }
 
 test('a program is written, corrected, run, watched, broken and shared', async ({
   page, browser }) => {
-  const cores = coresOf(page);
+  const modules = modulesOf(page);
   await page.goto('./#v=1&alg=om&n=4');
   await expect(page.locator('[data-verdict-name=validity]')).toBeVisible();
-  expect(cores).toHaveLength(1);
+  expect(modules).toEqual(['bivouac_wasm_bg']);
   await page.locator('[data-action=own-program]').click();
   await expect(page.getByRole('textbox', { name: 'Program in Python' }))
     .toContainText('One round');
-  expect(cores.some((url) => url.includes('program'))).toBe(true);
+  expect(modules).toEqual(['bivouac_wasm_bg', 'interpreter']);
 
   await write(page, WRONG);
   await expect(page.locator('.program-error')).toContainText('line 2, column 16');
@@ -86,10 +87,10 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await page.locator('[data-action=share]').click();
   const link = await page.locator('#dialog input[readonly]').inputValue();
   const elsewhere = await browser.newPage();
-  const coresElsewhere = coresOf(elsewhere);
+  const modulesElsewhere = modulesOf(elsewhere);
   await elsewhere.goto(link);
   await expect(elsewhere.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
-  expect(coresElsewhere, link).toHaveLength(1);
+  expect(modulesElsewhere.sort(), link).toEqual(modules);
   await elsewhere.close();
 });
 
@@ -192,7 +193,7 @@ test('if the editor cannot be loaded, the page says so', async ({ page }) => {
 
 test('if the interpreter cannot be downloaded, the page says so and shows no run', async ({
   page }) => {
-  await page.route('**/assets/program_bg-*', (route) => route.fulfill({ status: 404 }));
+  await page.route('**/assets/interpreter-*', (route) => route.fulfill({ status: 404 }));
   await page.goto('./#v=1&alg=om&n=4&t=1');
   await page.locator('[data-digest]').waitFor();
   await page.getByRole('button', { name: 'Your own algorithm' }).click();

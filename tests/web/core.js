@@ -1,16 +1,19 @@
-// The core under Node: the wasm module that the page gives its worker for programs. It can do all
-// that the smaller one can.
+// The core under Node, with the interpreter, as a worker of the page has them.
 
 import { readFileSync } from 'node:fs';
+import { linkInterpreter } from '../../www/engine/link-interpreter.js';
 import { call, initSync } from '../../www/pkg/bivouac_wasm.js';
 
 export { call };
 
-const wasm = new URL('../../www/pkg/program_bg.wasm', import.meta.url);
-const { memory } = initSync({ module: readFileSync(wasm) });
+/** @param {string} name */
+const compiled = (name) =>
+  new WebAssembly.Module(readFileSync(new URL(`../../www/pkg/${name}.wasm`, import.meta.url)));
+const core = initSync({ module: compiled('bivouac_wasm_bg') });
+linkInterpreter(compiled('interpreter'), core);
 
 /** @returns {number} how much memory the instance has, in bytes */
-export const memoryBytes = () => memory.buffer.byteLength;
+export const memoryBytes = () => core.memory.buffer.byteLength;
 
 export const describe = () => call({ describe: {} });
 

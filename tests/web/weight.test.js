@@ -8,16 +8,11 @@ import { gzipSync } from 'node:zlib';
 
 /** The page in one file carries the interpreter of programs, too. */
 const KILOBYTES = { 'www/pkg/bivouac_wasm_bg.wasm': 400,
-  'www/pkg/program_bg.wasm': 600, 'dist/embed.html': 850 };
+  'www/pkg/interpreter.wasm': 250, 'dist/embed.html': 850 };
 
 /** @param {string} path @returns {number} gzipped, in KB */
 const sizeOf = (path) =>
   gzipSync(readFileSync(new URL(`../../${path}`, import.meta.url)), { level: 9 }).length / 1000;
-
-test('the interpreter adds at most 250 KB to the core, gzipped', () => {
-  const more = sizeOf('www/pkg/program_bg.wasm') - sizeOf('www/pkg/bivouac_wasm_bg.wasm');
-  assert.ok(more <= 250, `${more.toFixed(1)} KB`);
-});
 
 for (const [path, most] of Object.entries(KILOBYTES)) {
   test(`${path} takes at most ${most} KB, gzipped`, () => {

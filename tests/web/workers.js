@@ -38,7 +38,7 @@ export function threads() {
   const started = [];
   /** @type {WorkerEnvironment} */
   const environment = {
-    loadCore: () => module,
+    loadCore: async () => [await module],
     spawn: () => { started.push(spawn()); return started[started.length - 1]; },
     setTimer: (task, ms) => setTimeout(task, ms).unref(),
   };

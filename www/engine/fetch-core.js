@@ -1,7 +1,7 @@
-// The compiled core: from the file beside the page, or, in embed.html, from the page itself.
+// The compiled core and interpreter: from files beside the page, or from within embed.html.
 
 import wasmUrl from '../pkg/bivouac_wasm_bg.wasm?url';
-import interpreterUrl from '../pkg/program_bg.wasm?url';
+import interpreterUrl from '../pkg/interpreter.wasm?url&no-inline';
 
 /** @param {Document} page
  * @returns {HTMLElement | null} in embed.html, the element that holds the core, gzipped and as
@@ -17,27 +17,28 @@ function unpacked(packed) {
   return new Response(stream, { headers: { 'Content-Type': 'application/wasm' } });
 }
 
-/** Each is compiled once. @type {Map<string, Promise<WebAssembly.Module>>} */
-const cores = new Map();
+const URLS = { core: wasmUrl, interpreter: interpreterUrl };
 
-/**
- * @param {Document} page
- * @param {boolean} runsPrograms whether the core must be able to run programs, for which the page
- *   downloads another file; the core in embed.html always can
- * @returns {Promise<WebAssembly.Module>}
- */
-export function loadCore(page, runsPrograms) {
-  const packed = containedCore(page)?.textContent;
-  const url = runsPrograms ? interpreterUrl : wasmUrl;
-  let core = cores.get(url);
-  if (!core) {
-    core = compile(() => (packed ? Promise.resolve(unpacked(packed)) : download(url)));
-    cores.set(url, core);
+/** Each is compiled once. @type {Map<string, Promise<WebAssembly.Module>>} */
+const modules = new Map();
+
+/** @param {Document} page @param {keyof typeof URLS} name */
+function load(page, name) {
+  let module = modules.get(name);
+  if (!module) {
+    const packed = page.getElementById(name)?.textContent;
+    module = compile(() => (packed ? Promise.resolve(unpacked(packed)) : download(URLS[name])));
+    modules.set(name, module);
     // Without a network, the next request tries again.
-    core.catch(() => cores.delete(url));
+    module.catch(() => modules.delete(name));
   }
-  return core;
+  return module;
 }
+
+/** @param {Document} page @param {boolean} runsPrograms
+ * @returns {Promise<WebAssembly.Module[]>} the core and, if it runs programs, the interpreter */
+export const loadCore = (page, runsPrograms) =>
+  Promise.all([load(page, 'core'), ...(runsPrograms ? [load(page, 'interpreter')] : [])]);
 
 /** @param {string} url */
 async function download(url) {

@@ -2,7 +2,7 @@
 // more workers start.
 
 import { Client } from './client.js';
-import { containedCore, loadCore } from './fetch-core.js';
+import { loadCore } from './fetch-core.js';
 import { workerSpawner } from './spawn-worker.js';
 
 /** @import { ScriptPolicy } from '../platform/trusted-types.js' */
@@ -18,8 +18,7 @@ export function startEngine(scope, policy, hasProgram) {
   const environment = {
     spawn: workerSpawner(scope, policy),
     loadCore: (runsPrograms) => loadCore(scope.document, runsPrograms),
-    // The core in embed.html can always run programs.
-    runsPrograms: hasProgram || containedCore(scope.document) !== null,
+    runsPrograms: hasProgram,
     setTimer: (task, ms) => scope.setTimeout(task, ms),
   };
   const client = new Client(environment);

@@ -17,9 +17,9 @@ import { EngineError, stopped } from './engine-error.js';
 /**
  * @typedef {object} WorkerEnvironment
  * @property {() => WorkerLike} spawn starts a worker
- * @property {(runsPrograms: boolean) => Promise<WebAssembly.Module>} loadCore compiles the core, or
- *   the one that can also run programs
- * @property {boolean} [runsPrograms] whether the first worker has the core that can run programs
+ * @property {(runsPrograms: boolean) => Promise<WebAssembly.Module[]>} loadCore compiles the core
+ *   and, for programs, the interpreter
+ * @property {boolean} [runsPrograms] whether the first worker has the interpreter
  * @property {(task: () => void, ms: number) => unknown} setTimer
  */
 
@@ -54,7 +54,7 @@ export class SupervisedWorker {
   /** @type {WorkerLike | null} */
   #worker = null;
   #starting = false;
-  /** Whether it needs the core that runs programs. */
+  /** Whether it needs the interpreter. */
   #runsPrograms;
   /** Whether the worker has sent any message. */
   #heard = false;
@@ -94,7 +94,7 @@ export class SupervisedWorker {
     });
   }
 
-  /** Continues with the core that can also run programs. */
+  /** Continues with a worker that has the interpreter. */
   loadInterpreter() {
     if (this.#runsPrograms) return;
     this.#runsPrograms = true;
@@ -116,22 +116,22 @@ export class SupervisedWorker {
     this.#starting = true;
     try {
       const runsPrograms = this.#runsPrograms;
-      const module = await this.#environment.loadCore(runsPrograms);
+      const modules = await this.#environment.loadCore(runsPrograms);
       this.#starting = false;
       // A program was opened in the meantime.
       if (runsPrograms !== this.#runsPrograms) return void this.#start();
-      this.#spawn(module);
+      this.#spawn(modules);
     } catch (cause) {
       this.#starting = false;
-      // Without a network only the other core may be there.
+      // Without a network the core may be there, but not the interpreter.
       this.#runsPrograms = false;
       this.#fail(cause instanceof EngineError ? cause
         : new EngineError({ code: 'NO_CORE', message: String(cause) }));
     }
   }
 
-  /** @param {WebAssembly.Module} module */
-  #spawn(module) {
+  /** @param {WebAssembly.Module[]} modules */
+  #spawn(modules) {
     const worker = this.#newWorker();
     this.#worker = worker;
     this.#heard = false;
@@ -141,7 +141,7 @@ export class SupervisedWorker {
       const code = this.#heard ? 'CRASH' : 'NO_START';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
     };
-    worker.postMessage(module);
+    worker.postMessage(modules);
     for (const { message } of this.#pending.values()) worker.postMessage(message);
   }
 

@@ -3,6 +3,7 @@
 //! without one.
 
 pub mod browser;
+pub mod interpreter;
 mod messages;
 #[cfg(feature = "sabotage")]
 mod sabotage;

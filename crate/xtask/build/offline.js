@@ -8,7 +8,7 @@ const SOURCE = new URL('../../../www/', import.meta.url);
 /** The service worker does not store these in advance: the page never loads them, or only for
  * programs. */
 const APART = new RegExp('^(examples|v1|docs)/|^(embed\\.html|sw\\.js|packages\\.json|preview-'
-  + '|program_bg-|editor-)|\\.(txt|zip)$');
+  + '|interpreter-|editor-)|\\.(txt|zip)$');
 const SIZES = [192, 512];
 
 const MANIFEST = {

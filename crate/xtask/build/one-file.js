@@ -8,8 +8,8 @@ import { embedPolicy, guarded } from './policy.js';
 
 const www = new URL('../../../www/', import.meta.url);
 const ICON = readFileSync(new URL('icon.svg', www), 'base64');
-/** A page that is one file fetches nothing later, so it has the core that can also run programs. */
-const CORE = new URL('pkg/program_bg.wasm.gz', www);
+/** The compiled modules, by the id of their element. */
+const MODULES = { core: 'pkg/bivouac_wasm_bg.wasm.gz', interpreter: 'pkg/interpreter.wasm.gz' };
 
 /** Elements that name other files, or that describe the page to search engines. */
 const OUTSIDE = [
@@ -24,16 +24,17 @@ const inElement = (code) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
 
 /**
  * @param {string} page the built HTML
- * @param {{ script: string, style: string, core: string }} parts the core in base64
+ * @param {{ script: string, style: string }} parts
  * @returns {string}
  */
-function together(page, { script, style, core }) {
+function together(page, { script, style }) {
   const bare = OUTSIDE.reduce((text, pattern) => text.replace(pattern, ''), page);
   // A browser that finds no icon asks the server for one.
   const head = `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n`
     + `<style>${style}</style>\n</head>`;
-  const body = `<script type="text/plain" id="core">${core}</script>\n`
-    + `<script type="module">${script}</script>\n</body>`;
+  const modules = Object.entries(MODULES).map(([id, path]) => `<script type="text/plain" `
+    + `id="${id}">${readFileSync(new URL(path, www), 'base64')}</script>\n`);
+  const body = `${modules.join('')}<script type="module">${script}</script>\n</body>`;
   // The replacements are functions, because in a string a dollar sign has a special meaning.
   return guarded(bare, embedPolicy(script, style))
     .replace('</head>', () => head).replace('</body>', () => body);
@@ -59,7 +60,6 @@ export const oneFile = (fileName) => ({
     const source = together(String(contents(bundle, '.html')), {
       script: inElement(String(contents(bundle, '.js'))),
       style: String(contents(bundle, '.css')).trim(),
-      core: readFileSync(CORE, 'base64'),
     });
     for (const name of Object.keys(bundle)) delete bundle[name];
     this.emitFile({ type: 'asset', fileName, source });

@@ -24,10 +24,10 @@ const MEMORY_MAX: u32 = 256 << 20;
 
 /// The file that holds the core, in the folder that its bindings are written into.
 const MODULE: &str = "bivouac_wasm_bg.wasm";
-/// The same with the interpreter for programs.
-const INTERPRETER: &str = "program_bg.wasm";
-/// The same, packed for the page in one file.
-const PACKED: &str = "program_bg.wasm.gz";
+/// The file that holds the interpreter for programs. It uses the memory and functions of the core.
+const INTERPRETER: &str = "interpreter.wasm";
+/// A valid module that contains nothing.
+const EMPTY: &[u8] = b"\0asm\x01\0\0\0";
 /// The Cargo profile of what readers download.
 const PROFILE: &str = "wasm";
 /// The Cargo profile of a page that only this machine shows.
@@ -38,54 +38,45 @@ pub(crate) fn generate(effort: Effort) -> Result<()> {
     let package = shell::root().join("www/pkg");
     match effort {
         Effort::Preview => preview(&package)?,
-        Effort::Full => {
-            core(&package)?;
-            interpreter(&package)?;
-        }
+        Effort::Full => full(&package)?,
     }
     fs::write(package.join("types.d.ts"), bivouac::types::declarations())
         .context("cannot write www/pkg/types.d.ts")
 }
 
-/// Compiles the core only once, with the interpreter, and uses it for both files.
+/// Leaves the interpreter in the core, which is quicker to build.
 fn preview(package: &Path) -> Result<()> {
-    compile(&["--profile", PREVIEW, "--features", "interpreter"])?;
-    bind(PREVIEW, package)?;
-    fs::copy(package.join(MODULE), package.join(INTERPRETER))
-        .with_context(|| format!("cannot write {INTERPRETER}"))?;
-    pack(package, 1)
+    compile(&["--profile", PREVIEW])?;
+    bind(&compiled(PREVIEW)?, package)?;
+    fs::write(package.join(INTERPRETER), EMPTY).context("cannot write the interpreter")?;
+    [MODULE, INTERPRETER].iter().try_for_each(|name| pack(&package.join(name), 1))
 }
 
-/// Compiles the core and writes it, with its JavaScript, into the package.
-fn core(package: &Path) -> Result<()> {
-    compile(&["--profile", PROFILE])?;
-    bind(PROFILE, package)?;
-    shrink(&package.join(MODULE))
+/// Moves the interpreter into a module of its own, which the page downloads only for programs.
+fn full(package: &Path) -> Result<()> {
+    compile(&["--profile", PROFILE, "--features", "split", "--", "-Clink-arg=--emit-relocs"])?;
+    fs::create_dir_all(package).context("cannot create www/pkg")?;
+    let core = shell::target_dir()?.join("split/pkg/bivouac_wasm.wasm");
+    let (whole, interpreter) = (compiled(PROFILE)?, package.join(INTERPRETER));
+    let paths = [text(&whole)?, text(&core)?, text(&interpreter)?];
+    shell::run(&[&["cargo", "run", "--package", "split", "--"], &paths[..]].concat())?;
+    bind(&core, package)?;
+    [package.join(MODULE), interpreter].iter().try_for_each(|module| {
+        shrink(module)?;
+        pack(module, 10)
+    })
 }
 
-/// Compiles the core with the interpreter for programs, which the page fetches only for them. It
-/// works with the page's own script.
-fn interpreter(package: &Path) -> Result<()> {
-    let folder = shell::target_dir()?.join("interpreter");
-    compile(&["--profile", PROFILE, "--features", "interpreter"])?;
-    bind(PROFILE, &folder)?;
-    shrink(&folder.join(MODULE))?;
-    fs::copy(folder.join(MODULE), package.join(INTERPRETER))
-        .with_context(|| format!("cannot write {INTERPRETER}"))?;
-    pack(package, 10)
-}
-
-/// Compresses the core with the interpreter. Zopfli's files are smaller than those of other
-/// compressors, and smaller still after more rounds.
-fn pack(package: &Path, rounds: u64) -> Result<()> {
+/// Writes a compressed copy of a module, for the page in one file. Zopfli's files are smaller than
+/// those of other compressors, and smaller still after more rounds.
+fn pack(module: &Path, rounds: u64) -> Result<()> {
     let options = zopfli::Options {
         iteration_count: NonZeroU64::new(rounds).context("one round is the least")?,
         ..zopfli::Options::default()
     };
-    let core = fs::File::open(package.join(INTERPRETER)).context("the core is missing")?;
-    let packed = fs::File::create(package.join(PACKED))?;
-    zopfli::compress(options, zopfli::Format::Gzip, core, packed)
-        .with_context(|| format!("cannot write {PACKED}"))
+    let packed = fs::File::create(module.with_extension("wasm.gz"))?;
+    zopfli::compress(options, zopfli::Format::Gzip, fs::File::open(module)?, packed)
+        .with_context(|| format!("cannot compress {}", module.display()))
 }
 
 /// Builds a module that fails if a scenario asks for it, to test how the page recovers. Returns its
@@ -93,14 +84,14 @@ fn pack(package: &Path, rounds: u64) -> Result<()> {
 pub(crate) fn sabotaged() -> Result<PathBuf> {
     let folder = shell::target_dir()?.join("sabotage");
     compile(&["--features", "sabotage"])?;
-    bind("debug", &folder)?;
+    bind(&compiled("debug")?, &folder)?;
     Ok(folder.join(MODULE))
 }
 
 fn compile(how: &[&str]) -> Result<()> {
     let flags = [remaps(), vec![format!("-Clink-arg=--max-memory={MEMORY_MAX}")]].concat();
     let flags = format!("target.{}.rustflags={flags:?}", setup::TARGET);
-    let words = ["cargo", "build", "--package", "bivouac-wasm", "--target", setup::TARGET];
+    let words = ["cargo", "rustc", "--package", "bivouac-wasm", "--target", setup::TARGET];
     shell::run(&[&words[..], &["--config", &flags], how].concat())
         .context("the core does not build for wasm")
 }
@@ -114,14 +105,19 @@ pub(crate) fn remaps() -> Vec<String> {
     sources.map(|entry| format!("--remap-path-prefix={}=crates", entry.path().display())).collect()
 }
 
-/// Writes the module that was compiled with a profile, and its JavaScript, into `folder`.
-fn bind(profile: &str, folder: &Path) -> Result<()> {
-    let target = shell::target_dir()?.join(setup::TARGET);
-    let compiled = target.join(profile).join("bivouac_wasm.wasm");
+/// Where Cargo writes the module that is compiled with a profile.
+fn compiled(profile: &str) -> Result<PathBuf> {
+    Ok(shell::target_dir()?.join(setup::TARGET).join(profile).join("bivouac_wasm.wasm"))
+}
+
+/// Writes a compiled module, and its JavaScript, into `folder`.
+fn bind(compiled: &Path, folder: &Path) -> Result<()> {
     Bindgen::new()
         .input_path(compiled)
         .web(true)?
         .typescript(true)
+        // The interpreter imports the table of functions.
+        .keep_lld_exports(true)
         // The page passes the module, because a worker that is made from a Blob has no relative
         // paths.
         .omit_default_module_path(true)
@@ -130,7 +126,13 @@ fn bind(profile: &str, folder: &Path) -> Result<()> {
 }
 
 fn shrink(wasm: &Path) -> Result<()> {
-    let path = wasm.to_str().context("the path of the repository is not text")?;
+    let path = text(wasm)?;
     let tool = "node_modules/binaryen/bin/wasm-opt";
-    shell::run(&["node", tool, "-O2", "--strip-debug", "--strip-producers", path, "-o", path])
+    // Functions with similar names have similar code, which compresses better side by side.
+    let passes = ["-O2", "--reorder-functions-by-name", "--strip-debug", "--strip-producers"];
+    shell::run(&[&["node", tool, path, "-o", path], &passes[..]].concat())
+}
+
+fn text(path: &Path) -> Result<&str> {
+    path.to_str().context("the path of the repository is not text")
 }

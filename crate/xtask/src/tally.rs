@@ -3,6 +3,7 @@
 
 use std::path::Path;
 use std::process::Command;
+use std::time::Instant;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -43,10 +44,12 @@ impl Tally {
     /// Runs a step that counts its own tests. An error is printed and counts as one failure.
     pub(crate) fn count(&mut self, name: &str, step: impl FnOnce() -> Result<Counts>) {
         println!("\n== {name}");
+        let start = Instant::now();
         let counts = step().unwrap_or_else(|error| {
             println!("{error:#}");
             Counts::FAILED
         });
+        println!("== took {} s", start.elapsed().as_secs());
         self.counts = self.counts.and(counts);
         if counts.failed > 0 {
             self.failures.push(name.to_owned());

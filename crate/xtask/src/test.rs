@@ -24,8 +24,9 @@ pub(crate) fn everything(long: bool) -> Result<bool> {
     page(&mut tally, long);
     tally.check("a core that fails on purpose builds", || bindings::sabotaged().map(drop));
     tally.check("the browsers can be installed", browsers::install);
-    tally.count("tests in Chromium, and beside them those in Firefox", || side_by_side(long));
-    tally.count("tests in WebKit", || webkit(long));
+    tally.count("tests in Chromium, and beside them those in Firefox and WebKit", || {
+        side_by_side(long)
+    });
     Ok(tally.finish())
 }
 
@@ -74,14 +75,15 @@ fn cargo(words: &[&str]) -> Command {
     shell::command(&[&["cargo", "test", "--quiet", "--no-fail-fast"], words].concat())
 }
 
-/// Runs both at once: a page mostly waits, so that takes little longer than one of them.
+/// Runs two browsers at a time. Chromium has the most tests, so the other two take turns beside it.
 fn side_by_side(long: bool) -> Result<Counts> {
-    let (one, other) = thread::scope(|scope| {
-        let firefox = scope.spawn(|| playwright(&FIREFOX, "FIREFOX", long));
-        (playwright(&CHROMIUM, "CHROMIUM", long), firefox.join())
+    let (chromium, others) = thread::scope(|scope| {
+        let others = scope.spawn(|| (playwright(&FIREFOX, "FIREFOX", long), webkit(long)));
+        (playwright(&CHROMIUM, "CHROMIUM", long), others.join())
     });
-    let other = other.map_err(|_| anyhow!("the run in Firefox broke off"))?;
-    Ok(one?.and(other?))
+    let (firefox, webkit) =
+        others.map_err(|_| anyhow!("the run in Firefox or WebKit broke off"))?;
+    Ok(chromium?.and(firefox?).and(webkit?))
 }
 
 /// Runs the specs in one browser. The config reads the path of its program from a variable.

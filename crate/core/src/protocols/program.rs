@@ -5,23 +5,18 @@
 //! promise that the program must keep: the validity of consensus (Fischer, Lynch, Paterson 1985),
 //! of a broadcast, of a commander's order, or of an atomic commit.
 
-#[cfg(feature = "interpreter")]
 mod host;
-#[cfg(feature = "interpreter")]
+mod interpreter;
 mod node;
 mod params;
 mod payment_votes;
-#[cfg(feature = "interpreter")]
 mod ring;
-#[cfg(feature = "interpreter")]
 mod run;
-#[cfg(feature = "interpreter")]
 mod search;
-#[cfg(feature = "interpreter")]
 mod signatures;
-#[cfg(feature = "interpreter")]
 mod watch;
 
+pub use interpreter::install_interpreter;
 pub use params::{End, ProgramConfig, Promise};
 
 use crate::analysis::checks::{Validity, decided_among};
@@ -35,15 +30,7 @@ use crate::scenario::params::Param;
 use crate::scenario::{Allowed, Lie, ParamReader, Scenario, Strategy, escape, step_lie_error};
 use crate::terms::{Alphabet, NodeId, Value};
 use crate::trace::{Record, RowKind};
-#[cfg(not(feature = "interpreter"))]
-use crate::{
-    analysis::{
-        moment::{LineMoment, ProgramCall},
-        search::{Goal, SearchSteps},
-    },
-    scenario::InputError,
-    terms::Tick,
-};
+use interpreter::{installed, interpreter};
 
 /// An algorithm that a reader writes.
 pub struct OwnProgram;
@@ -74,36 +61,20 @@ static ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
-    analyses: Analyses { search: Some(begin_search), ..CALLS },
+    analyses: Analyses {
+        search: Some(|scenario, goal, budget| (interpreter().search)(scenario, goal, budget)),
+        ..CALLS
+    },
 };
 
 /// What a program did at a moment, and when a line ran. The program may follow gossip.
 pub(super) const CALLS: Analyses = Analyses {
-    program_call: Some(program_call),
-    line_moments: Some(line_moments),
+    program_call: Some(|scenario, t, node| (installed()?.last_call)(scenario, t, node)),
+    line_moments: Some(|scenario, line| {
+        installed().map_or_else(Vec::new, |interpreter| (interpreter.line_moments)(scenario, line))
+    }),
     ..Analyses::NONE
 };
-
-#[cfg(feature = "interpreter")]
-use watch::{last_call as program_call, line_moments};
-
-#[cfg(feature = "interpreter")]
-use search::begin as begin_search;
-
-#[cfg(not(feature = "interpreter"))]
-fn begin_search(_: &Scenario, _: Goal, _: u64) -> Result<Box<dyn SearchSteps>, InputError> {
-    unreachable!("without the interpreter no such scenario is valid")
-}
-
-#[cfg(not(feature = "interpreter"))]
-fn program_call(_: &Scenario, _: Tick, _: Option<NodeId>) -> Option<ProgramCall> {
-    None
-}
-
-#[cfg(not(feature = "interpreter"))]
-fn line_moments(_: &Scenario, _: u32) -> Vec<LineMoment> {
-    Vec::new()
-}
 
 /// The node whose value the others must decide, if the promise is `sender` or `order`.
 const SENDER: NodeId = 0;
@@ -135,14 +106,8 @@ impl Protocol for OwnProgram {
         Cost::about(Some(2 * scenario.links()))
     }
 
-    #[cfg(feature = "interpreter")]
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        Box::new(run::ProgramRun::begin(scenario, record))
-    }
-
-    #[cfg(not(feature = "interpreter"))]
-    fn start(&self, _scenario: &Scenario, _record: Record) -> Box<dyn ProtocolRun> {
-        unreachable!("without the interpreter no such scenario is valid")
+        (interpreter().start)(scenario, record)
     }
 
     /// A program may send many messages in a round, so their phases are not limited.
@@ -185,10 +150,9 @@ impl Protocol for OwnProgram {
         RunTraits { valid, observer: config.end == End::Agreed, ..ALGORITHM.traits }
     }
 
-    #[cfg(feature = "interpreter")]
     fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
         let config: &ProgramConfig = scenario.config();
-        config.older_rules && config.program.defines("end_round")
+        config.older_rules && config.program.as_ref().is_some_and(|one| one.defines("end_round"))
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {

@@ -125,7 +125,6 @@ pub enum Allowed {
     /// The packed part beside the few keys that must be read before it, which are not in it.
     UnpackedKeys,
     /// A program without this fault.
-    #[cfg(feature = "interpreter")]
     Fault {
         /// Its line, from 1.
         line: u32,

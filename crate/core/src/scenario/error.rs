@@ -90,7 +90,6 @@ impl InputError {
     }
 
     /// A fault of the program in a key, with the line in which it is.
-    #[cfg(feature = "interpreter")]
     pub(crate) fn of_program(key: &str, text: &str, fault: bivouac_program::Fault) -> Self {
         let bivouac_program::Fault { place, problem } = fault;
         let line = text.lines().nth(place.line.saturating_sub(1) as usize).unwrap_or_default();

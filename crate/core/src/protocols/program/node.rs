@@ -115,11 +115,11 @@ impl Node for ProgramNode {
         if !self.outbox.generals {
             cx.hold(self.outbox.input, 0);
         }
-        if self.config.end == End::Agreed && self.config.program.defines("end_round") {
+        if self.config.end == End::Agreed && self.config.program().defines("end_round") {
             cx.wake_in(self.round_ticks - 1, END_OF_ROUND);
         }
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
-        match Machine::new(self.config.program.clone(), &mut host) {
+        match Machine::new(self.config.program().clone(), &mut host) {
             Ok(machine) => self.machine = Some(machine),
             Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
         }
@@ -218,7 +218,7 @@ impl ProgramNode {
 
     /// Calls a function of the program, if it has it. After a fault no node does anything.
     fn call(&mut self, name: &str, mut arguments: Vec<Argument>, cx: &mut Context<ProgramMessage>) {
-        if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
+        if self.shared.borrow().has_failed() || !self.config.program().defines(name) {
             return;
         }
         let Some(machine) = &mut self.machine else { return };

@@ -1,18 +1,15 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
+use super::interpreter::installed;
 use crate::protocol::{Config, Participants};
 use crate::protocols::neighbours::ROUNDS_OF_VOTES;
 use crate::scenario::params::Fallback::{Derived, Nothing, Value};
 use crate::scenario::params::Group::{Algorithm, Generals, Network};
 use crate::scenario::params::groups::{ANY_GRAPH, INPUTS};
 use crate::scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
-#[cfg(not(feature = "interpreter"))]
-use crate::scenario::{Allowed, Reason};
-use crate::scenario::{InputError, ParamReader, ParamType, Topology, choice};
+use crate::scenario::{Allowed, InputError, ParamReader, ParamType, Reason, Topology, choice};
 use crate::terms::Round;
-#[cfg(feature = "interpreter")]
 use bivouac_program::Program;
-#[cfg(feature = "interpreter")]
 use std::sync::Arc;
 
 /// The key of the program's text.
@@ -23,9 +20,8 @@ pub(super) const KEY: &str = "py";
 pub struct ProgramConfig {
     /// The text of the program.
     pub text: String,
-    /// What was read from it.
-    #[cfg(feature = "interpreter")]
-    pub(super) program: Arc<Program>,
+    /// What was read from it, or `None` without the interpreter.
+    pub(super) program: Option<Arc<Program>>,
     /// How many faulty nodes the program is told to cope with.
     pub f: u32,
     /// The most rounds whose end nodes are told.
@@ -41,13 +37,19 @@ pub struct ProgramConfig {
     /// `end=agreed`, with `promise=order` and after gossip, because no old link has these.
     pub older_rules: bool,
     /// Which calls of the program are recorded. This does not change the run.
-    #[cfg(feature = "interpreter")]
     pub(super) watched: Option<super::watch::Watched>,
 }
 
 /// The program that runs where none is given: a majority in one round. Links without a program
 /// count on it, so it never changes.
 const FIRST: &str = include_str!("first.py");
+
+impl ProgramConfig {
+    /// The program of a valid scenario.
+    pub(super) fn program(&self) -> &Arc<Program> {
+        self.program.as_ref().expect("without the interpreter no scenario with a program is valid")
+    }
+}
 
 /// What was read follows from the text.
 impl PartialEq for ProgramConfig {
@@ -151,14 +153,15 @@ pub(super) fn basic(
     reader.at_most(f_key, (0, n - 1), "n - 1");
     let f = reader.optional_int(f_key).map(|f| f as u32);
     let text = reader.text(KEY).unwrap_or_else(|| FIRST.into());
-    #[cfg(not(feature = "interpreter"))]
-    reader.refuse_with(KEY, InputError::new(Reason::Interpreter, KEY, "", Allowed::Nothing));
-    #[cfg(feature = "interpreter")]
-    let (text, program) = program(reader, text);
+    let (text, program) = if let Some(interpreter) = installed() {
+        let (text, program) = (interpreter.read)(reader, text);
+        (text, Some(program))
+    } else {
+        reader.refuse_with(KEY, InputError::new(Reason::Interpreter, KEY, "", Allowed::Nothing));
+        (text, None)
+    };
     ProgramConfig {
-        #[cfg(feature = "interpreter")]
         program,
-        #[cfg(feature = "interpreter")]
         watched: None,
         text,
         f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
@@ -172,8 +175,7 @@ pub(super) fn basic(
 
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the
 /// first program takes its place.
-#[cfg(feature = "interpreter")]
-fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
+pub(super) fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
     match Program::parse(&text) {
         Ok(program) => (text, program.into()),
         Err(fault) => {

@@ -1,6 +1,7 @@
 //! A program decides about contested payments: each peer runs one copy of it for each payment. The
 //! input is the version that the peer holds, or `None`.
 
+use super::interpreter::interpreter;
 use super::params::{self, PROGRAM};
 use crate::protocol::{Config, ContestedPayments, Participants, PaymentVotes};
 use crate::scenario::params::Fallback::Derived;
@@ -25,18 +26,11 @@ impl PaymentVotes for Votes {
         2 * u128::from(scenario.n).pow(2)
     }
 
-    #[cfg(feature = "interpreter")]
     fn start(&self, contested: &ContestedPayments, world: World) -> Box<Engine> {
-        super::run::about_payments(contested, world)
+        (interpreter().about_payments)(contested, world)
     }
 
-    #[cfg(not(feature = "interpreter"))]
-    fn start(&self, _contested: &ContestedPayments, _world: World) -> Box<Engine> {
-        unreachable!("without the interpreter no such scenario is valid")
-    }
-
-    #[cfg(feature = "interpreter")]
     fn output(&self, engine: &Engine) -> Option<crate::analysis::report::Output> {
-        Some(super::run::output(engine))
+        Some((interpreter().output)(engine))
     }
 }
