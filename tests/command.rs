@@ -53,6 +53,10 @@ fn a_program_runs_from_its_file() {
     let answer = call(&["run", file, "n=5"], "");
     assert_eq!((answer.code, answer.err.as_str()), (0, ""));
     assert!(answer.out.contains("alg=program&n=5"), "{}", answer.out);
+    let with_options = call(&["run", file, "--n", "7", "--strict", "--t=2"], "");
+    assert_eq!((with_options.code, with_options.err.as_str()), (0, ""));
+    assert_eq!(with_options.out, call(&["run", file, "n=7", "t=2"], "").out);
+    assert_eq!(call(&["run", file, "--n"], "").code, 2);
 }
 
 #[test]

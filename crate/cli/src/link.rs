@@ -2,6 +2,7 @@
 
 use bivouac::{Algorithm, Scenario};
 use std::borrow::Cow;
+use std::ffi::OsString;
 use std::fs;
 use std::io;
 use std::path::Path;
@@ -37,13 +38,37 @@ fn in_address(text: &str) -> Cow<'_, str> {
     query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
 }
 
+fn is_program(path: impl AsRef<Path>) -> bool {
+    path.as_ref().extension().is_some_and(|ending| ending == "py")
+}
+
+/// The words of a command line. After a program's file, `--n 7` and `--n=7` become `n=7`, and so do
+/// the other keys of a scenario.
+pub(crate) fn with_options_as_settings(mut words: impl Iterator<Item = OsString>) -> Vec<OsString> {
+    let is_setting = |option: &&str| {
+        let key = option.split_once('=').map_or(*option, |(key, _)| key);
+        let mut algorithms = bivouac::describe().algorithms.into_iter();
+        algorithms.any(|one| bivouac::scenario::params::find(key, one.name).is_some())
+    };
+    let mut result = Vec::new();
+    while let Some(word) = words.next() {
+        let option = word.to_str().and_then(|word| word.strip_prefix("--"));
+        result.push(match option.filter(|_| result.iter().any(is_program)).filter(is_setting) {
+            None => word,
+            Some(pair) if pair.contains('=') => pair.into(),
+            Some(key) => format!("{key}={}", words.next().unwrap_or_default().display()).into(),
+        });
+    }
+    result
+}
+
 /// The scenario of a program in a file and some settings; `None` if the argument is not such a
 /// file.
 ///
 /// # Errors
 /// The file cannot be read, or there are settings without a program.
 pub(crate) fn of_program(path: &str, settings: &[String]) -> io::Result<Option<String>> {
-    if Path::new(path).extension().is_none_or(|ending| ending != "py") {
+    if !is_program(path) {
         let error = settings.first().map(|one| format!("{one}: only a program has settings"));
         return error.map_or(Ok(None), |error| Err(io::Error::other(error)));
     }

@@ -52,11 +52,27 @@ enum Verb {
 }
 
 fn main() -> ExitCode {
-    match Arguments::parse().verb {
+    match Arguments::parse_from(link::with_options_as_settings(std::env::args_os())).verb {
         Verb::Run(arguments) => run::run(&arguments),
         Verb::Sweep(arguments) => sweep::sweep(&arguments),
         Verb::Merge(arguments) => merge::merge(&arguments),
         Verb::Search(arguments) => search::search(&arguments),
         Verb::Describe => describe::describe(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory;
+    use std::ffi::OsString;
+
+    #[test]
+    fn no_option_of_the_command_is_taken_for_a_setting() {
+        for verb in super::Arguments::command().get_subcommands() {
+            for option in verb.get_arguments().filter_map(clap::Arg::get_long) {
+                let words = ["a.py", &format!("--{option}")].map(OsString::from);
+                assert_eq!(super::link::with_options_as_settings(words.iter().cloned()), words);
+            }
+        }
     }
 }

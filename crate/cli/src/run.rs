@@ -20,8 +20,8 @@ pub(crate) struct Arguments {
     ///
     /// It can also be a program in Python, NAME.py, which every node runs.
     scenario: String,
-    /// Only with a program: the settings, such as n=7 t=2 adv=split. Without n there are four
-    /// nodes.
+    /// Only with a program: the settings, such as n=7 t=2 adv=split, or --n 7 --t 2. Without n
+    /// there are four nodes.
     settings: Vec<String>,
     /// What to print: a table for people, a JSON object, or the trace as CSV or in the page's
     /// format.
