@@ -1,7 +1,7 @@
 //! `split COMPILED CORE INTERPRETER` divides the compiled core into two modules and writes them.
 //!
-//! `cargo xtask build` calls it. It is not a part of that program, so that `cargo xtask serve` does
-//! not wait until its libraries are compiled.
+//! `cargo xtask build` calls it. It is a separate crate, so `cargo xtask serve` need not compile
+//! the library wasm-split.
 
 use std::error::Error;
 use std::path::PathBuf;
@@ -18,8 +18,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut options = Options::new(&bytes);
     options.main_out_path = core;
     options.output_dir = core.parent().ok_or("CORE is not a file")?;
-    // The JavaScript of the core imports this file from www/pkg. The library also writes a file of
-    // this name. The page does not use that one, because its workers cannot download anything.
+    // The JavaScript of the core imports this file from www/pkg. wasm-split writes its own loader
+    // to target/split/engine. The page does not use it, because its workers cannot download.
     options.link_name = "../engine/link-interpreter.js";
     fs::create_dir_all(options.output_dir.join("../engine"))?;
     let modules = transform(options)?.split_modules;

@@ -54,6 +54,7 @@ fn preview(package: &Path) -> Result<()> {
 
 /// Moves the interpreter into a module of its own, which the page downloads only for programs.
 fn full(package: &Path) -> Result<()> {
+    // Relocations tell crate/split which functions and data refer to each other.
     compile(&["--profile", PROFILE, "--features", "split", "--", "-Clink-arg=--emit-relocs"])?;
     fs::create_dir_all(package).context("cannot create www/pkg")?;
     let core = shell::target_dir()?.join("split/pkg/bivouac_wasm.wasm");
@@ -128,9 +129,11 @@ fn bind(compiled: &Path, folder: &Path) -> Result<()> {
 fn shrink(wasm: &Path) -> Result<()> {
     let path = text(wasm)?;
     let tool = "node_modules/binaryen/bin/wasm-opt";
-    // Functions with similar names have similar code, which compresses better side by side.
-    let passes = ["-O2", "--reorder-functions-by-name", "--strip-debug", "--strip-producers"];
-    shell::run(&[&["node", tool, path, "-o", path], &passes[..]].concat())
+    // Functions with similar names have similar code, which compresses better side by side. Large
+    // functions are not inlined, so that they can be sorted, too.
+    let passes = ["-O2", "--one-caller-inline-max-function-size=40", "--reorder-functions-by-name"];
+    let strip = ["--strip-debug", "--strip-producers"];
+    shell::run(&[&["node", tool, path, "-o", path], &passes[..], &strip].concat())
 }
 
 fn text(path: &Path) -> Result<&str> {

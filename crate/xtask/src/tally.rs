@@ -3,7 +3,6 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::time::Instant;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -44,7 +43,8 @@ impl Tally {
     /// Runs a step that counts its own tests. An error is printed and counts as one failure.
     pub(crate) fn count(&mut self, name: &str, step: impl FnOnce() -> Result<Counts>) {
         println!("\n== {name}");
-        let start = Instant::now();
+        #[allow(clippy::disallowed_types, reason = "the time is only printed")]
+        let start = std::time::Instant::now();
         let counts = step().unwrap_or_else(|error| {
             println!("{error:#}");
             Counts::FAILED

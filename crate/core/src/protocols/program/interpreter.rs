@@ -1,6 +1,6 @@
 //! The only way into the code that reads and runs programs.
 //!
-//! The page downloads this code only for programs. Its build moves everything that is reached only
+//! The page downloads this code only for programs. `crate/split` moves all that is reached only
 //! through [`install_interpreter`] into a module of its own. Code that is also called directly
 //! stays in the module that every reader downloads.
 
@@ -45,7 +45,7 @@ pub fn install_interpreter() {
     });
 }
 
-/// The interpreter, unless the page has not downloaded it.
+/// The interpreter, or `None` until it is installed.
 pub(super) fn installed() -> Option<&'static Interpreter> {
     #[cfg(not(target_family = "wasm"))]
     install_interpreter();
