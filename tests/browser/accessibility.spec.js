@@ -43,8 +43,9 @@ for (const width of [320, 1440]) {
     const track = page.getByRole('slider');
     const size = await track.boundingBox();
     await track.click({ position: { x: (size?.width ?? 0) * 0.9, y: 10 } });
-    const t = Number(await track.getAttribute('aria-valuenow'));
-    expect(t / Number(await track.getAttribute('aria-valuemax'))).toBeCloseTo(0.1, 1);
+    const ticks = Number(await track.getAttribute('aria-valuemax'));
+    await expect.poll(async () => Number(await track.getAttribute('aria-valuenow')) / ticks)
+      .toBeCloseTo(0.1, 1);
   });
 }
 

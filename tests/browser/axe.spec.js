@@ -103,11 +103,13 @@ const STATES = {
     await page.locator('[data-item]').waitFor();
   },
   'in a network, a peer selected': async (page) => {
+    await page.goto('about:blank');
     await page.goto(`./#${GOSSIP}&at=2300000`);
     await page.locator('tr[data-node="4"] button').click();
     await page.locator('[data-online]').waitFor();
   },
   'with a branch, and a traitor played by hand': async (page) => {
+    await page.goto('about:blank');
     await page.goto('./#v=1&alg=om&n=5&t=1&at=4000');
     await page.locator('tr[data-node="2"] button').click();
     await page.locator('[data-intervene=turn]').click();

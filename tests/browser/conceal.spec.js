@@ -57,7 +57,8 @@ async function shown(page, run) {
   // The map is about other runs.
   for (const tab of tabs.filter((id) => id !== 'tab-map')) {
     await page.locator(`#${tab}`).click();
-    await page.locator('#panel-body > *').first().waitFor();
+    await page.locator(`#panel-body.${tab.replace('tab', 'panel')} > *`).first().waitFor();
+    if (tab === 'tab-tree') await page.locator('.tree canvas[data-form]').waitFor();
     found.set(tab, await settled(page));
   }
   await page.keyboard.press('x');

@@ -127,6 +127,8 @@ test('an exported scenario file opens again, and another file is refused', async
   await page.locator('[data-action=export]').click();
   const { name, bytes } = await take(page, 'scenario');
   await open(page, 'v=1&alg=om&n=4&t=1');
+  await expect(page.locator('[data-digest]').first())
+    .toHaveAttribute('data-digest', run('v=1&alg=om&n=4&t=1').report.digest);
   await page.keyboard.press('e');
   const choice = page.locator('#settings-panel input[type=file]');
   await choice.setInputFiles({ name: 'page.bivouac', mimeType: 'text/plain',

@@ -38,7 +38,7 @@ test('a change of language keeps run and moment, and is remembered', async ({ pa
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(page.locator('[data-digest]').first())
     .toHaveAttribute('data-digest', digest ?? '');
-  expect(new URL(page.url()).hash).toBe(fragment);
+  await expect.poll(() => new URL(page.url()).hash).toBe(fragment);
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
 });

@@ -95,10 +95,8 @@ test('a vote is a share of runs with its interval; a bar opens one of its runs',
   await expect(page).toHaveURL(/n=6.*seed=\d+/);
   await expect(page.locator('[data-digest]').first())
     .toHaveAttribute('data-digest', /^[0-9a-f]{16}$/);
-  // The run ends after as many rounds as its bar says.
   await page.locator('#tab-inspector').click();
-  const last = Number(await page.locator('[role=slider]').getAttribute('aria-valuemax'));
-  expect(last).toBeGreaterThan(0);
+  await expect(page.locator('[role=slider]')).toHaveAttribute('aria-valuemax', /^[1-9]/);
   expect(rounds).toMatch(/^Rounds: \d+/);
   await page.locator('#tab-map').click();
   await expect(page.locator('[role=gridcell]')).toHaveCount(4);

@@ -4,6 +4,7 @@
 
 import { expect, test } from '@playwright/test';
 import { en } from '../../www/language/en/index.js';
+import { slowEngine } from './slow-engine.js';
 
 const WRONG = `def start(me):
     me.votes = [
@@ -20,8 +21,12 @@ def receive(me, message):
 /** The digest that the command computes for this program after gossip. */
 const AFTER_GOSSIP = 'c410c88d85cb2871';
 
+/** @param {import('@playwright/test').Page} page */
+const hasRun = (page) => page.locator('[data-digest]').first().waitFor();
+
 /** @param {import('@playwright/test').Page} page @param {string} text */
 async function write(page, text) {
+  await hasRun(page);
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
   await editor.click();
   await page.keyboard.press('ControlOrMeta+a');
@@ -75,10 +80,15 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   // Without line 7 nobody decides. Another click restores the removed line.
   await numberOf(page, 7).click();
   await expect(page.locator('.line-struck')).toHaveText('    me.decide(message.value)');
+  await expect(page).toHaveURL(/py=.*pass/);
+  await hasRun(page);
   await numberOf(page, 7).click();
   await expect(page.locator('.line-struck')).toHaveCount(0);
+  await expect(page).not.toHaveURL(/py=.*pass/);
+  await hasRun(page);
   await numberOf(page, 7).click();
   await expect(page).toHaveURL(/py=.*pass/);
+  await hasRun(page);
   await page.locator('[data-action=search]').click();
   await page.locator('[data-action=open-found]').click();
   await expect(page.locator('.program-search')).toContainText('This is the run that was found.');
@@ -159,6 +169,7 @@ test('what was written stays while other views and scenarios are open', async ({
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/py=def/);
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
+  await hasRun(page);
   await page.keyboard.type('# not run yet');
   await page.getByRole('tab', { name: 'Votes' }).click();
   await page.getByRole('tab', { name: 'Program' }).click();
@@ -168,6 +179,28 @@ test('what was written stays while other views and scenarios are open', async ({
   await page.getByRole('button', { name: 'Your own algorithm' }).click();
   await expect(editor).toContainText('me.heard = message.value');
   await expect(editor).toContainText('# not run yet');
+});
+
+test('a run that ends late does not replace a newer program in the editor', async ({ page }) => {
+  await slowEngine(page, 800);
+  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  await write(page, TRUSTING);
+  await expect(page).toHaveURL(/py=def/);
+  await page.keyboard.insertText('# newer');
+  await page.keyboard.press('Control+Enter');
+  await expect(page).toHaveURL(/newer/);
+  await hasRun(page);
+  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('# newer');
+});
+
+test('the first run does not replace what was typed while it was computed', async ({ page }) => {
+  await slowEngine(page, 2000);
+  await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
+  const editor = page.getByRole('textbox', { name: 'Program in Python' });
+  await editor.click();
+  await page.keyboard.insertText('# early');
+  await hasRun(page);
+  await expect(editor).toContainText('# early');
 });
 
 test('a line leads to the moments at which it ran', async ({ page }) => {
@@ -193,6 +226,8 @@ test('if the editor cannot be loaded, the page says so', async ({ page }) => {
 
 test('if the interpreter cannot be downloaded, the page says so and shows no run', async ({
   page }) => {
+  // A service worker's requests would not take this route.
+  await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'); });
   await page.route('**/assets/interpreter-*', (route) => route.fulfill({ status: 404 }));
   await page.goto('./#v=1&alg=om&n=4&t=1');
   await page.locator('[data-digest]').waitFor();

@@ -53,7 +53,7 @@ const exchange = (core) => ({
   name: 'exchange-core',
   configurePreviewServer({ middlewares }) {
     middlewares.use((request, response, next) => {
-      if (!request.url?.endsWith('.wasm')) return next();
+      if (!request.url?.includes('/bivouac_wasm_bg-')) return next();
       response.setHeader('Content-Type', 'application/wasm');
       response.end(core);
     });

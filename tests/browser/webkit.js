@@ -5,7 +5,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 
-const PATIENCE_MS = 15_000;
+const PATIENCE_MS = 60_000;
 const STEP_MS = 100;
 
 /** @typedef {{ open(url: string): Promise<void>, evaluate(body: string): Promise<unknown>,
@@ -61,7 +61,8 @@ export async function launch() {
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: 'ignore' });
   const host = `http://127.0.0.1:${port}`;
   const options = { binary: program(), args: ['--automation'] };
-  const alwaysMatch = { browserName: 'MiniBrowser', 'webkitgtk:browserOptions': options };
+  const alwaysMatch = { browserName: 'MiniBrowser', 'webkitgtk:browserOptions': options,
+    timeouts: { script: 180_000 } };
   await patiently(() => call(`${host}/status`, 'GET'));
   const { sessionId } = await call(`${host}/session`, 'POST', { capabilities: { alwaysMatch } });
   const session = `${host}/session/${sessionId}`;

@@ -31,7 +31,7 @@ async function walkAll(links) {
   await browser.open('about:blank');
   await browser.open(`${site.url}#v=1&alg=om&n=4`);
   await browser.until(DIGEST);
-  // This driver ends a script after half a minute, so the links are opened in groups.
+  // This driver ends a script that takes too long, so the links are opened in groups.
   for (let at = 0; at < links.length; at += 3) {
     const portion = JSON.stringify(links.slice(at, at + 3));
     assert.deepEqual(await browser.evaluate(`return (${walk})(${portion})`), []);

@@ -139,3 +139,13 @@ test('when a lesson closes, the address is that of its run', () => {
   store.dispatch({ type: 'lesson', change: null });
   assert.equal(written.at(-1), `${PAGE}#${TEXT}`);
 });
+
+test('a link keeps its moment while its run is computed', () => {
+  const { store, place, ring } = watched();
+  const link = `${PAGE}#v=1&alg=om&n=5&at=40`;
+  place.address = link;
+  open(store, 'v=1&alg=om&n=5', 'link');
+  store.dispatch({ type: 'running' });
+  ring();
+  assert.equal(place.address, link);
+});

@@ -46,6 +46,9 @@ const isElsewhere = ({ lesson }, href) => lesson !== null && keyOf(lesson) !== l
 const isLessonStep = ({ lesson, opened }, before) => opened === before.opened
   && (lesson?.name !== before.lesson?.name || lesson?.step !== before.lesson?.step);
 
+/** The playhead goes to the moment of a link only when its run is ready. @param {State} state */
+const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from === 'link';
+
 /**
  * @param {Store} store
  * @param {Place} place
@@ -76,7 +79,7 @@ export function followState(store, { href, write, setTimer }) {
   /** Writes the address, unless another scenario is being read. */
   function update() {
     const state = store.state();
-    if (state.scenario && state.opened === opened) put(state);
+    if (state.scenario && state.opened === opened && !isOpeningLink(state)) put(state);
   }
 
   /** @param {number} t where the playhead is @param {number} waits that are left */

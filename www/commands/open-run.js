@@ -29,8 +29,8 @@ import { latest } from './latest.js';
 /** Where a scenario comes from that another person may have written. */
 const GIVEN = ['link', 'file'];
 /** Codes of notices that do not mean that the run differs from the one in the link. */
-const HARMLESS = ['UNKNOWN', 'MENDED', 'APART', 'GROUPS', 'NO_BLOCKS', 'MOSTLY_CHECKS', 'UNUSED',
-  'TOO_LATE', 'OLDER_RULES'];
+export const HARMLESS = ['UNKNOWN', 'MENDED', 'APART', 'GROUPS', 'NO_BLOCKS', 'MOSTLY_CHECKS',
+  'UNUSED', 'TOO_LATE', 'OLDER_RULES'];
 
 /** Says what the page uses instead of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */

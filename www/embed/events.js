@@ -1,5 +1,6 @@
 // Sends events to the page around the frame: its state, the end of a run, notices and errors.
 
+import { HARMLESS } from '../commands/open-run.js';
 import { problemIn, outcomeOf, statusOf } from './commands.js';
 
 /** @import { News } from './port.js' */
@@ -11,8 +12,7 @@ const STATE_MS = 100;
 /** Codes of notices that say that the engine failed. */
 const BROKEN = ['CRASH', 'SILENT', 'NO_START'];
 /** Codes of notices that do not prevent the run. */
-const MILD = ['UNKNOWN', 'APART', 'GROUPS', 'NO_BLOCKS', 'MOSTLY_CHECKS', 'E_CUT', 'E_DIGEST',
-  'PARAMETER', 'OLDER_RULES'];
+const MILD = [...HARMLESS, 'E_CUT', 'E_DIGEST', 'PARAMETER'];
 /** Codes of notices that are not sent. */
 const PRIVATE = ['COPIED'];
 

@@ -72,7 +72,7 @@ function insert(field, part) {
 }
 
 /**
- * The functions of the buttons below the text. Each returns a message for the writer.
+ * What the buttons below the text do. The result is a message for the writer, or the mistakes.
  * @param {Store} store @param {() => string} href @param {Document} page
  */
 function createExports(store, href, page) {
@@ -86,7 +86,7 @@ function createExports(store, href, page) {
   const addressFor = async (/** @type {string} */ text) =>
     lessonAddress({ name: '', packed: await pack(text), step: 0 });
 
-  return {
+  const forms = {
     /** @param {string} text @param {Outline} lesson */
     async file(text, { title }) {
       save(`${fileName(title)}.md`, new Blob([text], { type: 'text/markdown' }));
@@ -107,6 +107,15 @@ function createExports(store, href, page) {
     /** @param {string} text @param {Outline} lesson */
     frame: async (text, { title }) => copy(
       snippet({ ...store.state().embed, ...FRAME }, href(), await addressFor(text), title)),
+  };
+
+  /** Reads the text again, because the preview may still show an older one. A file is saved even if
+   * the text has mistakes, with the title of the preview.
+   * @param {keyof typeof forms} form @param {string} text @param {string} title */
+  return async (form, text, title) => {
+    const { lesson, problems } = tryLesson(text);
+    if (!lesson && form !== 'file') return { problems };
+    return { said: await forms[form](text, lesson ?? { title, steps: [] }) };
   };
 }
 
@@ -151,14 +160,9 @@ export function createEditor(el, store, { control, commands, href }) {
     timer = scope.setTimeout(show, TYPING_MS);
   }
 
-  /** @param {keyof typeof exports} form */
+  /** @param {Parameters<typeof exports>[0]} form */
   async function give(form) {
-    const text = field().value;
-    // The preview may still show an older text. A file is saved even if the text has mistakes.
-    const { lesson, problems } = tryLesson(text);
-    const outline = lesson ?? { title: control.lesson()?.title ?? '', steps: [] };
-    if (lesson || form === 'file') view.said = await exports[form](text, outline);
-    else view.problems = problems;
+    Object.assign(view, await exports(form, field().value, control.lesson()?.title ?? ''));
     draw();
   }
 

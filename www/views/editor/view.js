@@ -63,24 +63,23 @@ function printed({ t }, run) {
 export function mount(el, store, { commands }) {
   const place = document.createElement('div');
   place.className = 'program-editor';
-  /** @type {Editor | null} */
-  let editor = null;
-  /** @type {typeof import('./editor.js').tools | null} */
-  let toolsOf = null;
-  /** @type {InputError | null} */
-  let refused = null;
+  let editor = /** @type {Editor | null} */ (null);
+  let toolsOf = /** @type {typeof import('./editor.js').tools | null} */ (null);
+  let refused = /** @type {InputError | null} */ (null);
   let shown = programOf(store.state());
-  /** What the reader ran last. While it is computed, the reader may write on. */
-  let ran = '';
+  /** The texts that the reader ran and whose runs are not shown yet. @type {string[]} */
+  const ran = [];
   let marks = '';
   let removed = false;
 
   async function run(scenario = store.state().scenario) {
     if (!editor) return;
-    ran = editor.text();
-    refused = await commands.runProgram(ran, scenario);
+    const text = editor.text();
+    ran.push(text);
+    refused = await commands.runProgram(text, scenario);
     marks = '';
     draw();
+    ran.splice(ran.indexOf(text), 1);
   }
 
   /** Marks the lines that ran, and the one with the fault. While somebody writes, the marks move
@@ -99,7 +98,8 @@ export function mount(el, store, { commands }) {
     const [state, run_] = [store.state(), store.run()];
     const program = programOf(state);
     if (program && program !== shown && state.phase === 'ready') {
-      if (editor && program !== ran && editor.text() !== program) editor.replace(program);
+      const keepsText = ran.includes(program) || (!shown && editor?.text());
+      if (!keepsText && editor?.text() !== program) editor?.replace(program);
       [shown, refused] = [program, null];
     }
     const error = refused ?? run_?.report.output?.fault?.error ?? null;
