@@ -99,7 +99,7 @@ async function writeLecture(page) {
   const text = page.locator('.lesson-editor > textarea');
   const place = page.locator('#lesson .lesson-place');
   for (const part of ['question', ...Array(STEPS - 1).fill('step'), 'goal', 'notes']) {
-    // The preview shows the last step before that has its goal.
+    // Waits for the preview before the goal is added, so that the preview has an older text.
     if (part === 'goal') await expect(place).toHaveAttribute('aria-label', LAST);
     await text.press('ControlOrMeta+End');
     await page.locator(`[data-part=${part}]`).click();

@@ -36,7 +36,7 @@ function load(page, name) {
 }
 
 /** @param {Document} page @param {boolean} runsPrograms
- * @returns {Promise<WebAssembly.Module[]>} the core and, if it runs programs, the interpreter */
+ * @returns {Promise<WebAssembly.Module[]>} the core, and the interpreter if `runsPrograms` */
 export const loadCore = (page, runsPrograms) =>
   Promise.all([load(page, 'core'), ...(runsPrograms ? [load(page, 'interpreter')] : [])]);
 

@@ -110,7 +110,7 @@ function createExports(store, href, page) {
   };
 
   /** Reads the text again, because the preview may still show an older one. A file is saved even if
-   * the text has mistakes, with the title of the preview.
+   * the text has mistakes. Its name then comes from the title in the preview.
    * @param {keyof typeof forms} form @param {string} text @param {string} title */
   return async (form, text, title) => {
     const { lesson, problems } = tryLesson(text);
