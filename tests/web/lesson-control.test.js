@@ -9,6 +9,7 @@ import { createStore } from '../../www/app/store.js';
 import { createControl } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
+import { createDocuments } from '../../www/platform/documents.js';
 
 const TEXT = new URL('../../www/lessons/en/three-generals.md', import.meta.url);
 
@@ -27,7 +28,7 @@ function openLesson(schedule = () => {}) {
   const control = createControl(store, {
     commands: /** @type {any} */ ({ ask: () => answered,
       openRun: async (/** @type {string} */ text) => opened.push(text) > 0 }),
-    progress: createProgress(() => { throw new Error('no storage'); }),
+    progress: createProgress(createDocuments(null)),
     opener: /** @type {any} */ ({ lesson: () => lesson, go,
       solution: () => answered.then(() => ({ n: '4' })) }),
     names: ['a'], firstRun: '',

@@ -17,9 +17,11 @@ import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
+import { createDocuments } from '../../www/platform/documents.js';
 import { lessonPackage } from '../../www/lessons/scorm.js';
 import { LANGUAGES } from '../../www/language/preference.js';
 import { ask as askCore, parse } from './core.js';
+import { createStorage, tabWith } from './storage.js';
 
 /** @import { Lesson, Step } from '../../www/lessons/parse.js' */
 /** @import { Action } from '../../www/app/state.js' */
@@ -213,14 +215,10 @@ test('an address can hold a whole lesson; a damaged or too long one is refused',
 });
 
 test('progress is kept for the next visit if the browser can store it', () => {
-  /** @type {Map<string, string>} */
-  const kept = new Map();
-  const storage = /** @type {Storage} */ (/** @type {unknown} */ ({
-    getItem: (/** @type {string} */ key) => kept.get(key) ?? null,
-    setItem: (/** @type {string} */ key, /** @type {string} */ value) => kept.set(key, value) }));
+  const tab = tabWith(createStorage());
   const last = lessonAt('count-sources', 2);
-  for (const of of [() => storage, () => { throw new Error('sandboxed'); }]) {
-    const progress = createProgress(of);
+  for (const scope of [tab, null]) {
+    const progress = createProgress(createDocuments(scope));
     assert.equal(progress.current(), 'three-generals');
     progress.save(last, 3);
     assert.deepEqual(progress.of('count-sources'), { step: 2, finished: true, results: {} });
@@ -228,7 +226,7 @@ test('progress is kept for the next visit if the browser can store it', () => {
     progress.leave();
     assert.equal(progress.current(), null);
   }
-  assert.deepEqual(createProgress(() => storage).of('count-sources'),
+  assert.deepEqual(createProgress(createDocuments(tab)).of('count-sources'),
     { step: 2, finished: true, results: {} });
 });
 

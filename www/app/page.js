@@ -15,6 +15,7 @@ import { createLessons } from '../lessons/index.js';
 import { createFrame } from './animation-frame.js';
 import { createCommands } from '../commands/index.js';
 import { sameRun } from '../address/params.js';
+import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/node-names.js';
 import { copier } from '../ui/clipboard.js';
 import { saver } from '../ui/save-file.js';
@@ -141,12 +142,14 @@ export function start(options) {
   allowTranslation();
   // The panel needs this view soon: it loads while the other parts are mounted.
   viewNamed(store.state().tab).load().catch(() => {});
+  const documents = createDocuments(window);
   const commands = createCommands({ store, client, setTimer, otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
     openLesson: (text) => lessons.openText(text) });
   startPlayer(store, frame, () => reducedMotion.matches);
   keepWindowTitle(store);
-  const lessons = createLessons(place('lesson'), store, { commands, href: options.href });
+  const lessons = createLessons(place('lesson'), store,
+    { commands, documents, href: options.href });
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {

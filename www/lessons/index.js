@@ -8,6 +8,7 @@ import { createProgress } from './progress.js';
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Commands } from '../commands/index.js' */
+/** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonAddress } from './address.js' */
 /** @import { LessonControl } from './control.js' */
 
@@ -29,12 +30,12 @@ async function refuse({ openRun }, message) {
 /**
  * @param {HTMLElement} el where the open lesson is shown
  * @param {Store} store
- * @param {{ commands: Commands, href: () => string }} services
+ * @param {{ commands: Commands, documents: Documents, href: () => string }} services
  */
-export function createLessons(el, store, { commands, href }) {
+export function createLessons(el, store, { commands, documents, href }) {
   const page = el.ownerDocument;
   const language = page.documentElement.lang;
-  const progress = createProgress(() => /** @type {Window} */ (page.defaultView).localStorage);
+  const progress = createProgress(documents);
   /** @type {Promise<LessonControl & { openNotes: () => void }> | null} */
   let loaded = null;
   /** @type {Promise<{ open: () => void }> | null} */

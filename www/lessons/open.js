@@ -75,7 +75,10 @@ export function createOpener(store, { commands, language, progress }) {
   }
 
   /** Forgets the answers, for the next student at the same computer. */
-  const startAgain = () => go(0, { results: {} });
+  function startAgain() {
+    progress.forget(store.state().lesson?.name ?? '');
+    return go(0, { results: {} });
+  }
 
   return { open, openText, solution, go, startAgain, lesson: () => lesson, text: () => text };
 }

@@ -1,53 +1,47 @@
-// Stores how far the reader came in each lesson, and which one is open, for the next visit.
+// How far the reader came in each lesson, and which one is open, for the next visit.
 
+/** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonState, Results } from './state.js' */
 
 /** @typedef {{ step: number, finished: boolean, results: Results }} LessonProgress */
-/** @typedef {{ lessons: Record<string, LessonProgress>, open: string | null }} Stored */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 
-const KEY = 'bivouac-lessons';
 const FIRST = 'three-generals';
 
-/** @param {() => Storage} storage throws in a sandbox */
-export function createProgress(storage) {
-  let stored = read();
+/** The results of both. Where they have different answers to a task, the stored one came first.
+ * @param {Results} stored @param {Results} results @returns {Results} */
+function merged(stored, results) {
+  const given = new Map(Object.entries(results).map(([task, one]) => [task, one.given]));
+  const first = Object.entries(stored).filter(([task, one]) => one.given !== given.get(task));
+  return { ...results, ...Object.fromEntries(first) };
+}
 
-  /** @returns {Stored | null} null at the first visit */
-  function read() {
-    try {
-      const found = JSON.parse(storage().getItem(KEY) ?? 'null');
-      return found && typeof found.lessons === 'object' ? found : null;
-    } catch {
-      return null;
-    }
-  }
-
-  /** @param {Stored} next */
-  function write(next) {
-    stored = next;
-    try {
-      storage().setItem(KEY, JSON.stringify(next));
-    } catch {
-      // Without storage the progress lasts as long as the page.
-    }
-  }
-
+/** @param {Documents} documents */
+export function createProgress(documents) {
   /** @param {string} name @returns {LessonProgress} */
-  const of = (name) => ({ step: 0, finished: false, results: {}, ...stored?.lessons[name] });
+  const of = (name) =>
+    ({ step: 0, finished: false, results: {}, ...documents.read('answers', name) });
+  /** @param {string} name @param {Partial<LessonProgress>} change */
+  const update = (name, change) => documents.write('answers', name, { ...of(name), ...change });
+  /** @returns {{ open: string | null } | null} null at the first visit */
+  const lastVisit = () => documents.read('visit', 'last');
+  const setOpen = (/** @type {string | null} */ open) => documents.write('visit', 'last', { open });
 
   return {
     of,
-    /** @param {LessonState} lesson @param {number} steps how many it has */
+    /** Never removes an answer: another tab may have given it.
+     * @param {LessonState} lesson @param {number} steps how many it has */
     save({ name, packed, step, phase, results }, steps) {
-      const finished = of(name).finished || (phase === 'done' && step === steps - 1);
+      const stored = of(name);
+      const finished = stored.finished || (phase === 'done' && step === steps - 1);
+      update(name, { step, finished, results: merged(stored.results, results) });
       // The text of another lesson is only in its own link.
-      const open = packed ? stored?.open ?? null : name;
-      write({ lessons: { ...stored?.lessons, [name]: { step, finished, results } }, open });
+      setOpen(packed ? lastVisit()?.open ?? null : name);
     },
-    leave: () => write({ lessons: stored?.lessons ?? {}, open: null }),
-    /** The lesson to begin a visit with: the first one, or the one that was left open.
-     * @returns {string | null} */
-    current: () => (stored ? stored.open : FIRST),
+    /** Removes the answers to a lesson. @param {string} name */
+    forget: (name) => documents.remove('answers', name),
+    leave: () => setOpen(null),
+    /** The lesson to begin a visit with: the first one, or the one that was left open. */
+    current: () => (lastVisit() ?? { open: FIRST }).open,
   };
 }
