@@ -61,7 +61,7 @@ fn a_program_runs_from_its_file() {
 
 #[test]
 fn a_scenario_for_a_newer_version_is_refused() {
-    for text in ["v=2&alg=om&n=4", "v=1&e=9&alg=om&n=4", "v=1&req=future&alg=om&n=4"] {
+    for text in ["v=2&alg=om&n=4", "v=1&req=future&alg=om&n=4"] {
         let said = refused(text, 2);
         assert!(said.contains("needs a newer version"), "{text}: {said}");
     }
@@ -343,15 +343,11 @@ fn a_setting_without_effect_is_named() {
         ("alg=gossip&n=10&produce_from=6000000", "produce_from: this setting changes nothing"),
         ("alg=gossip&n=10&ttl=6", "ttl: this setting changes nothing here. It needs one of these"),
         ("alg=neighbours&n=9&degree=4", "degree: this setting changes nothing here"),
-        (
-            "alg=neighbours&n=9&values=3&tie=own",
-            "e: this run follows older rules of the simulation",
-        ),
     ] {
         let answer = call(&["run", text, "--strict"], "");
         assert_eq!(answer.code, 0, "{}", answer.err);
         assert!(answer.err.contains(said), "{text}: {}", answer.err);
     }
-    let quiet = "v=1&e=2&alg=gossip&n=10&gossip=push&ttl=2&part=0.1.2&part_from=1500000";
+    let quiet = "v=1&alg=gossip&n=10&gossip=push&ttl=2&part=0.1.2&part_from=1500000";
     assert_eq!(call(&["run", quiet], "").err, "");
 }

@@ -2,9 +2,6 @@
 //! test compares them natively, in debug and release builds. The tests of the page compare them
 //! under Node and in three browsers. `BLESS=1 cargo test` writes the file again.
 
-#[path = "support/rules.rs"]
-mod rules;
-
 use bivouac::checks::{Agreement, Validity};
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, preview};
@@ -42,12 +39,6 @@ fn line(name: &str, text: &str) -> String {
     format!("{name}\t{digest}\t{canonical}\n")
 }
 
-fn columns(line: &str) -> [&str; 3] {
-    let columns: Vec<&str> = line.split('\t').collect();
-    columns.try_into().expect("a name, a digest and a text")
-}
-
-/// Scenarios may be added, changed or removed. The digest of an unchanged one must stay the same.
 #[test]
 fn the_digests_of_the_gallery_do_not_change() {
     let lines = gallery().iter().fold(String::new(), |mut out, (name, text)| {
@@ -55,13 +46,6 @@ fn the_digests_of_the_gallery_do_not_change() {
         out
     });
     let path = root().join("tests/golden/digests.tsv");
-    let old = fs::read_to_string(&path).expect("tests/golden/digests.tsv");
-    for [name, had, text] in old.lines().map(columns) {
-        let now = lines.lines().map(columns).find(|now| now[0] == name && now[2] == text);
-        if let Some([_, has, _]) = now {
-            rules::replays(text, had, has);
-        }
-    }
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &lines).expect("the file can be written");
     }
@@ -182,13 +166,5 @@ fn a_refused_estimate_names_settings_that_help() {
         let smaller =
             format!("{}&{}={}", pairs.collect::<Vec<_>>().join("&"), near.key, near.value);
         assert!(bivouac::preview(&smaller, Source::File).ok, "{smaller}");
-    }
-}
-
-#[test]
-fn no_scenario_of_the_gallery_opens_with_a_notice_about_older_rules() {
-    for (name, text) in gallery() {
-        let notices = serde_json::json!(preview(&text, Source::File).notices).to_string();
-        assert!(!notices.contains("OLDER_RULES"), "{name}");
     }
 }

@@ -154,6 +154,12 @@ fn only_error(text: &str) -> InputError {
 }
 
 #[test]
+fn a_checksum_may_cover_a_version_of_the_rules() {
+    let link = format!("v=1&c={}&e=3&alg=om&n=4", checksum("e=3&alg=om&n=4"));
+    assert_eq!(scenario(&link).text(), "v=1&alg=om&n=4");
+}
+
+#[test]
 fn a_packed_link_equals_its_text() {
     for golden in lines() {
         let text = golden.split('\t').nth(1).expect("a canonical text");

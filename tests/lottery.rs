@@ -181,7 +181,7 @@ fn a_lottery_without_agreement_ends() {
 /// peers have the same chain again after a partition, however long it was.
 #[test]
 fn peers_recover_from_a_partition() {
-    let base = "v=1&e=2&alg=lottery&n=10&topo=complete&gossip=flood&mine_mean=1000000&clients=0\
+    let base = "v=1&alg=lottery&n=10&topo=complete&gossip=flood&mine_mean=1000000&clients=0\
                 &part=6.7.8.9&part_from=1000000&blocks=60";
     let short = command::reports(&[format!("{base}&part_to=1500000")]).remove(0);
     assert!(short["messages"]["sent"].as_u64() < Some(20_000), "{short}");
@@ -189,7 +189,17 @@ fn peers_recover_from_a_partition() {
     let long = cell(&format!("{base}&part_to=6000000"), 40);
     assert_eq!(long["verdicts"]["agreed"]["count"], 40, "{long}");
     // A block that breaks the rule never joins a chain. It is not flooded for ever, either.
-    let broken = "v=1&e=2&alg=lottery&n=8&t=2&adv=two_blocks&gossip=flood&until=40000000&blocks=20";
+    let broken = "v=1&alg=lottery&n=8&t=2&adv=two_blocks&gossip=flood&until=40000000&blocks=20";
     let broken = cell(broken, 5);
     assert!(broken["messages"]["max"].as_u64() < Some(20_000), "{}", broken["messages"]);
+}
+
+#[test]
+fn a_version_of_the_rules_changes_no_run() {
+    let text = "alg=lottery&n=9&topo=complete&gossip=flood&mine_mean=900000&clients=0\
+                &part=5.6.7.8&part_from=1100000&part_to=3100000&blocks=50";
+    for report in command::reports(&["", "e=1&", "e=3&"].map(|rules| format!("{rules}{text}"))) {
+        assert_eq!(report["messages"]["sent"], 3_568, "{text}");
+        assert_eq!(report["verdict"]["agreement"], "held", "{text}");
+    }
 }

@@ -377,7 +377,7 @@ fn settings_of_programs_are_refused_where_they_have_no_effect() {
 
 #[test]
 fn a_faulty_peer_with_the_highest_id_gets_the_last_call_of_end_round() {
-    assert!(report("v=1&e=3&alg=program&n=4&bad=3").decisions[3].is_some());
+    assert!(report("v=1&alg=program&n=4&bad=3").decisions[3].is_some());
 }
 
 #[test]

@@ -299,8 +299,7 @@ fn a_vote_out_of_messages_ends_undecided() {
     assert!(!report.measures.contains_key("stuck_period"), "{text}");
 }
 
-/// With `tie=own`, the newest rules keep a peer's own value in every tie, also between other
-/// values.
+/// With `tie=own`, a peer keeps its value in every tie, also between other values.
 #[test]
 fn a_peer_that_keeps_its_value_in_a_tie_keeps_it() {
     let text = "alg=neighbours&n=3&t=0&values=3&topo=edges&edges=0-1.0-2&update=sync&tie=own\
@@ -311,9 +310,8 @@ fn a_peer_that_keeps_its_value_in_a_tie_keeps_it() {
         let held = (0..rows.time.len()).filter(|&row| rows.kind[row] == 8 && rows.node[row] == 0);
         held.map(|row| rows.value[row]).collect::<Vec<_>>()
     };
-    assert_eq!(holds(&format!("e=2&{text}"))[..1], [0]);
-    assert!(!holds(&format!("e=2&{text}")).contains(&1), "it never takes the value of peer 1");
-    assert!(holds(text).contains(&1), "older links replay as before");
+    assert_eq!(holds(text)[..1], [0]);
+    assert!(!holds(text).contains(&1), "it never takes the value of peer 1");
 }
 
 /// These votes repeat from round 0 or 1 on.

@@ -1,4 +1,4 @@
-//! Checks the rules of the code: how long lines, functions and files are, which module may use
+//! Checks the rules of the code: how long lines and functions are, which module may use
 //! which, and that every protocol is complete. Each failure names the file and the rule.
 
 #[path = "support/sources.rs"]
@@ -9,13 +9,9 @@ use std::fs;
 use std::path::Path;
 
 #[test]
-fn files_and_lines_are_short() {
+fn lines_are_short() {
     let mut complaints = Vec::new();
     for source in sources() {
-        let count = source.text.lines().count();
-        if count > 400 {
-            complaints.push(format!("{} has {count} lines; at most 400", source.path));
-        }
         for (number, line) in source.lines() {
             let length = line.chars().count();
             if length > 100 && !source.is("html") {

@@ -142,7 +142,7 @@ fn any_network(seed: u64) -> String {
     let network = pick.one_of(&["loc=course", "downtime=random", "loss_pm=100", "part=0.1"]);
     let (n, t) = (pick.between(4, 12), pick.between(0, 1));
     format!(
-        "e=2&alg={algorithm}&n={n}&t={t}&gossip={service}&{network}&produce_count=3&until=2500000\
+        "alg={algorithm}&n={n}&t={t}&gossip={service}&{network}&produce_count=3&until=2500000\
          &seed={seed}"
     )
 }

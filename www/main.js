@@ -1,7 +1,6 @@
 // Where the page begins, whether it has many files or, as embed.html, one. While the engine starts,
 // it loads the sentences of the reader's language, and then the page, whose modules need them.
 
-import { linksToProgram } from './address/packed-text.js';
 import { containedCore } from './engine/fetch-core.js';
 import { startEngine } from './engine/index.js';
 import { loadLanguage } from './language/load.js';
@@ -12,7 +11,7 @@ import { scriptPolicy } from './platform/trusted-types.js';
 /** Not at the top level: files that share code with this one would wait for it for ever. */
 async function open() {
   const policy = scriptPolicy(window);
-  const engine = startEngine(window, policy, await linksToProgram(window.location.href));
+  const engine = startEngine(window, policy);
   const { searchParams } = new URL(window.location.href);
   /** A page in a frame shows what its author chose. */
   const framed = containedCore(document) !== null || searchParams.has('controls');

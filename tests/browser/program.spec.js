@@ -1,6 +1,5 @@
 // A reader's own algorithm: the reader writes it in the editor, errors have their line, the lines
-// that ran are marked, and a run that breaks it is found and opened. The page loads the interpreter
-// only for programs.
+// that ran are marked, and a run that breaks it is found and opened.
 
 import { expect, test } from '@playwright/test';
 import { en } from '../../www/language/en/index.js';
@@ -42,27 +41,13 @@ async function write(page, text) {
 const numberOf = (page, line) => page.locator('.cm-lineNumbers .cm-gutterElement')
   .filter({ hasText: new RegExp(`^${line}$`) });
 
-/** @param {import('@playwright/test').Page} page @returns {string[]} which modules it downloads */
-function modulesOf(page) {
-  /** @type {string[]} */
-  const modules = [];
-  page.on('request', (request) => {
-    const name = /\/(\w+)-[\w-]+\.wasm$/.exec(request.url())?.[1];
-    if (name) modules.push(name);
-  });
-  return modules;
-}
-
 test('a program is written, corrected, run, watched, broken and shared', async ({
   page, browser }) => {
-  const modules = modulesOf(page);
   await page.goto('./#v=1&alg=om&n=4');
   await expect(page.locator('[data-verdict-name=validity]')).toBeVisible();
-  expect(modules).toEqual(['bivouac_wasm_bg']);
   await page.locator('[data-action=own-program]').click();
   await expect(page.getByRole('textbox', { name: 'Program in Python' }))
     .toContainText('One round');
-  expect(modules).toEqual(['bivouac_wasm_bg', 'interpreter']);
 
   await write(page, WRONG);
   await expect(page.locator('.program-error')).toContainText('line 2, column 16');
@@ -97,10 +82,8 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await page.locator('[data-action=share]').click();
   const link = await page.locator('#dialog input[readonly]').inputValue();
   const elsewhere = await browser.newPage();
-  const modulesElsewhere = modulesOf(elsewhere);
   await elsewhere.goto(link);
   await expect(elsewhere.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
-  expect(modulesElsewhere.sort(), link).toEqual(modules);
   await elsewhere.close();
 });
 
@@ -222,18 +205,6 @@ test('if the editor cannot be loaded, the page says so', async ({ page }) => {
   await page.route('**/assets/editor-*.js', (route) => route.abort());
   await page.goto('./?view=editor#v=1&alg=program&n=4');
   await expect(page.locator('.program-editor')).toHaveText(en.viewFailed);
-});
-
-test('if the interpreter cannot be downloaded, the page says so and shows no run', async ({
-  page }) => {
-  // A service worker's requests would not take this route.
-  await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'); });
-  await page.route('**/assets/interpreter-*', (route) => route.fulfill({ status: 404 }));
-  await page.goto('./#v=1&alg=om&n=4&t=1');
-  await page.locator('[data-digest]').waitFor();
-  await page.getByRole('button', { name: 'Your own algorithm' }).click();
-  await expect(page.locator('.notice')).toContainText(en.engineTrouble('NO_CORE', ''));
-  await expect(page.locator('[data-digest]')).toHaveCount(0);
 });
 
 test('a frame shows the program and the lines that ran, and no editor', async ({ page }) => {

@@ -17,7 +17,7 @@ pub(crate) fn random_text(pick: &mut Pick) -> String {
     let n = pick.between(1, 12);
     let mut pairs = vec![format!("alg={algorithm}"), format!("n={n}")];
     let seldom = pick.between(1, 20);
-    let skipped = ["v", "c", "e", "req", "alg", "n"];
+    let skipped = ["v", "c", "req", "alg", "n"];
     for param in PARAMS.iter().filter(|param| param.belongs_to(algorithm)) {
         if !skipped.contains(&param.key) && pick.between(0, seldom) == 0 {
             pairs.push(format!("{}={}", param.key, value(pick, param, n)));

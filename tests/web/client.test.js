@@ -46,8 +46,8 @@ test('the first message is the core, and a text too long for a link is a file', 
   client.parse('a');
   client.parse('a'.repeat(100_000));
   await settle();
-  const [modules, ...asked] = workers[0].heard;
-  assert.deepEqual(modules, [{}]);
+  const [module, ...asked] = workers[0].heard;
+  assert.deepEqual(module, {});
   assert.deepEqual(asked.map(({ request }) => request.parse.file), [false, true]);
 });
 

@@ -48,7 +48,7 @@ export function controlledWorkers() {
   let now = 0;
   /** @type {WorkerEnvironment} */
   const environment = {
-    loadCore: async () => [{}],
+    loadCore: async () => ({}),
     spawn: () => { workers.push(new ControlledWorker()); return workers[workers.length - 1]; },
     setTimer: (task, ms) => { timers.push({ task, at: now + ms }); },
   };

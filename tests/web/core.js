@@ -1,16 +1,12 @@
-// The core under Node, with the interpreter, as a worker of the page has them.
+// The core under Node, as a worker of the page has it.
 
 import { readFileSync } from 'node:fs';
-import { linkInterpreter } from '../../www/engine/link-interpreter.js';
 import { call, initSync } from '../../www/pkg/bivouac_wasm.js';
 
 export { call };
 
-/** @param {string} name */
-const compiled = (name) =>
-  new WebAssembly.Module(readFileSync(new URL(`../../www/pkg/${name}.wasm`, import.meta.url)));
-const core = initSync({ module: compiled('bivouac_wasm_bg') });
-linkInterpreter(compiled('interpreter'), core);
+const module = readFileSync(new URL('../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url));
+const core = initSync({ module });
 
 /** @returns {number} how much memory the instance has, in bytes */
 export const memoryBytes = () => core.memory.buffer.byteLength;

@@ -15,7 +15,7 @@ const table = readFileSync(new URL('../golden/links.tsv', import.meta.url), 'utf
 const rows = table.trim().split('\n').map((row) => row.split('\t'));
 
 /** What leaves a run the one that its link asked for. @param {{ code: string }} notice */
-const isHarmless = ({ code }) => ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED', 'OLDER_RULES']
+const isHarmless = ({ code }) => ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED']
   .includes(code);
 
 test('the table has its links', () => assert.ok(rows.length >= 50));
@@ -108,7 +108,7 @@ test('a link that unpacks to a huge text is refused, and so is one packed twice'
 });
 
 test('a link for a newer version says so', () => {
-  for (const text of ['v=1&e=9&alg=om&n=4', 'v=1&req=future&alg=om&n=4', 'v=2&alg=om&n=4']) {
+  for (const text of ['v=1&req=future&alg=om&n=4', 'v=2&alg=om&n=4']) {
     assert.deepEqual(parse(text).errors.map((/** @type {any} */ { code }) => code), ['E_NEWER']);
   }
 });

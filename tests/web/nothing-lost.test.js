@@ -53,7 +53,7 @@ test('an error report says what failed and how to repeat it, and nothing about t
   const state = { ...opened(START, 'link', LINK), description: /** @type {any} */ ({ engine: 1 }) };
   const notice = { code: 'CRASH', key: null, message: 'It broke.', detail: 'unreachable' };
   assert.equal(reportOf(state, notice, 'A browser'),
-    `Bivouac, rules 1\nCRASH: unreachable\n${LINK}\nA browser`);
+    `Bivouac, major version 1\nCRASH: unreachable\n${LINK}\nA browser`);
 });
 
 test('a link can say how the run is shown, and invalid values are ignored', () => {

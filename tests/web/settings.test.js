@@ -44,7 +44,7 @@ test('the drawer has a field for everything that a scenario can say, in a group 
     const description = describe();
     /** These keys have no field of their own: they are set by the choice of the algorithm, the
      * boxes for faulty participants, a general's menu, the playhead, the editor, or the link. */
-    const elsewhere = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
+    const elsewhere = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
     for (const { name } of description.algorithms) {
       const { main, rest } = settingsOf(description, name);
       const found = new Set([...main, ...rest].map(({ key, group }) => {
@@ -86,7 +86,7 @@ test('what a setting needs is a choice that there is', () => {
 });
 
 test('another behaviour or another number of peers drops the lies that were made before', () => {
-  const store = storeAt('v=1&e=3&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b', 0,
+  const store = storeAt('v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b', 0,
     { description: describe() });
   const after = (/** @type {Record<string, string>} */ changes) => {
     let text = '';
@@ -95,14 +95,14 @@ test('another behaviour or another number of peers drops the lies that were made
     formFor(store.state(), store, commands).change(changes);
     return text;
   };
-  assert.equal(after({ adv: 'honest' }), 'v=1&e=3&alg=program&n=4&bad=3&adv=honest');
-  assert.equal(after({ n: '5' }), 'v=1&e=3&alg=program&n=5&bad=3');
-  assert.equal(after({ t: '2' }), 'v=1&e=3&alg=program&n=4&t=2');
+  assert.equal(after({ adv: 'honest' }), 'v=1&alg=program&n=4&bad=3&adv=honest');
+  assert.equal(after({ n: '5' }), 'v=1&alg=program&n=5&bad=3');
+  assert.equal(after({ t: '2' }), 'v=1&alg=program&n=4&t=2');
   assert.match(after({ seed: '7' }), /say=1-1-3-0-b/);
 });
 
 test('the list loses the lies of a peer that is honest again', () => {
-  const found = 'v=1&e=3&alg=program&n=4&bad=2.3&adv=scripted&say=1-1-2-0-b.1-1-3-0-b';
+  const found = 'v=1&alg=program&n=4&bad=2.3&adv=scripted&say=1-1-2-0-b.1-1-3-0-b';
   const { valid } = parse(found);
   assert.deepEqual(withoutLiesOf(3, found, valid), { say: '1-1-2-0-b' });
   const one = found.replace('1-1-2-0-b.', '');

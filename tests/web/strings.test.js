@@ -9,7 +9,7 @@ import { describe } from './core.js';
 import { tellEverything } from './sentences.js';
 
 /** Keys that the drawer never shows as a field. */
-const HIDDEN = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 't_pm', 'do'];
+const HIDDEN = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 't_pm', 'do'];
 const VOTES = ['majority', 'neighbours', 'consistency', 'benor'];
 /** This event needs a run that is too long for this test. Another test covers it with a row of its
  * own. */

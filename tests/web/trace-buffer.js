@@ -71,7 +71,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
       end = Math.ceil((end + WIDTHS[type] * list.length) / 8) * 8;
     }
   }
-  const text = new TextEncoder().encode(JSON.stringify({ version: 1, engine: 1, scenario: 'v=1',
+  const text = new TextEncoder().encode(JSON.stringify({ version: 1, scenario: 'v=1',
     digest: '00', n: 4, algorithm: 'om', clients: 0, commander: 0, edges: [], bad: [], ticks: 0,
     traitors: /** @type {{ bad?: number[] }} */ (header).bad ?? [],
     rounds: 1, values: ['r', 'a'], traits: {},

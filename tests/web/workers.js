@@ -38,7 +38,7 @@ export function threads() {
   const started = [];
   /** @type {WorkerEnvironment} */
   const environment = {
-    loadCore: async () => [await module],
+    loadCore: () => module,
     spawn: () => { started.push(spawn()); return started[started.length - 1]; },
     setTimer: (task, ms) => setTimeout(task, ms).unref(),
   };

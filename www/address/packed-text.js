@@ -1,7 +1,5 @@
 // Compresses text for a link, and reads it again.
 
-import { hasProgram } from '../scenarios/built-in.js';
-
 /**
  * @param {string} text
  * @returns {Promise<Uint8Array | null>} null if the browser cannot compress
@@ -51,13 +49,4 @@ export async function unpack(packed, most) {
   } catch {
     return null;
   }
-}
-
-/** How many bytes are unpacked to look for a program. The core refuses longer texts. */
-const UNPACKED_MAX = 1 << 16;
-
-/** @param {string} href @returns {Promise<boolean>} whether the scenario in a link has a program */
-export async function linksToProgram(href) {
-  const packed = /[#&]z=([\w-]+)/.exec(href)?.[1];
-  return hasProgram((packed ? await unpack(packed, UNPACKED_MAX) : href) ?? '');
 }

@@ -30,7 +30,7 @@ import { latest } from './latest.js';
 const GIVEN = ['link', 'file'];
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 export const HARMLESS = ['UNKNOWN', 'MENDED', 'APART', 'GROUPS', 'NO_BLOCKS', 'MOSTLY_CHECKS',
-  'UNUSED', 'TOO_LATE', 'OLDER_RULES'];
+  'UNUSED', 'TOO_LATE'];
 
 /** Says what the page uses instead of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */

@@ -71,8 +71,8 @@ function listen(port, { execute }, tell) {
  * @param {Window} scope the frame's own
  * @param {PortOptions} options
  * @returns {{ tell: (news: News) => void, announce: (engine: number | null, features: string[]) =>
- * void }} `tell` sends an event; `announce` says that the frame is ready, with the version of the
- * rules and the names of its commands
+ * void }} `tell` sends an event; `announce` says that the frame is ready, with the major version of
+ * Bivouac and the names of its commands
  */
 export function openPort(scope, options) {
   const { parent } = scope;

@@ -37,11 +37,7 @@ export class Client {
 
   /** The meaning, the cost and the errors of a text. A text that is too long for a link comes from
    * a file, which may be longer. @param {string} text @param {boolean} [file] */
-  async parse(text, file = text.length > LINK_MAX) {
-    const preview = await this.#worker.ask({ parse: { text, file } });
-    // A packed link can contain a program. The core finds that out when it reads the text.
-    if (!preview.errors?.some(({ code }) => code === 'E_INTERPRETER')) return preview;
-    this.#worker.loadInterpreter();
+  parse(text, file = text.length > LINK_MAX) {
     return this.#worker.ask({ parse: { text, file } });
   }
 

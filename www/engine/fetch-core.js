@@ -1,7 +1,6 @@
-// The compiled core and interpreter: from files beside the page, or from within embed.html.
+// The compiled core: from a file beside the page, or from within embed.html.
 
 import wasmUrl from '../pkg/bivouac_wasm_bg.wasm?url';
-import interpreterUrl from '../pkg/interpreter.wasm?url&no-inline';
 
 /** @param {Document} page
  * @returns {HTMLElement | null} in embed.html, the element that holds the core, gzipped and as
@@ -17,28 +16,19 @@ function unpacked(packed) {
   return new Response(stream, { headers: { 'Content-Type': 'application/wasm' } });
 }
 
-const URLS = { core: wasmUrl, interpreter: interpreterUrl };
+/** @type {Promise<WebAssembly.Module> | null} */
+let core = null;
 
-/** Each is compiled once. @type {Map<string, Promise<WebAssembly.Module>>} */
-const modules = new Map();
-
-/** @param {Document} page @param {keyof typeof URLS} name */
-function load(page, name) {
-  let module = modules.get(name);
-  if (!module) {
-    const packed = page.getElementById(name)?.textContent;
-    module = compile(() => (packed ? Promise.resolve(unpacked(packed)) : download(URLS[name])));
-    modules.set(name, module);
+/** Compiles the core, once for all workers. @param {Document} page */
+export function loadCore(page) {
+  if (!core) {
+    const packed = containedCore(page)?.textContent;
+    core = compile(async () => (packed ? unpacked(packed) : download(wasmUrl)));
     // Without a network, the next request tries again.
-    module.catch(() => modules.delete(name));
+    core.catch(() => { core = null; });
   }
-  return module;
+  return core;
 }
-
-/** @param {Document} page @param {boolean} runsPrograms
- * @returns {Promise<WebAssembly.Module[]>} the core, and the interpreter if `runsPrograms` */
-export const loadCore = (page, runsPrograms) =>
-  Promise.all([load(page, 'core'), ...(runsPrograms ? [load(page, 'interpreter')] : [])]);
 
 /** @param {string} url */
 async function download(url) {

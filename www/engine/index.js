@@ -11,14 +11,12 @@ import { workerSpawner } from './spawn-worker.js';
 /** @typedef {ReturnType<typeof startEngine>} Engine */
 
 /** The first worker starts at once, so that it is ready when the page has loaded.
- * @param {Window & typeof globalThis} scope @param {ScriptPolicy} policy
- * @param {boolean} hasProgram whether the first scenario has a program */
-export function startEngine(scope, policy, hasProgram) {
+ * @param {Window & typeof globalThis} scope @param {ScriptPolicy} policy */
+export function startEngine(scope, policy) {
   /** @type {WorkerEnvironment} */
   const environment = {
     spawn: workerSpawner(scope, policy),
-    loadCore: (runsPrograms) => loadCore(scope.document, runsPrograms),
-    runsPrograms: hasProgram,
+    loadCore: () => loadCore(scope.document),
     setTimer: (task, ms) => scope.setTimeout(task, ms),
   };
   const client = new Client(environment);

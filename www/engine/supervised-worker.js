@@ -1,7 +1,6 @@
 // One worker with the core in it. It starts at the first request, and is replaced if it crashes,
 // does not answer or does not stop.
 
-import { hasProgram } from '../scenarios/built-in.js';
 import { EngineError, stopped } from './engine-error.js';
 
 /** @import { AnswerTo, Request, Response } from '../pkg/bivouac_wasm.js' */
@@ -17,9 +16,7 @@ import { EngineError, stopped } from './engine-error.js';
 /**
  * @typedef {object} WorkerEnvironment
  * @property {() => WorkerLike} spawn starts a worker
- * @property {(runsPrograms: boolean) => Promise<WebAssembly.Module[]>} loadCore compiles the core
- *   and, for programs, the interpreter
- * @property {boolean} [runsPrograms] whether the first worker has the interpreter
+ * @property {() => Promise<WebAssembly.Module>} loadCore compiles the core
  * @property {(task: () => void, ms: number) => unknown} setTimer
  */
 
@@ -44,18 +41,12 @@ const SILENT_TURNS = 20;
 /** A worker that has not stopped after this time is terminated. */
 const STOP_MS = 100;
 
-/** @param {Request} request @returns {boolean} whether its scenario has a program */
-const needsInterpreter = (request) => Object.values(request)
-  .some((given) => 'text' in given && hasProgram(String(given.text)));
-
 export class SupervisedWorker {
   /** @type {WorkerEnvironment} */
   #environment;
   /** @type {WorkerLike | null} */
   #worker = null;
   #starting = false;
-  /** Whether it needs the interpreter. */
-  #runsPrograms;
   /** Whether the worker has sent any message. */
   #heard = false;
   /** @type {Map<number, PendingRequest>} */
@@ -70,7 +61,6 @@ export class SupervisedWorker {
   /** @param {WorkerEnvironment} environment */
   constructor(environment) {
     this.#environment = environment;
-    this.#runsPrograms = environment.runsPrograms ?? false;
   }
 
   /**
@@ -80,7 +70,6 @@ export class SupervisedWorker {
    * @returns {Promise<AnswerTo<R>>}
    */
   ask(request, { onProgress, signal } = {}) {
-    if (needsInterpreter(request)) this.loadInterpreter();
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(stopped());
       const id = ++this.#lastId;
@@ -92,15 +81,6 @@ export class SupervisedWorker {
       else this.#start();
       this.#countTurns();
     });
-  }
-
-  /** Continues with a worker that has the interpreter. */
-  loadInterpreter() {
-    if (this.#runsPrograms) return;
-    this.#runsPrograms = true;
-    if (!this.#worker) return;
-    this.#terminate();
-    if (this.#pending.size > 0) this.#start();
   }
 
   /** Counts the silence from zero again. */
@@ -115,23 +95,17 @@ export class SupervisedWorker {
     if (this.#starting) return;
     this.#starting = true;
     try {
-      const runsPrograms = this.#runsPrograms;
-      const modules = await this.#environment.loadCore(runsPrograms);
-      this.#starting = false;
-      // A program was opened in the meantime.
-      if (runsPrograms !== this.#runsPrograms) return void this.#start();
-      this.#spawn(modules);
+      this.#spawn(await this.#environment.loadCore());
     } catch (cause) {
-      this.#starting = false;
-      // Without a network the core may be there, but not the interpreter.
-      this.#runsPrograms = false;
       this.#fail(cause instanceof EngineError ? cause
         : new EngineError({ code: 'NO_CORE', message: String(cause) }));
+    } finally {
+      this.#starting = false;
     }
   }
 
-  /** @param {WebAssembly.Module[]} modules */
-  #spawn(modules) {
+  /** @param {WebAssembly.Module} module */
+  #spawn(module) {
     const worker = this.#newWorker();
     this.#worker = worker;
     this.#heard = false;
@@ -141,7 +115,7 @@ export class SupervisedWorker {
       const code = this.#heard ? 'CRASH' : 'NO_START';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
     };
-    worker.postMessage(modules);
+    worker.postMessage(module);
     for (const { message } of this.#pending.values()) worker.postMessage(message);
   }
 

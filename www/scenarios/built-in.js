@@ -1,14 +1,11 @@
-// The scenarios that the page opens by itself, and how it recognises a program.
+// The scenarios that the page opens by itself.
 
 /** What a frame shows if its address names no scenario. */
 export const DEFAULT = 'v=1&alg=om&n=4&bad=3&order=a';
 
 /** How every scenario with a program starts. */
-export const PROGRAM = 'v=1&e=3&alg=program';
+export const PROGRAM = 'v=1&alg=program';
 
 /** A client spends twice. Then a program decides which version of each payment counts. */
 export const PROGRAM_AFTER_GOSSIP = 'v=1&alg=gossip&n=7&t=1&adv=honest&produce_count=2&loc=course'
   + '&until=3000000&then=program&then_adv=equivocate&then_rounds=100';
-
-/** @param {string} text a scenario or a link, not packed @returns {boolean} */
-export const hasProgram = (text) => /(^|[#&])(alg|then)=program(&|$)/.test(text);

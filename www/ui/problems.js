@@ -21,7 +21,7 @@ const TROUBLES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
 export function reportOf({ scenario, opened, description }, notice, agent) {
   const asked = opened?.text ?? '';
   return [
-    `Bivouac, rules ${description?.engine ?? 'unknown'}`,
+    `Bivouac, major version ${description?.engine ?? 'unknown'}`,
     `${notice.code}: ${notice.detail ?? notice.message}`,
     scenario,
     ...(asked === scenario ? [] : [`asked for: ${asked}`]),

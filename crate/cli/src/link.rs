@@ -76,8 +76,7 @@ pub(crate) fn of_program(path: &str, settings: &[String]) -> io::Result<Option<S
     let program = fs::read_to_string(path).map_err(named)?;
     let given = |key: &str| settings.iter().any(|pair| pair.starts_with(key));
     let nodes = (!given("n=")).then_some("n=4".into());
-    let rules = (!given("e=")).then(|| format!("e={}", bivouac::ENGINE_VERSION));
-    let pairs: Vec<String> = settings.iter().cloned().chain(nodes).chain(rules).collect();
+    let pairs: Vec<String> = settings.iter().cloned().chain(nodes).collect();
     let program = program.bytes().fold(String::new(), |text, byte| match byte {
         b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => text + &char::from(byte).to_string(),
         _ => text + &format!("%{byte:02X}"),

@@ -72,7 +72,7 @@ impl Sweep {
             Some((first, _)) if header.fits(first) => {}
             Some((first, other)) if header.engine != first.engine => {
                 return Err(format!(
-                    "{name} was made with version {} of the engine's rules, {} with version {}",
+                    "{name} was made with version {} of Bivouac, {} with version {}",
                     header.engine,
                     other.display(),
                     first.engine

@@ -3,7 +3,7 @@
 
 use crate::output::Output;
 use crate::table::Each;
-use bivouac::ENGINE_VERSION;
+use bivouac::MAJOR_VERSION;
 use bivouac::sweep::{Block, Grid, Partial};
 use serde::{Deserialize, Serialize};
 use std::io::{self, Write};
@@ -33,7 +33,7 @@ pub(crate) struct Header {
     pub(crate) sweep: serde_json::Value,
     /// What has a row.
     pub(crate) each: Each,
-    /// The version of the engine's rules.
+    /// The major version of Bivouac.
     pub(crate) engine: u32,
     /// The part of the sweep; `None` for the whole sweep.
     #[serde(skip_serializing_if = "Option::is_none", default)]
@@ -44,7 +44,7 @@ impl Header {
     /// The header of a grid, or of a part of it.
     pub(crate) fn of(grid: &Grid, each: Each, shard: Option<Shard>) -> Self {
         let sweep = serde_json::to_value(grid).expect("a grid is plain data");
-        Self { sweep, each, engine: ENGINE_VERSION, shard }
+        Self { sweep, each, engine: MAJOR_VERSION, shard }
     }
 
     /// The header as text.

@@ -15,7 +15,7 @@ use serde::Serialize;
 pub struct Description {
     /// The version of the text's grammar.
     pub grammar: u32,
-    /// The version of the engine's rules.
+    /// The major version of Bivouac.
     pub engine: u32,
     /// The algorithms.
     pub algorithms: Vec<&'static Algorithm>,
@@ -37,7 +37,7 @@ pub struct Description {
 pub fn describe() -> Description {
     Description {
         grammar: 1,
-        engine: crate::ENGINE_VERSION,
+        engine: crate::MAJOR_VERSION,
         algorithms: PROTOCOLS.iter().map(|protocol| protocol.algorithm()).collect(),
         params: &PARAMS,
         orders: Alphabet::Orders.names(),

@@ -55,6 +55,6 @@ pub use simulation::node::{
 pub use simulation::path::Path;
 pub use simulation::rng::{Draws, Purpose, Stream, below, draw};
 pub use terms::{
-    ATTACK, Alphabet, ENGINE_VERSION, NO_PROPOSAL, NOTHING, NodeId, RETREAT, Round, SubjectId,
+    ATTACK, Alphabet, MAJOR_VERSION, NO_PROPOSAL, NOTHING, NodeId, RETREAT, Round, SubjectId,
     TAMPERED, Tick, VALUES_MAX, Value,
 };

@@ -94,11 +94,6 @@ pub(crate) trait Protocol: Sync {
         None
     }
 
-    /// Whether this scenario runs differently with a newer version of the rules.
-    fn newer_rules_differ(&self, _scenario: &Scenario) -> bool {
-        false
-    }
-
     /// The value of a key that was not given and follows from others.
     fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
         None

@@ -9,8 +9,6 @@ pub mod neighbours;
 pub mod om;
 pub mod program;
 
-pub use program::install_interpreter;
-
 use crate::protocol::Protocol;
 
 /// Every protocol, in the order in which people choose between them.

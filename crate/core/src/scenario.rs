@@ -206,6 +206,8 @@ impl Scenario {
         if errors.iter().any(InputError::refuses_all) {
             return Reading { scenario: None, errors, notices };
         }
+        // Early links have `e`, a version of the rules. It only counts for their checksum.
+        let rules = pairs.iter().position(|(key, _)| *key == "e").map(|at| pairs.remove(at).1);
         let unpacked = packed::take(&mut pairs, &mut errors);
         if let Some(inner) = &unpacked {
             pairs.extend(packed::pairs(inner, &mut errors));
@@ -219,7 +221,7 @@ impl Scenario {
         if errors.iter().any(InputError::refuses_all) {
             return Reading { scenario: None, errors, notices };
         }
-        if settings.as_ref().is_some_and(|settings| !settings.checksum_fits()) {
+        if settings.as_ref().is_some_and(|settings| !settings.checksum_fits(rules)) {
             notices.push(Notice::Cut);
         }
         let scenario = settings.map(|settings| rules::scenario(settings, source, &mut errors));
@@ -263,11 +265,6 @@ impl Scenario {
         let text = self.text();
         let stays = |pair: &&str| !keys.contains(&pair.split('=').next().unwrap_or_default());
         text.split('&').filter(stays).collect::<Vec<_>>().join("&")
-    }
-
-    /// The version of the engine's rules: 1 unless the text says another.
-    pub fn rules(&self) -> u32 {
-        self.settings.int("e").map_or(1, |version| version as u32)
     }
 
     /// All keys that have a value, with the value as text: given, by default, or derived from

@@ -1,8 +1,10 @@
 //! The basic types: node, tick, round, value.
 
-/// The newest version of the engine's rules. A change that alters any digest needs a new version,
-/// and the older rules stay in the code, see `tests/replay.rs`.
-pub const ENGINE_VERSION: u32 = 3;
+/// The major version of Bivouac. From 1.0 on, results change only together with it.
+pub const MAJOR_VERSION: u32 = match u32::from_str_radix(env!("CARGO_PKG_VERSION_MAJOR"), 10) {
+    Ok(version) => version,
+    Err(_) => panic!("Cargo's versions are numbers"),
+};
 
 /// A participant: `0..n`.
 pub type NodeId = u32;

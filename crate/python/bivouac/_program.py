@@ -4,8 +4,6 @@ import inspect
 import textwrap
 from urllib.parse import quote
 
-from ._command import describe
-
 
 def program(*parts, settings="n=4"):
     """The scenario in which every peer runs a program, for `run`, `sweep`, `search` and `Scene`.
@@ -17,6 +15,6 @@ def program(*parts, settings="n=4"):
         raise TypeError("a program needs a text or at least one function")
     sources = [textwrap.dedent(part if isinstance(part, str) else inspect.getsource(part)) for part in parts]
     given = {pair.partition("=")[0] for pair in settings.split("&")}
-    defaults = {"v": 1, "e": describe()["engine"], "then" if "alg" in given else "alg": "program"}
+    defaults = {"v": 1, "then" if "alg" in given else "alg": "program"}
     start = "".join(f"{key}={value}&" for key, value in defaults.items() if key not in given)
     return f"{start}{settings}&py=" + quote("\n".join(sources), safe="")

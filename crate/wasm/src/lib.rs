@@ -3,7 +3,6 @@
 //! without one.
 
 pub mod browser;
-pub mod interpreter;
 mod messages;
 #[cfg(feature = "sabotage")]
 mod sabotage;

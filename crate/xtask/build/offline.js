@@ -5,10 +5,8 @@ import { createHash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 
 const SOURCE = new URL('../../../www/', import.meta.url);
-/** The service worker does not store these in advance: the page never loads them, or only for
- * programs. */
-const APART = new RegExp('^(examples|v1|docs)/|^(embed\\.html|sw\\.js|packages\\.json|preview-'
-  + '|interpreter-|editor-)|\\.(txt|zip)$');
+/** The service worker does not store these: the page works without them. */
+const APART = /^(examples|v1|docs)\/|^(embed\.html|sw\.js|packages\.json|preview-)|\.(txt|zip)$/;
 const SIZES = [192, 512];
 
 const MANIFEST = {

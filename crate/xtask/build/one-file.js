@@ -2,14 +2,14 @@
 // compiled core are inside, so the file loads nothing else.
 
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { embedPolicy, guarded } from './policy.js';
 
 /** @import { Plugin, Rolldown } from 'vite' */
 
 const www = new URL('../../../www/', import.meta.url);
 const ICON = readFileSync(new URL('icon.svg', www), 'base64');
-/** The compiled modules, by the id of their element. */
-const MODULES = { core: 'pkg/bivouac_wasm_bg.wasm.gz', interpreter: 'pkg/interpreter.wasm.gz' };
+const CORE = new URL('pkg/bivouac_wasm_bg.wasm', www);
 
 /** Elements that name other files, or that describe the page to search engines. */
 const OUTSIDE = [
@@ -32,9 +32,9 @@ function together(page, { script, style }) {
   // A browser that finds no icon asks the server for one.
   const head = `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n`
     + `<style>${style}</style>\n</head>`;
-  const modules = Object.entries(MODULES).map(([id, path]) => `<script type="text/plain" `
-    + `id="${id}">${readFileSync(new URL(path, www), 'base64')}</script>\n`);
-  const body = `${modules.join('')}<script type="module">${script}</script>\n</body>`;
+  const core = gzipSync(readFileSync(CORE), { level: 9 }).toString('base64');
+  const body = `<script type="text/plain" id="core">${core}</script>\n`
+    + `<script type="module">${script}</script>\n</body>`;
   // The replacements are functions, because in a string a dollar sign has a special meaning.
   return guarded(bare, embedPolicy(script, style))
     .replace('</head>', () => head).replace('</body>', () => body);

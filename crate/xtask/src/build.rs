@@ -6,26 +6,26 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
-use crate::bindings::{self, Effort};
+use crate::bindings::{self, Profile};
 use crate::{notices, setup, shell};
 
 /// Builds the deployable site into `out` (a path from where the command was called), or `dist/`.
 pub(crate) fn site(out: Option<&str>) -> Result<PathBuf> {
-    with(Effort::Full, &folder(out)?)
+    with(Profile::Full, &folder(out)?)
 }
 
 /// Builds a site in `dist/` for this machine. That takes less time, but the site is larger and
 /// slower.
 pub(crate) fn preview() -> Result<PathBuf> {
-    with(Effort::Preview, &folder(None)?)
+    with(Profile::Preview, &folder(None)?)
 }
 
-fn with(effort: Effort, folder: &Path) -> Result<PathBuf> {
+fn with(profile: Profile, folder: &Path) -> Result<PathBuf> {
     let _lock = lock()?;
     println!("1 of 3: installing packages");
     setup::ready()?;
     println!("2 of 3: compiling the simulation");
-    bindings::generate(effort)?;
+    bindings::generate(profile)?;
     println!("3 of 3: bundling the page");
     let path = folder.to_str().context("the path of the site is not text")?;
     shell::run(&["node", "crate/xtask/build/site.js", path])?;

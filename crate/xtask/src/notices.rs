@@ -61,9 +61,7 @@ fn page(notices: &[Notice]) -> Result<String> {
 fn crates(package: &str, platform: &str) -> Result<Vec<Notice>> {
     let words = ["cargo", "metadata", "--format-version", "1", "--filter-platform", platform];
     // The published core is built with this feature, which links more crates.
-    let graph: Value = serde_json::from_str(&shell::capture(
-        &[&words[..], &["--features", "bivouac-wasm/split"]].concat(),
-    )?)?;
+    let graph: Value = serde_json::from_str(&shell::capture(&words)?)?;
     let linked = linked(&graph, package).context("Cargo's graph has another form")?;
     let packages = graph["packages"].as_array().into_iter().flatten();
     let foreign = packages.filter(|package| !package["source"].is_null());

@@ -79,16 +79,13 @@ function completed(text, changes) {
 
 /**
  * The text with some changes. A title belongs to one run, so it is removed, unless the reader wrote
- * it. If older rules have an error here, the changed run uses the newest rules.
+ * it.
  * @param {State} state @param {string} text @param {Record<string, string | null>} changes
  */
-function changedText({ history, preview, description }, text, changes) {
-  const older = preview?.notices.find(({ code }) => code === 'OLDER_RULES');
-  /** @type {Record<string, string>} */
-  const rules = older && 'newest' in older ? { e: String(older.newest) } : {};
+function changedText({ history, description }, text, changes) {
   const key = EXCLUSIVE.find((one) => changes[one]);
   const unused = key && unusedWith(description, paramOf(text, 'alg') ?? '', key, `${changes[key]}`);
-  const next = withParams(text, { ...unused, ...completed(text, changes), ...rules, d: null });
+  const next = withParams(text, { ...unused, ...completed(text, changes), d: null });
   const fits = sameRun(text, next) || isOwnTitle(history, paramOf(next, 'title'));
   return fits ? next : withParams(next, { title: null });
 }

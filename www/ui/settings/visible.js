@@ -1,12 +1,11 @@
 // Chooses the settings that the panel shows: those of the algorithm that have an effect together
 // with the other values.
 
-import { hasProgram, PROGRAM } from '../../scenarios/built-in.js';
 
 /** @import { Description, Param } from '../../pkg/types.js' */
 
 /** Keys that have a control of their own, or that readers do not change. */
-const HIDDEN = ['v', 'c', 'e', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
+const HIDDEN = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
 
 /** Settings that show who is faulty. */
 const TELLING = ['pick', 'say'];
@@ -48,7 +47,5 @@ const KEPT = ['v', 'n', 'bad', 't', 't_pm', 'pick', 'seed'];
 export function forAlgorithm(text, algorithm) {
   const kept = text.split('&').filter((pair) => KEPT.includes(pair.split('=', 1)[0]));
   const at = kept[0]?.startsWith('v=') ? 1 : 0;
-  const start = hasProgram(`alg=${algorithm}`) ? [PROGRAM]
-    : [...kept.slice(0, at), `alg=${algorithm}`];
-  return [...start, ...kept.slice(at)].join('&');
+  return [...kept.slice(0, at), `alg=${algorithm}`, ...kept.slice(at)].join('&');
 }

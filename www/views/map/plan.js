@@ -91,7 +91,7 @@ export function readValues(text) {
  * @param {string} algorithm @returns {Param[]} */
 export function variable({ params }, algorithm) {
   const kinds = ['int', 'int_or', 'choice'];
-  const hidden = ['v', 'e', 'alg', 'seed', 'at', 'topo_seed', 'order_seed'];
+  const hidden = ['v', 'alg', 'seed', 'at', 'topo_seed', 'order_seed'];
   return params.filter(({ key, kind, algorithms }) => kinds.includes(kind.type)
     && !hidden.includes(key) && (algorithms.length === 0 || algorithms.includes(algorithm))
     && (kind.type !== 'choice' || kind.values.length > 1));

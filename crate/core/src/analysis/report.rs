@@ -22,7 +22,7 @@ pub(crate) type Named = Option<&'static str>;
 pub struct Report {
     /// The canonical text of the scenario.
     pub scenario: String,
-    /// The version of the rules by which it ran.
+    /// The major version of Bivouac.
     pub engine: u32,
     /// The digest of the whole run, sixteen hexadecimal digits.
     pub digest: String,
@@ -242,7 +242,7 @@ pub(crate) fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
     }
     Report {
         scenario: scenario.text(),
-        engine: scenario.rules(),
+        engine: crate::MAJOR_VERSION,
         digest: trace.digest(),
         messages: counts(trace),
         rounds,

@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 /// The keys that every evaluator knows. They change no decision, or only through what it reads.
 #[rustfmt::skip]
 const KNOWN: &[&str] = &[
-    "v", "c", "e", "req", "alg", "n", "bad", "t", "t_pm", "pick", "adv", "say", "topo", "delay",
+    "v", "c", "req", "alg", "n", "bad", "t", "t_pm", "pick", "adv", "say", "topo", "delay",
     "jitter_pm", "loss_pm", "seed", "at", "title", "names", "d", "rule", "tie",
 ];
 

@@ -109,16 +109,6 @@ impl Protocol for Lottery {
         notice(scenario)
     }
 
-    /// By the first rules, peers flood a block without its parent again and again. That happens
-    /// where blocks get lost.
-    fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
-        let network = scenario.network_config.as_ref();
-        let loses =
-            network.is_some_and(|it| it.partition.is_some() || it.downtime != Downtime::None);
-        let floods = scenario.config::<GossipConfig>().service == Service::Flood;
-        scenario.rules() < 2 && floods && (loses || scenario.network.loss_pm > 0)
-    }
-
     fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {
         Some(gossip::payment_terms(scenario))
     }

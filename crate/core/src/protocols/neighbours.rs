@@ -115,14 +115,6 @@ impl Protocol for MajorityVote {
         decided_among(scenario, decisions, &VoteCounts::of(inputs).leaders())
     }
 
-    /// By the first rules, a node that keeps its own value in a tie gives it up if others have the
-    /// most votes.
-    fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
-        scenario.rules() < 2
-            && scenario.values > 2
-            && scenario.config::<VotingConfig>().tie == NeighbourTie::Own
-    }
-
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "order_seed").then(|| scenario.config::<VotingConfig>().order_seed.to_string())
     }

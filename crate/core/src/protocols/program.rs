@@ -6,7 +6,6 @@
 //! of a broadcast, of a commander's order, or of an atomic commit.
 
 mod host;
-mod interpreter;
 mod node;
 mod params;
 mod payment_votes;
@@ -16,7 +15,6 @@ mod search;
 mod signatures;
 mod watch;
 
-pub use interpreter::install_interpreter;
 pub use params::{End, ProgramConfig, Promise};
 
 use crate::analysis::checks::{Validity, decided_among};
@@ -30,7 +28,6 @@ use crate::scenario::params::Param;
 use crate::scenario::{Allowed, Lie, ParamReader, Scenario, Strategy, escape, step_lie_error};
 use crate::terms::{Alphabet, NodeId, Value};
 use crate::trace::{Record, RowKind};
-use interpreter::{installed, interpreter};
 
 /// An algorithm that a reader writes.
 pub struct OwnProgram;
@@ -61,18 +58,13 @@ static ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
-    analyses: Analyses {
-        search: Some(|scenario, goal, budget| (interpreter().search)(scenario, goal, budget)),
-        ..CALLS
-    },
+    analyses: Analyses { search: Some(search::begin), ..CALLS },
 };
 
 /// What a program did at a moment, and when a line ran. The program may follow gossip.
 pub(super) const CALLS: Analyses = Analyses {
-    program_call: Some(|scenario, t, node| (installed()?.last_call)(scenario, t, node)),
-    line_moments: Some(|scenario, line| {
-        installed().map_or_else(Vec::new, |interpreter| (interpreter.line_moments)(scenario, line))
-    }),
+    program_call: Some(watch::last_call),
+    line_moments: Some(watch::line_moments),
     ..Analyses::NONE
 };
 
@@ -107,7 +99,7 @@ impl Protocol for OwnProgram {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        (interpreter().start)(scenario, record)
+        Box::new(run::ProgramRun::begin(scenario, record))
     }
 
     /// A program may send many messages in a round, so their phases are not limited.
@@ -148,11 +140,6 @@ impl Protocol for OwnProgram {
             _ => ValidDecision::Unanimous,
         };
         RunTraits { valid, observer: config.end == End::Agreed, ..ALGORITHM.traits }
-    }
-
-    fn newer_rules_differ(&self, scenario: &Scenario) -> bool {
-        let config: &ProgramConfig = scenario.config();
-        config.older_rules && config.program.as_ref().is_some_and(|one| one.defines("end_round"))
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {

@@ -42,8 +42,6 @@ pub enum Reason {
     Damaged,
     /// The program has a fault.
     Fault,
-    /// Only a build with the interpreter can run this.
-    Interpreter,
     /// The scenario is valid, but its run would send too many messages.
     TooManyMessages,
     /// The same by an estimate, because the number of messages is random.
@@ -60,7 +58,6 @@ impl Reason {
             Self::Newer => "E_NEWER",
             Self::Damaged => "E_ZIP",
             Self::Fault => "E_PROGRAM",
-            Self::Interpreter => "E_INTERPRETER",
             Self::TooManyMessages | Self::ProbablyTooManyMessages => "E_COST",
         }
     }

@@ -1,7 +1,7 @@
 //! Notices about a scenario that can be opened all the same, as codes with parameters.
 
 use super::{Downtime, Scenario};
-use crate::terms::{ENGINE_VERSION, NodeId, Tick};
+use crate::terms::{NodeId, Tick};
 use serde::Serialize;
 
 /// A notice about a scenario that can be opened all the same.
@@ -65,13 +65,6 @@ pub enum Notice {
         #[cfg_attr(feature = "types", ts(type = "number"))]
         until: Tick,
     },
-    /// The run uses old rules, and newer ones correct a mistake that changes it.
-    OlderRules {
-        /// The key that chooses the rules.
-        key: &'static str,
-        /// The newest version.
-        newest: u32,
-    },
 }
 
 impl Notice {
@@ -83,10 +76,7 @@ impl Notice {
 
 /// The notices about a run.
 pub(super) fn about_run(scenario: &Scenario) -> Vec<Notice> {
-    let old = scenario.protocol.newer_rules_differ(scenario);
-    let older = old.then_some(Notice::OlderRules { key: "e", newest: ENGINE_VERSION });
-    let own = scenario.protocol.notice(scenario);
-    let mut notices: Vec<Notice> = own.into_iter().chain(older).collect();
+    let mut notices = Vec::from_iter(scenario.protocol.notice(scenario));
     notices.extend(unused(scenario));
     notices.extend(too_late(scenario));
     notices

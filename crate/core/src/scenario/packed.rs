@@ -12,7 +12,7 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 /// The key of the packed part.
 const KEY: &str = "z";
 /// The keys that are not packed, because they must be known before.
-const BESIDE: [&str; 4] = ["v", "c", "e", "req"];
+const BESIDE: [&str; 3] = ["v", "c", "req"];
 /// The most bytes it may unpack to.
 const LIMIT: usize = 64 * 1024;
 
@@ -32,7 +32,7 @@ pub(super) fn take(pairs: &mut Vec<Pair>, errors: &mut Vec<InputError>) -> Optio
 pub(super) fn pairs<'a>(unpacked: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
     let mut pairs = text::pieces(unpacked, LIMIT, errors);
     pairs.retain(|(key, _)| {
-        let fits = *key != KEY && !BESIDE.contains(key);
+        let fits = ![KEY, "e"].contains(key) && !BESIDE.contains(key);
         if !fits {
             errors.push(damaged(key, Allowed::UnpackedKeys));
         }

@@ -67,7 +67,7 @@ impl Settings {
         }
         let newer = || InputError::new(Reason::Newer, key, raw, param.kind.allowed(""));
         let setting = param.kind.read(key, raw).map_err(|error| match key {
-            "v" | "e" if is_number(raw) => newer(),
+            "v" if is_number(raw) => newer(),
             _ => error,
         })?;
         if key == "req" {
@@ -181,9 +181,12 @@ impl Settings {
         if rest.is_empty() { "v=1".into() } else { format!("v=1&{rest}") }
     }
 
-    /// Whether the checksum, if there is one, fits the rest.
-    pub(crate) fn checksum_fits(&self) -> bool {
-        self.string("c").is_none_or(|given| given == checksum(&self.pairs()))
+    /// Whether the checksum, if there is one, fits the rest. `rules` is the value of `e`, if given.
+    pub(crate) fn checksum_fits(&self, rules: Option<&str>) -> bool {
+        let Some(given) = self.string("c") else { return true };
+        let pairs = self.pairs();
+        given == checksum(&pairs)
+            || rules.is_some_and(|e| given == checksum(&format!("e={e}&{pairs}")))
     }
 
     /// The parameters of the algorithm, in the table's order.

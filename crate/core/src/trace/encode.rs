@@ -30,8 +30,6 @@ const MAGIC: &[u8; 8] = b"BIVOUAC1";
 pub struct Header {
     /// The version of the format.
     pub version: u32,
-    /// The version of the engine's rules.
-    pub engine: u32,
     /// The canonical text of the scenario.
     pub scenario: String,
     /// The digest of the run, sixteen hexadecimal digits.
@@ -194,7 +192,6 @@ fn header(scenario: &Scenario, trace: &Trace, tables: BTreeMap<&'static str, Tab
     let command = scenario.protocol.command(scenario);
     Header {
         version: VERSION,
-        engine: scenario.rules(),
         scenario: scenario.text(),
         digest: trace.digest(),
         n: scenario.nodes(),

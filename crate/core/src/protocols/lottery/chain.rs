@@ -30,7 +30,7 @@ pub(crate) enum Added {
     /// None: it was there already, or breaks the rule.
     Nothing,
     /// It waits for the block before it, which is missing.
-    Waits(BlockId),
+    Waits,
     /// It is in the tree. If another chain counts now, this is the number of blocks of the old
     /// chain that are not in the new one.
     Grown(Option<u32>),
@@ -133,7 +133,7 @@ impl Chain {
             if !waiting.contains(block) {
                 waiting.push(Rc::clone(block));
             }
-            return Added::Waits(block.parent);
+            return Added::Waits;
         }
         let (old, mut grown) = (self.head, false);
         let mut ready = vec![Rc::clone(block)];
@@ -256,7 +256,7 @@ mod tests {
     #[test]
     fn a_block_waits_for_its_parent() {
         let mut chain = Chain::new(ChainRule::OneVersion);
-        assert_eq!(chain.add(&block(2, 1, 2, &[])), Added::Waits(1));
+        assert_eq!(chain.add(&block(2, 1, 2, &[])), Added::Waits);
         assert_eq!(chain.add(&block(1, GENESIS, 1, &[])), Added::Grown(Some(0)));
         assert_eq!(chain.height(), 2);
     }

@@ -226,9 +226,8 @@ impl Miner {
     }
 
     /// Adds a block to the chain and reports what changes.
-    fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) -> Added {
-        let added = self.add_or_follow(block, cx);
-        if let Added::Grown(Some(left)) = added {
+    fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+        if let Added::Grown(Some(left)) = self.add_or_follow(block, cx) {
             let kind = if left > 0 { NodeEventKind::Reorganise } else { NodeEventKind::Head };
             let number = if left > 0 { left } else { self.chain.height() };
             cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
@@ -239,7 +238,6 @@ impl Miner {
                 cx.decide(NOTHING, 0);
             }
         }
-        added
     }
 
     /// The blocks of the private chain that it publishes now: all, if the chain is longer than the
@@ -318,9 +316,8 @@ impl Peer {
         cx: &mut Context<GossipMessage>,
     ) {
         let Some(miner) = &self.miner else { return };
-        let by_first_rules = miner.lottery.config.rules == 1;
         let attached = miner.chain.block(block.id).is_some();
-        let new = if by_first_rules { !attached } else { !miner.chain.has_heard(block.id) };
+        let new = !miner.chain.has_heard(block.id);
         let onward = match self.service() {
             Service::Direct => false,
             Service::Flood => new,
@@ -331,12 +328,10 @@ impl Peer {
         }
         let Some(mut miner) = self.miner.take() else { return };
         miner.public = miner.public.max(block.height);
-        let added = if new { miner.add(block, cx) } else { Added::Nothing };
-        let missing = match added {
-            Added::Waits(parent) if by_first_rules => Some(parent),
-            _ if by_first_rules || attached => None,
-            _ => miner.chain.missing_before(block),
-        };
+        if new {
+            miner.add(block, cx);
+        }
+        let missing = if attached { None } else { miner.chain.missing_before(block) };
         if let Some(missing) = missing {
             self.send(&[from], 1, &Content::BlockRequest(missing), cx);
         }

@@ -48,9 +48,6 @@ pub struct LotteryConfig {
     pub follow_pm: u32,
     /// The height at which a run ends.
     pub blocks: u32,
-    /// The version of the engine's rules. By the first, a block that waits for its parent counts as
-    /// new each time it arrives, so that peers flood it again and again.
-    pub rules: u32,
 }
 
 choice! {
@@ -160,6 +157,5 @@ pub(crate) fn configure(reader: &mut ParamReader, participants: &Participants) -
         give_up: reader.optional_int("give_up").unwrap_or(0) as u32,
         follow_pm: reader.optional_int("follow_pm").unwrap_or(0) as u32,
         blocks: reader.int("blocks") as u32,
-        rules: reader.int("e") as u32,
     }
 }

@@ -148,7 +148,7 @@ impl<'a> Vote<'a> {
         let random = self.voting.tie == NeighbourTie::Random;
         let chance =
             if random { draw(self.scenario.seed, Purpose::TieBreak, &counters) } else { 0 };
-        Some(counts.winner(self.voting, own, chance).unwrap_or(own))
+        Some(counts.winner(self.voting, chance).unwrap_or(own))
     }
 
     /// A node takes a value, and may decide.

@@ -28,9 +28,6 @@ pub struct VotingConfig {
     pub rounds: Round,
     /// The seed of the order in which nodes vote one after another.
     pub order_seed: u64,
-    /// The version of the engine's rules. By the first, a node that keeps its own value in a tie
-    /// gives it up if others have the most votes.
-    pub rules: u32,
 }
 
 choice! {
@@ -130,7 +127,6 @@ pub(crate) fn configure(
         after: reader.int("after") as Round,
         rounds: reader.int("rounds") as Round,
         order_seed: reader.optional_int("order_seed").unwrap_or(participants.seed),
-        rules: reader.int("e") as u32,
     })
 }
 
@@ -150,6 +146,5 @@ pub(crate) fn configure_for_payments(
         after: 0,
         rounds: reader.int("then_rounds") as Round,
         order_seed: participants.seed,
-        rules: reader.int("e") as u32,
     })
 }

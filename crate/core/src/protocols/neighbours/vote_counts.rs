@@ -53,7 +53,7 @@ impl VoteCounts {
     }
 
     /// The value that wins; `None` if none has enough votes. Then a node keeps its value.
-    pub fn winner(&self, voting: &VotingConfig, own: Value, chance: u64) -> Option<Value> {
+    pub fn winner(&self, voting: &VotingConfig, chance: u64) -> Option<Value> {
         let mut leaders = self.leading();
         let first = self.leading().next()?;
         let (votes, total) = (self.count(first), self.total());
@@ -64,8 +64,7 @@ impl VoteCounts {
             VoteRule::Plurality => match voting.tie {
                 NeighbourTie::First => Some(first),
                 NeighbourTie::Lowest => leaders.min(),
-                NeighbourTie::Own if voting.rules > 1 => None,
-                NeighbourTie::Own => leaders.find(|&value| value == own).or(Some(first)),
+                NeighbourTie::Own => None,
                 NeighbourTie::Random => {
                     let place = below(leaders.clone().count() as u64, chance);
                     leaders.nth(place as usize)
@@ -85,16 +84,16 @@ mod tests {
     }
 
     /// The number of the value that wins by the rules that some keys choose.
-    fn winner(votes: &[u8], keys: &str, own: u8, chance: u64) -> Option<u8> {
+    fn winner(votes: &[u8], keys: &str, chance: u64) -> Option<u8> {
         let text = format!("alg=neighbours&n=9&{keys}");
         let scenario = Scenario::parse(&text).expect("a valid scenario");
-        count(votes).winner(scenario.config(), Value(own), chance).map(|value| value.0)
+        count(votes).winner(scenario.config(), chance).map(|value| value.0)
     }
 
     /// Seed row 45.
     #[test]
     fn each_rule_needs_its_own_share_of_the_votes() {
-        let wins = |votes: &[u8], rule| winner(votes, &format!("rule={rule}&tie=lowest"), 7, 0);
+        let wins = |votes: &[u8], rule| winner(votes, &format!("rule={rule}&tie=lowest"), 0);
         assert_eq!(wins(&[0, 1, 1], "strict"), Some(1));
         assert_eq!(wins(&[0, 1, 1, 2], "strict"), None, "half is not more than half");
         assert_eq!(wins(&[0, 1, 1, 2], "plurality"), Some(1));
@@ -106,12 +105,10 @@ mod tests {
     /// Seed row 45.
     #[test]
     fn the_rule_for_ties_decides_a_tie() {
-        let tied = |keys: &str, own, chance| winner(&[2, 0, 0, 2, 1], keys, own, chance);
-        assert_eq!(tied("tie=first", 0, 0), Some(2));
-        assert_eq!(tied("tie=lowest", 2, 0), Some(0));
-        assert_eq!(tied("tie=own", 0, 0), Some(0));
-        assert_eq!(tied("tie=own", 1, 0), Some(2), "by the first rules it gives its value up");
-        assert_eq!(tied("e=2&tie=own", 1, 0), None, "it keeps its value");
-        assert_eq!(tied("tie=random", 1, u64::MAX), Some(0));
+        let tied = |keys: &str, chance| winner(&[2, 0, 0, 2, 1], keys, chance);
+        assert_eq!(tied("tie=first", 0), Some(2));
+        assert_eq!(tied("tie=lowest", 0), Some(0));
+        assert_eq!(tied("tie=own", 0), None, "it keeps its value");
+        assert_eq!(tied("tie=random", u64::MAX), Some(0));
     }
 }

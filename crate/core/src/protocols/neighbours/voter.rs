@@ -227,7 +227,7 @@ impl Voter {
         }
         let voting = &self.config.voting;
         let chance = cx.draw(Purpose::TieBreak, &[u64::from(self.me), u64::from(self.round)]);
-        let winner = self.votes().winner(voting, self.value, chance);
+        let winner = self.votes().winner(voting, chance);
         let value = winner.unwrap_or(self.value);
         if value == self.value {
             self.stable += 1;

@@ -115,11 +115,11 @@ impl Node for ProgramNode {
         if !self.outbox.generals {
             cx.hold(self.outbox.input, 0);
         }
-        if self.config.end == End::Agreed && self.config.program().defines("end_round") {
+        if self.config.end == End::Agreed && self.config.program.defines("end_round") {
             cx.wake_in(self.round_ticks - 1, END_OF_ROUND);
         }
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
-        match Machine::new(self.config.program().clone(), &mut host) {
+        match Machine::new(self.config.program.clone(), &mut host) {
             Ok(machine) => self.machine = Some(machine),
             Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
         }
@@ -155,14 +155,12 @@ impl Node for ProgramNode {
     /// After the last loyal node has decided, programs are not told about later rounds.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
         let mut progress = self.outbox.progress.borrow_mut();
-        if progress.undecided.is_empty() && (round > progress.ended || self.config.older_rules) {
+        if progress.undecided.is_empty() && round > progress.ended {
             return;
         }
         progress.ended = round;
         drop(progress);
-        if !self.config.older_rules {
-            self.outbox.ending = Some(self.outbox.round.max(round));
-        }
+        self.outbox.ending = Some(self.outbox.round.max(round));
         self.outbox.round = self.outbox.round.max(round.saturating_add(1));
         let now = Data::from(u32::from(self.outbox.round));
         if let Some(machine) = &mut self.machine {
@@ -218,7 +216,7 @@ impl ProgramNode {
 
     /// Calls a function of the program, if it has it. After a fault no node does anything.
     fn call(&mut self, name: &str, mut arguments: Vec<Argument>, cx: &mut Context<ProgramMessage>) {
-        if self.shared.borrow().has_failed() || !self.config.program().defines(name) {
+        if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
             return;
         }
         let Some(machine) = &mut self.machine else { return };

@@ -1,13 +1,12 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
-use super::interpreter::installed;
 use crate::protocol::{Config, Participants};
 use crate::protocols::neighbours::ROUNDS_OF_VOTES;
 use crate::scenario::params::Fallback::{Derived, Nothing, Value};
 use crate::scenario::params::Group::{Algorithm, Generals, Network};
 use crate::scenario::params::groups::{ANY_GRAPH, INPUTS};
 use crate::scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
-use crate::scenario::{Allowed, InputError, ParamReader, ParamType, Reason, Topology, choice};
+use crate::scenario::{InputError, ParamReader, ParamType, Topology, choice};
 use crate::terms::Round;
 use bivouac_program::Program;
 use std::sync::Arc;
@@ -20,8 +19,8 @@ pub(super) const KEY: &str = "py";
 pub struct ProgramConfig {
     /// The text of the program.
     pub text: String,
-    /// What was read from it, or `None` without the interpreter.
-    pub(super) program: Option<Arc<Program>>,
+    /// What was read from it.
+    pub(super) program: Arc<Program>,
     /// How many faulty nodes the program is told to cope with.
     pub f: u32,
     /// The most rounds whose end nodes are told.
@@ -32,10 +31,6 @@ pub struct ProgramConfig {
     pub end: End,
     /// How many nodes have the same id: 2 in the ring of Fischer, Lynch and Merritt.
     pub copies: u32,
-    /// Whether `end_round` works as before version 3 of the rules: a decision counts to the next
-    /// round, and nodes after the last loyal one miss the last call. It is always false with
-    /// `end=agreed`, with `promise=order` and after gossip, because no old link has these.
-    pub older_rules: bool,
     /// Which calls of the program are recorded. This does not change the run.
     pub(super) watched: Option<super::watch::Watched>,
 }
@@ -43,13 +38,6 @@ pub struct ProgramConfig {
 /// The program that runs where none is given: a majority in one round. Links without a program
 /// count on it, so it never changes.
 const FIRST: &str = include_str!("first.py");
-
-impl ProgramConfig {
-    /// The program of a valid scenario.
-    pub(super) fn program(&self) -> &Arc<Program> {
-        self.program.as_ref().expect("without the interpreter no scenario with a program is valid")
-    }
-}
 
 /// What was read follows from the text.
 impl PartialEq for ProgramConfig {
@@ -137,7 +125,6 @@ pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -
         promise,
         end,
         copies,
-        older_rules: reader.int("e") < 3 && end != End::Agreed && promise != Promise::Order,
         ..basic(reader, participants, "f", "rounds")
     })
 }
@@ -153,13 +140,7 @@ pub(super) fn basic(
     reader.at_most(f_key, (0, n - 1), "n - 1");
     let f = reader.optional_int(f_key).map(|f| f as u32);
     let text = reader.text(KEY).unwrap_or_else(|| FIRST.into());
-    let (text, program) = if let Some(interpreter) = installed() {
-        let (text, program) = (interpreter.read)(reader, text);
-        (text, Some(program))
-    } else {
-        reader.refuse_with(KEY, InputError::new(Reason::Interpreter, KEY, "", Allowed::Nothing));
-        (text, None)
-    };
+    let (text, program) = program(reader, text);
     ProgramConfig {
         program,
         watched: None,
@@ -169,13 +150,12 @@ pub(super) fn basic(
         promise: Promise::Unanimous,
         end: End::Decided,
         copies: 1,
-        older_rules: false,
     }
 }
 
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the
 /// first program takes its place.
-pub(super) fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
+fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
     match Program::parse(&text) {
         Ok(program) => (text, program.into()),
         Err(fault) => {

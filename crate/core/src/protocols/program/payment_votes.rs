@@ -1,8 +1,8 @@
 //! A program decides about contested payments: each peer runs one copy of it for each payment. The
 //! input is the version that the peer holds, or `None`.
 
-use super::interpreter::interpreter;
 use super::params::{self, PROGRAM};
+use super::run;
 use crate::protocol::{Config, ContestedPayments, Participants, PaymentVotes};
 use crate::scenario::params::Fallback::Derived;
 use crate::scenario::params::{Group, NODES_OR_NONE, Param, param};
@@ -27,10 +27,10 @@ impl PaymentVotes for Votes {
     }
 
     fn start(&self, contested: &ContestedPayments, world: World) -> Box<Engine> {
-        (interpreter().about_payments)(contested, world)
+        run::about_payments(contested, world)
     }
 
     fn output(&self, engine: &Engine) -> Option<crate::analysis::report::Output> {
-        Some((interpreter().output)(engine))
+        Some(run::output(engine))
     }
 }

@@ -65,7 +65,7 @@ fn instance(scenario: &Scenario) -> Instance {
     let (config, instance) = (scenario.config::<ProgramConfig>(), Instance::new(scenario));
     if config.end == End::Agreed {
         instance.with_observer(Observer::new(scenario, slot(scenario), config.rounds))
-    } else if config.program().defines("end_round") {
+    } else if config.program.defines("end_round") {
         instance.with_rounds(config.rounds)
     } else {
         instance

@@ -5,14 +5,13 @@ use super::Group::{Algorithm, Generals, Network, Run, Text};
 use super::{PEERS_MAX, PER_MILLE, Param, SEED, choice, param};
 use crate::scenario::choices::Pick;
 use crate::scenario::param_types::ParamType;
-use crate::terms::{Alphabet, ENGINE_VERSION};
+use crate::terms::Alphabet;
 
 /// The parameters that are the same for every protocol.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
     param("v", Text, choice(&["1"]), Value("1")),
     param("c", Text, ParamType::Checksum, Nothing),
-    param("e", Text, ParamType::Int { min: 1, max: ENGINE_VERSION as u64 }, Value("1")),
     param("req", Text, ParamType::Tokens, Nothing),
     param("bad", Generals, ParamType::Ids, Nothing),
     param("t", Generals, ParamType::IntOr { min: 0, max: PEERS_MAX, word: "random" }, Nothing)
