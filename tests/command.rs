@@ -165,15 +165,6 @@ fn a_link_may_name_a_moment() {
 }
 
 #[test]
-fn a_link_is_shorter_than_a_file() {
-    let long = format!("v=1&alg=om&n=4&x_pad={}", "a".repeat(2_100));
-    assert_eq!(preview(&long, Source::Link).errors[0].code, "E_LONG");
-    assert!(preview(&long, Source::File).ok);
-    let longer = format!("v=1&alg=om&n=4&title={}", "a".repeat(300_000));
-    assert_eq!(preview(&longer, Source::File).errors[0].code, "E_LONG");
-}
-
-#[test]
 fn each_line_has_its_report_and_the_highest_exit_code_counts() {
     let lines = "v=1&alg=om&n=4&t=1\nv=1&alg=om&n=0\n\nv=1&alg=om&n=30&m=10\n";
     let answer = call(&["run", "-", "--format", "json"], lines);
@@ -190,7 +181,7 @@ fn each_line_has_its_report_and_the_highest_exit_code_counts() {
 /// lines after them still run.
 #[test]
 fn an_unreadable_line_is_an_error_and_the_next_one_runs() {
-    let (good, most) = ("v=1&alg=om&n=4&t=1", Source::File.text_max());
+    let (good, most) = ("v=1&alg=om&n=4&t=1", bivouac::TEXT_MAX);
     let long = format!("v=1&alg=om&n=4&x_a={}", "a".repeat(40 * most));
     let pieces: [&[u8]; 6] =
         [good.as_bytes(), b"\xef\xbb\xbfv=1&alg=om&n=4\xff", b"", long.as_bytes(), b"\0", b""];

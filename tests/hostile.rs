@@ -142,13 +142,13 @@ fn spaces_and_line_ends_around_a_text_are_ignored() {
     }
 }
 
-/// A file may be a hundred times as long as a link. Reading it must not be slow.
+/// Reading the longest text must not be slow.
 #[test]
 fn the_longest_file_is_read_and_one_byte_more_is_refused() {
     let fill = |head: &str, piece: &str, length: usize| {
         head.to_owned() + &piece.repeat((length - head.len()) / piece.len())
     };
-    let length = Source::File.text_max();
+    let length = bivouac::TEXT_MAX;
     for piece in ["&", "=", "%", "&a", "&A", "é", "a.", "%41", "&amp;", "0-1-a.", ")"] {
         for head in ["alg=om&n=4&say=", "alg=om&n=4&title=", "alg=om&n=4&x_a=", ""] {
             let text = fill(head, piece, length);

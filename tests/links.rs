@@ -165,9 +165,7 @@ fn a_packed_link_equals_its_text() {
         let text = golden.split('\t').nth(1).expect("a canonical text");
         let rest = text.strip_prefix("v=1&").expect("a version");
         let link = format!("v=1&c={}&z={}", checksum(rest), packed(rest));
-        if link.len() < 2_048 {
-            assert_eq!(scenario(&link).text(), text);
-        }
+        assert_eq!(scenario(&link).text(), text);
     }
 }
 
@@ -176,15 +174,12 @@ fn an_error_says_why_a_link_cannot_be_unpacked() {
     let whole = packed("alg=om&n=4&t=1");
     let cut = &whole[..whole.len() - 2];
     let longer = base64url(&[stored(b"alg=om&n=4"), vec![0]].concat());
-    let most = packed(&format!("alg=om&n=4&x_a={}", "a".repeat(65_536 - 15)));
-    let bomb = packed(&format!("alg=om&n=4&x_a={}", "a".repeat(65_537 - 15)));
     for (z, allowed) in [
         ("A", Allowed::WholeLink),
         ("a+bc", Allowed::WholeLink),
         ("", Allowed::WholeLink),
         (cut, Allowed::WholeLink),
         (&longer, Allowed::WholeLink),
-        (&bomb, Allowed::Bytes { max: 65_536 }),
         (&base64url(&stored(b"n=\xff")), Allowed::Utf8),
         (&packed(&format!("alg=om&n=4&z={whole}")), Allowed::UnpackedKeys),
         (&packed("alg=om&n=4&c=0000"), Allowed::UnpackedKeys),
@@ -192,7 +187,6 @@ fn an_error_says_why_a_link_cannot_be_unpacked() {
         let error = only_error(&format!("v=1&z={z}"));
         assert_eq!((error.code, error.allowed), ("E_ZIP", allowed), "{z}");
     }
-    assert!(Scenario::parse(&format!("v=1&z={most}")).is_ok());
     let beside = only_error(&format!("v=1&alg=om&n=4&z={whole}"));
     assert_eq!((beside.got.as_str(), beside.allowed), ("alg", Allowed::UnpackedKeys));
     let twice = only_error(&format!("v=1&z={whole}&z={whole}"));

@@ -41,10 +41,10 @@ test('each answer goes to its own request, and a run reports its progress', asyn
   assert.deepEqual(seen, [1]);
 });
 
-test('the first message is the core, and a text too long for a link is a file', async () => {
+test('the first message is the core, and requests follow in their order', async () => {
   const { client, workers } = stage();
   client.parse('a');
-  client.parse('a'.repeat(100_000));
+  client.parse('a', true);
   await settle();
   const [module, ...asked] = workers[0].heard;
   assert.deepEqual(module, {});

@@ -67,7 +67,7 @@ test('the address overrides the options in the page’s head', () => {
   assert.equal(read(String(own.query)).look.theme, 'dark');
   assert.equal(askedFor('https://example.org/embed.html?s=v%3D1%26alg%3Dom%26n%3D5', '').text,
     'v=1&alg=om&n=5');
-  assert.equal(askedFor('about:srcdoc', `#${'x'.repeat(5000)}`).tooLong, true);
+  assert.equal(askedFor('about:srcdoc', `#${'x'.repeat(300_000)}`).tooLong, true);
 });
 
 test('the link out of a frame leads to the whole page, or to the file itself', () => {
@@ -159,5 +159,5 @@ test('the embed code has the chosen options, and escapes every text', () => {
   const element = snippet({ ...chosen, form: 'element' }, 'https://example.org/a/', text, 'Four');
   assert.match(String(element), /<script src="https:\/\/example\.org\/a\/v1\/embed\.js">/);
   assert.match(String(element), /scenario="v=1&amp;alg=om&amp;n=4"/);
-  assert.equal(snippet(chosen, 'https://example.org/', 'x'.repeat(5000), 'Long'), null);
+  assert.equal(snippet(chosen, 'https://example.org/', 'x'.repeat(300_000), 'Long'), null);
 });

@@ -119,18 +119,16 @@ test('the reader can change only those messages of a traitor that are not yet se
   assert.equal(paramOf(undone.text, 'say'), null);
 });
 
-test('the reader chooses lies by round, and a link has room for a limited number', () => {
+test('the reader chooses lies by round, and their number is limited', () => {
   const now = at(VOTES, 0);
   const groups = pendingMessages(now.run, now.scenario, 6, 0);
   assert.equal(groups[0].lines.length, 6);
   assert.equal(groups[0].lines[0].place, '1-1-6-0');
   const forked = interventions.say(now, 6, [{ place: '1-1-6-0', from: 6, value: 'b' }]);
   assert.ok(parse(forked.text).ok && interventions.fits(forked.text));
-  const many = Array.from({ length: 257 }, (_, place) =>
+  const many = Array.from({ length: 20_001 }, (_, place) =>
     ({ place: `1-1-6-${place}`, from: 6, value: 'a' }));
   assert.equal(interventions.fits(interventions.say(now, 6, many).text), false);
-  const long = many.slice(0, 200).map((line) => ({ ...line, place: `1000-1-6-${line.place}` }));
-  assert.equal(interventions.fits(interventions.say(now, 6, long).text), false);
 });
 
 test('removing an intervention removes those after it', () => {

@@ -3,6 +3,7 @@
 // happened before; later interventions remain only in the old branch.
 
 import { withoutList } from './many-runs.js';
+import { LINK_MAX } from './link.js';
 import { paramOf, withParams } from './params.js';
 import { upperBound } from '../trace/binary-search.js';
 
@@ -30,13 +31,8 @@ import { upperBound } from '../trace/binary-search.js';
  * @typedef {{ place: string, from: number, value: string | null }} ScriptedMessage
  */
 
-/**
- * The limits of a link: the number of lies and of interventions, the length of their lists, and the
- * length of the whole link with space for the playhead and a checksum.
- */
-export const LINES_MAX = 256;
-const VALUE_MAX = 2048;
-const TEXT_MAX = 4040;
+/** The most interventions and lies that the core accepts. */
+const ENTRIES_MAX = { do: 256, say: 20_000 };
 
 /** @param {string} text @param {string} key @returns {string[]} */
 const listOf = (text, key) => (paramOf(text, key) ?? '').split('.').filter(Boolean);
@@ -212,11 +208,10 @@ export function takeBack({ scenario, t }, place) {
     intervention: { op: 'back', count: acts.length - place, t } };
 }
 
-/** Whether the text fits into a link. @param {string} text */
+/** Whether the core accepts so many changes. @param {string} text */
 export function fits(text) {
-  const lists = ['do', 'say'].map((key) => listOf(text, key));
-  return text.length <= TEXT_MAX && lists.every((list) =>
-    list.length <= LINES_MAX && list.join('.').length <= VALUE_MAX);
+  return text.length <= LINK_MAX
+    && Object.entries(ENTRIES_MAX).every(([key, max]) => listOf(text, key).length <= max);
 }
 
 /**

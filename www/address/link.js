@@ -1,19 +1,14 @@
 // Reads a scenario from an address, and writes one into it.
 
-import { holdsLessonText, lessonAddress, LESSON_LINK_MAX } from '../lessons/address.js';
+import { lessonAddress } from '../lessons/address.js';
 import { withParams } from './params.js';
 import { VIEW_OPTIONS } from './view-options.js';
 
 /** @import { ViewOptions } from './view-options.js' */
 /** @import { State } from '../app/state.js' */
 
-/** The longest link that the page opens. Longer scenarios need a file. */
-export const LINK_MAX = 4096;
-/** The longest value in a link. */
-export const VALUE_MAX = 2048;
-
-/** @param {string} text a fragment @returns {boolean} whether a link can hold it */
-const fits = (text) => text.length <= (holdsLessonText(text) ? LESSON_LINK_MAX : LINK_MAX);
+/** The longest fragment of a link. It is the longest text that the core reads. */
+export const LINK_MAX = 256 * 1024;
 
 /** @typedef {{ text: string, tooLong: boolean }} LinkText */
 
@@ -25,7 +20,7 @@ export function readLink(href) {
   const hash = href.indexOf('#');
   const fragment = hash < 0 ? '' : href.slice(hash + 1);
   const text = fragment || queryText(href.slice(0, hash < 0 ? undefined : hash));
-  return fits(text) ? { text, tooLong: false } : { text: '', tooLong: true };
+  return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
 /** Keys of the query that do not belong to a scenario. */
@@ -91,7 +86,5 @@ export function addressOf(href, text, options = {}) {
   for (const key of ['s', ...VIEW_OPTIONS]) address.searchParams.delete(key);
   for (const [key, value] of Object.entries(options)) address.searchParams.set(key, value);
   address.hash = '';
-  const short = holdsLessonText(text)
-    || text.split('&').every((pair) => pair.length - pair.indexOf('=') - 1 <= VALUE_MAX);
-  return fits(text) && short ? `${address.href.replace(/#$/, '')}#${text}` : null;
+  return text.length <= LINK_MAX ? `${address.href.replace(/#$/, '')}#${text}` : null;
 }

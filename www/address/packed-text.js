@@ -1,27 +1,13 @@
 // Compresses text for a link, and reads it again.
 
-/**
- * @param {string} text
- * @returns {Promise<Uint8Array | null>} null if the browser cannot compress
- */
-export async function deflated(text) {
-  try {
-    const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-    return new Uint8Array(await new Response(stream).arrayBuffer());
-  } catch {
-    return null;
-  }
-}
+import { deflateSync, strFromU8, strToU8 } from 'fflate';
 
 /** @param {Uint8Array} bytes */
-export const base64url = (bytes) => btoa(String.fromCharCode(...bytes))
+export const base64url = (bytes) => btoa(strFromU8(bytes, true))
   .replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 
-/** @param {string} text @returns {Promise<string>} empty if the browser cannot compress */
-export async function pack(text) {
-  const bytes = await deflated(text);
-  return bytes ? base64url(bytes) : '';
-}
+/** @param {string} text @returns {string} raw deflate, as base64url */
+export const pack = (text) => base64url(deflateSync(strToU8(text), { level: 9 }));
 
 /**
  * @param {string} packed

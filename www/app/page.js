@@ -140,6 +140,9 @@ export function start(options) {
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   applyTheme(store, window);
   allowTranslation();
+  // The bundler sends this event for every `import()` that fails.
+  window.addEventListener('vite:preloadError', () => store.dispatch({ type: 'notice',
+    notice: { code: 'NO_MODULE', key: null, message: strings.moduleMissing } }));
   // The panel needs this view soon: it loads while the other parts are mounted.
   viewNamed(store.state().tab).load().catch(() => {});
   const documents = createDocuments(window);

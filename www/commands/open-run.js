@@ -21,6 +21,7 @@ import { latest } from './latest.js';
  * @property {boolean} [confirmed] the reader has seen the cost
  * @property {Notice | null} [notice] what was wrong with the text before the engine read it
  * @property {string | null} [moment] the name of the moment to show
+ * @property {number} [at] the tick to show if the text names no moment
  * @property {number} [step] where the scenario stands in the history, if it was shown before
  */
 /** @typedef {Opened & Options} Request */
@@ -110,11 +111,11 @@ function remarks(request, preview, { digest, interventions = [] }) {
 }
 
 /** Where the run is shown first.
- * @param {Store} store @param {Preview} preview @param {string | null} [moment] by its name */
-function firstTick(store, preview, moment) {
+ * @param {Store} store @param {Preview} preview @param {Request} request */
+function firstTick(store, preview, { moment, at = 0 }) {
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
-  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? 0);
+  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? at);
   const message = strings.teaching.noMoment(moment, milestones.map(({ kind }) => kind));
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
   return 0;
@@ -164,13 +165,13 @@ export function createOpenRun(store, engine, pause, endOthers) {
     for (const remark of remarks(request, preview, report)) dispatch(remark);
     const { n, bad, ticks } = trace.header;
     dispatch({ type: 'ready', n, bad, ticks, messages: trace.messages.length,
-      at: firstTick(store, preview, request.moment) });
+      at: firstTick(store, preview, request) });
   }
 
   const open = latest(async (signal, /** @type {Request} */ request) => {
     try {
       const { plain, moment } = withoutMoment(request.text);
-      const preview = await engine.parse(plain, request.from !== 'link' || undefined);
+      const preview = await engine.parse(plain, request.from !== 'link');
       if (!signal.aborted) await run({ ...request, moment }, preview, signal);
     } catch (cause) {
       if (!signal.aborted) fail(store, trouble(cause));
@@ -182,12 +183,12 @@ export function createOpenRun(store, engine, pause, endOthers) {
    * @param {Partial<Opened> & Options} [how]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(text, { confirmed, notice, ...how } = {}) {
+  async function openRun(text, { confirmed, notice, at, ...how } = {}) {
     endOthers();
     describe();
     dispatch({ type: 'open', from: 'gallery', ...how, text });
     const opened = /** @type {Opened} */ (store.state().opened);
-    await open({ ...opened, confirmed, notice });
+    await open({ ...opened, confirmed, notice, at });
     return store.state().opened === opened;
   }
 

@@ -1,6 +1,9 @@
 // Limits the size and the number of messages to the frame. Messages above a limit are not read.
 
-export const BYTES_MAX = 16 * 1024;
+import { LINK_MAX } from '../address/link.js';
+
+/** Enough for a command with the longest scenario. */
+export const BYTES_MAX = LINK_MAX + 1024;
 export const PER_SECOND = 50;
 const DEPTH_MAX = 8;
 

@@ -6,7 +6,6 @@ import { LANGUAGES } from '../language/preference.js';
 import { LINK_MAX, linkText } from '../address/link.js';
 import { isSupported, start } from '../app/page.js';
 import { lessonIn } from '../lessons/address.js';
-import { paramOf, withParams } from '../address/params.js';
 import { DEFAULT } from '../scenarios/built-in.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../app/reducer.js';
@@ -44,12 +43,6 @@ const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').match
 /** @param {Problem} problem @returns {Notice} */
 const asNotice = ({ key, message }) => ({ code: 'PARAMETER', key, message });
 
-/** @param {Presentation} look @param {string} text @returns {string} with where it begins */
-function beginning({ from }, text) {
-  return from === undefined || paramOf(text, 'at') !== null ? text
-    : withParams(text, { at: String(from) });
-}
-
 /** A notice if the run does not have the view that was asked for. @param {Presentation} look
  * @param {Store} store @returns {Notice | null} */
 function viewMissing({ view = 'stage' }, store) {
@@ -77,8 +70,8 @@ function sayProblems(store, look, problems) {
  * @param {Presentation} look */
 function scenarios({ openRun }, lessons, look) {
   let loaded = '';
-  /** @param {string} text @param {boolean} [tooLong] */
-  async function load(text, tooLong = false) {
+  /** @param {string} text @param {boolean} [tooLong] @param {number} [at] a tick */
+  async function load(text, tooLong = false, at = 0) {
     const notice = tooLong
       ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) } : null;
     loaded = text;
@@ -87,13 +80,12 @@ function scenarios({ openRun }, lessons, look) {
       await lessons.openAddress(lesson);
       return true;
     }
-    return openRun(text, { from: 'link', notice });
+    return openRun(text, { from: 'link', notice, at });
   }
   /** Opens what was asked for, or else a scenario of the gallery. @param {Asked} asked */
   function open({ text, tooLong }) {
     const preset = GALLERY.find(({ file }) => file === look.preset) ?? GALLERY[0];
-    const first = text || (preset?.text ?? DEFAULT);
-    return load(lessonIn(first) ? first : beginning(look, first), tooLong);
+    return load(text || (preset?.text ?? DEFAULT), tooLong, look.from);
   }
   return { load, open, loaded: () => loaded };
 }

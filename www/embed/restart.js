@@ -2,7 +2,7 @@
 // the window: a sandbox allows no other storage, and the browser would restore a changed address
 // when the page around the frame reloads.
 
-import { LESSON_LINK_MAX } from '../lessons/address.js';
+import { LINK_MAX } from '../address/link.js';
 
 /** @typedef {{ lang: string, text: string }} Restart */
 
@@ -22,7 +22,7 @@ export function takeRestart(scope) {
   try {
     const { lang, text: scenario } = JSON.parse(text);
     const sound = typeof lang === 'string' && typeof scenario === 'string'
-      && scenario.length <= LESSON_LINK_MAX;
+      && scenario.length <= LINK_MAX;
     return sound ? { lang, text: scenario } : null;
   } catch {
     return null;

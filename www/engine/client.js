@@ -1,7 +1,6 @@
 // The functions of the engine. One worker answers: a new run ends the run before it, and questions
 // about a run are about the last one.
 
-import { LINK_MAX } from '../address/link.js';
 import { SupervisedWorker } from './supervised-worker.js';
 
 /** @import { Description, Goal, Progress, SearchProgress } from '../pkg/types.js' */
@@ -35,9 +34,9 @@ export class Client {
     return this.#description;
   }
 
-  /** The meaning, the cost and the errors of a text. A text that is too long for a link comes from
-   * a file, which may be longer. @param {string} text @param {boolean} [file] */
-  parse(text, file = text.length > LINK_MAX) {
+  /** The meaning, the cost and the errors of a text.
+   * @param {string} text @param {boolean} [file] only a link must begin with `v=1` */
+  parse(text, file = false) {
     return this.#worker.ask({ parse: { text, file } });
   }
 

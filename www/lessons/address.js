@@ -3,9 +3,6 @@
 
 /** @import { LessonState } from './state.js' */
 
-/** The longest fragment with the text of a lesson. All browsers open links of this length. */
-export const LESSON_LINK_MAX = 16_000;
-
 /** @typedef {{ name: string, packed: string, step: number }} LessonAddress one of `name` and
  *   `packed` is empty */
 
@@ -25,6 +22,3 @@ export function lessonIn(text) {
   return { name: isText ? '' : value, packed: isText ? value : '',
     step: Math.max(Number(step ?? 1), 1) - 1 };
 }
-
-/** @param {string} text a fragment */
-export const holdsLessonText = (text) => text.startsWith('lesson-text=');

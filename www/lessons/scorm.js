@@ -1,6 +1,8 @@
 // A lesson as a package for learning platforms: the site's own SCORM package with another lesson in
 // it. The package reports the score, and completion once all goals are reached.
 
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+
 /** @param {string} text @returns {string} as the content of an XML element */
 const escaped = (text) =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
@@ -12,7 +14,6 @@ const escaped = (text) =>
  * @returns {Promise<Blob | null>} null if the site's package cannot be loaded
  */
 export async function lessonPackage(source, address, title) {
-  const { strFromU8, strToU8, unzipSync, zipSync } = await import('fflate');
   const response = await fetch(source).catch(() => null);
   if (!response?.ok) return null;
   const files = unzipSync(new Uint8Array(await response.arrayBuffer()));

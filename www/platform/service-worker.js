@@ -5,7 +5,8 @@
 
 const scope = /** @type {any} */ (self);
 const { VERSION, FILES } = /** @type {Site} */ (scope.BIVOUAC);
-const NAME = 'bivouac-';
+/** All copies of the site on one host share their caches, so the name has this copy's address. */
+const NAME = `bivouac ${scope.registration.scope} `;
 const CACHE = NAME + VERSION;
 
 /** Stores all files of a version, or none: the page does not work with files of two versions. */
@@ -28,7 +29,9 @@ async function answer(request) {
   const cache = await caches.open(CACHE);
   const { pathname } = new URL(request.url);
   const kept = await cache.match(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
-  if (!kept) return fetch(request);
+  // A newer page needs the files of the newer version, which waits until this one is not used.
+  const isAsset = request.url.startsWith(`${scope.registration.scope}assets/`);
+  if (!kept) return (isAsset && await caches.match(pathname)) || fetch(request);
   return request.mode === 'navigate' ? fetch(request).catch(() => kept) : kept;
 }
 

@@ -1,8 +1,8 @@
 //! Reads standard input line by line. A line that is too long for a scenario is measured, but not
 //! kept. A line that is not valid UTF-8 is an error like any other wrong line.
 
+use bivouac::InputError;
 use bivouac::scenario::{Allowed, Reason, SCENARIO};
-use bivouac::{InputError, Source};
 use std::io::{self, BufRead};
 
 /// How long the address of the page before the scenario may be.
@@ -19,7 +19,7 @@ pub(crate) type Line = Result<String, InputError>;
 /// # Errors
 /// The input cannot be read.
 pub(crate) fn next(input: &mut impl BufRead) -> io::Result<Option<Line>> {
-    let limit = Source::File.text_max();
+    let limit = bivouac::TEXT_MAX;
     let (mut kept, mut length) = (Vec::new(), 0);
     loop {
         let piece = input.fill_buf()?;

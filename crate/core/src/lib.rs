@@ -40,7 +40,7 @@ pub use describe::{Description, describe};
 pub use protocol::{Algorithm, AlgorithmStep, Analyses, RunTraits, Speed, ValidDecision};
 pub use run::{Progress, Run};
 pub use scenario::preview::{Cost, Nearest, Preview, Valid, preview};
-pub use scenario::{InputError, Notice, Scenario, Source};
+pub use scenario::{InputError, Notice, Scenario, Source, TEXT_MAX};
 pub use simulation::adversary::Adversary;
 pub use simulation::engine::{
     AnyNodes, Engine, Input, Instance, Interventions, Nodes, Observation, Observer, World,

@@ -39,7 +39,7 @@ pub use param_types::ParamType;
 pub use script::Lie;
 pub(crate) use script::{step_lie_error, text as script_text, vote_lie_error};
 pub(crate) use text::escape;
-pub use text::{Source, checksum};
+pub use text::{Source, TEXT_MAX, checksum};
 
 use crate::protocol::{Config, Protocol, RunTraits};
 use crate::simulation::message_key::MessageKey;
@@ -188,7 +188,7 @@ impl Scenario {
     pub fn read(text: &str, source: Source) -> Reading {
         let text = text.trim_ascii();
         let reading = Self::read_as_it_is(text, source);
-        if reading.error_count() == 0 || text.len() > source.text_max() {
+        if reading.error_count() == 0 || text.len() > TEXT_MAX {
             return reading;
         }
         let Some(repaired) = text::repaired(text) else { return reading };
@@ -202,7 +202,7 @@ impl Scenario {
 
     fn read_as_it_is(text: &str, source: Source) -> Reading {
         let (mut errors, mut notices) = (Vec::new(), Vec::new());
-        let mut pairs = text::split(text, source, &mut errors);
+        let mut pairs = text::split(text, &mut errors);
         if errors.iter().any(InputError::refuses_all) {
             return Reading { scenario: None, errors, notices };
         }
@@ -224,7 +224,7 @@ impl Scenario {
         if settings.as_ref().is_some_and(|settings| !settings.checksum_fits(rules)) {
             notices.push(Notice::Cut);
         }
-        let scenario = settings.map(|settings| rules::scenario(settings, source, &mut errors));
+        let scenario = settings.map(|settings| rules::scenario(settings, &mut errors));
         Reading { scenario, errors, notices }
     }
 

@@ -7,6 +7,8 @@ export const errors = Object.freeze({
   replayDiffers: (/** @type {string} */ expected, /** @type {string} */ got) =>
     `Dieser Lauf ist nicht derselbe wie der geteilte. Der Link hat den Digest ${expected}, dieser `
     + `Lauf hat ${got}.`,
+  moduleMissing: 'Ein Teil der Seite konnte nicht geladen werden. Du bist offline, oder es gibt '
+    + 'eine neue Version. Lade die Seite neu, sobald du online bist.',
   linkTooLong: (/** @type {number} */ max) =>
     `Dieser Link hat mehr als ${number(max)} Zeichen. Die Seite hat ihn nicht geöffnet.`,
   /** @param {string} code @param {string} detail */

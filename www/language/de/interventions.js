@@ -58,7 +58,7 @@ export const interventions = Object.freeze({
   saysNothing: 'Sie sagt jetzt nichts',
   title: 'Diesen Lauf ändern', happened: 'Dein Eingriff',
   intro: 'Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.',
-  full: 'Das sind zu viele Eingriffe für einen Link. Mache zuerst einige davon rückgängig.',
+  full: 'Das sind zu viele Eingriffe für einen Lauf. Mache zuerst einige davon rückgängig.',
   over: 'Nach diesem Zeitpunkt geschieht nichts mehr. Gehe in der Zeit zurück, um etwas zu ändern.',
   turn: {
     traitor: 'Jetzt zum Verräter machen', loyal: 'Jetzt loyal machen',

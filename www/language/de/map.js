@@ -155,7 +155,7 @@ export const map = {
   opens: 'Diesen Lauf zeigen',
   worst: 'Einen misslungenen Lauf zeigen', usual: 'Einen gelungenen Lauf zeigen',
   opensMean: 'Einen durchschnittlichen Lauf zeigen',
-  tooLong: 'Das sind zu viele Lügen für einen Link.',
+  tooLong: 'Das sind zu viele Lügen für eine Liste.',
   opened: 'Das ist der gezeigte Lauf.',
   bars: 'Histogramm',
   /** @param {{ from: number, to: number, count: number }} bar @param {string} what */

@@ -1,14 +1,15 @@
 // The sentences about links, files and errors in German.
 
-import { number, plural } from './format.js';
+import { number } from './format.js';
 
 export const shareDialog = {
   done: 'Der Link ist kopiert. Er öffnet diesen Lauf zu diesem Zeitpunkt.',
   lieForms: 'Kopiere diesen Link. Er öffnet diesen Lauf zu diesem Zeitpunkt.',
   link: 'Link',
   copy: 'Kopieren',
-  /** @param {number} count @param {number} max */
-  length: (count, max) => `${plural(count, 'Zeichen', 'Zeichen')} von höchstens ${number(max)}.`,
+  /** @param {number} count */
+  long: (count) => `Dieser Link hat ${number(count)} Zeichen. Manche Mail- und Chatprogramme `
+    + 'schneiden solche Links ab. Dort ist eine Datei sicherer.',
   code: 'Der Link als QR-Code',
   noCode: 'Dieser Link ist zu lang für einen QR-Code. Verwende den Link oder die Datei.',
   hideCode: 'QR-Code verbergen',

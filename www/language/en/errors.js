@@ -7,6 +7,8 @@ export const errors = Object.freeze({
   replayDiffers: (/** @type {string} */ expected, /** @type {string} */ got) =>
     `This run is not the same as the shared one. The link has digest ${expected}, this run has `
       + `${got}.`,
+  moduleMissing: 'A part of the page could not be downloaded. You are offline, or the site has a '
+    + 'new version. Reload the page when you are online.',
   linkTooLong: (/** @type {number} */ max) =>
     `This link has more than ${number(max)} characters. The page did not open it.`,
   /** @param {string} code @param {string} detail */

@@ -59,7 +59,7 @@ export const interventions = Object.freeze({
   saysNothing: 'it says nothing now',
   title: 'Change this run', happened: 'Your change',
   intro: 'The change begins at the moment shown. Earlier events do not change.',
-  full: 'There are too many changes for one link. Undo some of them first.',
+  full: 'There are too many changes for one run. Undo some of them first.',
   over: 'Nothing happens after this moment. Go back in time to change something.',
   turn: {
     traitor: 'Make it a traitor now', loyal: 'Make it loyal now',

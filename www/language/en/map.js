@@ -139,7 +139,7 @@ export const map = {
   opens: 'Show this run',
   worst: 'Show a run that fails', usual: 'Show a run that works',
   opensMean: 'Show an average run',
-  tooLong: 'These are too many lies for a link.',
+  tooLong: 'These are too many lies to list.',
   opened: 'This is the run shown.',
   bars: 'Histogram of',
   /** @param {{ from: number, to: number, count: number }} bar @param {string} what */

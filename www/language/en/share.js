@@ -1,14 +1,15 @@
 // The sentences about links, files and errors in English.
 
-import { number, plural } from './format.js';
+import { number } from './format.js';
 
 export const shareDialog = {
   done: 'The link is copied. It opens this run at this moment.',
   lieForms: 'Copy this link. It opens this run at this moment.',
   link: 'Link',
   copy: 'Copy',
-  /** @param {number} count @param {number} max */
-  length: (count, max) => `${plural(count, 'character', 'characters')} of at most ${number(max)}.`,
+  /** @param {number} count */
+  long: (count) => `This link has ${number(count)} characters. Some mail and chat programs cut `
+    + 'such links. A file is safer there.',
   code: 'The link as a QR code',
   noCode: 'This link is too long for a QR code. Use the link or the file.',
   hideCode: 'Hide the QR code',

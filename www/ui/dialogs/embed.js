@@ -5,7 +5,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { LINK_MAX } from '../../address/link.js';
 import { titleOf } from '../node-names.js';
 import { frameAddress, snippet } from '../../embed/snippet.js';
-import { signedText } from '../../address/share-link.js';
+import { shareText } from '../../address/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { strings } from '../../language/strings.js';
 
@@ -77,7 +77,7 @@ function options(store) {
 /** @param {Store} store @param {string} home the page's own address */
 function framed(store, home) {
   const state = store.state();
-  const text = signedText({ ...state, t: state.embed.moment === 'on' ? state.t : 0 });
+  const text = shareText({ ...state, t: state.embed.moment === 'on' ? state.t : 0 });
   const title = titleOf(state);
   return { title, address: frameAddress(state.embed, home, text),
     code: state.scenario ? snippet(state.embed, home, text, title) : null };

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { addressOf } from '../../address/link.js';
-import { signedText } from '../../address/share-link.js';
+import { shareText } from '../../address/share-link.js';
 import { readPalette } from '../../draw/palette.js';
 import { strings } from '../../language/strings.js';
 import { csvOf, csvOfCells } from '../../trace/csv.js';
@@ -112,7 +112,7 @@ function dataOf(source) {
 /** @param {Source} source */
 function quotes({ store, run, services }) {
   const state = store.state();
-  const link = addressOf(services.href(), signedText(state)) ?? '';
+  const link = addressOf(services.href(), shareText(state)) ?? '';
   const { digest } = run.report;
   const citation = words.cite({ title: titleOf(state), scenario: state.scenario, digest, link });
   return { link, digest, citation };

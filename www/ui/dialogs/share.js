@@ -8,7 +8,7 @@ import { withParams } from '../../address/params.js';
 import { titleOf } from '../node-names.js';
 import { QR_MAX, qrPicture } from '../qr-code.js';
 import { fileName } from '../save-file.js';
-import { packedText, signedText } from '../../address/share-link.js';
+import { shareText } from '../../address/share-link.js';
 import { hasPart } from '../../app/state.js';
 import { strings } from '../../language/strings.js';
 
@@ -23,6 +23,8 @@ import { strings } from '../../language/strings.js';
  */
 
 const words = strings.shareDialog;
+/** Some mail and chat programs cut longer links. */
+const MAIL_MAX = 2000;
 
 /**
  * @param {Store} store
@@ -44,24 +46,20 @@ export function shareDialog(store, place, redraw) {
     redraw();
   }
 
-  /** Saves the scenario as plain text. */
+  /** Saves the scenario as plain text, unless that would name hidden traitors. */
   function saveFile() {
     const state = store.state();
-    const whole = withParams(state.scenario, { at: state.t > 0 ? String(state.t) : null });
+    const whole = state.hideTraitors ? text
+      : withParams(state.scenario, { at: state.t > 0 ? String(state.t) : null });
     place.save(`${fileName(titleOf(state))}.bivouac`,
       new Blob([`${whole}\n`], { type: 'text/plain' }));
   }
 
   return {
-    /** Compressing takes a moment. Until then the dialog shows the plain link, unless the traitors
-     * are hidden: the plain link says who they are. */
     async open() {
       [copied, code] = [false, false];
       const state = store.state();
-      const plain = state.lesson ? linkText(state) : signedText(state);
-      const isSecret = state.hideTraitors && !state.lesson;
-      text = isSecret ? '' : plain;
-      if (!state.lesson) text = await packedText(plain, { always: isSecret });
+      text = state.lesson ? linkText(state) : shareText(state);
       await copy();
     },
     body() {
@@ -72,7 +70,7 @@ export function shareDialog(store, place, redraw) {
           ${look ? choice(
             words.withView, withViewOptions, (on) => { withViewOptions = on; copy(); }) : null}
           ${codePart(shown, code, () => { code = !code; redraw(); })}`}
-        ${store.state().lesson || store.state().hideTraitors ? null : html`<div class="share-line">
+        ${store.state().lesson ? null : html`<div class="share-line">
           <button data-action="save-file" @click=${saveFile}>
           ${words.file}</button><span class="small quiet">${words.fileNote}</span></div>`}
         <p class="small quiet">${words.left}</p>
@@ -95,7 +93,7 @@ function linkPart(link, copied, again) {
     <div class="copy-row"><input class="field" readonly .value=${link}
       aria-label=${words.link} @focus=${select}>
       <button class="primary" @click=${again}>${words.copy}</button></div>
-    <p class="small quiet">${words.length(link.length - link.indexOf('#') - 1, LINK_MAX)}</p>`;
+    ${link.length > MAIL_MAX ? html`<p data-share-long>${words.long(link.length)}</p>` : null}`;
 }
 
 /** @param {string} label @param {boolean} on @param {(on: boolean) => void} change */

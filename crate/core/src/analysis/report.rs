@@ -242,7 +242,7 @@ pub(crate) fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
     }
     Report {
         scenario: scenario.text(),
-        engine: crate::MAJOR_VERSION,
+        engine: crate::terms::MAJOR_VERSION,
         digest: trace.digest(),
         messages: counts(trace),
         rounds,

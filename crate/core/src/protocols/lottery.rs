@@ -19,7 +19,7 @@ pub use params::{ChainRule, Leader, LotteryConfig, Mining};
 pub(super) use params::{PARAMS, configure};
 pub(super) use reachability::notice;
 
-use super::gossip::{self, GossipConfig, MESSAGE_STEPS, NetworkRun, PAYMENTS, Service};
+use super::gossip::{self, GossipConfig, MESSAGE_STEPS, NetworkRun, PAYMENTS};
 use crate::analysis::conditions::Condition;
 use crate::analysis::measures::Measure;
 use crate::protocol::{
@@ -29,7 +29,7 @@ use crate::protocol::{
 use crate::scenario::cost::Cost;
 use crate::scenario::params::Param;
 use crate::scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
-use crate::scenario::{Downtime, Notice, ParamReader, Scenario};
+use crate::scenario::{Notice, ParamReader, Scenario};
 use crate::simulation::node::MessageType;
 use crate::terms::Alphabet;
 use crate::trace::{Record, RowKind};

@@ -94,7 +94,7 @@ impl InputError {
         Self::new(Reason::Fault, key, line.trim(), allowed)
     }
 
-    /// A text or a value that has too many bytes.
+    /// A text that has too many bytes.
     pub fn too_long(key: &str, bytes: usize, max: usize) -> Self {
         Self::new(Reason::TooLong, key, &bytes.to_string(), Allowed::Bytes { max })
     }
@@ -102,10 +102,6 @@ impl InputError {
     /// Whether no part of the text may be used: it needs rules that this version does not know, or
     /// is too long to be read.
     pub(crate) fn refuses_all(&self) -> bool {
-        match self.reason {
-            Reason::Newer => true,
-            Reason::TooLong => self.key == SCENARIO,
-            _ => false,
-        }
+        matches!(self.reason, Reason::Newer | Reason::TooLong)
     }
 }

@@ -4,7 +4,7 @@
 
 use super::allowed::Allowed;
 use super::error::{InputError, Reason};
-use super::text::{self, Pair};
+use super::text::{self, Pair, TEXT_MAX};
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
@@ -13,8 +13,6 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 const KEY: &str = "z";
 /// The keys that are not packed, because they must be known before.
 const BESIDE: [&str; 3] = ["v", "c", "req"];
-/// The most bytes it may unpack to.
-const LIMIT: usize = 64 * 1024;
 
 /// Removes the packed part from the pairs and unpacks it. `None` if there is none, or if it cannot
 /// be unpacked, which is an error.
@@ -30,7 +28,7 @@ pub(super) fn take(pairs: &mut Vec<Pair>, errors: &mut Vec<InputError>) -> Optio
 
 /// The pairs of what was unpacked, without those that may not be in it.
 pub(super) fn pairs<'a>(unpacked: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
-    let mut pairs = text::pieces(unpacked, LIMIT, errors);
+    let mut pairs = text::split(unpacked, errors);
     pairs.retain(|(key, _)| {
         let fits = ![KEY, "e"].contains(key) && !BESIDE.contains(key);
         if !fits {
@@ -61,7 +59,7 @@ fn unpack(packed: &str) -> Result<String, Allowed> {
 
 /// Inflates a stream. It must be complete, and nothing may follow it.
 fn inflate(stream: &[u8]) -> Result<Vec<u8>, Allowed> {
-    let mut out = vec![0; LIMIT];
+    let mut out = vec![0; TEXT_MAX];
     let mut state = Box::<DecompressorOxide>::default();
     let (status, read, written) =
         decompress(&mut state, stream, &mut out, 0, TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF);
@@ -70,7 +68,7 @@ fn inflate(stream: &[u8]) -> Result<Vec<u8>, Allowed> {
             out.truncate(written);
             Ok(out)
         }
-        TINFLStatus::HasMoreOutput => Err(Allowed::Bytes { max: LIMIT }),
+        TINFLStatus::HasMoreOutput => Err(Allowed::Bytes { max: TEXT_MAX }),
         _ => Err(Allowed::WholeLink),
     }
 }

@@ -10,20 +10,16 @@ use super::choices::{Messengers, Pick, Strategy};
 use super::error::InputError;
 use super::param_types::{ParamType, ParamValue};
 use super::params;
+use super::script::LIES_MAX;
 use super::script::{self, Lie};
 use super::settings::Settings;
-use super::text::Source;
 use super::{Action, AdversaryConfig, Intervention, Network, ParamReader, Scenario, Script};
 use crate::protocol::{Config, Participants, Protocol};
 use crate::simulation::rng::{Purpose, Stream, below, draw};
 use crate::terms::NodeId;
 
 /// Builds the scenario of some settings. What is wrong with it goes to `errors`.
-pub(crate) fn scenario(
-    mut settings: Settings,
-    source: Source,
-    errors: &mut Vec<InputError>,
-) -> Scenario {
+pub(crate) fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenario {
     let protocol = settings.protocol();
     let mut reader = ParamReader { settings: &mut settings, errors };
     let n = reader.participants();
@@ -34,7 +30,7 @@ pub(crate) fn scenario(
     let config = protocol.configure(&mut reader, &Participants { n, faulty: &bad, seed });
     let inputs = reader.inputs(n, clients, values, seed);
     let interventions = reader.interventions(n, n + clients, values, protocol);
-    let script = reader.script((protocol, &config), n, (&bad, &interventions), source);
+    let script = reader.script((protocol, &config), n, (&bad, &interventions));
     let strategy = reader.optional_word("adv").map_or(Strategy::Honest, Strategy::named);
     let adversary_config = AdversaryConfig { strategy, script };
     let graph = graph::graph(&mut reader, n);
@@ -87,7 +83,7 @@ pub(crate) fn with_number(first: &Scenario, key: &'static str, number: u64) -> O
 /// The scenario of some settings, if it is valid.
 fn valid(settings: Settings) -> Option<Scenario> {
     let mut errors = Vec::new();
-    let scenario = scenario(settings, Source::File, &mut errors);
+    let scenario = scenario(settings, &mut errors);
     errors.is_empty().then_some(scenario)
 }
 
@@ -173,13 +169,12 @@ impl ParamReader<'_> {
         (protocol, config): (&dyn Protocol, &Config),
         n: u32,
         faulty: Faulty,
-        source: Source,
     ) -> Script {
         let Some(ParamValue::Script(lies)) = self.settings.get("say") else {
             return Script::new();
         };
         let lie_error = |lie: &Lie| protocol.lie_error(lie, n, config);
-        script_of(&lies, lie_error, faulty, source).unwrap_or_else(|(got, allowed)| {
+        script_of(&lies, lie_error, faulty).unwrap_or_else(|(got, allowed)| {
             self.refuse_value("say", &got, allowed);
             Script::new()
         })
@@ -217,10 +212,9 @@ fn script_of(
     lies: &[Lie],
     lie_error: impl Fn(&Lie) -> Option<Allowed>,
     (bad, interventions): Faulty,
-    source: Source,
 ) -> Result<Script, (String, Allowed)> {
-    if lies.len() > source.lies_max() {
-        return Err((lies.len().to_string(), Allowed::Entries { max: source.lies_max() }));
+    if lies.len() > LIES_MAX {
+        return Err((lies.len().to_string(), Allowed::Entries { max: LIES_MAX }));
     }
     let mut script = Script::new();
     for lie in lies {

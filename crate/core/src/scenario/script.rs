@@ -7,6 +7,9 @@ use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::path::{HOPS_MAX, Path};
 use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, VALUES_MAX, Value};
 
+/// The most lies in one script.
+pub(crate) const LIES_MAX: usize = 20_000;
+
 /// The most phases of a round of votes.
 const PHASES_OF_VOTES: u8 = 2;
 

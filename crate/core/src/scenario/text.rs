@@ -5,15 +5,17 @@ use super::allowed::Allowed;
 use super::error::{InputError, SCENARIO};
 use std::fmt::Write;
 
-/// Where a text comes from, which sets how long it may be.
+/// Where a text comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
-    /// The fragment of a share link.
+    /// The fragment of a share link. It must begin with its version.
     Link,
     /// A file, an argument, or a line on the command's standard input.
     File,
 }
 
+/// The longest text in bytes: in a link, in a file, and after unpacking.
+pub const TEXT_MAX: usize = 256 * 1024;
 /// The most keys in one scenario. Those in [`ADDED`] do not count.
 const KEYS_MAX: usize = 96;
 /// Keys that are always allowed. A share link adds the first three, and every scenario gets `n`. So
@@ -22,54 +24,15 @@ const ADDED: [&str; 4] = ["v", "c", "at", "n"];
 /// The most characters in one key.
 const KEY_LENGTH_MAX: usize = 24;
 
-impl Source {
-    /// The longest text, in bytes.
-    pub fn text_max(self) -> usize {
-        match self {
-            Self::Link => 4_096,
-            Self::File => 256 * 1024,
-        }
-    }
-
-    /// The longest value, in bytes.
-    pub(crate) fn value_max(self) -> usize {
-        match self {
-            Self::Link => 2_048,
-            Self::File => self.text_max(),
-        }
-    }
-
-    /// The most lies in one script.
-    pub(crate) fn lies_max(self) -> usize {
-        match self {
-            Self::Link => 256,
-            Self::File => 20_000,
-        }
-    }
-}
-
 /// A key and the text after its equals sign, still escaped.
 pub(crate) type Pair<'a> = (&'a str, &'a str);
 
 /// Splits a text into its pairs. A malformed pair becomes an error, the others remain.
-pub(crate) fn split<'a>(
-    text: &'a str,
-    source: Source,
-    errors: &mut Vec<InputError>,
-) -> Vec<Pair<'a>> {
-    if text.len() > source.text_max() {
-        errors.push(InputError::too_long(SCENARIO, text.len(), source.text_max()));
+pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
+    if text.len() > TEXT_MAX {
+        errors.push(InputError::too_long(SCENARIO, text.len(), TEXT_MAX));
         return Vec::new();
     }
-    pieces(text, source.value_max(), errors)
-}
-
-/// Splits a text whose length is known to be allowed.
-pub(crate) fn pieces<'a>(
-    text: &'a str,
-    value_max: usize,
-    errors: &mut Vec<InputError>,
-) -> Vec<Pair<'a>> {
     let mut pairs: Vec<Pair> = Vec::new();
     // One place is kept free for `n`, because every scenario gets it.
     let mut left = KEYS_MAX - 1;
@@ -83,7 +46,7 @@ pub(crate) fn pieces<'a>(
         }
         left -= usize::from(!added);
         let checked = if is_key(key) {
-            check(key, value, value_max, &pairs)
+            check(key, value, &pairs)
         } else {
             Err(InputError::value(SCENARIO, piece, Allowed::Pair))
         };
@@ -102,12 +65,9 @@ fn is_key(text: &str) -> bool {
         && text.len() <= KEY_LENGTH_MAX
 }
 
-fn check(key: &str, value: &str, max: usize, before: &[Pair]) -> Result<(), InputError> {
+fn check(key: &str, value: &str, before: &[Pair]) -> Result<(), InputError> {
     if before.iter().any(|(other, _)| *other == key) {
         return Err(InputError::value(key, value, Allowed::Once));
-    }
-    if value.len() > max {
-        return Err(InputError::too_long(key, value.len(), max));
     }
     Ok(())
 }
