@@ -2,31 +2,90 @@
 
 import { expect, test } from '@playwright/test';
 import { NOTEBOOK, notebookDigest } from './embeds.js';
-import { serve } from './site.js';
+import { deployments } from './site.js';
 
-test('the page opens without its server, and with it in its newest version', async ({ page }) => {
-  const shown = page.locator('[data-digest]').first();
-  const site = await serve();
-  const port = Number(new URL(site.url).port);
-  await page.goto(`${site.url}#${NOTEBOOK}`);
-  await expect(shown).toHaveAttribute('data-digest', notebookDigest());
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
-  await site.close();
+/** @import { Page } from '@playwright/test' */
 
+/** @type {Awaited<ReturnType<typeof deployments>>} */
+let host;
+test.beforeEach(async () => { host = await deployments(); });
+test.afterEach(() => host.remove());
+
+/** @param {Page} page @param {string} version that must open @param {string} [path] */
+async function visit(page, version, path = '') {
   await page.goto('about:blank');
-  await page.goto(`${site.url}?theme=dark#${NOTEBOOK}`);
-  await expect(shown).toHaveAttribute('data-digest', notebookDigest());
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.goto(`${host.url}${path}#${NOTEBOOK}`);
+  await expect(page.locator('[data-digest]').first())
+    .toHaveAttribute('data-digest', notebookDigest());
+  await expect(page.locator('html')).toHaveAttribute('data-version', version);
+}
 
-  const newer = await serve({ port, newer: true });
-  try {
-    await page.goto('about:blank');
-    await page.goto(`${site.url}#${NOTEBOOK}`);
-    await expect(page.locator('html')).toHaveAttribute('data-version', 'next');
-    await expect(shown).toHaveAttribute('data-digest', notebookDigest());
-  } finally {
-    await newer.close();
+/** @param {Page} page */
+const untilCached = (page) =>
+  page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+
+/** @param {Page} page */
+async function writeLesson(page) {
+  await page.locator('[data-action=more]').click();
+  await page.locator('[data-action=lessonEditor]').click();
+}
+
+/** Opens the parts that the page loads last. @param {Page} page */
+async function useEditors(page) {
+  await page.locator('[data-action=own-program]').click();
+  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('One round');
+  await expect(page.locator('[data-digest]').first()).toBeVisible();
+  await writeLesson(page);
+  await expect(page.locator('#lesson h2')).toHaveText('First step');
+}
+
+test('programs and lessons can be written offline', async ({ page }) => {
+  host.deploy('one');
+  await visit(page, 'one');
+  await untilCached(page);
+  await host.goOffline();
+  await visit(page, 'one', '?theme=dark');
+  await useEditors(page);
+});
+
+test('after a deployment the open page works on, and the new one works offline', async ({
+  page, context }) => {
+  host.deploy('one');
+  await visit(page, 'one');
+  await untilCached(page);
+  host.deploy('two');
+  await useEditors(page);
+
+  const newer = await context.newPage();
+  await visit(newer, 'two');
+  await expect.poll(() => newer.evaluate(async () =>
+    (await navigator.serviceWorker.ready).waiting?.state)).toBe('installed');
+  await host.goOffline();
+  await useEditors(newer);
+});
+
+test('the page says so each time that it cannot download a part', async ({ page }) => {
+  await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'); });
+  host.deploy('one');
+  await visit(page, 'one');
+  await expect(page.locator('#panel table').first()).toBeVisible();
+  host.deploy('two');
+  const notice = page.locator('.notice[data-code=NO_MODULE]');
+  await writeLesson(page);
+  await notice.getByRole('button').click();
+  await writeLesson(page);
+  await expect(notice).toContainText('Reload the page');
+});
+
+test('two copies of the site on one host both open offline', async ({ page }) => {
+  const copies = ['spring', 'autumn'];
+  for (const copy of copies) {
+    host.deploy(copy, copy);
+    await visit(page, copy, `${copy}/`);
+    await untilCached(page);
   }
+  await host.goOffline();
+  for (const copy of copies) await visit(page, copy, `${copy}/`);
 });
 
 test('the page says how it can be installed', async ({ page, request }) => {

@@ -1,8 +1,9 @@
 // Serves the built site for the tests in a subfolder, so that an address in the page fails if it is
 // not relative.
 
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { preview } from 'vite';
 
 /** @import { Plugin } from 'vite' */
@@ -26,26 +27,43 @@ function hosts() {
   };
 }
 
-/** The page of a newer version. @returns {Plugin} */
-function nextVersion() {
+/** Serves copies of the built site from a temporary folder, as a host to which one deploys. */
+export async function deployments() {
+  const folder = mkdtempSync(join(tmpdir(), 'bivouac-'));
+  let server = await serve({ folder });
+  const { url } = server;
   return {
-    name: 'bivouac-test-next-version',
-    configurePreviewServer({ middlewares }) {
-      middlewares.use((request, response, next) => {
-        if (request.url !== BASE) return next();
-        const page = readFileSync(new URL('../../dist/index.html', import.meta.url), 'utf8');
-        response.setHeader('content-type', 'text/html');
-        response.end(page.replace('<html', '<html data-version="next"'));
-      });
+    url,
+    /** Replaces a copy with a version whose scripts have other names.
+     * @param {string} version @param {string} [path] of the copy, below `url` */
+    deploy(version, path = '.') {
+      const copy = join(folder, path);
+      rmSync(join(copy, 'assets'), { recursive: true, force: true });
+      cpSync(resolve(root, '../dist'), copy, { recursive: true });
+      const scripts = readdirSync(join(copy, 'assets')).filter((name) => name.endsWith('.js'));
+      const renamed = (/** @type {string} */ text) => text.replace(/[\w.-]+\.js\b/g,
+        (name) => (scripts.includes(name) ? `${version}-${name}` : name));
+      for (const file of ['index.html', 'sw.js', ...scripts.map((name) => `assets/${name}`)]) {
+        const text = renamed(readFileSync(join(copy, file), 'utf8'));
+        rmSync(join(copy, file));
+        writeFileSync(join(copy, renamed(file)), text.replace('"VERSION":"', `$&${version}`)
+          .replace(/^<html/m, `$& data-version="${version}"`));
+      }
+    },
+    goOffline: () => server.close(),
+    async goOnline() { server = await serve({ folder, port: Number(new URL(url).port) }); },
+    async remove() {
+      await server.close();
+      rmSync(folder, { recursive: true });
     },
   };
 }
 
+/** @param {string} path @returns {string} where Cargo has built it */
+export const built = (path) => resolve(root, '..', process.env.CARGO_TARGET_DIR ?? 'target', path);
+
 /** A core that fails when a scenario asks for it, as `cargo xtask test` builds it. */
-export function sabotaged() {
-  const target = process.env.CARGO_TARGET_DIR ?? 'target';
-  return readFileSync(resolve(root, '..', target, 'sabotage/bivouac_wasm_bg.wasm'));
-}
+export const sabotaged = () => readFileSync(built('sabotage/bivouac_wasm_bg.wasm'));
 
 /** Answers every request for the core with another one.
  * @param {Buffer} core @returns {Plugin} */
@@ -60,18 +78,16 @@ const exchange = (core) => ({
   },
 });
 
-/** @param {{ port?: number, newer?: boolean, core?: Buffer, folder?: string,
+/** @param {{ port?: number, core?: Buffer, folder?: string,
  *   plugins?: Plugin[] }} [how]
  * with another core than the site's own, or another site
  * @returns {Promise<{ url: string, close: () => Promise<void> }>} */
-export async function serve({ port = 0, newer = false, core, folder = '../dist',
-  plugins = [] } = {}) {
+export async function serve({ port = 0, core, folder = '../dist', plugins = [] } = {}) {
   const server = await preview({
     configFile: false,
     root,
     base: BASE,
-    plugins: [...plugins, hosts(), ...(newer ? [nextVersion()] : []),
-      ...(core ? [exchange(core)] : [])],
+    plugins: [...plugins, hosts(), ...(core ? [exchange(core)] : [])],
     logLevel: 'warn',
     build: { outDir: folder },
     preview: { host: '127.0.0.1', port, strictPort: port !== 0 },

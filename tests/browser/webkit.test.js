@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { pack } from '../../www/address/packed-text.js';
 import { run } from '../web/core.js';
+import { longestProgram } from '../web/longest-program.js';
 import { sabotaged, serve } from './site.js';
 import { goldenLinks, steps, walk } from './hostile-links.js';
 import { launch } from './webkit.js';
@@ -42,6 +44,19 @@ async function walkAll(links) {
 test('every shipped scenario has the same digest as natively', () => walkAll(goldenLinks()));
 
 test('every hostile link is explained, and the next valid one runs', () => walkAll(steps()));
+
+test('the longest program stays in the address, and opens from there and in a frame', async () => {
+  const text = `v=1&alg=program&n=4&py=${encodeURIComponent(longestProgram())}`;
+  const { digest } = run(text).report;
+  await browser.open('about:blank');
+  await browser.open(`${site.url}#v=1&z=${pack(text.replace('v=1&', ''))}`);
+  const hash = await browser.until('return location.hash.includes("&py=") && location.hash');
+  for (const file of ['', 'embed.html']) {
+    await browser.open('about:blank');
+    await browser.open(`${site.url}${file}${hash}`);
+    assert.equal(await browser.until(DIGEST), digest);
+  }
+});
 
 embedTests(() => browser, () => site.url);
 interventionTests(() => browser, () => site.url);

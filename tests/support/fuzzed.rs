@@ -20,7 +20,7 @@ pub(crate) fn link(bytes: &[u8]) {
     read(bytes, Source::Link);
 }
 
-/// The same for a file, which may be longer.
+/// The same for a file, which need not name its version.
 pub(crate) fn file(bytes: &[u8]) {
     read(bytes, Source::File);
 }
@@ -33,7 +33,10 @@ fn read(bytes: &[u8], source: Source) {
     let canonical = scenario.text();
     let rest = canonical.strip_prefix("v=1&").expect("a version");
     let signed = format!("v=1&c={}&{rest}", checksum(rest));
-    for written in [&canonical, &signed] {
+    for written in [canonical.as_str(), &signed] {
+        if written.len() > bivouac::TEXT_MAX {
+            continue;
+        }
         let again = Scenario::read(written, Source::File);
         assert!(again.errors.is_empty(), "{text:?} {:?}", again.errors);
         assert!(

@@ -27,9 +27,7 @@ export const goldens = () => rowsOf('digests')
 
 /** @returns {Golden[]} programs that do the same as the built-in algorithms, a thousand of each */
 export const programs = () => ['ben-or', 'majority', 'oral-messages'].flatMap((name) => {
-  const lines = read(new URL(`../program/${name}.py`, golden)).split('\n');
-  // A link has no room for comments.
-  const program = lines.filter((line) => line && !line.startsWith('#')).join('\n');
+  const program = read(new URL(`../program/${name}.py`, golden));
   return rowsOf(`programs/${name}`).map(([digest = '', settings = '']) => ({ name, digest,
     scenario: `v=1&alg=program&${settings}&py=${encodeURIComponent(program)}` }));
 });

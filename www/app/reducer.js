@@ -148,7 +148,8 @@ const CHANGES = {
   lesson: (state, { change }) => withLesson(state, change),
   stalled: (_, { stalled }) => ({ stalled }),
   discardDraft: () => ({ unsavedDraft: null }),
-  notice: (state, { notice }) => ({ notices: [...state.notices, notice] }),
+  notice: ({ notices }, { notice }) =>
+    ({ notices: [...notices.filter(({ message }) => message !== notice.message), notice] }),
   differs: (state, { notice }) => ({ notices: [...state.notices, notice], matchesLink: false }),
   dismiss: (state, { notice }) => ({ notices: state.notices.filter((one) => one !== notice) }),
 };

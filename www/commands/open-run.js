@@ -21,7 +21,8 @@ import { latest } from './latest.js';
  * @property {boolean} [confirmed] the reader has seen the cost
  * @property {Notice | null} [notice] what was wrong with the text before the engine read it
  * @property {string | null} [moment] the name of the moment to show
- * @property {number} [at] the tick to show if the text names no moment
+ * @property {number} [at] the tick to show, whatever the text names
+ * @property {number} [defaultAt] the tick to show if the text names no moment
  * @property {number} [step] where the scenario stands in the history, if it was shown before
  */
 /** @typedef {Opened & Options} Request */
@@ -112,10 +113,11 @@ function remarks(request, preview, { digest, interventions = [] }) {
 
 /** Where the run is shown first.
  * @param {Store} store @param {Preview} preview @param {Request} request */
-function firstTick(store, preview, { moment, at = 0 }) {
+function firstTick(store, preview, { moment, at, defaultAt = 0 }) {
+  if (at !== undefined) return at;
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
-  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? at);
+  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? defaultAt);
   const message = strings.teaching.noMoment(moment, milestones.map(({ kind }) => kind));
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
   return 0;
@@ -183,12 +185,12 @@ export function createOpenRun(store, engine, pause, endOthers) {
    * @param {Partial<Opened> & Options} [how]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(text, { confirmed, notice, at, ...how } = {}) {
+  async function openRun(text, { confirmed, notice, at, defaultAt, ...how } = {}) {
     endOthers();
     describe();
     dispatch({ type: 'open', from: 'gallery', ...how, text });
     const opened = /** @type {Opened} */ (store.state().opened);
-    await open({ ...opened, confirmed, notice, at });
+    await open({ ...opened, confirmed, notice, at, defaultAt });
     return store.state().opened === opened;
   }
 

@@ -4,7 +4,6 @@
 import { readPalette } from '../draw/palette.js';
 import { titleOf } from '../ui/node-names.js';
 import { asSvg } from '../ui/picture.js';
-import { withParams } from '../address/params.js';
 import { strings } from '../language/strings.js';
 import { csvOf } from '../trace/csv.js';
 import { stepFrom } from '../app/step.js';
@@ -23,8 +22,8 @@ import { problemOf } from './port.js';
  * @property {Store} store
  * @property {Document} document
  * @property {(store: Store, size: Size) => Picture | null} picture of the stage
- * @property {() => string} loaded the scenario that reset goes back to
- * @property {(text: string) => Promise<boolean>} load opens a scenario, to which reset goes back
+ * @property {(text: string, options: { at?: number }) => Promise<boolean>} load opens a scenario
+ * @property {() => Promise<boolean>} reset opens the scenario again that was loaded last
  * @property {LanguageMenu} languageMenu the languages, and how to change to another
  */
 /** @typedef {Command['type']} Type */
@@ -155,7 +154,7 @@ function untilReady(store) {
  * @returns {{ [K in Type]: (command: Extract<Command, { type: K }>) => Answer | Promise<Answer> }}
  */
 export function commandsFor(services) {
-  const { store, load, loaded } = services;
+  const { store, load, reset } = services;
   const status = () => done(statusOf(store.state(), store.run()));
   /** @param {() => void} work */
   const running = async (work) => {
@@ -167,9 +166,8 @@ export function commandsFor(services) {
     return status();
   };
   return {
-    load: ({ scenario, at }) => opened(store, load(at === undefined ? scenario
-      : withParams(scenario, { at: String(at) }))),
-    reset: () => opened(store, load(loaded())),
+    load: ({ scenario, at }) => opened(store, load(scenario, { at })),
+    reset: () => opened(store, reset()),
     play: () => running(() => store.dispatch({ type: 'play', on: true })),
     pause: () => running(() => store.dispatch({ type: 'play', on: false })),
     step: ({ by = 1 }) => running(() =>

@@ -30,6 +30,7 @@ import { readPresentation } from './parameters.js';
 /** @import { Presentation, Problem } from '../pkg/messages.js' */
 /** @import { Store } from '../app/store.js' */
 /** @import { Engine } from '../engine/index.js' */
+/** @import { Options } from '../commands/open-run.js' */
 /** @import { Commands } from '../commands/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { Notice } from '../app/state.js' */
@@ -69,25 +70,26 @@ function sayProblems(store, look, problems) {
 /** Opens scenarios and lessons. @param {Commands} commands @param {Lessons} lessons
  * @param {Presentation} look */
 function scenarios({ openRun }, lessons, look) {
-  let loaded = '';
-  /** @param {string} text @param {boolean} [tooLong] @param {number} [at] a tick */
-  async function load(text, tooLong = false, at = 0) {
-    const notice = tooLong
-      ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) } : null;
-    loaded = text;
+  /** What was loaded last. @type {[string, Options]} */
+  let loaded = ['', {}];
+  /** @param {string} text @param {Options} options */
+  async function load(text, options) {
+    loaded = [text, options];
     const lesson = lessonIn(text);
     if (lesson) {
       await lessons.openAddress(lesson);
       return true;
     }
-    return openRun(text, { from: 'link', notice, at });
+    return openRun(text, { from: 'link', ...options });
   }
   /** Opens what was asked for, or else a scenario of the gallery. @param {Asked} asked */
   function open({ text, tooLong }) {
     const preset = GALLERY.find(({ file }) => file === look.preset) ?? GALLERY[0];
-    return load(text || (preset?.text ?? DEFAULT), tooLong, look.from);
+    const notice = tooLong
+      ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) } : null;
+    return load(text || (preset?.text ?? DEFAULT), { notice, defaultAt: look.from });
   }
-  return { load, open, loaded: () => loaded };
+  return { load, open, reset: () => load(...loaded) };
 }
 
 /** Another language reloads the frame, after it has answered the command.
@@ -101,8 +103,8 @@ const languageMenuOf = (scope, store) => ({
  * @param {Store} store @param {Presentation} look @param {ReturnType<typeof scenarios>} plays
  * @returns {Tell} */
 function answerParent(store, look, plays) {
-  const commands = commandsFor({ store, document, picture, loaded: plays.loaded,
-    load: (text) => plays.load(text), languageMenu: languageMenuOf(window, store) });
+  const commands = commandsFor({ store, document, picture, reset: plays.reset,
+    load: plays.load, languageMenu: languageMenuOf(window, store) });
   const { tell, announce } = openPort(window, {
     origin: look.origin, slide: followSlide(store, window, look), setTimer,
     execute: async (command) => /** @type {any} */ (commands)[command.type](command),

@@ -1,0 +1,140 @@
+// Every algorithm and every program, by every way to use it. Each way takes what the one before
+// gave to the reader, and must show the run that the native command computed.
+
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { describe } from '../web/core.js';
+import { LONG } from '../web/long.js';
+import { longestProgram } from '../web/longest-program.js';
+import { saved, watchSaves } from './downloads.js';
+import { built } from './site.js';
+
+/** @import { FrameLocator, Page } from '@playwright/test' */
+
+const PROGRAMS = new URL('../../www/programs/', import.meta.url);
+const OTHER = 'v=1&alg=om&n=2';
+const TICK = 1234;
+/** Without `--long`, Firefox runs only these. */
+const SAMPLE = ['om', 'longest.py'];
+
+/** @type {{ name: string, program?: string }[]} */
+const CASES = [
+  ...describe().algorithms.map(({ name }) => ({ name })),
+  ...readdirSync(PROGRAMS).filter((name) => name.endsWith('.py'))
+    .map((name) => ({ name, program: readFileSync(new URL(name, PROGRAMS), 'utf8') })),
+  { name: 'longest.py', program: longestProgram() },
+];
+
+/** @param {string[]} args @returns {{ scenario: string, digest: string }} */
+const command = (...args) => JSON.parse(execFileSync(built('debug/bivouac'),
+  ['run', ...args, '--format', 'json'], { encoding: 'utf8' }));
+
+/** @param {Page | FrameLocator} page @param {string} digest */
+async function expectRun(page, digest) {
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
+  await expect(page.locator('.notice[data-code^=E_]')).toHaveCount(0);
+}
+
+/** Loads the page anew, so that the run before cannot pass for the next one.
+ * @param {Page} page @param {string} address */
+async function visit(page, address) {
+  await page.goto('about:blank');
+  await page.goto(address);
+}
+
+/** Drops a file on a page that shows another run.
+ * @param {Page} page @param {string} name @param {string} text */
+async function dropFile(page, name, text) {
+  await visit(page, `./#${OTHER}`);
+  await page.locator('[data-digest]').first().waitFor();
+  await page.evaluate((file) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([file.text], file.name));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+  }, { name, text });
+}
+
+/** @param {Page} page @returns {Promise<string>} the link of the Share dialog, which stays open */
+async function share(page) {
+  await page.locator('[data-action=share]').click();
+  return page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
+}
+
+/** Runs in the browser: shows the widget as a notebook does, with a model in place of Python.
+ * @param {string} scenario */
+async function renderWidget(scenario) {
+  const { default: widget } = await import(new URL('../v1/notebook.js', location.href).href);
+  const page = await (await fetch('../embed.html')).text();
+  const traits = new Map(Object.entries({ scenario, controls: 'full', t: 0, playing: false }));
+  const listeners = new Map();
+  const model = {
+    get: (/** @type {string} */ name) => traits.get(name) ?? null,
+    set: traits.set.bind(traits),
+    on: listeners.set.bind(listeners),
+    off: listeners.delete.bind(listeners),
+    send: () => listeners.get('msg:custom')({ page }),
+    save_changes() {},
+  };
+  document.body.replaceChildren();
+  await widget.render({ model, el: document.body });
+}
+
+/** @param {string} link @returns {string} a lesson that shows this run */
+const lessonWith = (link) => `# A lesson\n\nAbout a run.\n\n## The run\n
+::run{scenario="${link}"}\n\nWatch it.\n`;
+
+for (const { name, program } of CASES) {
+  test(`${name} is the same run by every way to use it`, async ({ page, browserName }, info) => {
+    test.skip(browserName === 'firefox' && !LONG && !SAMPLE.includes(name), 'only with --long');
+    if (program) writeFileSync(info.outputPath(name), program);
+    const { scenario, digest } =
+      program ? command(info.outputPath(name), 'n=5') : command(`alg=${name}&n=5`);
+    await watchSaves(page);
+
+    const { link, file, embedCode } = await test.step('the scenario of the command', async () => {
+      await page.goto(`./#${scenario}`);
+      await expectRun(page, digest);
+      const link = await share(page);
+      await expect(page.locator('[data-share-long]')).toHaveCount(link.length > 2000 ? 1 : 0);
+      const file = await saved(page, () => page.locator('[data-action=save-file]').click());
+      await page.locator('[data-action=embed-from-share]').click();
+      return { link, file, embedCode: await page.locator('[data-embed-code]').inputValue() };
+    });
+    const fragment = new URL(link).hash.slice(1);
+
+    await test.step('link', async () => {
+      await visit(page, link);
+      await expectRun(page, digest);
+      expect(command(link).digest).toBe(digest);
+    });
+    await test.step('file and reload', async () => {
+      await dropFile(page, file.name, file.bytes.toString());
+      await expectRun(page, digest);
+      await expect.poll(() => page.evaluate(() => location.hash)).toBe(`#${scenario}`);
+      await page.reload();
+      await expectRun(page, digest);
+    });
+    await test.step('lesson', async () => {
+      await dropFile(page, 'lesson.md', lessonWith(fragment));
+      await expectRun(page, digest);
+      await visit(page, await share(page));
+      await expect(page.locator('#lesson h2')).toHaveText('The run');
+      await expectRun(page, digest);
+    });
+    await test.step('embed', async () => {
+      await page.goto('./hosts/empty.html');
+      await page.evaluate((code) => { document.body.innerHTML = code; },
+        embedCode.replace('embed.html#', `embed.html?from=${TICK}#`));
+      await expectRun(page.frameLocator('iframe'), digest);
+    });
+    await test.step('notebook', async () => {
+      await page.evaluate(renderWidget, scenario);
+      await expectRun(page.frameLocator('iframe'), digest);
+      const state = await page.locator('bivouac-scene').evaluate((scene, args) =>
+        /** @type {any} */ (scene).load(...args), [fragment, TICK]);
+      expect(state.t).toBe(TICK);
+      await expectRun(page.frameLocator('iframe'), digest);
+    });
+  });
+}

@@ -1,0 +1,17 @@
+// A program of the greatest length, whose links are as long as links to programs get.
+
+import { createHash } from 'node:crypto';
+import { describe } from './core.js';
+
+/** Its comments have characters of four bytes that do not compress. The code comes last, so that a
+ * text that was cut has another run. */
+export function longestProgram() {
+  const { max } = /** @type {any} */ (describe().params.find(({ key }) => key === 'py')).kind;
+  const code = '\ndef start(me):\n    me.broadcast(me.input)\n\n'
+    + 'def receive(me, message):\n    me.decide("a")\n';
+  const noise = createHash('shake256', { outputLength: 2 * max }).digest();
+  const comments = Array.from({ length: max - code.length }, (_, index) =>
+    ({ 0: '#', 79: '\n' })[index % 80]
+      ?? String.fromCodePoint(0x20000 + noise.readUInt16LE(2 * index) % 0xa000));
+  return comments.join('') + code;
+}
