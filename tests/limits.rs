@@ -1,10 +1,11 @@
 //! The limits of programs on time, memory and nesting. A program beyond them ends with an error
 //! that names the line.
 
-use bivouac_program::{Fault, Machine, Problem, Program};
+use bivouac_program::{Budget, Fault, Machine, Problem, Program};
 
 fn run(program: &str, calls: u32) -> Result<(), Fault> {
-    let mut machine = Machine::new(Program::parse(program)?.into(), &mut ())?;
+    let mut machine =
+        Machine::new(Program::parse(program)?.into(), &[], Budget::default(), &mut ())?;
     for _ in 0..calls {
         machine.call("f", Vec::new(), &mut ())?;
     }

@@ -165,8 +165,8 @@ fn errors_of_programs_name_their_line() {
     let valid = preview(&wrong, Source::File).valid.expect("a scenario");
     assert_eq!(valid.scenario, "v=1&alg=program&n=4");
     for (lines, wanted) in [
-        ("me.votes.append(1)", "NoAttribute"),
-        ("me.shout()", "NoMethod"),
+        ("me.votes.append(1)", "NoNodeAttribute"),
+        ("me.shout()", "NoNodeAttribute"),
         ("me.send(9, 'a')", "NotANode"),
         ("me.broadcast('z')", "NotAValue"),
         ("me.broadcast(1)", "NotAValue"),

@@ -6,7 +6,7 @@
 #[path = "support/written.rs"]
 mod written;
 
-use bivouac_program::{Arguments, Data, Fault, Host, Machine, Problem, Program};
+use bivouac_program::{Budget, Fault, Host, Machine, Problem, Program};
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
@@ -35,19 +35,16 @@ fn snippets() -> Vec<String> {
 struct Printer(String);
 
 impl Host for Printer {
-    fn call(&mut self, method: &str, _arguments: Arguments) -> Result<Data, Problem> {
-        Err(Problem::NoMethod { name: method.into(), known: "" })
-    }
-
-    fn print(&mut self, text: &str) {
+    fn print(&mut self, text: &str) -> Result<(), Problem> {
         self.0 += text;
         self.0.push('\n');
+        Ok(())
     }
 }
 
 fn output(snippet: &str) -> Result<String, Fault> {
     let mut printer = Printer::default();
-    Machine::new(Program::parse(snippet)?.into(), &mut printer)?;
+    Machine::new(Program::parse(snippet)?.into(), &[], Budget::default(), &mut printer)?;
     Ok(printer.0)
 }
 
@@ -74,6 +71,8 @@ fn refuses(problem: &Problem) -> bool {
         Problem::Unsupported { .. }
             | Problem::SetOrder
             | Problem::Identity
+            | Problem::Changed
+            | Problem::NotCalled { .. }
             | Problem::UnknownName { .. }
             | Problem::SimilarName { .. }
             | Problem::TooLarge

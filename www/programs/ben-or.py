@@ -2,6 +2,7 @@
 # It copes with f peers that lie if n > 5f, however long messages take.
 
 def start(me):
+    me.done = False
     me.heard = {}
     me.phase = 1
     me.broadcast(me.value)
@@ -19,7 +20,8 @@ def receive(me, message):
         else:
             # Adopt what an honest peer has proposed, or toss a coin.
             me.value = best if votes.count(best) > me.f else me.toss()
-            if many:
+            if many and not me.done:
+                me.done = True
                 me.decide(me.value)
             me.round, me.phase = me.round + 1, 1
             me.broadcast(me.value)

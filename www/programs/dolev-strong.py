@@ -20,7 +20,7 @@ def receive(me, message):
         me.signed.append(me.sign(message))
 
 def end_round(me, round):
-    # After f + 1 rounds, each value has f + 1 signatures, so an honest peer has passed it on.
+    # A value that is new in round f + 1 has f + 1 signatures, so an honest peer has sent it to all.
     if round == me.f + 1:
         me.decide(me.accepted[0] if len(me.accepted) == 1 else me.values[0])
     for value in me.signed:

@@ -1,6 +1,7 @@
 # Paxos for one decision: Lamport, "The Part-Time Parliament", 1998.
 # It copes with crashes of fewer than half of the peers, and with lost and slow messages.
-# Peers 0 and 1 propose. Each proposal has a number that no other one has.
+# Only peers 0 and 1 propose, each at most TRIES times. If both crash, there may be no decision.
+# Each proposal has a number that no other one has.
 
 TRIES = 30
 

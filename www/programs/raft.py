@@ -1,7 +1,9 @@
 # Raft: Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014.
-# The servers elect a leader, which copies its log to the others. An entry that most servers have is
-# committed: no later leader can lack it. This copes with crashes of fewer than half of the servers,
-# and with lost and slow messages. Here a new leader adds its input, and all decide the first entry.
+# The servers elect a leader, which copies its log to the others. An entry of the leader's own term
+# is committed when most servers have it, and with it all entries before it. An entry of an older
+# term can still be replaced, even if most servers have it (figure 8 of the paper).
+# This copes with crashes of fewer than half of the servers, and with lost and slow messages.
+# Here a new leader adds its input, and all decide the first entry. They give up after LAST ms.
 
 LAST = 3000
 
@@ -52,7 +54,8 @@ def receive(me, message):
         count(me, message)
 
 def vote(me, message):
-    # A server votes once in a term, and only for a leader that lacks nothing of its own log.
+    # A server votes once in a term, and only for a candidate whose log is at least as up to date:
+    # its last entry has a later term, or the same term and at least the same index.
     free = message.term == me.term and me.voted in (None, message.sender)
     if free and message.last >= last_entry(me):
         me.voted, me.heard = message.sender, me.now
@@ -64,6 +67,7 @@ def lead(me):
     me.kept = [0] * me.n
     me.log.append((me.term, me.input))
     me.kept[me.id] = len(me.log)
+    commit_majority(me)
     copy_log(me)
 
 def copy_log(me):
@@ -92,6 +96,9 @@ def count(me, message):
         me.next[other] = max(me.next[other] - 1, 0)
         return
     me.kept[other] = me.next[other] = max(me.kept[other], message.length)
+    commit_majority(me)
+
+def commit_majority(me):
     # Most servers have so many entries. Those of earlier terms count only with one of this term.
     length = sorted(me.kept)[(me.n - 1) // 2]
     if length and me.log[length - 1][0] == me.term:

@@ -2,6 +2,7 @@
 # Ben-Or's, 1983: whoever sees no clear majority tosses a coin. It copes with f liars if n > 5f.
 
 def start(me):
+    me.done = False
     me.votes = []
     me.broadcast(me.value)
 
@@ -19,6 +20,7 @@ def end_round(me, round):
         return
     # Take a value that more than f peers proposed. Otherwise toss a coin.
     me.value = best if count > me.f else me.toss()
-    if many:
+    if many and not me.done:
+        me.done = True
         me.decide(me.value)
     me.broadcast(me.value)

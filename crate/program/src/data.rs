@@ -30,6 +30,26 @@ pub enum Data {
     Record(&'static str, Vec<(String, Data)>),
 }
 
+impl Data {
+    /// About how much memory it takes. The number is the same on every machine.
+    pub fn bytes(&self) -> u64 {
+        48 + match self {
+            Self::None | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
+            Self::Text(text) => text.len() as u64,
+            Self::List(items) | Self::Tuple(items) | Self::Set(items) => {
+                items.iter().map(Self::bytes).sum()
+            }
+            Self::Dict(pairs) => pairs.iter().map(|(key, value)| key.bytes() + value.bytes()).sum(),
+            Self::Record(_, fields) => Self::bytes_of_fields(fields),
+        }
+    }
+
+    /// The same for values with names.
+    pub fn bytes_of_fields(fields: &[(String, Self)]) -> u64 {
+        fields.iter().map(|(name, data)| 32 + name.len() as u64 + data.bytes()).sum()
+    }
+}
+
 impl fmt::Display for Data {
     /// As Python writes it.
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {

@@ -1,6 +1,7 @@
 //! Runs the statements of a program. Time and memory are counted as steps before they are used, so
 //! a run ends at the same step on every machine.
 
+mod attributes;
 mod builtins;
 mod calls;
 mod collections;
@@ -17,6 +18,7 @@ mod texts;
 
 pub(crate) use format::{float_text, quoted};
 
+use crate::budget::Budget;
 use crate::fault::{At, Outcome, Problem, fault, unsupported};
 use crate::heap::{Handle, Heap, Object};
 use crate::machine::Host;
@@ -30,6 +32,9 @@ pub(crate) struct Evaluator<'a> {
     pub(crate) constants: &'a [Value],
     pub(crate) me: Handle,
     pub(crate) host: &'a mut dyn Host,
+    pub(crate) budget: &'a Budget,
+    /// How many bytes of the heap the budget has counted.
+    pub(crate) counted: u64,
     /// How many steps are left.
     pub(crate) steps: u64,
     /// How many blocks, calls and expressions are open.
@@ -51,12 +56,17 @@ const DEPTH_MAX: u32 = 400;
 /// How many lines of a call are recorded for the page.
 const LINES_MAX: usize = 10_000;
 
+/// A program's number as a count that fits every `usize`. No call has the steps for a greater one.
+fn count(whole: i64) -> usize {
+    whole.clamp(0, i32::MAX.into()) as usize
+}
+
 impl Evaluator<'_> {
-    /// Counts steps.
+    /// Counts steps, and checks the memory of the run.
     pub(crate) fn spend(&mut self, steps: usize) -> Outcome<()> {
         let left = self.steps.checked_sub(steps as u64);
         self.steps = left.ok_or(Problem::TooManySteps)?;
-        Ok(())
+        Ok(self.budget.fits(self.heap.bytes() - self.counted)?)
     }
 
     /// Does something nested, unless it is nested too deeply.
@@ -90,9 +100,7 @@ impl Evaluator<'_> {
 
     fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Outcome<Flow> {
         match statement {
-            StatementKind::Expression(value) => {
-                self.eval(value, frame)?;
-            }
+            StatementKind::Expression(value) => self.discard(value, frame)?,
             StatementKind::Assign(targets, value) => {
                 let value = self.eval(value, frame)?;
                 targets.iter().try_for_each(|target| self.assign(target, value, frame))?;
@@ -155,6 +163,28 @@ impl Evaluator<'_> {
         Ok(Flow::Next)
     }
 
+    /// An expression as a statement. The name of a function alone is a mistake.
+    fn discard(&mut self, expression: &Expression, frame: Handle) -> Outcome<()> {
+        let value = self.eval(expression, frame)?;
+        match &expression.kind {
+            Kind::Name(name, _) | Kind::Attribute(_, name) if self.kind(value) == "function" => {
+                fault(expression.place, Problem::NotCalled { name: name.to_string() })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The value of a condition. A method, as in `if me.toss:`, would always be true.
+    fn condition(&mut self, condition: &Expression, frame: Handle) -> Outcome<Value> {
+        let value = self.eval(condition, frame)?;
+        match (&condition.kind, self.object(value)) {
+            (Kind::Attribute(_, name), Some(Object::Method(_, method))) if name == method => {
+                fault(condition.place, Problem::NotCalled { name: name.to_string() })
+            }
+            _ => Ok(value),
+        }
+    }
+
     fn assert(
         &mut self,
         condition: &Expression,
@@ -171,7 +201,7 @@ impl Evaluator<'_> {
 
     /// Whether a condition is true.
     pub(crate) fn holds(&mut self, condition: &Expression, frame: Handle) -> Outcome<bool> {
-        let value = self.eval(condition, frame)?;
+        let value = self.condition(condition, frame)?;
         Ok(self.truth(value))
     }
 

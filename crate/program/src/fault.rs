@@ -54,7 +54,7 @@ pub enum Problem {
     Indentation,
     /// A line that ends with a colon needs indented lines below it.
     NoBlock,
-    /// Indented with a tab.
+    /// The meaning of the indentation depends on the width of a tab.
     Tab,
     /// A text without a closing quote.
     OpenText,
@@ -137,7 +137,7 @@ pub enum Problem {
         /// The index.
         index: String,
         /// The length.
-        length: usize,
+        length: String,
     },
     /// The list does not contain it.
     NotFound {
@@ -201,12 +201,69 @@ pub enum Problem {
         /// What it says.
         message: String,
     },
-    /// A node has no such method.
-    NoMethod {
+    /// The node has no such field or method.
+    NoNodeAttribute {
         /// The name.
         name: String,
-        /// What there is.
-        known: &'static str,
+        /// Its methods.
+        known: String,
+    },
+    /// The value has no such field or method, but one with a similar name.
+    SimilarAttribute {
+        /// Its type.
+        of: &'static str,
+        /// The name.
+        name: String,
+        /// The similar one.
+        nearest: String,
+    },
+    /// A program cannot change this attribute of the node.
+    ReadOnly {
+        /// The name.
+        name: String,
+    },
+    /// A function stands where its result was meant.
+    NotCalled {
+        /// The name.
+        name: String,
+    },
+    /// A statement only compares with `==`.
+    UnusedComparison,
+    /// A handler is not defined exactly once, by a `def` at the top level.
+    HandlerPlace {
+        /// The handler with its parameters.
+        wanted: String,
+    },
+    /// A handler has too few or too many parameters.
+    HandlerParameters {
+        /// The handler with its parameters.
+        wanted: String,
+    },
+    /// Nobody calls this function, and a handler has a similar name.
+    SimilarHandler {
+        /// The name.
+        name: String,
+        /// The similar one.
+        nearest: String,
+    },
+    /// Nobody calls this function, and it has the parameters of a handler.
+    UnknownHandler {
+        /// The name.
+        name: String,
+        /// The handlers.
+        known: String,
+    },
+    /// A timer is set, but there is no handler for it.
+    NoTimerHandler,
+    /// All nodes together take too many steps.
+    RunSteps {
+        /// The limit.
+        millions: u32,
+    },
+    /// All nodes and their messages need too much memory.
+    RunMemory {
+        /// The limit.
+        megabytes: u32,
     },
     /// No message can go to this node.
     NotANode {

@@ -7,8 +7,10 @@ mod dict;
 
 pub(crate) use dict::{Dict, Key};
 
+use crate::syntax::Comprehension;
 use crate::value::Value;
 use num_bigint::BigInt;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// The number of an object.
@@ -51,15 +53,27 @@ pub(crate) enum View {
 #[derive(Clone, Debug)]
 pub(crate) enum Iter {
     /// A list, tuple, text or range, and the next index.
-    Sequence(Handle, usize),
+    Sequence(Handle, u64),
     /// The same from the end: how many are left.
-    Reversed(Handle, usize),
-    /// A dictionary, the next entry, and how many entries there were at the start.
-    Dict(View, Handle, usize, usize),
+    Reversed(Handle, u64),
+    /// A dictionary, the places of the entries that are left, and its version at the start.
+    Dict {
+        view: View,
+        of: Handle,
+        places: Range<usize>,
+        version: u64,
+        reversed: bool,
+    },
     Enumerate(Handle, i64),
     Zip(Vec<Handle>),
     Map(Value, Handle),
     Filter(Value, Handle),
+    /// A generator expression, its variables, and the iterators of its open `for` clauses.
+    Generator(Arc<Comprehension>, Handle, Vec<Handle>),
+    /// It is computing its next value.
+    Running,
+    /// It stays at its end, even if its source grows.
+    Ended,
 }
 
 /// The objects.
@@ -67,17 +81,24 @@ pub(crate) enum Iter {
 pub(crate) struct Heap {
     objects: Vec<Object>,
     free: Vec<u32>,
-    /// The size of all objects that were allocated since the last collection, in values.
+    /// The size of all objects that were allocated since the last collection, in bytes.
     fresh: usize,
     /// The size of all objects that were left after it.
     kept: usize,
+    /// The size of the free places between them.
+    gaps: usize,
 }
 
-/// How many values may be allocated before the first collection.
-const FRESH_MIN: usize = 4_096;
+/// How many bytes may be allocated before a collection.
+const FRESH_MIN: usize = 2_048;
+/// Estimates of sizes. They do not depend on the machine.
+const OBJECT_BYTES: usize = 80;
+pub(crate) const VALUE_BYTES: usize = 16;
+pub(crate) const FIELD_BYTES: usize = 48;
 
 impl Heap {
-    pub(crate) fn add(&mut self, object: Object) -> Handle {
+    pub(crate) fn add(&mut self, mut object: Object) -> Handle {
+        shrink(&mut object);
         self.fresh += size(&object);
         if let Some(number) = self.free.pop() {
             self.objects[number as usize] = object;
@@ -95,49 +116,74 @@ impl Heap {
         &mut self.objects[handle.0 as usize]
     }
 
-    /// Counts values that were added to an object.
-    pub(crate) fn grown(&mut self, values: usize) {
-        self.fresh += values;
+    /// Counts bytes that were added to an object.
+    pub(crate) fn grown(&mut self, bytes: usize) {
+        self.fresh += bytes;
     }
 
-    /// Removes objects that cannot be reached from `roots`, if many values were allocated. Returns
-    /// how many values were left after the last collection.
-    pub(crate) fn collect(&mut self, roots: &[Value]) -> usize {
-        if self.fresh < FRESH_MIN.max(self.kept) {
+    /// About how much memory it takes, with the objects that are not removed yet.
+    pub(crate) fn bytes(&self) -> u64 {
+        (self.kept + self.gaps + self.fresh) as u64
+    }
+
+    /// Removes objects that cannot be reached from `roots`, if much was allocated. Returns how many
+    /// bytes were left after the last collection.
+    pub(crate) fn collect(&mut self, roots: impl Iterator<Item = Value>) -> usize {
+        if self.fresh < FRESH_MIN.max(self.kept + self.gaps) {
             return self.kept;
         }
         let mut reached = vec![false; self.objects.len()];
-        let mut open: Vec<Value> = roots.to_vec();
+        let mut open: Vec<Value> = roots.collect();
         (self.kept, self.fresh) = (0, 0);
         while let Some(value) = open.pop() {
             let Value::Object(Handle(number)) = value else { continue };
             if !std::mem::replace(&mut reached[number as usize], true) {
-                let object = &self.objects[number as usize];
+                let object = &mut self.objects[number as usize];
+                shrink(object);
                 self.kept += size(object);
                 refers(object, &mut open);
             }
         }
-        for (number, object) in self.objects.iter_mut().enumerate() {
-            if !reached[number] && !matches!(object, Object::Free) {
+        self.objects.truncate(reached.iter().rposition(|&is| is).map_or(0, |last| last + 1));
+        self.objects.shrink_to(2 * self.objects.len());
+        self.free = Vec::new();
+        // Low numbers are used first, so that the end can be cut off.
+        for (number, object) in self.objects.iter_mut().enumerate().rev() {
+            if !reached[number] {
                 *object = Object::Free;
                 self.free.push(number as u32);
             }
         }
+        self.gaps = self.free.len() * OBJECT_BYTES;
         self.kept
     }
 }
 
-/// How much memory an object takes, in values.
-fn size(object: &Object) -> usize {
-    2 + match object {
-        Object::Text(text) => text.len() / 16,
-        Object::Big(whole) => whole.bits() as usize / 128,
-        Object::Tuple(values) | Object::List(values) => values.len(),
-        Object::Dict(dict) | Object::Set(dict) => 6 * dict.len(),
-        Object::Frame(slots, _) => slots.len(),
-        Object::Record(_, fields) => 2 * fields.len(),
-        _ => 2,
+/// Gives back memory that [`size`] does not count.
+fn shrink(object: &mut Object) {
+    if let Object::List(values) | Object::Tuple(values) = object {
+        values.shrink_to_fit();
     }
+}
+
+/// About how many bytes an object takes.
+fn size(object: &Object) -> usize {
+    OBJECT_BYTES
+        + match object {
+            Object::Text(text) => text.len(),
+            Object::Big(whole) => whole.bits() as usize / 8,
+            // A list doubles its memory when it grows.
+            Object::List(values) => 2 * VALUE_BYTES * values.len(),
+            Object::Tuple(values) => VALUE_BYTES * values.len(),
+            Object::Dict(dict) | Object::Set(dict) => dict.bytes(),
+            Object::Frame(slots, _) | Object::Function(_, _, slots) => VALUE_BYTES * slots.len(),
+            Object::Record(_, fields) => {
+                fields.iter().map(|(name, _)| FIELD_BYTES + name.len()).sum()
+            }
+            Object::Iterator(Iter::Zip(all)) => VALUE_BYTES * all.len(),
+            Object::Iterator(Iter::Generator(code, ..)) => VALUE_BYTES * code.clauses.len(),
+            _ => 0,
+        }
 }
 
 /// Adds the values that an object refers to.
@@ -152,8 +198,12 @@ fn refers(object: &Object, out: &mut Vec<Value>) {
         Object::Iterator(iterator) => match iterator {
             Iter::Sequence(of, _)
             | Iter::Reversed(of, _)
-            | Iter::Dict(_, of, ..)
+            | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
+            Iter::Running | Iter::Ended => {}
+            Iter::Generator(_, frame, open) => {
+                out.extend(open.iter().chain([frame]).map(|&one| Value::Object(one)));
+            }
             Iter::Zip(all) => out.extend(all.iter().map(|&one| Value::Object(one))),
             Iter::Map(function, of) | Iter::Filter(function, of) => {
                 out.extend([*function, Value::Object(*of)]);

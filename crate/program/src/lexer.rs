@@ -34,12 +34,20 @@ struct Lexer<'a> {
     tokens: Vec<(Token, Place)>,
     /// The open brackets. Between them, lines and indentation mean nothing.
     open: Vec<(&'static str, Place)>,
-    indents: Vec<usize>,
+    /// The indentation of each open block: in columns, with a tab stop every 8, and in characters.
+    indents: Vec<(usize, usize)>,
+}
+
+/// A program as Python reads it from a file: without a byte order mark, and with `\n` for every
+/// kind of line end.
+pub fn source_text(file: &str) -> String {
+    file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// The tokens of a program.
 pub(crate) fn tokens(text: &str) -> Outcome<Vec<(Token, Place)>> {
-    let mut lexer = Lexer::new(text, Place { line: 1, column: 1 });
+    let text = source_text(text);
+    let mut lexer = Lexer::new(&text, Place { line: 1, column: 1 });
     lexer.indentation()?;
     while lexer.token()? {}
     if let Some(&(bracket, place)) = lexer.open.last() {
@@ -75,7 +83,7 @@ fn closing(bracket: &str) -> &'static str {
 
 impl<'a> Lexer<'a> {
     fn new(rest: &'a str, place: Place) -> Self {
-        Self { rest, place, tokens: Vec::new(), open: Vec::new(), indents: vec![0] }
+        Self { rest, place, tokens: Vec::new(), open: Vec::new(), indents: vec![(0, 0)] }
     }
 
     fn push(&mut self, token: Token) {
@@ -105,32 +113,39 @@ impl<'a> Lexer<'a> {
     /// Reads the spaces at the start of a line. Lines without code do not count.
     fn indentation(&mut self) -> Outcome<()> {
         loop {
-            let width = self.rest.len() - self.rest.trim_start_matches(' ').len();
-            self.skip(width);
+            let length = self.rest.len() - self.rest.trim_start_matches([' ', '\t']).len();
+            let after = |column, byte| if byte == b'\t' { column / 8 * 8 + 8 } else { column + 1 };
+            let width = self.rest[..length].bytes().fold(0, after);
+            self.skip(length);
             let comment = self.rest.starts_with('#');
             if comment {
                 self.skip(self.rest.find('\n').unwrap_or(self.rest.len()));
             }
             match self.rest.chars().next() {
-                Some('\n' | '\r') => self.skip(1),
-                Some('\t') => return fault(self.place, Problem::Tab),
+                Some('\n') => self.skip(1),
                 None => return Ok(()),
-                Some(_) => return self.indent(width),
+                Some(_) => return self.indent(width, length),
             }
         }
     }
 
-    fn indent(&mut self, width: usize) -> Outcome<()> {
-        if width > self.indents[self.indents.len() - 1] {
-            self.indents.push(width);
+    /// Opens or closes blocks. As in Python, both ways to measure a line must give the same result.
+    fn indent(&mut self, width: usize, length: usize) -> Outcome<()> {
+        let mut block = self.indents[self.indents.len() - 1];
+        if width > block.0 {
+            self.indents.push((width, length));
             self.push(Token::Indent);
         }
-        while width < self.indents[self.indents.len() - 1] {
+        while width < block.0 {
             self.indents.pop();
             self.push(Token::Dedent);
+            block = self.indents[self.indents.len() - 1];
+            if width > block.0 {
+                return fault(self.place, Problem::Indentation);
+            }
         }
-        let fits = width == self.indents[self.indents.len() - 1];
-        if fits { Ok(()) } else { fault(self.place, Problem::Indentation) }
+        let consistent = width.cmp(&block.0) == length.cmp(&block.1);
+        if consistent { Ok(()) } else { fault(self.place, Problem::Tab) }
     }
 
     /// Reads the next token. Says whether there was one.
@@ -142,11 +157,9 @@ impl<'a> Lexer<'a> {
                 self.skip(1);
                 self.indentation()?;
             }
-            ' ' | '\t' | '\r' | '\n' => self.skip(1),
+            ' ' | '\t' | '\n' => self.skip(1),
             '#' => self.skip(self.rest.find('\n').unwrap_or(self.rest.len())),
-            '\\' if self.rest[1..].trim_start_matches('\r').starts_with('\n') => {
-                self.skip(1 + self.rest[1..].find('\n').unwrap_or(0) + 1);
-            }
+            '\\' if self.rest[1..].starts_with('\n') => self.skip(2),
             '0'..='9' => self.number()?,
             '.' if self.rest[1..].starts_with(|c: char| c.is_ascii_digit()) => self.number()?,
             '"' | '\'' => self.text("")?,
@@ -160,7 +173,10 @@ impl<'a> Lexer<'a> {
         let letter = |c: char| c.is_alphanumeric() || c == '_';
         let end = self.rest.find(|c| !letter(c)).unwrap_or(self.rest.len());
         let word = &self.rest[..end];
-        if end <= 2 && self.rest[end..].starts_with(['"', '\'']) {
+        if end <= 2
+            && !["if", "in", "is", "or"].contains(&word)
+            && self.rest[end..].starts_with(['"', '\''])
+        {
             return self.text(word);
         }
         self.push(Token::Name(word.into()));
@@ -216,7 +232,9 @@ impl<'a> Lexer<'a> {
         } else {
             digits.parse().ok().filter(|_| radix == 10 && plain).map(Token::Float)
         };
-        let Some(token) = token else {
+        let digit = |at: usize| at < end && char::from(bytes[at]).is_digit(radix);
+        let stray = |at| bytes[at] == b'_' && !(digit(at + 1) && (radix != 10 || digit(at - 1)));
+        let Some(token) = token.filter(|_| !(1..end).any(stray)) else {
             let found = self.rest[..end].into();
             return fault(self.place, Problem::NotANumber { text: found });
         };

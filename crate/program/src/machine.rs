@@ -1,8 +1,9 @@
 //! One node's copy of a program, and the functions that the program can call on the node.
 
+use crate::budget::Budget;
 use crate::data::Data;
 use crate::evaluator::Evaluator;
-use crate::fault::{Fault, Outcome, Place, Problem, fault};
+use crate::fault::{At, Fault, Outcome, Place, Problem};
 use crate::heap::{Handle, Heap, Object};
 use crate::syntax::{Constant, Program};
 use crate::value::Value;
@@ -10,11 +11,23 @@ use std::sync::Arc;
 
 /// Provides the functions of `me`, such as `me.send(1, "a")`.
 pub trait Host {
-    /// A method of `me` that is not one of its fields.
+    /// The names of the methods of `me`.
+    fn methods(&self) -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Calls one of [`Self::methods`].
     ///
     /// # Errors
     /// What is wrong with the arguments.
-    fn call(&mut self, method: &str, arguments: Arguments) -> Result<Data, Problem>;
+    fn call(&mut self, method: &str, _arguments: Arguments) -> Result<Data, Problem> {
+        Err(Problem::UnknownName { name: method.into() })
+    }
+
+    /// Whether a program may only read this field of `me`.
+    fn is_read_only(&self, _field: &str) -> bool {
+        false
+    }
 
     /// Whether [`Self::set`] is called when this field of `me` gets a value.
     fn watches(&self, _field: &str) -> bool {
@@ -30,15 +43,16 @@ pub trait Host {
     }
 
     /// The program prints a text.
-    fn print(&mut self, _text: &str) {}
+    ///
+    /// # Errors
+    /// There is no memory for it.
+    fn print(&mut self, _text: &str) -> Result<(), Problem> {
+        Ok(())
+    }
 }
 
 /// A host that offers nothing.
-impl Host for () {
-    fn call(&mut self, method: &str, _arguments: Arguments) -> Result<Data, Problem> {
-        Err(Problem::NoMethod { name: method.into(), known: "" })
-    }
-}
+impl Host for () {}
 
 /// The arguments of a call to the host.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -95,21 +109,32 @@ pub struct Machine {
     constants: Vec<Value>,
     globals: Handle,
     me: Handle,
+    budget: Budget,
+    /// How many bytes of the heap the budget has counted.
+    counted: u64,
     /// The lines that ran in the last call, in order. They are recorded only if this is not `None`.
     pub lines: Option<Vec<u32>>,
 }
 
 /// The most steps of one call. Copying a value is a step, too.
 const STEPS_MAX: u64 = 100_000;
-/// The most values that a node may keep between two calls.
-const KEPT_MAX: usize = 50_000;
+/// The most bytes that a node may keep between two calls.
+const KEPT_MAX: usize = 4_000_000;
+/// For a run, it is a step to allocate this many bytes, as for a message that has arrived.
+const BYTES_A_STEP: u64 = 64;
 
 impl Machine {
-    /// Runs the program once from top to bottom, which defines its functions.
+    /// Runs the program once from top to bottom, which defines its functions. The node begins with
+    /// these fields.
     ///
     /// # Errors
     /// What is wrong, and where.
-    pub fn new(program: Arc<Program>, host: &mut dyn Host) -> Result<Self, Fault> {
+    pub fn new(
+        program: Arc<Program>,
+        fields: &[(&str, Data)],
+        budget: Budget,
+        host: &mut dyn Host,
+    ) -> Result<Self, Fault> {
         let mut heap = Heap::default();
         let constant = |constant: &Constant| match constant {
             Constant::Text(text) => Object::Text((&**text).into()),
@@ -120,10 +145,16 @@ impl Machine {
         let slots = vec![None; program.functions[0].slots];
         let globals = heap.add(Object::Frame(slots, None));
         let me = heap.add(Object::Record("node", Vec::new()));
-        let mut machine = Self { program, heap, constants, globals, me, lines: None };
+        let mut machine =
+            Self { program, heap, constants, globals, me, budget, counted: 0, lines: None };
+        for (name, data) in fields {
+            machine.set_field(name, data);
+        }
         let program = machine.program.clone();
-        let run = machine.evaluator(&program, host).block(&program.functions[0].body, globals);
-        run.map_err(|fault| *fault)?;
+        let mut evaluator = machine.evaluator(&program, host);
+        evaluator.block(&program.functions[0].body, globals).map_err(|fault| *fault)?;
+        let steps = STEPS_MAX - evaluator.steps;
+        machine.count(steps).at(Place { line: 1, column: 1 }).map_err(|fault| *fault)?;
         Ok(machine)
     }
 
@@ -134,6 +165,8 @@ impl Machine {
             constants: &self.constants,
             me: self.me,
             host,
+            budget: &self.budget,
+            counted: self.counted,
             steps: STEPS_MAX,
             depth: 0,
             lines: self.lines.as_mut(),
@@ -150,7 +183,8 @@ impl Machine {
         arguments: Vec<Argument>,
         host: &mut dyn Host,
     ) -> Result<Data, Fault> {
-        self.try_call(name, arguments, host).map_err(|fault| *fault)
+        let result = self.try_call(name, arguments, host);
+        result.or_else(|fault| Err(fault).at(self.place_of(name))).map_err(|fault| *fault)
     }
 
     fn try_call(
@@ -176,25 +210,27 @@ impl Machine {
         let arguments = arguments.collect();
         let result = evaluator.call(function, arguments, Vec::new())?;
         let result = evaluator.data_of(result).unwrap_or(Data::None);
-        self.limit_memory(function)?;
+        let steps = STEPS_MAX - evaluator.steps;
+        self.count(steps)?;
         Ok(result)
     }
 
-    /// Removes unused values, and fails if too many are left.
-    fn limit_memory(&mut self, function: Value) -> Outcome<()> {
-        let mut roots = self.constants.clone();
-        roots.extend([Value::Object(self.globals), Value::Object(self.me)]);
-        if self.heap.collect(&roots) <= KEPT_MAX {
-            return Ok(());
+    /// Removes unused values after a call, and counts its steps and what is left.
+    fn count(&mut self, steps: u64) -> Outcome<()> {
+        self.budget.spend(steps + (self.heap.bytes() - self.counted) / BYTES_A_STEP)?;
+        let roots = [self.globals, self.me].map(Value::Object);
+        if self.heap.collect(self.constants.iter().copied().chain(roots)) > KEPT_MAX {
+            return Err(Problem::TooMuchMemory.into());
         }
-        fault(self.place_of(function), Problem::TooMuchMemory)
+        self.budget.free(self.counted);
+        self.counted = self.heap.bytes();
+        Ok(self.budget.allocate(self.counted)?)
     }
 
-    /// Where a function begins.
-    fn place_of(&self, function: Value) -> Place {
-        let Value::Object(handle) = function else { return Place::default() };
-        let Object::Function(number, ..) = self.heap.get(handle) else { return Place::default() };
-        self.program.functions[*number].body.first().map_or(Place::default(), |first| first.place)
+    /// Where the body of a function begins.
+    fn place_of(&self, name: &str) -> Place {
+        let function = &self.program.functions[self.program.top_level(name).unwrap_or(0)];
+        function.body.first().map_or(Place::default(), |first| first.place)
     }
 
     /// A field of the node.

@@ -7,7 +7,8 @@ mod format;
 use crate::fault::{Outcome, Place, Problem, fault, unsupported};
 use crate::lexer::{Token, tokens};
 use crate::syntax::{
-    Block, Constant, Expression, Function, Kind, Operator, Program, Statement, StatementKind,
+    Block, Comparison, Constant, Expression, Function, Kind, Operator, Program, Statement,
+    StatementKind,
 };
 use std::sync::Arc;
 
@@ -55,7 +56,7 @@ pub(crate) fn parse(text: &str) -> Outcome<Program> {
         parser.statement(&mut body)?;
     }
     parser.functions[0].body = body;
-    Ok(Program { functions: parser.functions, constants: parser.constants, globals: Vec::new() })
+    Ok(Program { functions: parser.functions, constants: parser.constants, ..Program::default() })
 }
 
 impl Parser {
@@ -288,6 +289,9 @@ impl Parser {
         }
         let value = all.pop().expect("there is at least the first one");
         if all.is_empty() {
+            if matches!(&value.kind, Kind::Compare(_, signs) if signs[..] == [Comparison::Equal]) {
+                return fault(value.place, Problem::UnusedComparison);
+            }
             return Ok(StatementKind::Expression(value));
         }
         all.iter().try_for_each(assignable)?;

@@ -3,9 +3,11 @@
 
 use crate::fault::{Outcome, Place, Problem, fault};
 use crate::syntax::{
-    Binding, Clause, Comprehension, Expression, Function, Kind, Program, Statement, StatementKind,
+    Binding, Clause, Comprehension, Definition, Expression, Function, Kind, Program, Statement,
+    StatementKind,
 };
 use crate::value::Builtin;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 type Names = Vec<Arc<str>>;
@@ -20,17 +22,21 @@ struct Scope {
     nonlocal: Names,
 }
 
+#[derive(Default)]
 struct Resolver {
     functions: Vec<Function>,
     scopes: Vec<Scope>,
+    definitions: Vec<Definition>,
+    used: BTreeSet<Arc<str>>,
 }
 
 /// The same program with resolved names.
 pub(crate) fn resolve(program: Program) -> Outcome<Program> {
     let Program { functions, constants, .. } = program;
-    let mut resolver = Resolver { functions, scopes: Vec::new() };
+    let mut resolver = Resolver { functions, ..Resolver::default() };
     let scope = resolver.function(0)?;
-    Ok(Program { functions: resolver.functions, constants, globals: scope.names })
+    let Resolver { functions, definitions, used, .. } = resolver;
+    Ok(Program { functions, constants, globals: scope.names, definitions, used })
 }
 
 impl Resolver {
@@ -63,7 +69,7 @@ impl Resolver {
             }
             StatementKind::Assign(targets, value) => {
                 self.expression(value)?;
-                self.all(targets)
+                targets.iter_mut().try_for_each(|target| self.define(target, None))
             }
             StatementKind::Augment(target, _, value) => {
                 self.expression(target)?;
@@ -89,7 +95,7 @@ impl Resolver {
                 self.block(otherwise)
             }
             StatementKind::Define(target, number) => {
-                self.expression(target)?;
+                self.define(target, Some(*number))?;
                 self.inner_function(*number)
             }
             StatementKind::Assert(condition, message) => {
@@ -103,6 +109,17 @@ impl Resolver {
             | StatementKind::Global(_)
             | StatementKind::Nonlocal(_) => Ok(()),
         }
+    }
+
+    /// Resolves the target of an assignment or of a `def`.
+    fn define(&mut self, target: &mut Expression, function: Option<usize>) -> Outcome<()> {
+        let Kind::Name(name, binding) = &mut target.kind else { return self.expression(target) };
+        let (place, global) = (target.place, self.scopes.len() == 1);
+        *binding = self.binding(name, place)?;
+        if global || function.is_some() {
+            self.definitions.push(Definition { name: name.clone(), place, function, global });
+        }
+        Ok(())
     }
 
     /// Defaults belong to the function around the definition.
@@ -123,11 +140,12 @@ impl Resolver {
         let place = expression.place;
         match &mut expression.kind {
             Kind::Name(name, binding) => {
+                self.used.insert(name.clone());
                 *binding = self.binding(name, place)?;
                 Ok(())
             }
             Kind::Lambda(number) => self.inner_function(*number),
-            Kind::Comprehension(comprehension) => self.comprehension(comprehension),
+            Kind::Comprehension(comprehension) => self.comprehension(Arc::make_mut(comprehension)),
             _ => expression.each_child(&mut |child| self.expression(child)),
         }
     }
@@ -161,31 +179,31 @@ impl Resolver {
             global |= scope.global.contains(name);
             outside |= global || scope.nonlocal.contains(name);
             let slot = scope.names.iter().position(|other| other == name);
-            if let Some(slot) = slot.filter(|_| !global || level == last) {
+            let visible = if level == last { global || !outside } else { !global };
+            if let Some(slot) = slot.filter(|_| visible) {
                 return Ok(Binding::Variable(level as u32, slot as u32));
             }
         }
         if let Some(builtin) = Builtin::named(name).filter(|_| !outside) {
             return Ok(Binding::Builtin(builtin));
         }
-        let known = self.scopes.iter().flat_map(|scope| &scope.names).map(ToString::to_string);
+        let known = self.scopes.iter().flat_map(|scope| &scope.names).map(|name| &**name);
         let name = name.to_string();
-        let builtins = Builtin::names().map(String::from);
-        match known.chain(builtins).find(|other| similar(other, &name)) {
+        match nearest(&name, known).or_else(|| nearest(&name, Builtin::names())) {
             Some(nearest) => fault(place, Problem::SimilarName { nearest, name }),
             None => fault(place, Problem::UnknownName { name }),
         }
     }
 }
 
-/// Whether two names differ in one letter.
-fn similar(one: &str, other: &str) -> bool {
-    let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
-    let pairs = one.iter().zip(&other);
-    let start = pairs.take_while(|(a, b)| a == b).count();
-    let end = one.iter().rev().zip(other.iter().rev()).take_while(|(a, b)| a == b).count();
-    let length = one.len().max(other.len());
-    length > 2 && one.len().abs_diff(other.len()) < 2 && start + end + 1 >= length
+/// The known name that was probably meant: at most a third of the letters differ.
+pub(crate) fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<String> {
+    let lower = name.to_ascii_lowercase();
+    let near = known.filter(|&other| other != name).filter_map(|other| {
+        let distance = strsim::osa_distance(&lower, &other.to_ascii_lowercase());
+        (3 * distance <= name.len().max(other.len())).then_some((distance, other))
+    });
+    near.min_by_key(|&(distance, _)| distance).map(|(_, other)| other.into())
 }
 
 /// Adds the variables that a statement assigns.

@@ -3,10 +3,11 @@
 use crate::fault::{Fault, Outcome, Place, Problem, fault};
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// A program that was read without an error.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Program {
     /// The first one is the program itself, which runs once.
     pub(crate) functions: Vec<Function>,
@@ -14,6 +15,20 @@ pub struct Program {
     pub(crate) constants: Vec<Constant>,
     /// The names of the program's own variables and functions, by slot.
     pub(crate) globals: Vec<Arc<str>>,
+    pub(crate) definitions: Vec<Definition>,
+    /// The names that occur in its expressions.
+    pub(crate) used: BTreeSet<Arc<str>>,
+}
+
+/// A `def`, or an assignment outside all functions.
+#[derive(Clone, Debug)]
+pub(crate) struct Definition {
+    pub(crate) name: Arc<str>,
+    pub(crate) place: Place,
+    /// The number of the function of a `def`.
+    pub(crate) function: Option<usize>,
+    /// Whether it is outside all functions.
+    pub(crate) global: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -99,7 +114,7 @@ pub(crate) enum Kind {
     /// The sequence, its first index, the index after its last one, and the step.
     Slice(Box<[Expression; 4]>),
     Call(Box<Call>),
-    Comprehension(Box<Comprehension>),
+    Comprehension(Arc<Comprehension>),
     /// The number of a function that returns an expression.
     Lambda(usize),
 }
@@ -234,6 +249,7 @@ impl Expression {
                 named.iter_mut().try_for_each(|(_, argument)| visit(argument))
             }
             Kind::Comprehension(comprehension) => {
+                let comprehension = Arc::make_mut(comprehension);
                 comprehension.elements.iter_mut().try_for_each(&mut *visit)?;
                 comprehension.clauses.iter_mut().try_for_each(|clause| {
                     visit(&mut clause.target)?;
@@ -257,10 +273,16 @@ impl Program {
 
     /// Whether it defines a function of this name.
     pub fn defines(&self, name: &str) -> bool {
-        let defined = |statement: &Statement| match &statement.kind {
-            StatementKind::Define(_, number) => *self.functions[*number].name == *name,
-            _ => false,
-        };
-        self.functions[0].body.iter().any(defined)
+        self.top_level(name).is_some()
+    }
+
+    /// The number of the first function of this name whose `def` is not indented.
+    pub(crate) fn top_level(&self, name: &str) -> Option<usize> {
+        self.functions[0].body.iter().find_map(|statement| match statement.kind {
+            StatementKind::Define(_, number) if *self.functions[number].name == *name => {
+                Some(number)
+            }
+            _ => None,
+        })
     }
 }

@@ -269,9 +269,9 @@ fn value(text: &str) -> Option<Value> {
     Alphabet::Letters.value(text).filter(|value| value.0 < VALUES_MAX)
 }
 
-/// A program with its line ends as Unix writes them.
+/// A program without a byte order mark, and with its line ends as Unix writes them.
 fn program(text: &str, max: usize) -> Option<ParamValue> {
-    let text = text.replace("\r\n", "\n");
+    let text = bivouac_program::source_text(text);
     let hidden = text.chars().any(|c| c.is_control() && !['\n', '\t'].contains(&c));
     (text.chars().count() <= max && !hidden).then_some(ParamValue::Text(text))
 }

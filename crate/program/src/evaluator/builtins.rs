@@ -2,6 +2,7 @@
 
 use super::Evaluator;
 use super::calls::Named;
+use super::iterate::range_length;
 use super::numbers::Number;
 use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::{Iter, Object};
@@ -79,8 +80,13 @@ impl Evaluator<'_> {
             },
             Builtin::Any | Builtin::All => {
                 let all = function == Builtin::All;
-                let items = self.items_in_any_order(value)?;
-                Ok(Value::Bool(all != items.iter().any(|&item| self.truth(item) != all)))
+                let items = self.iterator_in_any_order(value)?;
+                while let Some(item) = self.next(items)? {
+                    if self.truth(item) != all {
+                        return Ok(Value::Bool(!all));
+                    }
+                }
+                Ok(Value::Bool(all))
             }
             Builtin::Bool => Ok(Value::Bool(self.truth(value))),
             Builtin::Str => {
@@ -106,8 +112,9 @@ impl Evaluator<'_> {
                 self.set_of(items)
             }
             _ => {
-                let dict = self.dict_from(value)?;
-                Ok(self.add(Object::Dict(dict)))
+                let dict = self.heap.add(Object::Dict(crate::heap::Dict::default()));
+                self.update(dict, value)?;
+                Ok(Value::Object(dict))
             }
         }
     }
@@ -156,23 +163,14 @@ impl Evaluator<'_> {
                 if self.as_text(sum).is_some() {
                     return self.wrong_type(name, sum);
                 }
-                for item in self.items(first)? {
+                let items = self.iterator(first)?;
+                while let Some(item) = self.next(items)? {
                     sum = self.binary(Operator::Add, sum, item)?;
                 }
                 Ok(sum)
             }
             Builtin::Isinstance => {
-                let kinds = Self::argument(name, given, 1)?;
-                let kinds =
-                    if let Value::Builtin(_) = kinds { vec![kinds] } else { self.items(kinds)? };
-                let kind = self.kind(first);
-                let fits = |known: &Value| match known {
-                    Value::Builtin(known) => {
-                        known.name() == kind || (*known == Builtin::Int && kind == "bool")
-                    }
-                    _ => false,
-                };
-                Ok(Value::Bool(kinds.iter().any(fits)))
+                self.is_instance(first, Self::argument(name, given, 1)?).map(Value::Bool)
             }
             Builtin::Divmod => {
                 let second = Self::argument(name, given, 1)?;
@@ -181,6 +179,27 @@ impl Evaluator<'_> {
                 Ok(self.add(Object::Tuple(vec![quotient, rest])))
             }
             _ => self.round(first, given.get(1).copied().filter(|&one| one != Value::None)),
+        }
+    }
+
+    fn is_instance(&mut self, value: Value, of: Value) -> Outcome<bool> {
+        let kind = self.kind(value);
+        match of {
+            Value::Builtin(known) if known.is_type() || known == Builtin::Range => {
+                Ok(known.name() == kind || (known == Builtin::Int && kind == "bool"))
+            }
+            Value::Builtin(known) => {
+                Err(unsupported(&format!("isinstance(…, {})", known.name())).into())
+            }
+            _ if self.kind(of) == "tuple" => {
+                for one in self.items(of)? {
+                    if self.nested(|inner| inner.is_instance(value, one))? {
+                        return Ok(true);
+                    }
+                }
+                Ok(false)
+            }
+            _ => self.wrong_type("isinstance", of),
         }
     }
 
@@ -198,6 +217,7 @@ impl Evaluator<'_> {
             [from, to, step] if step != 0 => [from, to, step],
             _ => return Err(Problem::Division.into()),
         };
+        i64::try_from(range_length(range)).map_err(|_| Problem::TooLarge)?;
         Ok(self.add(Object::Range(range)))
     }
 
@@ -241,22 +261,7 @@ impl Evaluator<'_> {
                 let Some(start) = start.whole() else { return self.wrong_type(name, start) };
                 Iter::Enumerate(self.iterator(first)?, start)
             }
-            Builtin::Reversed => {
-                let of = match first {
-                    Value::Object(handle) => match self.heap.get(handle) {
-                        Object::List(_) | Object::Tuple(_) | Object::Range(_) => handle,
-                        Object::Set(_) | Object::Iterator(_) => {
-                            return self.wrong_type(name, first);
-                        }
-                        _ => {
-                            let items = self.items(first)?;
-                            self.heap.add(Object::List(items))
-                        }
-                    },
-                    _ => return self.wrong_type(name, first),
-                };
-                Iter::Reversed(of, self.length(Value::Object(of)).unwrap_or(0))
-            }
+            Builtin::Reversed => self.reversed(first)?,
             _ => {
                 let of = self.iterator(Self::argument(name, given, 1)?)?;
                 if function == Builtin::Map {
@@ -277,10 +282,10 @@ impl Evaluator<'_> {
                 _ => Self::no_names("print", &vec![(name.clone(), *value)])?,
             }
         }
+        self.spend(between.len() / 16 * given.len())?;
         let words = given.iter().map(|&value| self.text_of(value));
         let line = words.collect::<Outcome<Vec<_>>>()?.join(&between);
-        self.spend(line.len() / 16)?;
-        self.host.print(&line);
+        self.host.print(&line)?;
         Ok(Value::None)
     }
 }

@@ -1,11 +1,11 @@
 //! Calls: of the program's functions, of built-in functions, and of methods.
 
 use super::{Evaluator, Flow};
-use crate::fault::{At, Outcome, Problem, unsupported};
+use crate::fault::{At, Outcome, Problem};
 use crate::heap::{Handle, Object};
 use crate::machine::Arguments;
-use crate::syntax::{Call, Comprehension, Expression, Kind};
-use crate::value::{Builtin, Value};
+use crate::syntax::{Call, Kind};
+use crate::value::Value;
 use std::sync::Arc;
 
 /// Arguments with names.
@@ -20,24 +20,10 @@ impl Evaluator<'_> {
             _ => None,
         };
         let function = match method {
-            Some((of, name)) => self.field_function(of, name),
+            Some((of, name)) => self.field(of, name)?,
             None => Some(self.eval(&call.function, frame)?),
         };
-        if let (Some(Value::Builtin(builtin)), Some(first)) = (function, call.arguments.first())
-            && let Some(inner) = Self::generator(first)
-            && matches!(builtin, Builtin::Any | Builtin::All | Builtin::Next)
-        {
-            return self.stops_early(builtin, inner, &call.arguments[1..], frame);
-        }
-        let own = function.is_some_and(|function| !matches!(function, Value::Builtin(_)));
-        let mut arguments = Vec::with_capacity(call.arguments.len());
-        for argument in &call.arguments {
-            arguments.push(match Self::generator(argument) {
-                Some(_) if own => return Err(unsupported("(… for …)").into()),
-                Some(inner) => self.generated(inner, frame)?,
-                None => self.eval(argument, frame)?,
-            });
-        }
+        let arguments = self.all(&call.arguments, frame)?;
         let mut named = Named::new();
         for (name, argument) in &call.named {
             if named.iter().any(|(other, _)| other == name) {
@@ -49,55 +35,6 @@ impl Evaluator<'_> {
             (Some(function), _) => self.call(function, arguments, named),
             (None, Some((of, name))) => self.method(of, name, arguments, named),
             (None, None) => unreachable!("a call has a function or a method"),
-        }
-    }
-
-    /// A field that holds a function, as `me.rule` in `me.rule(votes)`.
-    fn field_function(&self, of: Value, name: &Arc<str>) -> Option<Value> {
-        let Value::Object(handle) = of else { return None };
-        let Object::Record(_, fields) = self.heap.get(handle) else { return None };
-        fields.iter().find(|(known, _)| known == name).map(|(_, value)| *value)
-    }
-
-    /// All elements of a generator, for a function that uses each of them once.
-    fn generated(&mut self, inner: &Comprehension, frame: Handle) -> Outcome<Value> {
-        let mut list = Vec::new();
-        self.each_element(inner, frame, &mut |_, element| {
-            list.extend(element);
-            Ok(true)
-        })?;
-        let list = self.add(Object::List(list));
-        self.iterator(list).map(Value::Object)
-    }
-
-    /// `any`, `all` and `next` of a generator evaluate no more than they need.
-    fn stops_early(
-        &mut self,
-        function: Builtin,
-        inner: &Comprehension,
-        rest: &[Expression],
-        frame: Handle,
-    ) -> Outcome<Value> {
-        if rest.len() > usize::from(function == Builtin::Next) {
-            let most = 1 + usize::from(function == Builtin::Next);
-            return Err(Problem::ManyArguments { function: function.name().into(), most }.into());
-        }
-        let default = rest.first().map(|default| self.eval(default, frame)).transpose()?;
-        let mut found = None;
-        self.each_element(inner, frame, &mut |evaluator, element| {
-            let element = element[0];
-            let stops = match function {
-                Builtin::Any => evaluator.truth(element),
-                Builtin::All => !evaluator.truth(element),
-                _ => true,
-            };
-            found = Some(element).filter(|_| stops);
-            Ok(!stops)
-        })?;
-        match function {
-            Builtin::Any => Ok(Value::Bool(found.is_some())),
-            Builtin::All => Ok(Value::Bool(found.is_none())),
-            _ => found.or(default).ok_or_else(|| Problem::Empty { function: "next".into() }.into()),
         }
     }
 

@@ -2,9 +2,8 @@
 
 use super::Evaluator;
 use super::calls::Named;
-use super::iterate::range_item;
 use crate::fault::{Outcome, Problem};
-use crate::heap::{Dict, Handle, Object, View};
+use crate::heap::{Dict, Handle, Object, VALUE_BYTES, View};
 use crate::syntax::Operator;
 use crate::value::Value;
 
@@ -24,34 +23,30 @@ impl Evaluator<'_> {
         match self.heap.get(handle) {
             Object::Text(text) => {
                 let text = text.clone();
-                let place = self.index(index, length)?;
+                let place = self.index(index, length as usize)?;
                 self.spend(place / 16)?;
                 self.text(text.chars().nth(place).map(String::from).unwrap_or_default())
             }
-            Object::List(items) | Object::Tuple(items) => {
-                if let Value::Int(place @ 0..) = index
-                    && let Some(&item) = items.get(place as usize)
-                {
-                    return Ok(item);
-                }
-                let place = self.index(index, length)?;
-                Ok(self.sequence(handle)[place])
-            }
-            Object::Range(range) => {
-                let range = *range;
-                let place = self.index(index, length)?;
-                Ok(range_item(range, place).unwrap_or(Value::None))
+            Object::List(_) | Object::Tuple(_) | Object::Range(_) => {
+                Ok(self.item(handle, self.position(index, length)?).unwrap_or(Value::None))
             }
             _ => self.wrong_type("[]", of),
         }
     }
 
     /// The place that an index names; a negative one counts from the end.
-    fn index(&self, index: Value, length: usize) -> Outcome<usize> {
+    fn position(&self, index: Value, length: u64) -> Outcome<u64> {
         let Some(whole) = index.whole() else { return self.wrong_type("[]", index) };
         let place = if whole < 0 { whole.saturating_add(length as i64) } else { whole };
-        let place = usize::try_from(place).ok().filter(|&place| place < length);
-        place.ok_or_else(|| Problem::NoIndex { index: whole.to_string(), length }.into())
+        let place = u64::try_from(place).ok().filter(|&place| place < length);
+        place.ok_or_else(|| {
+            Problem::NoIndex { index: whole.to_string(), length: length.to_string() }.into()
+        })
+    }
+
+    /// The same in a list or a text. Only a range can be longer than a `usize` counts.
+    fn index(&self, index: Value, length: usize) -> Outcome<usize> {
+        self.position(index, length as u64).map(|place| place as usize)
     }
 
     pub(super) fn dict(&mut self, handle: Handle) -> &mut Dict {
@@ -68,16 +63,32 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Adds items to a list.
-    pub(super) fn extend(&mut self, list: Handle, more: Vec<Value>) {
-        self.heap.grown(more.len());
-        self.sequence(list).extend(more);
+    pub(super) fn append(&mut self, list: Handle, item: Value) {
+        self.heap.grown(2 * VALUE_BYTES);
+        self.sequence(list).push(item);
     }
 
-    fn set_item(&mut self, dict: Handle, name: Value, value: Value) -> Outcome<()> {
+    /// Adds items to a list. An iterator sees those that it has added.
+    pub(super) fn extend(&mut self, list: Handle, more: Value) -> Outcome<()> {
+        if let (Value::Object(more), Some(Object::Iterator(_))) = (more, self.object(more)) {
+            while let Some(item) = self.next(more)? {
+                self.append(list, item);
+            }
+        } else {
+            for item in self.items(more)? {
+                self.append(list, item);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn set_item(&mut self, dict: Handle, name: Value, value: Value) -> Outcome<()> {
         let key = self.key(name)?;
-        self.heap.grown(6);
-        self.dict(dict).set(key, (name, value));
+        let dict = self.dict(dict);
+        let before = dict.bytes();
+        dict.set(key, (name, value));
+        let added = dict.bytes() - before;
+        self.heap.grown(added);
         Ok(())
     }
 
@@ -87,6 +98,7 @@ impl Evaluator<'_> {
         match self.heap.get(handle) {
             Object::Dict(_) => self.set_item(handle, index, value),
             Object::List(items) => {
+                self.may_change(of)?;
                 let place = self.index(index, items.len())?;
                 self.sequence(handle)[place] = value;
                 Ok(())
@@ -105,6 +117,7 @@ impl Evaluator<'_> {
                 removed.ok_or_else(|| Problem::NoKey { key: self.shown(index) }.into())
             }
             Object::List(items) => {
+                self.may_change(of)?;
                 let (place, length) = (self.index(index, items.len())?, items.len());
                 self.spend((length - place) / 16)?;
                 self.sequence(handle).remove(place);
@@ -122,9 +135,18 @@ impl Evaluator<'_> {
         named: &Named,
     ) -> Outcome<Value> {
         let value = Value::Object(list);
+        if !["count", "index", "copy"].contains(&name) {
+            self.may_change(value)?;
+        }
         if name == "sort" {
             Self::at_most(name, given, 0)?;
-            let sorted = self.sorted(value, named)?;
+            // As in CPython, a key function sees an empty list.
+            let items = Object::List(std::mem::take(self.sequence(list)));
+            let items = self.add(items);
+            let sorted = self.sorted(items, named)?;
+            if !self.sequence(list).is_empty() {
+                return Err(Problem::Changed.into());
+            }
             *self.sequence(list) = sorted;
             return Ok(Value::None);
         }
@@ -139,17 +161,14 @@ impl Evaluator<'_> {
         Self::at_most(name, given, arguments)?;
         let first = || Self::argument(name, given, 0);
         match name {
-            "append" => self.extend(list, vec![first()?]),
-            "extend" => {
-                let more = self.items(first()?)?;
-                self.extend(list, more);
-            }
+            "append" => self.append(list, first()?),
+            "extend" => self.extend(list, first()?)?,
             "insert" => {
                 let Some(place) = first()?.whole() else { return self.wrong_type(name, first()?) };
                 let place = if place < 0 { place.saturating_add(length as i64) } else { place };
                 let item = Self::argument(name, given, 1)?;
                 self.spend(length / 16)?;
-                self.heap.grown(1);
+                self.heap.grown(2 * VALUE_BYTES);
                 self.sequence(list).insert(place.clamp(0, length as i64) as usize, item);
             }
             "remove" => {
@@ -186,9 +205,6 @@ impl Evaluator<'_> {
         given: &[Value],
         named: &Named,
     ) -> Outcome<Value> {
-        if !["count", "index"].contains(&name) {
-            return self.no_attribute(Value::Object(of), name);
-        }
         Self::no_names(name, named)?;
         Self::at_most(name, given, 1)?;
         let item = Self::argument(name, given, 0)?;
@@ -237,25 +253,15 @@ impl Evaluator<'_> {
             return Ok(self.add(Object::View(view, dict)));
         }
         match name {
-            "copy" => {
-                let copy = self.dict(dict).clone();
-                self.spend(copy.len())?;
-                return Ok(self.add(Object::Dict(copy)));
-            }
-            "clear" => *self.dict(dict) = Dict::default(),
+            "copy" => return self.copy(dict).map(Value::Object),
+            "clear" => self.dict(dict).clear(),
             "popitem" => {
                 let last = self.dict(dict).entries().next_back();
                 let (key, value) = last.ok_or(Problem::Empty { function: name.into() })?;
                 self.remove_entry(Value::Object(dict), key)?;
                 return Ok(self.add(Object::Tuple(vec![key, value])));
             }
-            "update" => {
-                let more = self.dict_from(Self::argument(name, given, 0)?)?;
-                let own = std::mem::take(self.dict(dict));
-                self.heap.grown(6 * more.len());
-                let both = self.either(own, &more)?;
-                *self.dict(dict) = both;
-            }
+            "update" => self.update(dict, Self::argument(name, given, 0)?)?,
             _ => return self.dict_lookup(dict, name, given),
         }
         Ok(Value::None)
@@ -284,21 +290,27 @@ impl Evaluator<'_> {
         }
     }
 
-    /// A dictionary of another one, or of pairs.
-    pub(super) fn dict_from(&mut self, of: Value) -> Outcome<Dict> {
-        if let Value::Object(handle) = of
-            && let Object::Dict(dict) = self.heap.get(handle)
-        {
-            let dict = dict.clone();
-            self.spend(dict.len())?;
-            return Ok(dict);
+    /// Adds the entries of another dictionary, or pairs. An iterator sees those that it has added.
+    pub(super) fn update(&mut self, dict: Handle, more: Value) -> Outcome<()> {
+        if let Some(Object::Dict(more)) = self.object(more) {
+            let entries: Vec<_> = more.entries().collect();
+            return entries
+                .into_iter()
+                .try_for_each(|(key, value)| self.set_item(dict, key, value));
         }
-        let mut dict = Dict::default();
-        for pair in self.items(of)? {
+        let pairs = self.iterator(more)?;
+        while let Some(pair) = self.next(pairs)? {
             let [name, value] = self.items(pair)?[..] else { return self.wrong_type("dict", pair) };
-            dict.set(self.key(name)?, (name, value));
+            self.set_item(dict, name, value)?;
         }
-        Ok(dict)
+        Ok(())
+    }
+
+    /// A copy of a dictionary or a set.
+    pub(super) fn copy(&mut self, of: Handle) -> Outcome<Handle> {
+        let steps = self.dict(of).len();
+        self.spend(steps)?;
+        Ok(self.heap.add(self.heap.get(of).clone()))
     }
 
     pub(super) fn set_method(
@@ -312,38 +324,83 @@ impl Evaluator<'_> {
         let value = Value::Object(set);
         let most = usize::from(!["copy", "clear", "pop"].contains(&name));
         Self::at_most(name, given, most)?;
-        let own = self.dict(set).clone();
+        let other = || Self::argument(name, given, 0);
         let operator = match name {
             "union" | "update" => Operator::Or,
-            "intersection" | "intersection_update" | "isdisjoint" => Operator::And,
+            "intersection" | "intersection_update" => Operator::And,
             "difference" | "difference_update" | "issubset" => Operator::Subtract,
             "symmetric_difference" => Operator::Xor,
-            "copy" => return Ok(self.add(Object::Set(own))),
+            "copy" => return self.copy(set).map(Value::Object),
             "clear" => {
-                *self.dict(set) = Dict::default();
+                self.dict(set).clear();
                 return Ok(Value::None);
             }
             "pop" => {
                 let items = self.items(value)?;
                 let &item = items.first().ok_or(Problem::Empty { function: name.into() })?;
-                *self.dict(set) = Dict::default();
+                self.dict(set).clear();
                 return Ok(item);
             }
-            "add" | "discard" | "remove" => return self.set_element(set, name, given),
-            _ => return self.no_attribute(value, name),
+            "isdisjoint" => {
+                let items = self.iterator_in_any_order(other()?)?;
+                while let Some(item) = self.next(items)? {
+                    if self.contains(value, item)? {
+                        return Ok(Value::Bool(false));
+                    }
+                }
+                return Ok(Value::Bool(true));
+            }
+            _ => return self.set_element(set, name, given),
         };
-        let other = self.items_in_any_order(Self::argument(name, given, 0)?)?;
-        let Value::Object(other) = self.set_of(other)? else { return Ok(Value::None) };
-        let other = self.dict(other).clone();
-        let result = self.set_operation(operator, own, &other)?;
-        if name.ends_with("update") {
-            *self.dict(set) = result;
-            return Ok(Value::None);
-        }
+        let result = if name.ends_with("update") { set } else { self.copy(set)? };
+        self.change_set(result, operator, other()?)?;
         Ok(match name {
-            "isdisjoint" | "issubset" => Value::Bool(result.len() == 0),
-            _ => self.add(Object::Set(result)),
+            "issubset" => Value::Bool(self.dict(result).len() == 0),
+            _ if result == set => Value::None,
+            _ => Value::Object(result),
         })
+    }
+
+    /// `set |= other` and the like. An iterator sees what it has added or removed.
+    pub(super) fn change_set(
+        &mut self,
+        set: Handle,
+        operator: Operator,
+        mut other: Value,
+    ) -> Outcome<()> {
+        if operator == Operator::And {
+            return self.intersect(set, other);
+        }
+        if operator == Operator::Xor || other == Value::Object(set) {
+            let items = self.items_in_any_order(other)?;
+            other = self.set_of(items)?;
+        }
+        let items = self.iterator_in_any_order(other)?;
+        while let Some(item) = self.next(items)? {
+            let removed = operator != Operator::Or && {
+                let key = self.key(item)?;
+                self.dict(set).remove(&key).is_some()
+            };
+            if !removed && operator != Operator::Subtract {
+                self.set_item(set, item, Value::None)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Of equal elements, such as `1` and `True`, Python keeps that of the smaller set.
+    fn intersect(&mut self, set: Handle, other: Value) -> Outcome<()> {
+        let own = Value::Object(set);
+        let larger = self.kind(other) == "set" && self.length(other) > self.length(own);
+        let (source, filter) = if larger { (own, other) } else { (other, own) };
+        let mut common = Vec::new();
+        for item in self.items_in_any_order(source)? {
+            if self.contains(filter, item)? {
+                common.push(item);
+            }
+        }
+        self.dict(set).clear();
+        common.into_iter().try_for_each(|item| self.set_item(set, item, Value::None))
     }
 
     fn set_element(&mut self, set: Handle, name: &str, given: &[Value]) -> Outcome<Value> {

@@ -1,15 +1,20 @@
 //! Compares values.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem};
+use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::{Object, View};
 use crate::syntax::Comparison;
 use crate::value::Value;
 use std::cmp::Ordering;
 
+fn is_nan(value: Value) -> bool {
+    matches!(value, Value::Float(number) if number.is_nan())
+}
+
 impl Evaluator<'_> {
     pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Outcome<bool> {
         Ok(match sign {
+            Comparison::Equal | Comparison::Unequal if is_nan(left) => sign == Comparison::Unequal,
             Comparison::Equal => self.equal(left, right)?,
             Comparison::Unequal => !self.equal(left, right)?,
             Comparison::In => self.contains(right, left)?,
@@ -43,7 +48,18 @@ impl Evaluator<'_> {
     pub(super) fn equal(&mut self, left: Value, right: Value) -> Outcome<bool> {
         self.spend(1)?;
         if let Some(order) = self.number_order(left, right) {
+            // In a list, Python takes NaN as equal to itself only if it is the same object.
+            if is_nan(left) && is_nan(right) {
+                return Err(unsupported("nan in [nan]").into());
+            }
             return Ok(order == Some(Ordering::Equal));
+        }
+        for (one, other) in [(left, right), (right, left)] {
+            if let Some(Object::Method(_, name)) = self.object(one)
+                && other != Value::None
+            {
+                return Err(Problem::NotCalled { name: name.to_string() }.into());
+            }
         }
         let (Value::Object(one), Value::Object(other)) = (left, right) else {
             return Ok(left == right);
@@ -61,25 +77,46 @@ impl Evaluator<'_> {
                 let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
                 self.all_equal(pairs)
             }
-            (Object::Set(one), Object::Set(other)) => {
-                Ok(one.len() == other.len() && one.keys().all(|key| other.contains(key)))
-            }
             (Object::Dict(one), Object::Dict(other)) => {
                 if one.len() != other.len() {
                     return Ok(false);
                 }
                 let pair = |key| Some((one.get(key)?, other.get(key)?));
                 let pairs: Option<Vec<_>> = one.keys().map(pair).collect();
+                self.spend(one.len())?;
                 pairs.map_or(Ok(false), |pairs| self.all_equal(pairs))
             }
-            (Object::Range(_), Object::Range(_)) | (Object::View(..), Object::View(..)) => {
-                self.wrong_type("==", left)
+            (Object::Range(_), Object::Range(_)) => {
+                let same = |index| self.item(one, index) == self.item(other, index);
+                Ok(self.length(left) == self.length(right) && same(0) && same(1))
+            }
+            _ if self.is_set_like(left) && self.is_set_like(right) => {
+                Ok(self.length(left) == self.length(right) && self.is_subset(left, right)?)
             }
             _ => Ok(false),
         }
     }
 
+    /// Whether it is a set, or the keys or items of a dictionary.
+    pub(super) fn is_set_like(&self, value: Value) -> bool {
+        matches!(
+            self.object(value),
+            Some(Object::Set(_) | Object::View(View::Keys | View::Items, _))
+        )
+    }
+
+    fn is_subset(&mut self, part: Value, whole: Value) -> Outcome<bool> {
+        let items = self.iterator_in_any_order(part)?;
+        while let Some(item) = self.next(items)? {
+            if !self.nested(|inner| inner.contains(whole, item))? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
     fn all_equal(&mut self, pairs: Vec<(Value, Value)>) -> Outcome<bool> {
+        self.spend(pairs.len() / 16)?;
         self.nested(|inner| {
             for (one, other) in pairs {
                 if !inner.equal(one, other)? {
@@ -115,10 +152,8 @@ impl Evaluator<'_> {
                 let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
                 self.first_difference(pairs, sign).map(|found| found.unwrap_or(Some(lengths)))
             }
-            (Object::Set(one), Object::Set(other)) => {
-                let inside = one.keys().all(|key| other.contains(key));
-                let around = other.keys().all(|key| one.contains(key));
-                Ok(match (inside, around) {
+            _ if self.is_set_like(left) && self.is_set_like(right) => {
+                Ok(match (self.is_subset(left, right)?, self.is_subset(right, left)?) {
                     (true, true) => Some(Ordering::Equal),
                     (true, false) => Some(Ordering::Less),
                     (false, true) => Some(Ordering::Greater),
@@ -136,6 +171,7 @@ impl Evaluator<'_> {
         pairs: Vec<(Value, Value)>,
         sign: &'static str,
     ) -> Outcome<Option<Option<Ordering>>> {
+        self.spend(pairs.len() / 16)?;
         self.nested(|inner| {
             for (one, other) in pairs {
                 if !inner.equal(one, other)? {
@@ -147,7 +183,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether a value has an item, a key or a part.
-    fn contains(&mut self, of: Value, item: Value) -> Outcome<bool> {
+    pub(super) fn contains(&mut self, of: Value, item: Value) -> Outcome<bool> {
         let Value::Object(handle) = of else { return self.wrong_type("in", of) };
         match self.heap.get(handle) {
             Object::Text(text) => {
@@ -164,6 +200,12 @@ impl Evaluator<'_> {
                     unreachable!("a key changes nothing")
                 };
                 Ok(dict.contains(&key))
+            }
+            &Object::View(View::Items, dict) => {
+                let Some(Object::Tuple(pair)) = self.object(item) else { return Ok(false) };
+                let [key, value] = pair[..] else { return Ok(false) };
+                let key = self.key(key)?;
+                self.dict(dict).get(&key).map_or(Ok(false), |own| self.equal(own, value))
             }
             Object::View(View::Keys, dict) => self.contains(Value::Object(*dict), item),
             _ => {

@@ -3,7 +3,7 @@
 use super::Evaluator;
 use super::iterate::range_length;
 use crate::data::Data;
-use crate::fault::{Outcome, Problem};
+use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::{Dict, Key, Object, View};
 use crate::value::Value;
 use num_bigint::BigInt;
@@ -57,13 +57,13 @@ impl Evaluator<'_> {
     }
 
     /// How many items a value has, if it has any.
-    pub(super) fn length(&self, value: Value) -> Option<usize> {
+    pub(super) fn length(&self, value: Value) -> Option<u64> {
         let Value::Object(handle) = value else { return None };
         match self.heap.get(handle) {
-            Object::Text(text) if text.is_ascii() => Some(text.len()),
-            Object::Text(text) => Some(text.chars().count()),
-            Object::Tuple(items) | Object::List(items) => Some(items.len()),
-            Object::Dict(dict) | Object::Set(dict) => Some(dict.len()),
+            Object::Text(text) if text.is_ascii() => Some(text.len() as u64),
+            Object::Text(text) => Some(text.chars().count() as u64),
+            Object::Tuple(items) | Object::List(items) => Some(items.len() as u64),
+            Object::Dict(dict) | Object::Set(dict) => Some(dict.len() as u64),
             Object::Range(range) => Some(range_length(*range)),
             Object::View(_, dict) => self.length(Value::Object(*dict)),
             _ => None,
@@ -78,6 +78,7 @@ impl Evaluator<'_> {
             Value::Bool(_) | Value::Int(_) => {
                 return Ok(Key::Whole(value.whole().unwrap_or_default()));
             }
+            Value::Float(number) if number.is_nan() => return Err(unsupported("{nan}").into()),
             Value::Float(number) => return Ok(float_key(number)),
             Value::Builtin(builtin) => return Ok(builtin.into()),
             Value::Object(handle) => handle,
@@ -88,7 +89,11 @@ impl Evaluator<'_> {
                 self.spend(text.len() / 64)?;
                 Ok(Key::Text(text))
             }
-            Object::Big(whole) => Ok(Key::Big(whole.clone())),
+            Object::Big(whole) => {
+                let whole = whole.clone();
+                self.spend(whole.bits() as usize / 128)?;
+                Ok(Key::Big(whole))
+            }
             Object::Tuple(items) => {
                 let items = items.clone();
                 self.nested(|inner| items.iter().map(|&item| inner.key(item)).collect())
@@ -158,6 +163,7 @@ impl Evaluator<'_> {
             Object::Record(kind, fields) if handle != self.me => {
                 let (kind, fields) = (*kind, fields.clone());
                 let (names, values): (Vec<_>, _) = fields.into_iter().unzip();
+                self.spend(names.iter().map(|name| name.len() / 16).sum())?;
                 let names = names.iter().map(ToString::to_string);
                 Ok(Data::Record(kind, names.zip(self.all_data(values)?).collect()))
             }
@@ -170,7 +176,11 @@ impl Evaluator<'_> {
     }
 
     fn all_data(&mut self, values: Vec<Value>) -> Outcome<Vec<Data>> {
-        self.nested(|inner| values.into_iter().map(|value| inner.data_of(value)).collect())
+        let mut all = Vec::with_capacity(values.len());
+        for value in values {
+            all.push(self.nested(|inner| inner.data_of(value))?);
+        }
+        Ok(all)
     }
 
     /// A value from [`Data`].

@@ -1,17 +1,13 @@
 //! Evaluates expressions.
 
 use super::Evaluator;
-use crate::fault::{At, Outcome, Problem, fault, unsupported};
-use crate::heap::{Dict, Handle, Object};
-use crate::syntax::{Binding, Clause, Comparison, Comprehension, Expression, Kind, Makes, Piece};
+use crate::fault::{At, Outcome, Problem, fault};
+use crate::heap::{Dict, Handle, Iter, Object};
+use crate::syntax::{Binding, Comparison, Comprehension, Expression, Kind, Makes, Piece};
 use crate::value::Value;
 use std::sync::Arc;
 
-/// Takes an element of a comprehension, and says whether more are wanted.
-pub(super) type Collect<'c, 'a> =
-    &'c mut dyn FnMut(&mut Evaluator<'a>, Vec<Value>) -> Outcome<bool>;
-
-impl<'a> Evaluator<'a> {
+impl Evaluator<'_> {
     /// The value of an expression, whose variables are in `frame`.
     pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Outcome<Value> {
         match &expression.kind {
@@ -65,11 +61,11 @@ impl<'a> Evaluator<'a> {
                 self.unary(kind, value)?
             }
             Kind::And(two) => {
-                let left = self.eval(&two[0], frame)?;
-                if self.truth(left) { self.eval(&two[1], frame)? } else { left }
+                let left = self.condition(&two[0], frame)?;
+                if self.truth(left) { self.condition(&two[1], frame)? } else { left }
             }
             Kind::Or(two) => {
-                let left = self.eval(&two[0], frame)?;
+                let left = self.condition(&two[0], frame)?;
                 if self.truth(left) { left } else { self.eval(&two[1], frame)? }
             }
             Kind::If(three) => {
@@ -118,8 +114,14 @@ impl<'a> Evaluator<'a> {
         Ok(true)
     }
 
-    fn all(&mut self, parts: &[Expression], frame: Handle) -> Outcome<Vec<Value>> {
+    pub(super) fn all(&mut self, parts: &[Expression], frame: Handle) -> Outcome<Vec<Value>> {
+        self.spend(parts.len() / 8)?;
         parts.iter().map(|part| self.eval(part, frame)).collect()
+    }
+
+    /// The object that a value refers to.
+    pub(super) fn object(&self, value: Value) -> Option<&Object> {
+        if let Value::Object(handle) = value { Some(self.heap.get(handle)) } else { None }
     }
 
     /// Puts an object into the heap.
@@ -154,72 +156,58 @@ impl<'a> Evaluator<'a> {
         self.text(text)
     }
 
-    fn comprehension(&mut self, inner: &Comprehension, frame: Handle) -> Outcome<Value> {
-        let mut list = Vec::new();
-        let mut dict = Dict::default();
-        if inner.makes == Makes::Generator {
-            return Err(unsupported("(… for …)").into());
-        }
-        self.each_element(inner, frame, &mut |evaluator, mut element| {
-            let value = if inner.makes == Makes::Dict { element.pop() } else { None };
-            let Some(first) = element.pop() else { return Ok(true) };
-            if inner.makes == Makes::List {
-                list.push(first);
-            } else {
-                dict.set(evaluator.key(first)?, (first, value.unwrap_or(Value::None)));
+    /// The first source is evaluated at once. A generator evaluates the rest when it is used.
+    fn comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Outcome<Value> {
+        let first = &code.clauses[0].source;
+        let source = self.eval(first, outer)?;
+        let mut open = vec![self.iterator(source).at(first.place)?];
+        let frame = self.heap.add(Object::Frame(vec![None; code.slots], Some(outer)));
+        let made = self.heap.add(match code.makes {
+            Makes::List => Object::List(Vec::new()),
+            Makes::Set => Object::Set(Dict::default()),
+            Makes::Dict => Object::Dict(Dict::default()),
+            Makes::Generator => {
+                return Ok(self.add(Object::Iterator(Iter::Generator(code.clone(), frame, open))));
             }
-            Ok(true)
-        })?;
-        Ok(self.add(match inner.makes {
-            Makes::Set => Object::Set(dict),
-            Makes::Dict => Object::Dict(dict),
-            Makes::List | Makes::Generator => Object::List(list),
-        }))
+        });
+        while let Some(element) = self.next_element(code, frame, &mut open)? {
+            if code.makes == Makes::List {
+                self.append(made, element);
+            } else {
+                let value =
+                    code.elements.get(1).map(|value| self.eval(value, frame)).transpose()?;
+                self.set_item(made, element, value.unwrap_or(Value::None))?;
+            }
+        }
+        Ok(Value::Object(made))
     }
 
-    /// Passes the elements of a comprehension to `collect`, until it returns false.
-    pub(super) fn each_element(
+    /// The next element or key of a comprehension. `open` has an iterator for each open clause.
+    pub(super) fn next_element(
         &mut self,
-        inner: &Comprehension,
+        code: &Comprehension,
         frame: Handle,
-        collect: Collect<'_, 'a>,
-    ) -> Outcome<()> {
-        let first = &inner.clauses[0].source;
-        let source = self.eval(first, frame)?;
-        let source = self.iterator(source).at(first.place)?;
-        let own = self.heap.add(Object::Frame(vec![None; inner.slots], Some(frame)));
-        self.clauses(&inner.clauses, &inner.elements, (source, own), collect).map(drop)
-    }
-
-    /// Goes through the clauses of a comprehension. Says whether more elements are wanted.
-    fn clauses(
-        &mut self,
-        clauses: &[Clause],
-        elements: &[Expression],
-        (source, frame): (Handle, Handle),
-        collect: Collect<'_, 'a>,
-    ) -> Outcome<bool> {
-        let (clause, rest) = clauses.split_first().expect("a comprehension has a clause");
-        'items: while let Some(item) = self.next(source).at(clause.source.place)? {
+        open: &mut Vec<Handle>,
+    ) -> Outcome<Option<Value>> {
+        'items: while let Some(&source) = open.last() {
+            let clause = &code.clauses[open.len() - 1];
+            let Some(item) = self.next(source).at(clause.source.place)? else {
+                open.pop();
+                continue;
+            };
             self.assign(&clause.target, item, frame)?;
             for condition in &clause.conditions {
                 if !self.holds(condition, frame)? {
                     continue 'items;
                 }
             }
-            let more = if let Some(inner) = rest.first() {
-                let source = self.eval(&inner.source, frame)?;
-                let source = self.iterator(source).at(inner.source.place)?;
-                self.nested(|it| it.clauses(rest, elements, (source, frame), &mut *collect))?
-            } else {
-                let element = self.all(elements, frame)?;
-                collect(self, element)?
+            let Some(inner) = code.clauses.get(open.len()) else {
+                return self.eval(&code.elements[0], frame).map(Some);
             };
-            if !more {
-                return Ok(false);
-            }
+            let source = self.eval(&inner.source, frame)?;
+            open.push(self.iterator(source).at(inner.source.place)?);
         }
-        Ok(true)
+        Ok(None)
     }
 
     /// The function of a definition, with its defaults.
@@ -233,64 +221,9 @@ impl<'a> Evaluator<'a> {
         Ok(self.add(Object::Function(number, frame, defaults)))
     }
 
-    /// A field or a method.
-    pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Outcome<Value> {
-        if let Value::Object(handle) = of
-            && let Object::Record(kind, fields) = self.heap.get(handle)
-        {
-            if let Some((_, value)) = fields.iter().find(|(known, _)| known == name) {
-                return Ok(*value);
-            }
-            // A name that is not a field of the node may be a function of the host.
-            if handle != self.me {
-                return Err(Problem::NoAttribute { of: kind, name: name.to_string() }.into());
-            }
-        }
-        Ok(self.add(Object::Method(of, name.clone())))
-    }
-
-    pub(super) fn set_attribute(
-        &mut self,
-        of: Value,
-        name: &Arc<str>,
-        value: Value,
-    ) -> Outcome<()> {
-        let Value::Object(handle) = of else { return self.no_attribute(of, name) };
-        if !matches!(self.heap.get(handle), Object::Record(..)) {
-            return self.no_attribute(of, name);
-        }
-        if handle == self.me && self.host.watches(name) {
-            let data = self.data_of(value)?;
-            self.host.set(name, &data)?;
-        }
-        self.set_field(handle, name, value);
-        Ok(())
-    }
-
-    /// Sets a field of a node or a message.
-    pub(crate) fn set_field(&mut self, record: Handle, name: &str, value: Value) {
-        let Object::Record(_, fields) = self.heap.get_mut(record) else { return };
-        match fields.iter_mut().find(|(known, _)| **known == *name) {
-            Some((_, old)) => *old = value,
-            None => fields.push((name.into(), value)),
-        }
-    }
-
-    pub(super) fn no_attribute<T>(&self, of: Value, name: &str) -> Outcome<T> {
-        Err(Problem::NoAttribute { of: self.kind(of), name: name.into() }.into())
-    }
-
     /// A fault about an argument of a function.
     pub(super) fn wrong_type<T>(&self, function: &str, value: Value) -> Outcome<T> {
         Err(Problem::Type { function: function.into(), found: self.kind(value) }.into())
-    }
-
-    /// The comprehension of a generator, if the argument is one.
-    pub(super) fn generator(argument: &Expression) -> Option<&Comprehension> {
-        match &argument.kind {
-            Kind::Comprehension(inner) if inner.makes == Makes::Generator => Some(inner),
-            _ => None,
-        }
     }
 
     /// Refuses more arguments than a function takes.

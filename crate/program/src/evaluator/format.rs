@@ -25,7 +25,7 @@ impl Evaluator<'_> {
     /// A value as `str` writes it.
     pub(super) fn text_of(&mut self, value: Value) -> Outcome<String> {
         match self.as_text(value) {
-            Some(text) => Ok(text.to_string()),
+            Some(text) => self.spend(text.len() / 16).map(|()| text.to_string()),
             None => self.repr(value),
         }
     }
@@ -141,6 +141,7 @@ impl Evaluator<'_> {
             if !plain || parsed.align == Some('=') {
                 return Err(unsupported(&format!("{{:{format}}}")).into());
             }
+            self.spend(text.len() / 16)?;
             let cut = text.chars().take(parsed.precision.unwrap_or(usize::MAX)).collect();
             return Ok(parsed.pad(cut, '<'));
         }
@@ -167,12 +168,19 @@ pub(crate) fn quoted(text: &str) -> String {
             '\r' => out.push_str("\\r"),
             '\\' => out.push_str("\\\\"),
             _ if letter == quote => out.extend(['\\', quote]),
-            _ if letter.is_control() => out.push_str(&format!("\\x{:02x}", u32::from(letter))),
-            _ => out.push(letter),
+            _ if is_printable(letter) => out.push(letter),
+            ..='\u{ff}' => out.push_str(&format!("\\x{:02x}", u32::from(letter))),
+            '\u{100}'..='\u{ffff}' => out.push_str(&format!("\\u{:04x}", u32::from(letter))),
+            _ => out.push_str(&format!("\\U{:08x}", u32::from(letter))),
         }
     }
     out.push(quote);
     out
+}
+
+/// Beyond ASCII, Rust escapes the same characters as Python, unless they begin a text.
+fn is_printable(letter: char) -> bool {
+    matches!(letter, ' '..='~') || format!(" {letter}").escape_debug().count() == 2
 }
 
 /// The shortest digits that stand for a number, with an exponent where Python writes one.
@@ -203,7 +211,7 @@ impl Format {
         } else {
             (' ', None, &letters[..])
         };
-        let zero = align.is_none() && rest.first() == Some(&'0');
+        let zero = !is_align(letters.get(1)) && rest.first() == Some(&'0');
         let width = digits(&mut rest).unwrap_or(0);
         let commas = rest.first() == Some(&',');
         rest = &rest[usize::from(commas)..];
@@ -213,8 +221,10 @@ impl Format {
             precision = Some(digits(&mut rest)?);
         }
         let kind = rest.first().copied();
-        let (fill, align) = if zero { ('0', Some('=')) } else { (fill, align) };
+        let (fill, align) = if zero { ('0', align.or(Some('='))) } else { (fill, align) };
         let known = kind.is_none_or(|kind| "dfs%".contains(kind)) && rest.len() <= 1;
+        // Python puts commas between leading zeros, too.
+        let known = known && !(commas && fill == '0' && align == Some('='));
         let fits = known && width <= 1_000 && precision.unwrap_or(0) <= 100;
         fits.then_some(Self { fill, align, width, commas, precision, kind })
     }
@@ -240,6 +250,7 @@ impl Format {
             '%' => format!("{:.precision$}%", number * 100.0),
             _ => format!("{number:.precision$}"),
         }
+        .replace("NaN", "nan")
     }
 
     fn pad(&self, text: String, usual: char) -> String {
@@ -262,7 +273,7 @@ fn digits(rest: &mut &[char]) -> Option<usize> {
     let count = rest.iter().take_while(|letter| letter.is_ascii_digit()).count();
     let (number, after) = rest.split_at(count);
     *rest = after;
-    number.iter().collect::<String>().parse().ok()
+    (count > 0).then(|| number.iter().collect::<String>().parse().unwrap_or(usize::MAX))
 }
 
 /// A comma after every three digits before the point.

@@ -1,7 +1,7 @@
 //! Iterates over values.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem};
+use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::{Handle, Iter, Object, View};
 use crate::value::Value;
 
@@ -17,18 +17,44 @@ impl Evaluator<'_> {
                 let letters = self.letters(&text)?;
                 Iter::Sequence(self.heap.add(Object::Tuple(letters)), 0)
             }
-            Object::Dict(dict) => Iter::Dict(View::Keys, handle, 0, dict.len()),
-            Object::View(view, of) => {
-                let Object::Dict(dict) = self.heap.get(*of) else {
-                    unreachable!("of a dictionary")
-                };
-                Iter::Dict(*view, *of, 0, dict.len())
-            }
-            Object::Set(set) if set.len() <= 1 => Iter::Dict(View::Keys, handle, 0, set.len()),
+            Object::Dict(_) => self.entries(View::Keys, handle, false),
+            &Object::View(view, of) => self.entries(view, of, false),
+            Object::Set(set) if set.len() <= 1 => self.entries(View::Keys, handle, false),
             Object::Set(_) => return Err(Problem::SetOrder.into()),
             _ => return self.wrong_type("for", of),
         };
         Ok(self.heap.add(Object::Iterator(iterator)))
+    }
+
+    /// The same for a function whose result does not depend on the order. So a set is allowed.
+    pub(super) fn iterator_in_any_order(&mut self, of: Value) -> Outcome<Handle> {
+        let (Value::Object(set), Some(Object::Set(_))) = (of, self.object(of)) else {
+            return self.iterator(of);
+        };
+        let iterator = self.entries(View::Keys, set, false);
+        Ok(self.heap.add(Object::Iterator(iterator)))
+    }
+
+    /// An iterator that begins at the end of a value.
+    pub(super) fn reversed(&mut self, of: Value) -> Outcome<Iter> {
+        let (Value::Object(handle), Some(length)) = (of, self.length(of)) else {
+            return self.wrong_type("reversed", of);
+        };
+        Ok(match self.heap.get(handle) {
+            Object::Dict(_) => self.entries(View::Keys, handle, true),
+            &Object::View(view, of) => self.entries(view, of, true),
+            Object::Set(_) => return self.wrong_type("reversed", of),
+            Object::Text(_) => {
+                let letters = self.items(of)?;
+                Iter::Reversed(self.heap.add(Object::Tuple(letters)), length)
+            }
+            _ => Iter::Reversed(handle, length),
+        })
+    }
+
+    fn entries(&mut self, view: View, of: Handle, reversed: bool) -> Iter {
+        let dict = self.dict(of);
+        Iter::Dict { view, of, places: dict.places(), version: dict.version(), reversed }
     }
 
     /// The letters of a text, each as a text.
@@ -41,33 +67,47 @@ impl Evaluator<'_> {
     /// The next value, if there is one. It takes a step.
     pub(super) fn next(&mut self, iterator: Handle) -> Outcome<Option<Value>> {
         self.spend(1)?;
-        let Object::Iterator(state) = self.heap.get(iterator) else {
+        let Object::Iterator(state) = self.heap.get_mut(iterator) else {
             unreachable!("only an iterator has a next value")
         };
-        let mut state = state.clone();
+        let mut state = std::mem::replace(state, Iter::Running);
         let found = self.nested(|inner| inner.step(&mut state))?;
+        let state = if found.is_some() { state } else { Iter::Ended };
         *self.heap.get_mut(iterator) = Object::Iterator(state);
         Ok(found)
     }
 
     fn step(&mut self, state: &mut Iter) -> Outcome<Option<Value>> {
         match state {
+            Iter::Ended => Ok(None),
+            Iter::Running => Err(unsupported("g = (next(g) for …)").into()),
+            Iter::Generator(code, frame, open) => self.next_element(code, *frame, open),
             Iter::Sequence(of, next) => {
-                let found = self.item(*of, *next);
-                // An iterator that has ended stays at its end, even if the list grows.
-                *next = if found.is_some() { *next + 1 } else { usize::MAX };
-                Ok(found)
+                *next += 1;
+                Ok(self.item(*of, *next - 1))
             }
             Iter::Reversed(of, left) => {
                 let Some(next) = left.checked_sub(1) else { return Ok(None) };
                 *left = next;
                 Ok(self.item(*of, next))
             }
-            Iter::Dict(view, of, next, length) => self.next_entry(*view, *of, next, *length),
+            Iter::Dict { view, of, places, version, reversed } => {
+                let dict = self.dict(*of);
+                if dict.version() != *version {
+                    return Err(Problem::Changed.into());
+                }
+                let mut entries = places.filter_map(|place| dict.entry(place));
+                let entry = if *reversed { entries.next_back() } else { entries.next() };
+                Ok(entry.map(|(key, value)| match view {
+                    View::Keys => key,
+                    View::Values => value,
+                    View::Items => self.add(Object::Tuple(vec![key, value])),
+                }))
+            }
             Iter::Enumerate(of, count) => {
                 let Some(item) = self.next(*of)? else { return Ok(None) };
                 let pair = Object::Tuple(vec![Value::Int(*count), item]);
-                *count += 1;
+                *count = count.checked_add(1).ok_or(Problem::TooLarge)?;
                 Ok(Some(self.add(pair)))
             }
             Iter::Zip(all) => {
@@ -96,34 +136,14 @@ impl Evaluator<'_> {
     }
 
     /// The item of a sequence at an index.
-    fn item(&self, of: Handle, index: usize) -> Option<Value> {
+    pub(super) fn item(&self, of: Handle, index: u64) -> Option<Value> {
         match self.heap.get(of) {
-            Object::List(items) | Object::Tuple(items) => items.get(index).copied(),
+            Object::List(items) | Object::Tuple(items) => {
+                items.get(usize::try_from(index).ok()?).copied()
+            }
             Object::Range(range) => range_item(*range, index),
             _ => None,
         }
-    }
-
-    fn next_entry(
-        &mut self,
-        view: View,
-        of: Handle,
-        next: &mut usize,
-        length: usize,
-    ) -> Outcome<Option<Value>> {
-        let (Object::Dict(dict) | Object::Set(dict)) = self.heap.get(of) else {
-            unreachable!("entries are in dictionaries and sets")
-        };
-        if dict.len() != length {
-            return Err(Problem::Changed.into());
-        }
-        let Some((after, (key, value))) = dict.next_entry(*next) else { return Ok(None) };
-        *next = after;
-        Ok(Some(match view {
-            View::Keys => key,
-            View::Values => value,
-            View::Items => self.add(Object::Tuple(vec![key, value])),
-        }))
     }
 
     /// All items, as a list.
@@ -145,27 +165,21 @@ impl Evaluator<'_> {
 
     /// The same for a function whose result does not depend on the order. So a set is allowed.
     pub(super) fn items_in_any_order(&mut self, of: Value) -> Outcome<Vec<Value>> {
-        if let Value::Object(handle) = of
-            && let Object::Set(set) = self.heap.get(handle)
-        {
-            let items: Vec<Value> = set.entries().map(|(item, _)| item).collect();
-            self.spend(items.len())?;
-            return Ok(items);
-        }
-        self.items(of)
+        let iterator = self.iterator_in_any_order(of)?;
+        self.items(Value::Object(iterator))
     }
 }
 
 /// How many numbers a range has.
-pub(super) fn range_length([from, to, step]: [i64; 3]) -> usize {
+pub(super) fn range_length([from, to, step]: [i64; 3]) -> u64 {
     let (from, to, step) = (i128::from(from), i128::from(to), i128::from(step));
     let count =
         if step > 0 { (to - from + step - 1) / step } else { (from - to - step - 1) / -step };
-    usize::try_from(count.max(0)).unwrap_or(usize::MAX)
+    count.max(0) as u64
 }
 
 /// The number of a range at an index.
-pub(super) fn range_item(range: [i64; 3], index: usize) -> Option<Value> {
+pub(super) fn range_item(range: [i64; 3], index: u64) -> Option<Value> {
     let within = index < range_length(range);
     within.then(|| Value::Int(range[0].wrapping_add((index as i64).wrapping_mul(range[2]))))
 }

@@ -12,7 +12,7 @@ use std::cmp::Ordering;
 /// The most bits of a whole number.
 const BITS_MAX: u64 = 16_384;
 /// Above this, not every whole number is an `f64`.
-const EXACT_MAX: f64 = 9_007_199_254_740_992.0;
+const EXACT_MAX: u64 = 1 << 53;
 
 /// A number of any kind.
 #[derive(Clone, Debug)]
@@ -34,7 +34,7 @@ impl Number {
     /// The number as an `f64`, if that is exact.
     fn float(&self) -> Option<f64> {
         match self {
-            Self::Whole(whole) => Some(*whole as f64).filter(|number| number.abs() <= EXACT_MAX),
+            Self::Whole(whole) => (whole.unsigned_abs() <= EXACT_MAX).then_some(*whole as f64),
             Self::Big(_) => None,
             Self::Float(number) => Some(*number),
         }
@@ -124,6 +124,7 @@ impl Evaluator<'_> {
             return Ok(floats(operator, left, right)?.map(Value::Float));
         }
         let (Some(left), Some(right)) = (left.big(), right.big()) else { return Ok(None) };
+        self.spend((left.bits() + right.bits()) as usize / 128)?;
         let result = large(operator, &left, &right)?;
         result.map(|result| self.whole(result)).transpose()
     }

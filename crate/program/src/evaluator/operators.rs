@@ -1,6 +1,6 @@
 //! Operators with two operands.
 
-use super::Evaluator;
+use super::{Evaluator, count};
 use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::{Dict, Object};
 use crate::syntax::Operator;
@@ -48,20 +48,24 @@ impl Evaluator<'_> {
     /// `old += value` and the like change a list, a set or a dictionary in place, as Python does.
     pub(super) fn changed(&mut self, operator: Operator, old: Value, new: Value) -> Outcome<Value> {
         let Value::Object(handle) = old else { return self.binary(operator, old, new) };
+        self.may_change(old)?;
         match (self.heap.get(handle), operator) {
-            (Object::List(_), Operator::Add) => {
-                let more = self.items(new)?;
-                self.extend(handle, more);
-                Ok(old)
+            (Object::List(_), Operator::Add) => self.extend(handle, new)?,
+            (Object::List(_), Operator::Multiply) => {
+                if let Value::Object(repeated) = self.repeated(old, new)? {
+                    let repeated = std::mem::replace(self.heap.get_mut(repeated), Object::Free);
+                    *self.heap.get_mut(handle) = repeated;
+                }
             }
-            (Object::Set(_) | Object::Dict(_), _) | (Object::List(_), Operator::Multiply) => {
-                let combined = self.binary(operator, old, new)?;
-                let Value::Object(other) = combined else { return Ok(combined) };
-                *self.heap.get_mut(handle) = self.heap.get(other).clone();
-                Ok(old)
+            (Object::Dict(_), Operator::Or) => self.update(handle, new)?,
+            (Object::Set(_), Operator::Or | Operator::And | Operator::Subtract | Operator::Xor)
+                if self.kind(new) == "set" =>
+            {
+                self.change_set(handle, operator, new)?;
             }
-            _ => self.binary(operator, old, new),
+            _ => return self.binary(operator, old, new),
         }
+        Ok(old)
     }
 
     fn no_operation<T>(&self, operator: Operator, left: Value, right: Value) -> Outcome<T> {
@@ -95,8 +99,8 @@ impl Evaluator<'_> {
         let Value::Object(handle) = of else {
             return self.no_operation(Operator::Multiply, left, right);
         };
-        let times = usize::try_from(times).unwrap_or(0);
-        let length = self.length(of).unwrap_or(0).saturating_mul(times);
+        let times = count(times);
+        let length = count(self.length(of).unwrap_or(0) as i64).saturating_mul(times);
         if matches!(self.heap.get(handle), Object::Text(_) | Object::List(_) | Object::Tuple(_)) {
             self.spend(length)?;
         }
@@ -114,60 +118,21 @@ impl Evaluator<'_> {
         Ok(self.add(object))
     }
 
-    /// Operators of sets, and `|` of dictionaries.
+    /// Operators of sets and of what is like a set, and `|` of dictionaries.
     fn combined(&mut self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {
-        let (Value::Object(one), Value::Object(other)) = (left, right) else {
+        let kinds = (self.kind(left), self.kind(right));
+        if let (Value::Object(one), Operator::Or, ("dict", "dict")) = (left, operator, kinds) {
+            let both = self.copy(one)?;
+            self.update(both, right)?;
+            return Ok(Value::Object(both));
+        }
+        if !(self.is_set_like(left) && self.is_set_like(right)) {
             return self.no_operation(operator, left, right);
-        };
-        let (one, other) = match (self.heap.get(one), self.heap.get(other), operator) {
-            (Object::Set(one), Object::Set(other), _) => (one.clone(), other.clone()),
-            (Object::Dict(one), Object::Dict(other), Operator::Or) => {
-                let (one, other) = (one.clone(), other.clone());
-                let object = Object::Dict(self.either(one, &other)?);
-                return Ok(self.add(object));
-            }
-            _ => return self.no_operation(operator, left, right),
-        };
-        let object = Object::Set(self.set_operation(operator, one, &other)?);
-        Ok(self.add(object))
-    }
-
-    /// The union, intersection or difference of two sets.
-    pub(super) fn set_operation(
-        &mut self,
-        operator: Operator,
-        mut one: Dict,
-        other: &Dict,
-    ) -> Outcome<Dict> {
-        if operator == Operator::Or {
-            return self.either(one, other);
         }
-        self.spend(one.len() + other.len())?;
-        let common: Vec<_> = one.keys().filter(|key| other.contains(key)).cloned().collect();
-        let removed = match operator {
-            Operator::And => one.keys().filter(|key| !other.contains(key)).cloned().collect(),
-            _ => common.clone(),
-        };
-        for key in &removed {
-            one.remove(key);
-        }
-        if operator == Operator::Xor {
-            let more = other.keys().filter(|key| !common.contains(key));
-            let more: Vec<_> = more.filter_map(|key| Some((key, other.entry_of(key)?))).collect();
-            for (key, entry) in more {
-                one.set(key.clone(), entry);
-            }
-        }
-        Ok(one)
-    }
-
-    /// The entries of both. If both have a key, the value comes from the second one.
-    pub(super) fn either(&mut self, mut one: Dict, other: &Dict) -> Outcome<Dict> {
-        self.spend(one.len() + other.len())?;
-        for entry in other.entries() {
-            one.set(self.key(entry.0)?, entry);
-        }
-        Ok(one)
+        let set = self.heap.add(Object::Set(Dict::default()));
+        self.change_set(set, Operator::Or, left)?;
+        self.change_set(set, operator, right)?;
+        Ok(Value::Object(set))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Slices of texts, lists and tuples.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem};
+use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::Object;
 use crate::value::Value;
 
@@ -9,6 +9,9 @@ impl Evaluator<'_> {
     /// `of[first:end:step]`.
     pub(super) fn slice(&mut self, of: Value, ends: &[Value]) -> Outcome<Value> {
         let Some(length) = self.length(of) else { return self.wrong_type("[:]", of) };
+        if self.kind(of) == "range" {
+            return Err(unsupported("range(…)[:]").into());
+        }
         let places = self.slice_places(ends, length)?;
         self.spend(places.len())?;
         let Value::Object(handle) = of else { return self.wrong_type("[:]", of) };
@@ -25,7 +28,7 @@ impl Evaluator<'_> {
         Ok(self.add(object))
     }
 
-    fn slice_places(&mut self, ends: &[Value], length: usize) -> Outcome<Vec<usize>> {
+    fn slice_places(&mut self, ends: &[Value], length: u64) -> Outcome<Vec<usize>> {
         let mut wholes = [None; 3];
         for (whole, &end) in wholes.iter_mut().zip(ends) {
             *whole = end.whole();

@@ -87,7 +87,14 @@ impl Evaluator<'_> {
         let values = if several { self.add(Object::List(given.to_vec())) } else { first };
         let wanted = if function == Builtin::Max { Ordering::Greater } else { Ordering::Less };
         let mut best: Option<Keyed> = None;
-        for (by, value) in self.keyed(values, key)? {
+        let items = if key == Value::None {
+            self.iterator_in_any_order(values)?
+        } else {
+            self.iterator(values)?
+        };
+        while let Some(value) = self.next(items)? {
+            let by =
+                if key == Value::None { value } else { self.call(key, vec![value], Vec::new())? };
             let better = match best {
                 Some((before, _)) => self.full_order(by, before)? == wanted,
                 None => true,

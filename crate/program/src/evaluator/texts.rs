@@ -1,8 +1,8 @@
 //! Methods of texts.
 
-use super::Evaluator;
 use super::calls::Named;
-use crate::fault::{Outcome, Problem};
+use super::{Evaluator, count};
+use crate::fault::{Outcome, Problem, unsupported};
 use crate::heap::Object;
 use crate::value::Value;
 
@@ -16,14 +16,20 @@ impl Evaluator<'_> {
     ) -> Outcome<Value> {
         Self::no_names(name, named)?;
         self.spend(text.len() / 16)?;
+        if name.starts_with("is") {
+            Self::at_most(name, given, 0)?;
+            if !text.is_ascii() {
+                return Err(unsupported(&format!("'é'.{name}()")).into());
+            }
+        }
         let letters =
             |test: fn(char) -> bool| Value::Bool(!text.is_empty() && text.chars().all(test));
         let plain = match name {
             "upper" => Some(text.to_uppercase()),
             "lower" => Some(text.to_lowercase()),
-            "isdigit" if text.is_ascii() => return Ok(letters(|c| c.is_ascii_digit())),
-            "isalpha" if text.is_ascii() => return Ok(letters(|c| c.is_ascii_alphabetic())),
-            "isalnum" if text.is_ascii() => return Ok(letters(|c| c.is_ascii_alphanumeric())),
+            "isdigit" => return Ok(letters(|c| c.is_ascii_digit())),
+            "isalpha" => return Ok(letters(|c| c.is_ascii_alphabetic())),
+            "isalnum" => return Ok(letters(|c| c.is_ascii_alphanumeric())),
             _ => None,
         };
         if let Some(plain) = plain {
@@ -31,7 +37,10 @@ impl Evaluator<'_> {
             return self.text(plain);
         }
         match name {
-            "join" => self.text_join(text, Self::argument(name, given, 0)?),
+            "join" => {
+                Self::at_most(name, given, 1)?;
+                self.text_join(text, Self::argument(name, given, 0)?)
+            }
             "split" => self.text_split(text, given),
             "strip" | "lstrip" | "rstrip" => self.text_strip(text, name, given),
             "ljust" | "rjust" | "center" | "zfill" => self.text_pad(text, name, given),
@@ -42,10 +51,10 @@ impl Evaluator<'_> {
         }
     }
 
-    fn text_argument(&self, name: &str, given: &[Value], place: usize) -> Outcome<String> {
+    fn text_argument(&mut self, name: &str, given: &[Value], place: usize) -> Outcome<String> {
         let value = Self::argument(name, given, place)?;
         match self.as_text(value) {
-            Some(text) => Ok(text.to_string()),
+            Some(_) => self.text_of(value),
             None => self.wrong_type(name, value),
         }
     }
@@ -64,7 +73,7 @@ impl Evaluator<'_> {
     fn text_split(&mut self, text: &str, given: &[Value]) -> Outcome<Value> {
         Self::at_most("split", given, 1)?;
         let parts: Vec<String> = if given.first().is_none_or(|&first| first == Value::None) {
-            text.split_whitespace().map(String::from).collect()
+            text.split(is_space).filter(|part| !part.is_empty()).map(String::from).collect()
         } else {
             let sign = self.text_argument("split", given, 0)?;
             if sign.is_empty() {
@@ -81,9 +90,10 @@ impl Evaluator<'_> {
         Self::at_most(name, given, 1)?;
         let letters =
             if given.is_empty() { None } else { Some(self.text_argument(name, given, 0)?) };
+        self.spend(text.len() * (letters.as_ref().map_or(0, String::len) / 256))?;
         let strips = |letter: char| match &letters {
             Some(letters) => letters.contains(letter),
-            None => letter.is_whitespace(),
+            None => is_space(letter),
         };
         let start = if name == "rstrip" { text } else { text.trim_start_matches(strips) };
         let stripped = if name == "lstrip" { start } else { start.trim_end_matches(strips) };
@@ -95,8 +105,15 @@ impl Evaluator<'_> {
         let width = Self::argument(name, given, 0)?;
         let Some(width) = width.whole() else { return self.wrong_type(name, width) };
         let fill = if given.len() > 1 { self.text_argument(name, given, 1)? } else { " ".into() };
+        if fill.chars().count() != 1 {
+            return Err(Problem::WrongArgument {
+                function: name.into(),
+                name: self.shown(given[1]),
+            }
+            .into());
+        }
         let length = text.chars().count();
-        let missing = usize::try_from(width).unwrap_or(0).saturating_sub(length);
+        let missing = count(width).saturating_sub(length);
         self.spend(missing)?;
         let (sign, digits) = text.split_at(usize::from(text.starts_with(['-', '+'])));
         let padded = match name {
@@ -105,7 +122,7 @@ impl Evaluator<'_> {
             "rjust" => [&fill.repeat(missing), text].concat(),
             _ => {
                 // If the padding is odd, the width decides on which side Python puts one more.
-                let left = missing / 2 + (missing & width as usize & 1);
+                let left = missing / 2 + (missing & count(width) & 1);
                 [&fill.repeat(left), text, &fill.repeat(missing - left)].concat()
             }
         };
@@ -130,4 +147,9 @@ impl Evaluator<'_> {
             }
         })
     }
+}
+
+/// Python counts the four separators of ASCII as white space, too.
+fn is_space(letter: char) -> bool {
+    letter.is_whitespace() || ('\x1c'..='\x1f').contains(&letter)
 }

@@ -4,6 +4,7 @@ use super::Handle;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::Arc;
 
 /// A key. `1`, `1.0` and `True` are the same key.
@@ -20,6 +21,17 @@ pub(crate) enum Key {
     Object(Handle),
 }
 
+impl Key {
+    /// About how much memory it takes. A text shares its memory with the value.
+    fn bytes(&self) -> usize {
+        32 + match self {
+            Self::Big(whole) => whole.bits() as usize / 8,
+            Self::Tuple(keys) => keys.iter().map(Self::bytes).sum(),
+            _ => 0,
+        }
+    }
+}
+
 impl From<Builtin> for Key {
     fn from(builtin: Builtin) -> Self {
         Self::Builtin(builtin.name())
@@ -32,9 +44,25 @@ pub(crate) struct Dict {
     /// Removed entries leave a gap until there are many.
     entries: Vec<Option<(Value, Value)>>,
     places: BTreeMap<Key, usize>,
+    key_bytes: usize,
+    /// It changes whenever a key is added or removed.
+    version: u64,
 }
 
 impl Dict {
+    /// About how much memory it takes. The first entry allocates room for several.
+    pub(crate) fn bytes(&self) -> usize {
+        if self.version == 0 { 0 } else { 400 + 80 * self.entries.len() + self.key_bytes }
+    }
+
+    pub(crate) fn version(&self) -> u64 {
+        self.version
+    }
+
+    pub(crate) fn clear(&mut self) {
+        *self = Self { version: self.version + self.len() as u64, ..Self::default() };
+    }
+
     pub(crate) fn len(&self) -> usize {
         self.places.len()
     }
@@ -53,14 +81,13 @@ impl Dict {
     }
 
     /// The entry at a place; `None` for a gap or the end.
-    fn entry(&self, place: usize) -> Option<(Value, Value)> {
+    pub(crate) fn entry(&self, place: usize) -> Option<(Value, Value)> {
         self.entries.get(place).copied().flatten()
     }
 
-    /// The first entry from a place on, with the place after it.
-    pub(crate) fn next_entry(&self, place: usize) -> Option<(usize, (Value, Value))> {
-        let entry = |place| Some((place + 1, self.entry(place)?));
-        (place..self.entries.len()).find_map(entry)
+    /// The places of all entries and gaps.
+    pub(crate) fn places(&self) -> Range<usize> {
+        0..self.entries.len()
     }
 
     pub(crate) fn entries(&self) -> impl DoubleEndedIterator<Item = (Value, Value)> {
@@ -76,6 +103,8 @@ impl Dict {
         if let Some(&place) = self.places.get(&key) {
             self.entries[place] = self.entry(place).map(|(name, _)| (name, value));
         } else {
+            self.version += 1;
+            self.key_bytes += key.bytes();
             self.places.insert(key, self.entries.len());
             self.entries.push(Some((name, value)));
         }
@@ -83,12 +112,17 @@ impl Dict {
 
     pub(crate) fn remove(&mut self, key: &Key) -> Option<(Value, Value)> {
         let place = self.places.remove(key)?;
+        self.version += 1;
+        self.key_bytes -= key.bytes();
         let entry = self.entries[place].take();
         while self.entries.last().is_some_and(Option::is_none) {
             self.entries.pop();
         }
         if self.entries.len() > 16 + 2 * self.places.len() {
             self.close_gaps();
+        }
+        if self.entries.capacity() > 3 * self.entries.len() {
+            self.entries.shrink_to_fit();
         }
         entry
     }

@@ -341,6 +341,6 @@ impl Parser {
             clauses.push(Clause { target, source, conditions });
         }
         let comprehension = Comprehension { makes, elements, clauses, slots: 0 };
-        Expression::new(place, Kind::Comprehension(Box::new(comprehension)))
+        Expression::new(place, Kind::Comprehension(Arc::new(comprehension)))
     }
 }

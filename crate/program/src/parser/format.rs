@@ -74,7 +74,7 @@ impl Parser {
             Some(at) => (&value[..at], &value[at..]),
             None => (value, ""),
         };
-        let format = format.trim_start_matches(':');
+        let format = format.strip_prefix(':').unwrap_or(format);
         if value.trim_end().ends_with('=') || format.contains('{') {
             return fault(place, unsupported(&format!("{{{text}}}")));
         }

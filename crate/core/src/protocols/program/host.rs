@@ -1,6 +1,6 @@
 //! The functions that a program can call on `me`, and what they ask the engine to do.
 
-use super::node::ProgramMessage;
+use super::node::{Fields, ProgramMessage, QUEUED_BYTES};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers};
 use super::{ProgramConfig, Promise, SENDER};
@@ -9,13 +9,22 @@ use crate::simulation::message_key::Step;
 use crate::simulation::network::latency::ticks;
 use crate::simulation::node::Context;
 use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, Value};
-use bivouac_program::{Arguments, Data, Host, Problem};
+use bivouac_program::{Arguments, Budget, Data, Host, Problem};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The functions of `me`. The error about an unknown function lists them.
-const METHODS: &str = "send, broadcast, decide, toss, wake_in, silent, sign";
+const METHODS: &[&str] = &["send", "broadcast", "decide", "toss", "wake_in", "silent", "sign"];
+/// The fields of `me` that a program cannot change.
+const READ_ONLY: &[&str] =
+    &["id", "n", "f", "rounds", "input", "values", "neighbours", "now", "payment"];
+/// About how much memory the trace takes for a message, and for another event. It also counts where
+/// no trace is kept, so a sweep has the same runs as the page.
+const MESSAGE_BYTES: u64 = 160;
+const ROW_BYTES: u64 = 64;
+/// The steps of a timer, and of a message of a node to itself. The trace does not limit these.
+const OWN_EVENT_STEPS: u64 = 100;
 /// The longest time after which a node can wake, in milliseconds.
 const WAIT_MAX: u32 = 1_000_000_000;
 /// The most timers of a node.
@@ -37,10 +46,10 @@ pub(super) struct Outbox {
     /// The round for which `end_round` is running. A decision in this call belongs to that round.
     pub(super) ending: Option<Round>,
     /// How many messages of this round each node has got.
-    sent: (Round, Vec<u8>),
+    sent: (Round, BTreeMap<NodeId, u8>),
     tosses: (Round, u64),
     /// From whom it has received a message of each round.
-    heard: BTreeMap<Round, BTreeSet<NodeId>>,
+    heard: BTreeSet<(Round, NodeId)>,
     pub(super) timers: Vec<Data>,
     /// The value that it holds.
     pub(super) held: Value,
@@ -82,9 +91,9 @@ impl Outbox {
             values: scenario.values,
             round: 1,
             ending: None,
-            sent: (0, Vec::new()),
+            sent: (0, BTreeMap::new()),
             tosses: (0, 0),
-            heard: BTreeMap::new(),
+            heard: BTreeSet::new(),
             timers: Vec::new(),
             held: input,
             decided: None,
@@ -101,7 +110,7 @@ impl Outbox {
 
     /// Notes that a message has come.
     pub(super) fn hear(&mut self, round: Round, from: NodeId) {
-        self.heard.entry(round).or_default().insert(from);
+        self.heard.insert((round, from));
     }
 
     /// How the program sees a node.
@@ -111,17 +120,16 @@ impl Outbox {
 
     /// The neighbours from whom no message of a round has come.
     fn silent(&self, round: Round) -> Data {
-        let heard = |id| self.heard.get(&round).is_some_and(|heard| heard.contains(id));
-        let silent = self.neighbours.iter().filter(|id| !heard(id));
+        let silent = self.neighbours.iter().filter(|&&id| !self.heard.contains(&(round, id)));
         Data::List(silent.map(|&node| self.id(node)).collect())
     }
 
     /// The key of the next message to a node. Its phase says how many there were in this round.
     fn step(&mut self, to: NodeId) -> Step {
         if self.sent.0 != self.round {
-            self.sent = (self.round, vec![0; self.nodes as usize]);
+            self.sent = (self.round, BTreeMap::new());
         }
-        let phase = &mut self.sent.1[to as usize];
+        let phase = self.sent.1.entry(to).or_default();
         *phase = phase.checked_add(1).unwrap_or(1);
         Step { round: self.round, phase: *phase, from: self.me }
     }
@@ -176,6 +184,14 @@ pub(super) struct NodeHost<'a> {
 }
 
 impl Host for NodeHost<'_> {
+    fn methods(&self) -> &'static [&'static str] {
+        METHODS
+    }
+
+    fn is_read_only(&self, field: &str) -> bool {
+        READ_ONLY.contains(&field)
+    }
+
     fn call(&mut self, method: &str, mut arguments: Arguments) -> Result<Data, Problem> {
         match method {
             "send" => {
@@ -197,6 +213,7 @@ impl Host for NodeHost<'_> {
             }
             "toss" => {
                 arguments.end(method)?;
+                self.budget().allocate(ROW_BYTES)?;
                 return Ok(self.toss());
             }
             "sign" if self.outbox.ids < self.outbox.nodes => {
@@ -219,7 +236,7 @@ impl Host for NodeHost<'_> {
                 arguments.end(method)?;
                 self.wake_in(&delay, name)?;
             }
-            _ => return Err(Problem::NoMethod { name: method.into(), known: METHODS }),
+            _ => unreachable!("only the listed methods are called"),
         }
         Ok(Data::None)
     }
@@ -235,20 +252,22 @@ impl Host for NodeHost<'_> {
             return Ok(());
         }
         let value = self.outbox.value(value)?;
-        self.hold(value);
-        Ok(())
+        self.hold(value)
     }
 
-    fn print(&mut self, text: &str) {
-        self.shared.borrow_mut().print(self.outbox.me, self.cx.now, text);
+    fn print(&mut self, text: &str) -> Result<(), Problem> {
+        self.shared.borrow_mut().print(self.outbox.me, self.cx.now, text)
     }
 }
 
 /// A whole number from 1 up to a limit.
 fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
     let whole = match data {
+        Data::Float(number) if number.fract() != 0.0 => {
+            return Err(Problem::Type { function: name.into(), found: "float" });
+        }
         Data::Int(whole) => u32::try_from(*whole).ok(),
-        Data::Float(number) if *number >= 1.0 => Some(*number as u32),
+        Data::Float(number) => Some(*number as u32),
         _ => None,
     };
     let whole = whole.filter(|whole| (1..=most).contains(whole));
@@ -256,6 +275,10 @@ fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
 }
 
 impl NodeHost<'_> {
+    pub(super) fn budget(&self) -> Budget {
+        self.shared.borrow().budget.clone()
+    }
+
     fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
         let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
         let Outbox { me, neighbours, ids, .. } = &*self.outbox;
@@ -272,13 +295,21 @@ impl NodeHost<'_> {
     ) -> Result<(), Problem> {
         let value = arguments.take(method, "value").unwrap_or(Data::None);
         let (value, signers) = self.outbox.signed(&value)?;
-        let fields = Rc::new(std::mem::take(&mut arguments.named));
+        let fields = std::mem::take(&mut arguments.named);
         arguments.end(method)?;
         let taken = ["sender", "value", "round", "phase", "signers"];
         if let Some((name, _)) = fields.iter().find(|(name, _)| taken.contains(&&**name)) {
             return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
         }
+        let budget = self.budget();
+        let fields = Fields::new(fields, receivers.len(), budget.clone())?;
         for &to in receivers {
+            budget.allocate(16 * signers.len() as u64)?;
+            if to == self.outbox.me {
+                budget.spend(OWN_EVENT_STEPS)?;
+            } else {
+                budget.allocate(MESSAGE_BYTES)?;
+            }
             let step = self.outbox.step(to);
             let (fields, signers) = (fields.clone(), signers.clone());
             let signatures = self.outbox.signatures.clone();
@@ -292,16 +323,19 @@ impl NodeHost<'_> {
     fn sign(&mut self, data: &Data) -> Result<Data, Problem> {
         let (value, before) = self.outbox.signed(data)?;
         let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
+        self.budget().allocate(ROW_BYTES + 4 * signers.len() as u64)?;
         let fields = [("value", data_of(value)), ("signers", names_of(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
         Ok(Data::Record("signed value", fields.into()))
     }
 
-    fn hold(&mut self, value: Value) {
+    fn hold(&mut self, value: Value) -> Result<(), Problem> {
         if self.outbox.held != value {
+            self.budget().allocate(ROW_BYTES)?;
             self.outbox.held = value;
             self.cx.hold(value, self.outbox.round_of_value());
         }
+        Ok(())
     }
 
     fn decide(&mut self, data: &Data) -> Result<(), Problem> {
@@ -322,7 +356,7 @@ impl NodeHost<'_> {
                 if self.outbox.generals {
                     self.cx.decide(value, 0);
                 } else {
-                    self.hold(value);
+                    self.hold(value)?;
                     self.cx.decide(value, self.outbox.round_of_value());
                 }
             }
@@ -348,14 +382,18 @@ impl NodeHost<'_> {
         if !(0.0..=f64::from(WAIT_MAX)).contains(&milliseconds) {
             return Err(Problem::Range { name: "wake_in".into(), least: 0, most: WAIT_MAX });
         }
-        if !self.shared.borrow_mut().may_wait() {
-            return Err(Problem::TooManySteps);
+        if !self.shared.borrow().config.program.defines("wake") {
+            return Err(Problem::NoTimerHandler);
         }
+        let budget = self.budget();
         let timers = &mut self.outbox.timers;
+        // The name is compared with those of all other timers.
+        budget.spend(OWN_EVENT_STEPS + timers.len() as u64 * name.bytes() / 1_000)?;
         let known = timers.iter().position(|other| *other == name);
         if known.is_none() && timers.len() >= TIMERS_MAX {
             return Err(Problem::TooMuchMemory);
         }
+        budget.allocate(QUEUED_BYTES + if known.is_none() { name.bytes() } else { 0 })?;
         let timer = known.unwrap_or_else(|| {
             timers.push(name);
             timers.len() - 1

@@ -12,25 +12,53 @@ use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::network::topology;
 use crate::simulation::node::{Context, Message, MessageMeta, Node, Timer};
 use crate::terms::{NO_PROPOSAL, NodeId, Round, Tick, Value};
-use bivouac_program::{Argument, Data, Machine};
-use std::cell::RefCell;
+use bivouac_program::{Argument, Budget, Data, Machine, Problem};
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 /// How many characters of a message's fields are shown.
 const FIELDS_MAX: usize = 200;
+/// About how much memory an event takes while it waits in the queue.
+pub(super) const QUEUED_BYTES: u64 = 96;
 
 /// The timer that ends a round of fixed length, one tick before the observer looks.
 const END_OF_ROUND: Timer = Timer::MAX;
 
-/// The fields that a program gives to a message.
-pub(super) type Fields = Rc<Vec<(String, Data)>>;
+/// The fields that a program gives to a message. All receivers of a broadcast share them. They
+/// count as memory of the run until the last one has read them.
+#[derive(Debug)]
+pub(super) struct Fields {
+    named: Vec<(String, Data)>,
+    shown: OnceCell<String>,
+    budget: Budget,
+    bytes: u64,
+}
+
+impl Fields {
+    pub(super) fn new(
+        mut named: Vec<(String, Data)>,
+        receivers: usize,
+        budget: Budget,
+    ) -> Result<Rc<Self>, Problem> {
+        named.shrink_to_fit();
+        let bytes = Data::bytes_of_fields(&named) + QUEUED_BYTES * (1 + receivers as u64);
+        budget.allocate(bytes)?;
+        Ok(Rc::new(Self { named, shown: OnceCell::new(), budget, bytes }))
+    }
+}
+
+impl Drop for Fields {
+    fn drop(&mut self) {
+        self.budget.free(self.bytes);
+    }
+}
 
 /// A message of a program: a value, which a liar may change, and fields, which nobody can.
 #[derive(Clone, Debug)]
 pub(super) struct ProgramMessage {
     pub(super) step: Step,
     pub(super) value: Value,
-    pub(super) fields: Fields,
+    pub(super) fields: Rc<Fields>,
     pub(super) signers: Signers,
     pub(super) signatures: Rc<RefCell<Signatures>>,
     /// Whether the value was changed to one that its signers have not signed.
@@ -60,8 +88,9 @@ impl Message for ProgramMessage {
     }
 
     fn fields(&self) -> String {
-        let fields = self.fields.iter().map(|(name, data)| format!("{name}={data}"));
-        fields.collect::<Vec<_>>().join(", ").chars().take(FIELDS_MAX).collect()
+        let fields = self.fields.named.iter().map(|(name, data)| format!("{name}={data}"));
+        let shown = || fields.collect::<Vec<_>>().join(", ").chars().take(FIELDS_MAX).collect();
+        self.fields.shown.get_or_init(shown).clone()
     }
 }
 
@@ -71,7 +100,7 @@ pub(super) struct ProgramNode {
     /// Nothing before the start, and after a fault.
     machine: Option<Machine>,
     outbox: Outbox,
-    config: ProgramConfig,
+    config: Rc<ProgramConfig>,
     /// The payment that it decides about, after gossip.
     payment: Option<ItemId>,
     /// When its program started. The program counts time from there.
@@ -93,7 +122,7 @@ pub(super) fn nodes(
     let node = |(id, neighbours)| ProgramNode {
         machine: None,
         outbox: Outbox::new(id, neighbours, scenario, &signatures, &progress),
-        config: scenario.config::<ProgramConfig>().clone(),
+        config: shared.borrow().config.clone(),
         payment,
         started: 0,
         round_ticks: slot(scenario),
@@ -118,12 +147,15 @@ impl Node for ProgramNode {
         if self.config.end == End::Agreed && self.config.program.defines("end_round") {
             cx.wake_in(self.round_ticks - 1, END_OF_ROUND);
         }
+        if self.shared.borrow().has_failed() {
+            return;
+        }
+        let fields = self.first_fields();
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
-        match Machine::new(self.config.program.clone(), &mut host) {
+        match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
             Ok(machine) => self.machine = Some(machine),
             Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
         }
-        self.introduce();
         self.call("start", Vec::new(), cx);
     }
 
@@ -139,7 +171,7 @@ impl Node for ProgramNode {
             ("signers", names_of(&signers)),
         ];
         let own = own.into_iter().map(|(name, data)| (name.to_owned(), data));
-        let fields = own.chain(fields.iter().cloned()).collect();
+        let fields = own.chain(fields.named.iter().cloned()).collect();
         self.call("receive", vec![Argument::Data(Data::Record("message", fields))], cx);
     }
 
@@ -185,8 +217,8 @@ impl Node for ProgramNode {
 }
 
 impl ProgramNode {
-    /// Tells the program who it is.
-    fn introduce(&mut self) {
+    /// The fields that `me` has at the start.
+    fn first_fields(&self) -> Vec<(&'static str, Data)> {
         let Outbox { me, ids, values, neighbours, .. } = &self.outbox;
         let known = |value| data_of(Value(value));
         let mut neighbours: Vec<NodeId> = neighbours.iter().map(|node| node % ids).collect();
@@ -203,15 +235,8 @@ impl ProgramNode {
             ("round", Data::Int(1)),
             ("now", milliseconds(0)),
         ];
-        if let Some(machine) = &mut self.machine {
-            if let Some(id) = self.payment {
-                let name = format!("{}_{}", creator(id), sequence_of(id));
-                machine.set_field("payment", &name.as_str().into());
-            }
-            for (name, data) in &fields {
-                machine.set_field(name, data);
-            }
-        }
+        let name = |id| Data::Text(format!("{}_{}", creator(id), sequence_of(id)));
+        self.payment.map(|id| ("payment", name(id))).into_iter().chain(fields).collect()
     }
 
     /// Calls a function of the program, if it has it. After a fault no node does anything.

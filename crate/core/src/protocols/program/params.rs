@@ -8,11 +8,19 @@ use crate::scenario::params::groups::{ANY_GRAPH, INPUTS};
 use crate::scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
 use crate::scenario::{InputError, ParamReader, ParamType, Topology, choice};
 use crate::terms::Round;
-use bivouac_program::Program;
+use bivouac_program::{Handler, Program};
 use std::sync::Arc;
 
 /// The key of the program's text.
 pub(super) const KEY: &str = "py";
+
+/// The functions of a program that nodes call.
+const HANDLERS: &[Handler] = &[
+    ("start", &["me"]),
+    ("receive", &["me", "message"]),
+    ("wake", &["me", "name"]),
+    ("end_round", &["me", "round"]),
+];
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -156,7 +164,7 @@ pub(super) fn basic(
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the
 /// first program takes its place.
 fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
-    match Program::parse(&text) {
+    match Program::with_handlers(&text, HANDLERS) {
         Ok(program) => (text, program.into()),
         Err(fault) => {
             reader.refuse_with(KEY, InputError::of_program(KEY, &text, fault));

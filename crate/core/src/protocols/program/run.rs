@@ -11,31 +11,33 @@ use crate::scenario::{InputError, Scenario};
 use crate::simulation::engine::{Engine, Instance, Nodes, Observer, World};
 use crate::terms::{NO_PROPOSAL, NodeId, Tick};
 use crate::trace::Record;
-use bivouac_program::Fault;
+use bivouac_program::{Budget, Fault, Problem};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The most lines of output that are kept.
+/// The most lines of output that are kept. One more line, `…`, stands for the rest.
 const PRINTED_MAX: usize = 1_000;
 
-/// How often the nodes of a run may ask to wake.
-const WAITS_MAX: u32 = 1_000_000;
+/// How many bytes a byte of output counts. The report copies it several times, and may escape it.
+const PRINTED_BYTES: u64 = 32;
 
 /// What all nodes of a run write to, and no program can read.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Shared {
-    /// The program's text, for messages about it.
-    text: String,
+    pub(super) config: Rc<ProgramConfig>,
     output: Output,
-    /// How often nodes have asked to wake.
-    waits: u32,
+    pub(super) budget: Budget,
     pub(super) recorder: Recorder,
 }
 
 impl Shared {
     fn new(config: &ProgramConfig) -> Rc<RefCell<Self>> {
-        let (text, recorder) = (config.text.clone(), Recorder::new(config.watched));
-        Rc::new(RefCell::new(Self { text, recorder, ..Self::default() }))
+        Rc::new(RefCell::new(Self {
+            config: Rc::new(config.clone()),
+            output: Output::default(),
+            budget: Budget::default(),
+            recorder: Recorder::new(config.watched),
+        }))
     }
 
     pub(super) fn has_failed(&self) -> bool {
@@ -44,20 +46,19 @@ impl Shared {
 
     /// Ends the run: no node does anything after that.
     pub(super) fn fail(&mut self, node: NodeId, t: Tick, fault: Fault) {
-        let error = InputError::of_program(KEY, &self.text, fault);
+        let error = InputError::of_program(KEY, &self.config.text, fault);
         self.output.fault = Some(RunFault { node, t, error });
     }
 
-    pub(super) fn print(&mut self, node: NodeId, t: Tick, text: &str) {
-        if self.output.printed.len() < PRINTED_MAX {
-            self.output.printed.push(Printed { node, t, text: text.into() });
-        }
-    }
-
-    /// Whether a node may ask to wake once more. Else a program that only waits would never end.
-    pub(super) fn may_wait(&mut self) -> bool {
-        self.waits += 1;
-        self.waits <= WAITS_MAX
+    pub(super) fn print(&mut self, node: NodeId, t: Tick, text: &str) -> Result<(), Problem> {
+        let text = match self.output.printed.len() {
+            ..PRINTED_MAX => text,
+            PRINTED_MAX => "…",
+            _ => return Ok(()),
+        };
+        self.budget.allocate(PRINTED_BYTES * text.len() as u64)?;
+        self.output.printed.push(Printed { node, t, text: text.into() });
+        Ok(())
     }
 }
 

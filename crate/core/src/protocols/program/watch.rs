@@ -13,6 +13,8 @@ use std::collections::BTreeSet;
 
 /// The most moments of a line that are listed.
 const MOMENTS_MAX: usize = 1_000;
+/// The most lines of the calls at one tick that are listed.
+const LINES_MAX: usize = 10_000;
 
 /// Which calls are recorded.
 #[derive(Clone, Copy, Debug)]
@@ -63,17 +65,18 @@ impl Recorder {
             return;
         }
         let earlier = self.call.take().filter(|call| (call.node, call.t) == (node, t));
-        let (lines_before, variables_before) =
+        let (mut all_lines, variables_before) =
             earlier.map_or_else(Default::default, |call| (call.lines, call.variables));
-        let lines = [lines_before, lines].concat();
+        all_lines.extend(lines);
+        all_lines.truncate(LINES_MAX);
         let variable = |(name, value): (String, String)| Variable {
-            changed: !before.iter().any(|old| *old == (name.clone(), value.clone()))
+            changed: !before.iter().any(|old| old.0 == name && old.1 == value)
                 || variables_before.iter().any(|old| old.changed && old.name == name),
             name,
             value,
         };
         let variables = after.into_iter().map(variable).collect();
-        self.call = Some(ProgramCall { node, t, lines, variables });
+        self.call = Some(ProgramCall { node, t, lines: all_lines, variables });
     }
 }
 

@@ -1,0 +1,58 @@
+//! The steps and the memory that all nodes of a run may use together.
+//!
+//! Sizes are fixed estimates, never measured. So a run ends at the same step on every machine.
+
+use crate::fault::Problem;
+use std::cell::Cell;
+use std::rc::Rc;
+
+/// The most steps of a run, in millions.
+const MILLION_STEPS: u32 = 50;
+/// The most memory of a run. The page has twice as much, and needs the rest to show the run.
+const MEGABYTES: u32 = 128;
+
+/// What a run has used. Its clones share the counts.
+#[derive(Clone, Debug, Default)]
+pub struct Budget(Rc<Used>);
+
+#[derive(Debug, Default)]
+struct Used {
+    steps: Cell<u64>,
+    bytes: Cell<u64>,
+}
+
+impl Budget {
+    /// Counts steps.
+    ///
+    /// # Errors
+    /// The run has taken too many.
+    pub fn spend(&self, steps: u64) -> Result<(), Problem> {
+        self.0.steps.update(|before| before + steps);
+        if self.0.steps.get() > u64::from(MILLION_STEPS) * 1_000_000 {
+            return Err(Problem::RunSteps { millions: MILLION_STEPS });
+        }
+        Ok(())
+    }
+
+    /// Counts memory.
+    ///
+    /// # Errors
+    /// The run needs too much.
+    pub fn allocate(&self, bytes: u64) -> Result<(), Problem> {
+        self.0.bytes.update(|before| before + bytes);
+        self.fits(0)
+    }
+
+    /// Gives back memory that was counted.
+    pub fn free(&self, bytes: u64) {
+        self.0.bytes.update(|before| before - bytes);
+    }
+
+    /// Checks that there is room for this many more bytes.
+    pub(crate) fn fits(&self, bytes: u64) -> Result<(), Problem> {
+        if self.0.bytes.get() + bytes > u64::from(MEGABYTES) * 1_000_000 {
+            return Err(Problem::RunMemory { megabytes: MEGABYTES });
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,72 @@
+//! Checks the handlers of a program: the functions that its host calls. A program may leave out
+//! each of them, so one with a wrong name or in a wrong place would never run, without any error.
+
+use crate::fault::{Fault, Problem};
+use crate::resolver::nearest;
+use crate::syntax::{Definition, Function, Program};
+
+/// The name of a handler, and the names of its parameters.
+pub type Handler = (&'static str, &'static [&'static str]);
+
+fn signature((name, parameters): &Handler) -> String {
+    format!("{name}({})", parameters.join(", "))
+}
+
+/// Whether a function can be called with the arguments of a handler.
+fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
+    let needed = function.parameters.iter().filter(|one| one.default.is_none()).count();
+    (needed..=function.parameters.len()).contains(&arguments.len())
+}
+
+impl Program {
+    /// Reads a program whose host calls these handlers.
+    ///
+    /// # Errors
+    /// The first thing that is wrong with it.
+    pub fn with_handlers(text: &str, handlers: &[Handler]) -> Result<Self, Fault> {
+        let program = Self::parse(text)?;
+        for definition in &program.definitions {
+            let problem = match handlers.iter().find(|(name, _)| **name == *definition.name) {
+                Some(handler) => program.wrong_form(definition, handler),
+                None => program.wrong_name(definition, handlers, text),
+            };
+            if let Some(problem) = problem {
+                return Err(Fault { place: definition.place, problem });
+            }
+        }
+        Ok(program)
+    }
+
+    /// What is wrong with a definition that has the name of a handler.
+    fn wrong_form(&self, definition: &Definition, handler: &Handler) -> Option<Problem> {
+        if !definition.global && self.used.contains(&definition.name) {
+            return None;
+        }
+        let first = self.top_level(handler.0);
+        let Some(number) = first.filter(|_| first == definition.function) else {
+            return Some(Problem::HandlerPlace { wanted: signature(handler) });
+        };
+        let fits = accepts(&self.functions[number], handler);
+        (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
+    }
+
+    /// A function that nobody calls is a mistake if it looks like a handler that is missing. A call
+    /// in a comment counts, because readers take out lines to see what they are for.
+    fn wrong_name(&self, found: &Definition, handlers: &[Handler], text: &str) -> Option<Problem> {
+        let (name, function) = (&found.name, &self.functions[found.function?]);
+        let mut comments = text.lines().filter_map(|line| Some(line.split_once('#')?.1));
+        if self.used.contains(name) || comments.any(|one| one.contains(&format!("{name}("))) {
+            return None;
+        }
+        let mut missing = handlers.iter().filter(|(name, _)| !self.defines(name));
+        if let Some(nearest) = nearest(name, missing.clone().map(|(name, _)| *name)) {
+            return Some(Problem::SimilarHandler { name: name.to_string(), nearest });
+        }
+        let first = &*function.parameters.first()?.name;
+        let looks_like = |one: &Handler| accepts(function, one) && one.1.first() == Some(&first);
+        missing.any(looks_like).then(|| Problem::UnknownHandler {
+            name: name.to_string(),
+            known: handlers.iter().map(signature).collect::<Vec<_>>().join(", "),
+        })
+    }
+}

@@ -1,0 +1,119 @@
+//! Mistakes in programs end with an error that names the line, and correct programs that look
+//! similar run. tests/web/program-mistakes.test.js expects the same errors from WebAssembly.
+
+#[path = "support/program.rs"]
+mod program;
+
+use bivouac::Run;
+use program::{read, scenario};
+use serde_json::{Value, json};
+
+/// What a program prints, or the line and the problem of its error.
+fn printed(text: &str) -> Result<Vec<String>, Value> {
+    let run = Run::begin(text).map_err(|errors| json!(errors[0].allowed))?;
+    let output = run.finish().report().output.expect("a program");
+    match output.fault {
+        Some(fault) => Err(json!(fault.error.allowed)),
+        None => Ok(output.printed.into_iter().map(|line| line.text).collect()),
+    }
+}
+
+#[test]
+fn each_mistake_is_named_with_its_line() {
+    let cases = read("tests/program/mistakes.json");
+    for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
+        let [program, settings] = ["program", "settings"].map(|key| case[key].as_str().expect(key));
+        let error = printed(&scenario(program, settings)).expect_err(program);
+        for (key, wanted) in case["problem"].as_object().expect("a problem") {
+            assert_eq!(error["problem"][key], *wanted, "{program}");
+        }
+        assert_eq!(error["line"], case["line"], "{program}");
+    }
+}
+
+#[test]
+fn correct_programs_that_look_like_mistakes_run() {
+    for program in [
+        "def take(me, x): pass\ndef start(me):\n pass  #~ take(me, 1)",
+        "def restart(me): pass\ndef wake(me, name, more=1): restart(me)",
+        "def majority(votes): pass",
+        "def start(me):\n start = wake = 1\n send = me.send\n if send: send(0, 'a')",
+        "def start(me):\n me.left = me.neighbours.copy()\n me.left.pop()",
+    ] {
+        assert_eq!(printed(&scenario(program, "n=4")), Ok(Vec::new()), "{program}");
+    }
+}
+
+#[test]
+fn a_file_may_have_a_byte_order_mark_tabs_and_any_line_ends() {
+    for end in ["\n", "\r\n", "\r"] {
+        let program =
+            "\u{feff}def start(me):\n\tif 1:\n\t\tprint('''a\n\\x62''')\n".replace('\n', end);
+        assert_eq!(printed(&scenario(&program, "n=1")).expect(end), ["a\nb"]);
+    }
+}
+
+#[test]
+fn output_that_is_cut_off_says_so() {
+    let lines = printed(&scenario("for i in range(2000): print(i)", "n=1")).expect("no error");
+    assert_eq!(lines[999..], ["999", "…"]);
+}
+
+/// These messages have 240 MB together, but only one exists at a time.
+#[test]
+fn a_message_that_was_read_gives_its_memory_back() {
+    let program = "\
+def start(me): me.send(0, left=4000, text='a' * 60000)
+def receive(me, message):
+    if message.left: me.send(0, left=message.left - 1, text=message.text)
+";
+    assert_eq!(printed(&scenario(program, "n=1")), Ok(Vec::new()));
+}
+
+/// The vote about one payment needs 47 MB.
+#[test]
+fn the_votes_after_gossip_share_one_budget() {
+    let run = |payments: u32| {
+        let program = "def start(me):\n x = 'a' * 42000\n print(x, x, x, x, x)";
+        let settings = format!("n=7&t=1&adv=honest&produce_count={payments}&then=program");
+        printed(&scenario(program, &settings).replace("alg=program", "alg=gossip"))
+    };
+    assert_eq!(run(1).map(|lines| lines.len()), Ok(7));
+    assert_eq!(
+        run(6).err().map(|error| error["problem"]["type"].clone()),
+        Some(json!("run_memory"))
+    );
+}
+
+#[test]
+fn the_programs_of_the_library_run_with_fifty_peers() {
+    let library = read("www/programs/library.json");
+    for entry in serde_json::from_str::<Vec<Value>>(&library).expect("a list") {
+        let file = entry["file"].as_str().expect("a name");
+        let program = read(&format!("www/programs/{file}.py"));
+        assert_eq!(printed(&scenario(&program, "n=50&t=3&adv=crash")), Ok(Vec::new()), "{file}");
+    }
+}
+
+/// Ongaro and Ousterhout, figure 8: in (c) the leader of term 4 has copied an entry of term 2 to
+/// three of five servers, and must not commit it. In (e) they also have its own entry.
+#[test]
+fn raft_commits_an_older_entry_only_with_one_of_the_leaders_term() {
+    let raft = read("www/programs/raft.py").replace("def start(", "def begin(");
+    let start = "
+def start(me):
+    begin(me)
+    if me.id == 0:
+        me.term, me.log, me.committed = 4, [(1, 'a'), (2, 'a'), (4, 'a')], 1
+        for me.kept in [3, 2, 2, 1, 1], [3, 3, 3, 1, 1]:
+            commit_majority(me)
+            print(me.committed)
+";
+    assert_eq!(printed(&scenario(&(raft + start), "n=5")).expect("no error"), ["1", "3"]);
+}
+
+#[test]
+fn a_single_raft_server_is_a_majority() {
+    let text = scenario(&read("www/programs/raft.py"), "n=1&inputs=b");
+    assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b")]);
+}
