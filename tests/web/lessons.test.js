@@ -118,6 +118,31 @@ test('mistakes in a lesson are reported with their lines', () => {
   assert.deepEqual(wrongLines(':::a\n'.repeat(3)), [1, 2, 3]);
 });
 
+const BEGIN = '# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=4"}\n\n';
+
+/** Each has a text, and the start of the error. @type {Record<string, [string, RegExp]>} */
+const SLOW = {
+  'empty lines in a deep list': [`${'- '.repeat(2400)}a${'\n'.repeat(27_000)}b`, /^1: .* lines/],
+  'a deep list': [`${'1. '.repeat(90)}a`, /^7: .* too deeply/],
+  'a list that is deep by its indentation':
+    [Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'), /^10: /],
+  'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4500 list items/],
+  'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1901 lines/],
+  'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1800 of/],
+  'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2400 of/],
+  'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2800 of/],
+  'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1200 of/],
+  'parts with ends that are too short': ['::::notes\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
+  'parts with names that are not ASCII': [':::é\n\n'.repeat(200), /^7: .* not closed/],
+  'a part in a list': ['- :::notes\n  Secret', /^7: .* inside a list/],
+};
+
+for (const [name, [text, message]] of Object.entries(SLOW)) {
+  test(`a lesson is refused before it is parsed if it has ${name}`, () => {
+    assert.throws(() => parseLesson(BEGIN + text), { message });
+  });
+}
+
 test('a refused run and an unreachable goal are reported with their lines', async () => {
   const lesson = parseLesson(`# T
 
@@ -159,8 +184,7 @@ What?
 
 test('markup, links and pictures in a lesson stay plain text', () => {
   const text = '<img src=x onerror=alert(1)> [a](https://example.org) ![b](https://example.org/c)';
-  const begin = '# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=4"}\n\n';
-  const { steps: [step] } = parseLesson(begin + text);
+  const { steps: [step] } = parseLesson(BEGIN + text);
   assert.equal(toString(step.text), text);
   const [paragraph] = step.text;
   assert.ok(paragraph.type === 'paragraph');

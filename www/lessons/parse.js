@@ -6,6 +6,7 @@ import { directiveFromMarkdown } from 'mdast-util-directive';
 import { directive } from 'micromark-extension-directive';
 import { toString } from 'mdast-util-to-string';
 import { strings } from '../language/strings.js';
+import { readSource } from './source.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
@@ -77,41 +78,19 @@ export class LessonError extends Error {
 
 const words = strings.teaching.problems;
 
-/** The browser would need too long for a longer text. */
-export const LESSON_MAX = 32 * 1024;
-const LINE_MAX = 5000;
 const STEPS_MAX = 99;
 
 /** Links, pictures, quotes and HTML stay plain text. */
 const PLAIN = { disable: { null: ['autolink', 'blockQuote', 'codeIndented', 'definition',
   'htmlFlow', 'htmlText', 'labelEnd', 'labelStartImage', 'labelStartLink', 'setextUnderline'] } };
 
-/** Finds texts that would make the parser slow, and mistakes that it would describe badly.
- * @param {string} text @returns {Problem[]} */
-function problemsBefore(text) {
-  if (text.length > LESSON_MAX) return [{ line: 1, problem: words.long(text.length, LESSON_MAX) }];
-  /** @type {Problem[]} */
-  const problems = [];
-  let open = 0;
-  text.split('\n').forEach((content, place) => {
-    const line = place + 1;
-    if (content.length > LINE_MAX) problems.push({ line, problem: words.longLine(LINE_MAX) });
-    const [, name] = /^\s*:{3,}\s*(\w*)/.exec(content) ?? [];
-    if (name && open) problems.push({ line: open, problem: words.notClosed });
-    if (name !== undefined) open = name ? line : 0;
-  });
-  return open ? [...problems, { line: open, problem: words.notClosed }] : problems;
-}
-
 /** @param {string} text @returns {Lesson} @throws {LessonError} */
 export function parseLesson(text) {
-  const before = problemsBefore(text);
-  if (before.length > 0) throw new LessonError(before);
-  const tree = fromMarkdown(text, {
+  const { markdown, scenarios, problems } = readSource(text);
+  if (problems.length > 0) throw new LessonError(problems);
+  const tree = fromMarkdown(markdown, {
     extensions: [directive(), PLAIN], mdastExtensions: [directiveFromMarkdown()],
   });
-  /** @type {Problem[]} */
-  const problems = [];
   const note = (/** @type {Placed} */ node, /** @type {string} */ problem) =>
     problems.push({ line: lineOf(node), problem });
   /** @type {Lesson} */
@@ -121,13 +100,15 @@ export function parseLesson(text) {
     if (node.type === 'heading' && node.depth === 1) lesson.title = toString(node);
     else if (node.type === 'heading') lesson.steps.push(emptyStep(node, step));
     else if (step) addToStep(step, node, note);
+    else if (node.type.endsWith('Directive')) note(node, words.outsideStep);
     else lesson.hook = toString(node);
   }
   if (!lesson.title) note(tree, words.noTitle);
   if (lesson.steps.length === 0) note(tree, words.noSteps);
   if (lesson.steps.length > STEPS_MAX) note(tree, words.manySteps(STEPS_MAX));
-  for (const { scenario, line } of lesson.steps) {
-    if (!scenario) problems.push({ line, problem: words.noRun });
+  for (const step of lesson.steps) {
+    step.scenario = scenarios.get(step.runLine) ?? step.scenario;
+    if (!step.scenario) problems.push({ line: step.line, problem: words.noRun });
   }
   if (problems.length > 0) throw new LessonError(problems);
   return lesson;

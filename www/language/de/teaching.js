@@ -184,10 +184,24 @@ Antworten.
     /** @param {number} got @param {number} most */
     long: (got, most) =>
       `Der Text hat ${got} Zeichen. Eine Lektion darf höchstens ${most} haben.`,
-    longLine: (/** @type {number} */ most) =>
-      `Diese Zeile ist zu lang. Eine Zeile darf höchstens ${most} Zeichen haben.`,
-    notClosed: 'Dieser Teil ist nicht abgeschlossen. Schreibe ::: in eine eigene Zeile, wo er '
-      + 'endet.',
+    units: { characters: 'Zeichen', lines: 'Zeilen', items: 'Listenpunkte',
+      markup: 'der Zeichen * _ ` [ {' },
+    tooMany: {
+      /** @param {number} got @param {string} unit @param {number} most */
+      text: (got, unit, most) =>
+        `Der Text hat ${got} ${unit}. Erlaubt sind höchstens ${most}. Lange Läufe zählen nicht.`,
+      /** @param {number} got @param {string} unit @param {number} most */
+      paragraph: (got, unit, most) => `Dieser Absatz hat ${got} ${unit}. Erlaubt sind höchstens `
+        + `${most}. Teile ihn mit einer Leerzeile.`,
+    },
+    /** @param {number} got @param {number} most */
+    deepList: (got, most) => 'Diese Liste ist zu tief verschachtelt. Ihr Aufzählungszeichen steht '
+      + `in Spalte ${got}. Erlaubt ist höchstens Spalte ${most}.`,
+    notClosed: (/** @type {string} */ fence) =>
+      `Dieser Teil ist nicht abgeschlossen. Schreibe ${fence} in eine eigene Zeile, wo er endet.`,
+    indented: 'Schreibe ::: an den Anfang der Zeile. Ein Teil kann nicht in einer Liste stehen.',
+    outsideStep: 'Dieser Teil gehört zu keinem Schritt. Setze ihn unter eine Zeile wie: '
+      + '## Erster Schritt',
     noTitle: 'Die Lektion hat keinen Titel. Beginne den Text mit einer Zeile wie: # Meine Lektion',
     noSteps: 'Die Lektion hat keinen Schritt. Ein Schritt beginnt mit einer Zeile wie: '
       + '## Erster Schritt',

@@ -172,9 +172,23 @@ A traitor who happens to tell the truth looks like a loyal general. Then several
   problems: {
     /** @param {number} got @param {number} most */
     long: (got, most) => `The text has ${got} characters. A lesson may have at most ${most}.`,
-    longLine: (/** @type {number} */ most) =>
-      `This line is too long. A line may have at most ${most} characters.`,
-    notClosed: 'This part is not closed. Write ::: on a line of its own where it ends.',
+    units: { characters: 'characters', lines: 'lines', items: 'list items',
+      markup: 'of the characters * _ ` [ {' },
+    tooMany: {
+      /** @param {number} got @param {string} unit @param {number} most */
+      text: (got, unit, most) =>
+        `The text has ${got} ${unit}. It may have at most ${most}. Long runs do not count.`,
+      /** @param {number} got @param {string} unit @param {number} most */
+      paragraph: (got, unit, most) => `This paragraph has ${got} ${unit}. It may have at most `
+        + `${most}. Divide it with an empty line.`,
+    },
+    /** @param {number} got @param {number} most */
+    deepList: (got, most) => `This list is nested too deeply. Its marker is in column ${got}. The `
+      + `last allowed column is ${most}.`,
+    notClosed: (/** @type {string} */ fence) =>
+      `This part is not closed. Write ${fence} on a line of its own where it ends.`,
+    indented: 'Write ::: at the start of the line. A part cannot be inside a list.',
+    outsideStep: 'This part is in no step. Move it below a line such as: ## First step',
     noTitle: 'The lesson has no title. Begin the text with a line such as: # My lesson',
     noSteps: 'The lesson has no step. A step begins with a line such as: ## First step',
     manySteps: (/** @type {number} */ most) => `A lesson may have at most ${most} steps.`,
