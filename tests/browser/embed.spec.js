@@ -65,6 +65,7 @@ test('every example shows its run', async ({ page }) => {
 test('the code that the guides tell people to put into a page works', async ({ page }) => {
   const pages = snippets('html');
   expect(pages).toHaveLength(4);
+  await page.setViewportSize({ width: 360, height: 740 });
   for (const html of pages) {
     await page.route('**/guide.html', (route) => route.fulfill({ contentType: 'text/html',
       body: `<!doctype html>${html.replaceAll('https://HOST/', './')}` }));
@@ -74,6 +75,8 @@ test('the code that the guides tell people to put into a page works', async ({ p
     for (let at = 0; at < await frames.count(); at += 1) {
       await expect(frames.nth(at).contentFrame().locator('.stage-canvas')).toBeVisible();
     }
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), html)
+      .toBeLessThanOrEqual(360);
   }
   const [script] = snippets('js');
   const finished = page.waitForEvent('console');

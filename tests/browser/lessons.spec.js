@@ -123,3 +123,31 @@ test('a reader adds the missing line, and then no run breaks the program', async
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('A peer passes the order on');
 });
+
+/** What is wrong with the areas of the run and the text. This runs in the page. */
+function layoutProblems() {
+  const [run, text] = [document.querySelector('#stage canvas') ?? document.querySelector('#panel'),
+    document.querySelector('#lesson')].map((el) => el?.getBoundingClientRect() ?? new DOMRect());
+  const { scrollWidth, scrollHeight, dataset } = document.documentElement;
+  return Object.entries({
+    overlap: run.right > text.left + 1 && run.bottom > text.top + 1,
+    small: Math.min(run.height, run.width, text.height, text.width) < 120,
+    wide: scrollWidth > innerWidth,
+    high: dataset.resize !== 'auto' && scrollHeight > innerHeight,
+  }).filter(([, isWrong]) => isWrong).map(([name]) => name);
+}
+
+test('in a frame of any size, the run and the text of a lesson do not overlap', async ({
+  page }) => {
+  for (const controls of ['basic', 'full', 'basic&view=log', 'basic&resize=auto', 'none']) {
+    await page.goto(`./embed.html?controls=${controls}#lesson=three-generals`);
+    await page.locator('[data-answer=a]').waitFor();
+    for (const [width, height] of [[720, 600], [320, 480], [374, 600], [640, 300], [1280, 600]]) {
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => page.evaluate(layoutProblems), `${controls}, ${width} px`)
+        .toEqual([]);
+    }
+  }
+  await page.locator('[data-answer=a]').click();
+  await expect(page.locator('[data-action=lesson-play]')).toBeVisible();
+});

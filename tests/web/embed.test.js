@@ -156,6 +156,7 @@ test('the embed code has the chosen options, and escapes every text', () => {
   const iframe = snippet(chosen, 'https://example.org/a/', text, '"><script>');
   assert.match(String(iframe), /embed\.html\?controls=basic&amp;theme=dark&amp;seedlock=on#v=1/);
   assert.doesNotMatch(String(iframe), /<script>/);
+  assert.match(String(iframe), /style="max-width: 100%"/);
   const element = snippet({ ...chosen, form: 'element' }, 'https://example.org/a/', text, 'Four');
   assert.match(String(element), /<script src="https:\/\/example\.org\/a\/v1\/embed\.js">/);
   assert.match(String(element), /scenario="v=1&amp;alg=om&amp;n=4"/);

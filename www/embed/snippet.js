@@ -39,7 +39,7 @@ function asIframe(settings, home, text, title) {
   const address = frameAddress(settings, home, text);
   return address && `<iframe src="${escaped(address)}"
   title="${escaped(title)}" width="${settings.width}" height="${settings.height}" loading="lazy"
-  sandbox="${SANDBOX}" allow="fullscreen; clipboard-write"></iframe>`;
+  sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`;
 }
 
 /** @param {EmbedSettings} settings @param {string} home @param {string} text
