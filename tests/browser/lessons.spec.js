@@ -2,6 +2,8 @@
 // the guess, nothing shows the answer.
 
 import { expect, test } from '@playwright/test';
+import { pack } from '../../www/address/packed-text.js';
+import { lessonText, question } from '../web/homework.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -150,4 +152,16 @@ test('in a frame of any size, the run and the text of a lesson do not overlap', 
   }
   await page.locator('[data-answer=a]').click();
   await expect(page.locator('[data-action=lesson-play]')).toBeVisible();
+});
+
+test('a frame that cannot store keeps the answers when its language changes', async ({ page }) => {
+  await page.goto('./examples/element.html');
+  const element = page.locator('bivouac-scene').first();
+  const frame = element.frameLocator('iframe');
+  await element.evaluate((/** @type {any} */ scene, address) => scene.load(address),
+    `lesson-text=${pack(lessonText(question(), '::homework'))}.1`);
+  await frame.locator('[data-answer=a]').click();
+  await expect(frame.locator('.homework')).toContainText('1 of 1');
+  await element.evaluate((/** @type {any} */ scene) => scene.setLang('de'));
+  await expect(frame.locator('.homework')).toContainText('1 von 1');
 });

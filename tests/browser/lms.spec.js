@@ -7,42 +7,15 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { pack } from '../../www/address/packed-text.js';
+import { goal, lessonText, prose, question, SEND } from '../web/homework.js';
 import { notebookDigest } from './embeds.js';
 import { onPlatform } from './platform.js';
 
 const files = unzipSync(readFileSync(new URL('../../dist/bivouac-scorm.zip', import.meta.url)));
 
-/** A question and a goal. */
-const LESSON = `# Lesson
-
-## Question
-
-::run{scenario="v=1&alg=om&n=3&t=1&messengers=each"}
-
-:::question{ask="decision of 1"}
-What will General 1 do?
-
-- \`a\` Attack
-
-  No.
-
-- \`r\` Retreat
-
-  Yes.
-:::
-
-## Goal
-
-:::goal{want="unbreakable" solution="n=4"}
-Add generals.
-
-- \`n=3..5\` Generals
-
----
-
-Enough.
-:::
-`;
+/** The file of a package that names its lesson. @param {string[]} steps */
+const scenarioFile = (...steps) =>
+  `globalThis.BIVOUAC_SCENARIO = 'lesson-text=${pack(lessonText(...steps))}.1';`;
 
 test('the manifest names exactly the files of the package', () => {
   const manifest = strFromU8(files['imsmanifest.xml']);
@@ -75,7 +48,7 @@ test('a run that was watched to its end is completed, and continues where it was
       }
     });
     await expect.poll(async () => (await told()).data['cmi.core.lesson_status']).toBe('completed');
-    await expect.poll(async () => (await told()).data['cmi.suspend_data']).toMatch(/&at=93383$/);
+    await expect.poll(async () => (await told()).data['cmi.suspend_data']).toMatch(/93383/);
 
     await start();
     const slider = scene.getByRole('slider', { name: 'Time' });
@@ -87,20 +60,61 @@ test('a run that was watched to its end is completed, and continues where it was
   });
 });
 
-test('a lesson is completed once its goal is reached, also over two visits', async ({ page }) => {
-  const scenario = strToU8(`globalThis.BIVOUAC_SCENARIO = 'lesson-text=${await pack(LESSON)}.1';`);
+test('a lesson is completed over several visits, and the first click counts', async ({ page }) => {
+  const scenario = strToU8(scenarioFile(question(), goal()));
   await onPlatform(page, { ...files, 'scenario.js': scenario }, async ({ start, told, scene }) => {
+    // This key shows no solution here.
+    await scene.locator('[data-answer=a]').press('PageDown');
     await scene.locator('[data-answer=a]').click();
-    await scene.locator('[data-action=to-end]').click();
-    await expect.poll(async () => (await told()).data['cmi.interactions.0.result']).toBe('wrong');
+    await expect.poll(async () => (await told()).data['cmi.suspend_data']).toContain('"a"');
+
+    await start();
+    await expect(scene.locator('[data-figure=earlier]')).toContainText('Attack');
+    await scene.locator('[data-answer=r]').click();
     await scene.locator('[data-action=lesson-next]').click();
-    await expect(scene.locator('#lesson output')).toHaveText('3');
+    await expect.poll(async () => (await told()).data['cmi.suspend_data']).toContain('"step":1');
     expect((await told()).data['cmi.core.lesson_status']).toBe('incomplete');
 
     await start();
+    await expect(scene.locator('#lesson output')).toHaveText('3');
     await scene.locator('[data-step=n-more]').click();
-    await scene.locator('[data-action=to-end]').click();
-    await expect.poll(async () => (await told()).data['cmi.core.lesson_status']).toBe('completed');
-    expect((await told()).data['cmi.core.score.raw']).toBe('50');
+    await expect.poll(async () => (await told()).data).toMatchObject({
+      'cmi.core.lesson_status': 'completed', 'cmi.core.score.raw': '50',
+      'cmi.interactions.0.result': 'wrong', 'cmi.interactions.1.result': 'correct',
+      'cmi.interactions._count': '2' });
+  });
+});
+
+test('a lesson keeps its results when it is resumed, also with a new step', async ({ page }) => {
+  const steps = [question(), goal(), SEND];
+  const scenario = strToU8(scenarioFile(...steps));
+  await onPlatform(page, { ...files, 'scenario.js': scenario }, async ({ start, told, scene }) => {
+    for (const solution of ['[data-answer=r]', '[data-step=n-more]']) {
+      await scene.locator(solution).click();
+      await scene.locator('[data-action=to-end]').click();
+      await scene.locator('.primary[data-action=lesson-next]').click();
+    }
+    await expect.poll(async () => (await told()).data['cmi.suspend_data']).toContain('"step":2');
+    await start();
+    await expect(scene.locator('.homework')).toContainText('2 of 2 tasks');
+    await expect(scene.locator('[data-action=lesson-start-again]')).toHaveCount(0);
+
+    await start({ 'scenario.js': strToU8(scenarioFile(prose(), ...steps)) });
+    await scene.locator('[data-action=lesson-next]').click();
+    await expect(scene.locator('.homework')).toContainText('2 of 2 tasks');
+    await expect.poll(async () => (await told()).data['cmi.suspend_data']).toContain('"step":3');
+    expect((await told()).data['cmi.core.score.raw']).toBe('100');
+
+    // These results are longer than what a platform stores.
+    await page.frameLocator('iframe').locator('bivouac-scene').evaluate((element) => {
+      const tasks = Array.from({ length: 99 }, (_, step) => ({ id: `task-${step}`, step }));
+      const results = tasks.map(({ id, step }) =>
+        ({ task: id, given: 'x'.repeat(step), right: step < 33 }));
+      element.dispatchEvent(
+        new CustomEvent('bivouac-lesson', { detail: { step: 0, tasks, results } }));
+    });
+    const { calls } = await told();
+    expect(calls).toContain('cmi.core.score.raw = 33');
+    await expect(page.frameLocator('iframe').locator('#told')).toBeEmpty();
   });
 });

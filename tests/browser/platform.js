@@ -11,24 +11,27 @@ const DIST = new URL('../../dist/', import.meta.url).pathname;
 
 /** Starts the package on the imitated platform.
  * @param {Page} page @param {Record<string, Uint8Array>} content
- * @param {(platform: { start: () => Promise<void>, told: () => Promise<Platform>, scene:
- * FrameLocator }) => Promise<void>} act */
+ * @param {(platform: { start: (changed?: Record<string, Uint8Array>) => Promise<void>,
+ *   told: () => Promise<Platform>, scene: FrameLocator }) => Promise<void>} act */
 export async function onPlatform(page, content, act) {
   const folder = mkdtempSync(join(DIST, 'examples/lms-'));
   const name = folder.split('/').at(-1);
-  for (const [path, bytes] of Object.entries(content)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), bytes);
+  /** @param {Record<string, Uint8Array>} [changed] files that were uploaded before this visit */
+  async function start(changed = {}) {
+    for (const [path, bytes] of Object.entries(changed)) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), bytes);
+    }
+    await page.evaluate((address) => Reflect.get(window, 'launch')(address),
+      `../examples/${name}/index.html`);
   }
   try {
     await page.goto('./hosts/platform.html');
-    const start = () => page.evaluate((address) => Reflect.get(window, 'launch')(address),
-      `../examples/${name}/index.html`);
     const told = () => page.evaluate(() => {
       const { data, calls } = Reflect.get(window, 'platform');
       return { data, calls };
     });
-    await start();
+    await start(content);
     await act({ start, told, scene: page.frameLocator('iframe').frameLocator('iframe') });
   } finally {
     rmSync(folder, { recursive: true });

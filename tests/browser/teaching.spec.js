@@ -2,9 +2,10 @@
 // lesson as a link, shows it with a clicker, also on a slide, and puts it on a learning platform.
 
 import { expect, test } from '@playwright/test';
-import { unzipSync } from 'fflate';
+import { strFromU8, unzipSync } from 'fflate';
 import { unpack } from '../../www/address/packed-text.js';
 import { lessonIn } from '../../www/lessons/address.js';
+import { withoutNotes } from '../../www/lessons/source.js';
 import { saved, watchSaves } from './downloads.js';
 import { onPlatform } from './platform.js';
 
@@ -19,7 +20,7 @@ const LAST = `Step ${STEPS} of ${STEPS}`;
 async function linkOfText(page) {
   const packed = () => lessonIn(new URL(page.url()).hash.slice(1))?.packed ?? '';
   const text = await page.locator('.lesson-editor > textarea').inputValue();
-  await expect.poll(() => unpack(packed(), Infinity)).toBe(text);
+  await expect.poll(() => unpack(packed(), Infinity)).toBe(withoutNotes(text));
   return `#lesson-text=${packed()}.1`;
 }
 
@@ -131,6 +132,8 @@ async function present(page, lesson) {
 test('a lecture is written, shown with a clicker, put on a slide and marked', async ({ page }) => {
   await watchSaves(page);
   const { address, files } = await writeLecture(page);
+  expect(await unpack(address.split(/[=.]/)[1], Infinity)).not.toContain('Only you see this');
+  expect(strFromU8(files['scenario.js'])).toContain(address.slice(1));
   await page.goto('about:blank');
   await page.goto(`./${address}`);
   await present(page, page.locator('#lesson'));

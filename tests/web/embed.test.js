@@ -25,7 +25,7 @@ test('missing options have their defaults, and unknown ones are ignored', () => 
   assert.deepEqual(problems, []);
   assert.deepEqual(look, { controls: 'full', mode: 'explore', view: 'stage', theme: 'auto',
     dir: 'auto', autoplay: 'off', speed: 1, narration: 'on', slide: 'play', links: 'on',
-    seedlock: 'off', resize: 'off', 'min-height': 240, 'max-height': 2000 });
+    graded: 'off', seedlock: 'off', resize: 'off', 'min-height': 240, 'max-height': 2000 });
 });
 
 test('valid options are used', () => {

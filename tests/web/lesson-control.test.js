@@ -24,12 +24,13 @@ function openLesson(schedule = () => {}) {
   const opened = [];
   const lesson = parseLesson(readFileSync(TEXT, 'utf8'));
   const go = (/** @type {number} */ step) => store.dispatch({ type: 'lesson',
-    change: { name: 'a', step, phase: 'asking', guess: null, answer: null, problems: [] } });
+    change: { name: 'a', step, phase: 'asking', guess: null, answer: null, problems: [],
+      settings: {} } });
   const control = createControl(store, {
     commands: /** @type {any} */ ({ ask: () => answered,
       openRun: async (/** @type {string} */ text) => opened.push(text) > 0 }),
     progress: createProgress(createDocuments(null)),
-    opener: /** @type {any} */ ({ lesson: () => lesson, go,
+    opener: /** @type {any} */ ({ lesson: () => lesson, go, markPending() {},
       solution: () => answered.then(() => ({ n: '4' })) }),
     names: ['a'], firstRun: '',
   });
@@ -65,23 +66,15 @@ test('a run that arrives after the reader’s answer is still played', async () 
   assert.deepEqual(opened, [scenario]);
 });
 
-test('a goal is reached when the run that shows it has ended', async () => {
+test('the step of a goal is done when the run that shows it has ended', async () => {
   const { store, control, go, reply } = openLesson((notify) => notify());
   go(2);
   store.dispatch({ type: 'ready', ticks: 9, n: 4, bad: [3], at: 0 });
   reply({ answer: 'yes', scenario: 'v=1&alg=om&n=4' });
   await control.change({ n: '4' });
   assert.equal(store.state().lesson?.phase, 'playing');
-  assert.deepEqual(store.state().lesson?.results, {});
   store.dispatch({ type: 'seek', t: 9 });
   assert.equal(store.state().lesson?.phase, 'done');
-  const own = { 2: { given: 'n=4', right: true } };
-  assert.deepEqual(store.state().lesson?.results, own);
-  // A step that the page only presents has no result.
-  await control.change({ n: '5' }, true);
-  store.dispatch({ type: 'seek', t: 0 });
-  store.dispatch({ type: 'seek', t: 9 });
-  assert.deepEqual([store.state().lesson?.phase, store.state().lesson?.results], ['done', own]);
 });
 
 test('a late solution changes nothing after the lesson was closed', async () => {

@@ -19,6 +19,7 @@ import { LessonError, parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { lessonPackage } from '../../www/lessons/scorm.js';
+import { lessonId, tasksOf } from '../../www/lessons/tasks.js';
 import { LANGUAGES } from '../../www/language/preference.js';
 import { ask as askCore, parse } from './core.js';
 import { createStorage, tabWith } from './storage.js';
@@ -194,7 +195,7 @@ test('markup, links and pictures in a lesson stay plain text', () => {
 /** A step that is done. @param {string} name @param {number} step @returns {LessonState} */
 const lessonAt = (name, step) =>
   ({ name, packed: '', problems: [], editing: false, step, phase: 'done', guess: null, answer: null,
-    tasks: [], results: {}, settings: {}, isGiven: false, problem: '' });
+    tasks: [], results: {}, settings: {}, problem: '' });
 
 test('before the reader has guessed, the page shows no more of the run', () => {
   const asking = reduce({ ...START, phase: 'ready', ticks: 9 },
@@ -257,21 +258,22 @@ test('progress is kept for the next visit if the browser can store it', () => {
 test('the core checks homework by running it, so a code cannot claim a missed goal', async () => {
   const lesson = lessonOf('en', 'three-generals.md');
   /** @param {string} who @param {string[]} given */
-  const code = (who, given) => homeworkCode({ name: 'text-1a2b', who,
-    results: Object.fromEntries(given.map((one, step) => [step, { given: one, right: true }])) });
+  const code = (who, given) => homeworkCode({ name: lessonId(lesson), who,
+    results: Object.fromEntries(given.map((one, step) =>
+      [tasksOf(lesson)[step].id, { given: one, right: true }])) });
   const good = code('Ana Öz', ['r', 'yes', 'n=5', '7', 'n=8']);
   const text = [`Dear all, ${good}!`, code('Ben', ['a', 'yes', 'n=3']),
     code('Cy', ['r', 'yes', 'n=99']), good.replace('homework.W', 'homework.X')].join('\n');
-  assert.deepEqual(await readHomework(text, 'text-1a2b', lesson, core), [
+  assert.deepEqual(await readHomework(text, lesson, core), [
     { who: 'Ana Öz', problem: null, marks: ['right', 'right', 'right', 'right', 'right'] },
     { who: 'Ben', problem: null, marks: ['wrong', 'right', 'wrong', 'missing', 'missing'] },
     { who: 'Cy', problem: null, marks: ['right', 'right', 'wrong', 'missing', 'missing'] },
     { who: '', problem: 'damaged', marks: [] },
   ]);
   const broken = `${good.slice(0, 60)}\n> ${good.slice(60)} ${good.slice(0, -8)}`;
-  assert.deepEqual((await readHomework(broken, 'text-1a2b', lesson, core)).map(({ problem }) =>
+  assert.deepEqual((await readHomework(broken, lesson, core)).map(({ problem }) =>
     problem), [null, 'damaged']);
-  assert.equal((await readHomework(good, 'text-ffff', lesson, core))[0].problem, 'other');
+  assert.equal((await readHomework(good, lessonOf('en', 'chance.md'), core))[0].problem, 'other');
 });
 
 

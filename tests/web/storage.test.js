@@ -12,13 +12,11 @@ const NO = { given: 'no', right: false };
 
 /** @param {Storage} storage */
 const progressIn = (storage) => createProgress(createDocuments(tabWith(storage)));
-/** @param {object} results @returns {any} */
-const homework = (results) => ({ name: 'homework', packed: '', step: 0, phase: 'done', results });
 
 test('closing a lesson in an older tab keeps the answers of another tab', () => {
   const storage = createStorage();
   const older = progressIn(storage);
-  progressIn(storage).save(homework({ 0: YES }), 3);
+  progressIn(storage).record('homework', '0', YES);
   older.leave();
   assert.deepEqual(progressIn(storage).of('homework').results, { 0: YES });
 });
@@ -26,8 +24,10 @@ test('closing a lesson in an older tab keeps the answers of another tab', () => 
 test('two tabs in one lesson add up their answers, and the first answer to a task stays', () => {
   const storage = createStorage();
   const [one, other] = [progressIn(storage), progressIn(storage)];
-  one.save(homework({ 0: NO, 1: YES }), 3);
-  other.save(homework({ 0: YES, 2: YES }), 3);
+  one.record('homework', '0', NO);
+  one.record('homework', '1', YES);
+  other.record('homework', '0', YES);
+  other.record('homework', '2', YES);
   assert.deepEqual(progressIn(storage).of('homework').results, { 0: NO, 1: YES, 2: YES });
   other.forget('homework');
   assert.deepEqual(one.of('homework').results, {});

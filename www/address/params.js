@@ -34,12 +34,9 @@ export function withParams(text, changes) {
   return kept.join('&');
 }
 
-/**
- * Whether two texts describe the same run. Order, labels and playhead do not matter.
- * @param {string} one @param {string} other
- */
-export function sameRun(one, other) {
-  const core = (/** @type {string} */ text) => text.trim().split('&')
-    .filter((pair) => !/^(v|c|at|d|title|names)=/.test(pair)).sort().join('&');
-  return core(one) === core(other);
-}
+/** What determines a run. Order, labels and playhead do not matter. @param {string} text */
+export const runKey = (text) => text.trim().split('&')
+  .filter((pair) => !/^(v|c|at|d|title|names)=/.test(pair)).sort().join('&');
+
+/** @param {string} one @param {string} other */
+export const sameRun = (one, other) => runKey(one) === runKey(other);

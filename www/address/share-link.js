@@ -15,15 +15,15 @@ const PACKED_SHARE = 0.8;
 /** @param {string} pair */
 const keyOf = (pair) => pair.split('=', 1)[0] ?? '';
 
-/**
- * The same checksum as in the core: the low 16 bits of FNV-1a-32.
- * @param {string} text
- */
-export function checksum(text) {
+/** The hash FNV-1a with 32 bits. @param {string} text */
+export function fnv1a(text) {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
-  return (hash & 0xffff).toString(16).padStart(4, '0');
+  return hash >>> 0;
 }
+
+/** The same checksum as in the core. @param {string} text */
+export const checksum = (text) => (fnv1a(text) & 0xffff).toString(16).padStart(4, '0');
 
 /**
  * The run and its moment, as the fragment of a link that leaves the page. With hidden traitors it

@@ -3,7 +3,10 @@
 
 import { readLink } from '../address/link.js';
 
-/** @typedef {{ query: URLSearchParams, text: string, tooLong: boolean }} Asked */
+/** @import { Results } from '../lessons/state.js' */
+
+/** @typedef {{ query: URLSearchParams, text: string, tooLong: boolean, results?: Results }}
+ *   Asked */
 
 /** @param {Document} page @returns {string} what such an element says */
 export const metaOf = (page) =>

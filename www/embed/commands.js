@@ -13,6 +13,7 @@ import { problemOf } from './port.js';
 /** @import { Command, Outcome, Problem, Status } from '../pkg/messages.js' */
 /** @import { Run, Store } from '../app/store.js' */
 /** @import { State } from '../app/state.js' */
+/** @import { Results } from '../lessons/state.js' */
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Size } from '../draw/camp-layout.js' */
 /** @import { Answer } from './port.js' */
@@ -24,6 +25,7 @@ import { problemOf } from './port.js';
  * @property {(store: Store, size: Size) => Picture | null} picture of the stage
  * @property {(text: string, options: { at?: number }) => Promise<boolean>} load opens a scenario
  * @property {() => Promise<boolean>} reset opens the scenario again that was loaded last
+ * @property {(results: Results) => Promise<void>} restore gives them to the open lesson
  * @property {LanguageMenu} languageMenu the languages, and how to change to another
  */
 /** @typedef {Command['type']} Type */
@@ -168,6 +170,12 @@ export function commandsFor(services) {
   return {
     load: ({ scenario, at }) => opened(store, load(scenario, { at })),
     reset: () => opened(store, reset()),
+    restore: async ({ results }) => {
+      await services.restore(
+        Object.fromEntries(results.map(({ task, given, right }) => [task, { given, right }])));
+      return store.state().lesson ? done()
+        : failed(problemOf('E_PHASE', strings.teaching.noLesson));
+    },
     play: () => running(() => store.dispatch({ type: 'play', on: true })),
     pause: () => running(() => store.dispatch({ type: 'play', on: false })),
     step: ({ by = 1 }) => running(() =>

@@ -3,7 +3,7 @@
 
 import { isEvent, isHandshake, parameters } from '../pkg/messages.js';
 
-/** @import { Command, Event as FrameEvent, Problem, Status } from '../pkg/messages.js' */
+/** @import { Command, Event as FrameEvent, Problem, Result, Status } from '../pkg/messages.js' */
 
 const HEADER = { ns: 'bivouac', v: 1 };
 const SANDBOX = 'allow-scripts allow-popups allow-downloads';
@@ -148,6 +148,8 @@ export class BivouacScene extends HTMLElement {
   load(scenario, at) {
     return this.#ask('load', at === undefined ? { scenario } : { scenario, at });
   }
+  /** @param {Result[]} results as in the event `lesson` @returns {Promise<null>} */
+  restore(results) { return this.#ask('restore', { results }); }
   /** @returns {Promise<Status>} */
   play() { return this.#ask('play'); }
   /** @returns {Promise<Status>} */

@@ -35,7 +35,7 @@ function stateTeller(store, tell, setTimer) {
 
 /** @param {LessonState} lesson @param {Tell} tell */
 function tellLesson({ step, tasks, results }, tell) {
-  const all = Object.entries(results).map(([place, one]) => ({ step: Number(place), ...one }));
+  const all = tasks.flatMap(({ id }) => (results[id] ? [{ task: id, ...results[id] }] : []));
   tell({ type: 'lesson', lesson: { step, tasks: [...tasks], results: all } });
 }
 

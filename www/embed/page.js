@@ -33,6 +33,7 @@ import { readPresentation } from './parameters.js';
 /** @import { Options } from '../commands/open-run.js' */
 /** @import { Commands } from '../commands/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
+/** @import { Results } from '../lessons/state.js' */
 /** @import { Notice } from '../app/state.js' */
 /** @import { Asked } from './address.js' */
 /** @import { Tell } from './events.js' */
@@ -70,6 +71,8 @@ function sayProblems(store, look, problems) {
 /** Opens scenarios and lessons. @param {Commands} commands @param {Lessons} lessons
  * @param {Presentation} look */
 function scenarios({ openRun }, lessons, look) {
+  /** @type {Promise<unknown>} */
+  let lessonOpened = Promise.resolve();
   /** What was loaded last. @type {[string, Options]} */
   let loaded = ['', {}];
   /** @param {string} text @param {Options} options */
@@ -77,7 +80,8 @@ function scenarios({ openRun }, lessons, look) {
     loaded = [text, options];
     const lesson = lessonIn(text);
     if (lesson) {
-      await lessons.openAddress(lesson);
+      lessonOpened = lessons.openAddress(lesson);
+      await lessonOpened;
       return true;
     }
     return openRun(text, { from: 'link', ...options });
@@ -89,14 +93,17 @@ function scenarios({ openRun }, lessons, look) {
       ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) } : null;
     return load(text || (preset?.text ?? DEFAULT), { notice, defaultAt: look.from });
   }
-  return { load, open, reset: () => load(...loaded) };
+  /** @param {Results} results */
+  const restore = (results) => lessonOpened.then(() => lessons.restore(results));
+  return { load, open, restore, reset: () => load(...loaded) };
 }
 
 /** Another language reloads the frame, after it has answered the command.
  * @param {Window} scope @param {Store} store @returns {LanguageMenu} */
 const languageMenuOf = (scope, store) => ({
   all: LANGUAGES, now: scope.document.documentElement.lang,
-  change: (lang) => setTimer(() => restart(scope, { lang, text: linkText(store.state()) }), 0),
+  change: (lang) => setTimer(() => restart(scope, { lang, text: linkText(store.state()),
+    results: store.state().lesson?.results }), 0),
 });
 
 /** Accepts commands from the page around the frame, as soon as the engine has named its version.
@@ -104,7 +111,7 @@ const languageMenuOf = (scope, store) => ({
  * @returns {Tell} */
 function answerParent(store, look, plays) {
   const commands = commandsFor({ store, document, picture, reset: plays.reset,
-    load: plays.load, languageMenu: languageMenuOf(window, store) });
+    load: plays.load, restore: plays.restore, languageMenu: languageMenuOf(window, store) });
   const { tell, announce } = openPort(window, {
     origin: look.origin, slide: followSlide(store, window, look), setTimer,
     execute: async (command) => /** @type {any} */ (commands)[command.type](command),
@@ -127,7 +134,8 @@ export function open(engine, asked) {
   const home = look.links === 'on' ? homeOf(href()) : null;
   // Links out of a frame lead to this file by itself.
   const isWhole = window.parent === window && !asked.query.has('controls');
-  const hidden = isWhole ? WHOLE_PAGE : hiddenParts(controls, view, home !== null);
+  const hidden = [...(isWhole ? WHOLE_PAGE : hiddenParts(controls, view, home !== null)),
+    ...(look.graded === 'on' ? ['practice'] : [])];
   applyAppearance(document.documentElement, look);
   const { store, commands, lessons, mount } = start({
     engine, request: requestFrame,
@@ -145,6 +153,7 @@ export function open(engine, asked) {
   if (look.to !== undefined) loopSection(store, look.from ?? 0, look.to);
   if (look.resize === 'auto') followHeight(document, look, tell);
   mount(plays.open(asked));
+  if (asked.results) plays.restore(asked.results);
   if (look.autoplay === 'on' && !reducedMotion()) {
     playInView(store, (seen) => new IntersectionObserver(seen, { threshold: 0.5 }),
       place('frame-area'));

@@ -12,5 +12,5 @@ export function readRequest(scope) {
   const restarted = takeRestart(scope);
   if (!restarted) return request;
   request.query.set('lang', restarted.lang);
-  return { ...request, text: restarted.text };
+  return { ...request, text: restarted.text, results: restarted.results };
 }

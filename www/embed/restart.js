@@ -1,10 +1,12 @@
-// Reloads a frame in another language and keeps its scenario. The scenario is stored in the name of
+// Reloads a frame in another language and keeps its scenario and answers. They are in the name of
 // the window: a sandbox allows no other storage, and the browser would restore a changed address
 // when the page around the frame reloads.
 
 import { LINK_MAX } from '../address/link.js';
 
-/** @typedef {{ lang: string, text: string }} Restart */
+/** @import { Results } from '../lessons/state.js' */
+
+/** @typedef {{ lang: string, text: string, results?: Results }} Restart */
 
 const MARK = 'bivouac:';
 
@@ -20,10 +22,10 @@ export function takeRestart(scope) {
   const text = scope.name.slice(MARK.length);
   scope.name = '';
   try {
-    const { lang, text: scenario } = JSON.parse(text);
+    const { lang, text: scenario, results } = JSON.parse(text);
     const sound = typeof lang === 'string' && typeof scenario === 'string'
       && scenario.length <= LINK_MAX;
-    return sound ? { lang, text: scenario } : null;
+    return sound ? { lang, text: scenario, results } : null;
   } catch {
     return null;
   }

@@ -2,7 +2,7 @@
 // among the choices, and every goal is reached by its solution and not before.
 
 import { withoutMoment } from '../address/moment.js';
-import { paramOf } from '../address/params.js';
+import { paramOf, withParams } from '../address/params.js';
 import { errorText } from '../language/core.js';
 import { strings } from '../language/strings.js';
 import { LessonError, parseLesson } from './parse.js';
@@ -32,7 +32,9 @@ export async function problemsOfRuns({ steps }, { preview }) {
   for (const [line, scenario] of runs) {
     const { errors, valid } = await preview(withoutMoment(scenario).plain);
     for (const error of errors) problems.push({ line, problem: errorText(error) });
-    const isLarge = valid !== null && !QUICK.includes(valid.cost.band);
+    // To choose lies, each message of a traitor is a button.
+    const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
+    const isLarge = valid !== null && !(hasLies ? ['draw'] : QUICK).includes(valid.cost.band);
     if (errors.length === 0 && isLarge) problems.push({ line, problem: words.largeRun });
   }
   return problems;
@@ -50,11 +52,22 @@ export function tryLesson(text) {
   }
 }
 
+/** A share link has a checksum and may be packed, so its settings cannot be changed as text.
+ * @param {string} scenario @param {Core} core @returns {Promise<string>} the plain text */
+async function unpacked(scenario, { preview }) {
+  if ((paramOf(scenario, 'c') ?? paramOf(scenario, 'z')) === null) return scenario;
+  const { plain, moment } = withoutMoment(scenario);
+  const { valid } = await preview(plain);
+  return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });
+}
+
 /** @param {string} text @param {Core} core @returns {Promise<Reading>} */
 export async function readLesson(text, core) {
   const read = tryLesson(text);
   const problems = read.lesson ? await problemsOfRuns(read.lesson, core) : read.problems;
-  return { lesson: problems.length > 0 ? null : read.lesson, problems };
+  if (!read.lesson || problems.length > 0) return { lesson: null, problems };
+  for (const step of read.lesson.steps) step.scenario = await unpacked(step.scenario, core);
+  return read;
 }
 
 /** @param {unknown} cause an error of the core @returns {string} its message for the reader */

@@ -1,6 +1,8 @@
 // What a reader can do in a lesson: open a step, answer a question, change a setting. This opens
 // the run of each step, and asks the core for the answers.
 
+import { withoutMoment } from '../address/moment.js';
+import { hasPart } from '../app/state.js';
 import { reasonOf } from './check.js';
 import { settingsText, withSettings } from './settings.js';
 
@@ -10,7 +12,7 @@ import { settingsText, withSettings } from './settings.js';
 /** @import { Opener } from './open.js' */
 /** @import { Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
-/** @import { LessonState } from './state.js' */
+/** @import { LessonState, Result } from './state.js' */
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
 
@@ -27,22 +29,43 @@ const isShown = ({ lesson, phase, t, ticks }) => lesson?.phase === 'playing'
 /** Whether the reader went to the end of the run. @param {State} state @param {number} from */
 const hasSkipped = ({ t, ticks }, from) => t !== from && t >= ticks;
 
-/** The results with that of the current step. For a question only the first answer counts.
- * @param {LessonState} lesson @param {boolean} isGoal */
-function resultsOf({ step, guess, answer, settings, isGiven, results }, isGoal) {
-  if (isGoal && isGiven) return results;
-  if (isGoal) return { ...results, [step]: { given: settingsText(settings), right: true } };
-  if (guess === null || results[step]) return results;
-  return { ...results, [step]: { given: guess, right: guess === answer } };
+/** @param {Progress} progress @param {LessonState} lesson at the step with the task
+ * @param {Result} result */
+function record(progress, { name, tasks, step }, result) {
+  const task = tasks.find((one) => one.step === step);
+  if (task) progress.record(name, task.id, result);
+}
+
+/** @param {Store} store @param {Opener} opener @param {Progress} progress */
+function finishStep(store, opener, progress) {
+  store.dispatch({ type: 'lesson', change: { phase: 'done' } });
+  const lesson = /** @type {LessonState} */ (store.state().lesson);
+  progress.save(lesson, opener.lesson()?.steps.length ?? 0);
 }
 
 /** Shows the solution of a goal, unless the reader has left or changed the step in the meantime.
- * @param {Store} store @param {Opener} opener
- * @param {(changes: Record<string, string>, isGiven: boolean) => Promise<void>} change */
-async function solve(store, opener, change) {
-  const settings = store.state().lesson?.settings;
+ * @param {Store} store @param {Opener} opener @param {Progress} progress
+ * @param {(changes: Record<string, string>) => Promise<void>} change */
+async function solve(store, opener, progress, change) {
+  const { lesson } = store.state();
   const solution = await opener.solution();
-  if (store.state().lesson?.settings === settings) await change(solution, true);
+  if (!lesson || store.state().lesson?.settings !== lesson.settings) return;
+  record(progress, lesson, { given: null, right: false });
+  await change(solution);
+}
+
+/** @param {State} state @param {readonly string[]} names @returns {string | null} */
+function nextLesson(state, names) {
+  const index = names.indexOf(state.lesson?.name ?? '');
+  return index >= 0 && hasPart(state, 'practice') ? names[index + 1] ?? null : null;
+}
+
+/** Closes the lesson. Its run stays on the page.
+ * @param {Store} store @param {Commands} commands @param {string} firstRun */
+function close(store, commands, firstRun) {
+  const { scenario, lesson } = store.state();
+  store.dispatch({ type: 'lesson', change: null });
+  if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
 }
 
 /**
@@ -56,71 +79,69 @@ async function solve(store, opener, change) {
 export function createControl(store, { commands, progress, opener, names, firstRun }) {
   const state = () => /** @type {LessonState} */ (store.state().lesson);
   const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
-  /** @param {Partial<LessonState> | null} change */
+  /** @param {Partial<LessonState>} change */
   const update = (change) => store.dispatch({ type: 'lesson', change });
   /** @param {string} scenario @param {boolean} play */
   const showRun = (scenario, play) => commands.openRun(scenario, { from: 'lesson', play });
+  /** Each opening of a step and each change has its own `settings`. @param {LessonState} before */
+  const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
 
-  function finishStep() {
-    update({ phase: 'done', results: resultsOf(state(), step().goal !== null) });
-    progress.save(state(), opener.lesson()?.steps.length ?? 0);
-  }
-
-  /** Keeps the guess, and then plays the run that shows the answer.
+  /** Stores the guess at once, and then plays the run that shows the answer.
    * @param {string | null} guess null: the audience has guessed */
   async function answer(guess) {
-    const { question, scenario } = step();
+    const { question } = step();
+    const scenario = withoutMoment(step().scenario).plain;
     if (!question || state().phase !== 'asking') return;
-    update({ guess, phase: 'playing' });
-    const { lesson: asked, t } = store.state();
-    const found = await commands.ask(question.ask, scenario);
-    // The reader may have closed the lesson or opened another step in the meantime.
-    if (state() !== asked) return;
+    update({ guess, phase: 'playing', problem: '' });
+    const [asked, { t }] = [state(), store.state()];
+    record(progress, asked, { given: guess, right: guess === null ? false : null });
+    const found = await commands.ask(question.ask, scenario).catch(reasonOf);
+    if (typeof found !== 'string') {
+      record(progress, asked, { given: guess, right: guess === found.answer });
+      opener.markPending();
+    }
+    if (hasMovedOn(asked)) return;
+    if (typeof found === 'string') return update({ phase: 'asking', problem: found });
     // If the reader answers before the run is ready, it is opened again.
     const isOpen = found.scenario === scenario && store.state().phase === 'ready';
     if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
     else if (isOpen && !hasSkipped(store.state(), t)) replay(store);
-    if (state() !== asked) return;
+    if (hasMovedOn(asked)) return;
     update({ answer: found.answer });
-    if (found.scenario === null) finishStep();
+    if (found.scenario === null) finishStep(store, opener, progress);
   }
 
-  /** Runs the step with changed settings.
-   * @param {Record<string, string>} changes @param {boolean} [isGiven] by the page */
-  async function change(changes, isGiven = false) {
+  /** Runs the step with changed settings. @param {Record<string, string>} changes */
+  async function change(changes) {
     const { goal, scenario } = step();
     if (!goal) return;
     const settings = { ...state().settings, ...changes };
     // A run that plays now has older settings.
-    update({ settings, isGiven, problem: '',
+    update({ settings, problem: '',
       ...(state().phase === 'playing' ? { phase: 'trying' } : {}) });
-    const changed = withSettings(scenario, settings);
+    const tried = state();
+    const changed = withSettings(withoutMoment(scenario).plain, settings);
     const found = await commands.ask(goal.want, changed).catch(reasonOf);
-    if (store.state().lesson?.settings !== settings) return;
+    const isReached = typeof found !== 'string' && found.answer === 'yes';
+    if (isReached) record(progress, tried, { given: settingsText(settings), right: true });
+    if (hasMovedOn(tried)) return;
     // The line of the reader may have errors.
     if (typeof found === 'string') return update({ phase: 'trying', problem: found });
-    const isReached = found.answer === 'yes';
     if (!isReached) update({ phase: 'trying' });
     await showRun(found.scenario ?? changed, true);
-    if (!isReached || store.state().lesson?.settings !== settings) return;
+    if (!isReached || hasMovedOn(tried)) return;
     update({ phase: 'playing', answer: state().answer ?? found.answer });
   }
 
   store.subscribe((now, before) => {
     if (before.lesson && !now.lesson) progress.leave();
-    if (isShown(now)) finishStep();
+    if (isShown(now)) finishStep(store, opener, progress);
   });
 
   return {
     ...opener, answer, change, playAgain: () => replay(store),
-    showSolution: () => solve(store, opener, change),
-    /** @returns {string | null} */
-    next: () => (state().packed ? null : names[names.indexOf(state().name) + 1] ?? null),
-    /** Closes the lesson. Its run stays on the page. */
-    close() {
-      const { scenario, lesson } = store.state();
-      update(null);
-      if (!scenario && lesson?.problems.length) commands.openRun(firstRun);
-    },
+    showSolution: () => solve(store, opener, progress, change),
+    next: () => nextLesson(store.state(), names),
+    close: () => close(store, commands, firstRun),
   };
 }

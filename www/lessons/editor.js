@@ -14,6 +14,7 @@ import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
 import { problemList } from './panel.js';
 import { lessonPackage } from './scorm.js';
+import { withoutNotes } from './source.js';
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Commands } from '../commands/index.js' */
@@ -84,7 +85,7 @@ function createExports(store, href, page) {
   const copy = async (text) => (text === null ? words.tooLong
     : await copyText(text) ? words.copied : words.notCopied);
   const addressFor = async (/** @type {string} */ text) =>
-    lessonAddress({ name: '', packed: await pack(text), step: 0 });
+    lessonAddress({ name: '', packed: await pack(withoutNotes(text)), step: 0 });
 
   const forms = {
     /** @param {string} text @param {Outline} lesson */
@@ -166,15 +167,13 @@ export function createEditor(el, store, { control, commands, href }) {
     draw();
   }
 
-  /** @param {string} codes */
-  async function check(codes) {
+  const check = latest(async (_, /** @type {string} */ codes) => {
     const lesson = control.lesson();
-    const name = store.state().lesson?.name;
-    view.homework = lesson && name ? await readHomework(codes, name, lesson, commands) : null;
+    view.homework = lesson && await readHomework(codes, lesson, commands);
     view.tasks = (lesson?.steps ?? []).filter(({ question, goal }) => question ?? goal)
       .map(({ heading }) => heading);
     draw();
-  }
+  });
 
   function close() {
     scope.clearTimeout(timer);

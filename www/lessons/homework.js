@@ -2,17 +2,16 @@
 // core computes every answer again, so a code cannot claim a goal that its settings do not reach.
 // It cannot tell who gave the answers.
 
-import { withoutMoment } from '../address/moment.js';
 import { base64url } from '../address/packed-text.js';
 import { checksum } from '../address/share-link.js';
-import { isWithinReach, settingsIn, withSettings } from './settings.js';
+import { isRight, lessonId, tasksOf } from './tasks.js';
 
 /** @import { Core } from './check.js' */
 /** @import { Lesson, Step } from './parse.js' */
 /** @import { Results } from './state.js' */
 
 /** @typedef {{ name: string, who: string, results: Results }} Homework  `name` is the lesson's */
-/** @typedef {'right' | 'wrong' | 'missing'} Mark */
+/** @typedef {'right' | 'wrong' | 'shown' | 'missing' | 'unchecked'} Mark */
 /** @typedef {{ who: string, problem: 'damaged' | 'other' | null, marks: Mark[] }} Row  a mark for
  *   each step that has a question or a goal */
 
@@ -20,8 +19,6 @@ const BEGIN = 'bivouac-homework.';
 const CODE = /^([\w-]+)\.([0-9a-f]{4})/;
 /** Characters that mail programs add to long lines. */
 const BREAKS = /[\s>]+/g;
-/** More codes than a course has students would keep the core busy. */
-const CODES_MAX = 1000;
 
 /** @param {Homework} homework @returns {string} */
 export function homeworkCode({ name, who, results }) {
@@ -43,40 +40,36 @@ function decoded(body) {
   }
 }
 
-/** @param {Step} step @param {string | undefined} given @param {Core} core
- * @returns {Promise<Mark>} */
-async function markOf({ question, goal, scenario: text }, given, core) {
-  if (typeof given !== 'string') return 'missing';
-  const scenario = withoutMoment(text).plain;
-  try {
-    if (question) {
-      return (await core.ask(question.ask, scenario)).answer === given ? 'right' : 'wrong';
-    }
-    if (!goal || !isWithinReach({ ...goal, solution: given })) return 'wrong';
-    const { answer } = await core.ask(goal.want, withSettings(scenario, settingsIn(given)));
-    return answer === 'yes' ? 'right' : 'wrong';
-  } catch {
-    return 'wrong';
-  }
+/** @param {Step} step @param {unknown} given @param {Core} core @returns {Promise<Mark>} */
+async function markOf(step, given, core) {
+  if (typeof given !== 'string') return given === null ? 'shown' : 'missing';
+  const right = given ? await isRight(step, given, core) : null;
+  return right === null ? 'unchecked' : right ? 'right' : 'wrong';
 }
 
 /**
  * @param {string} text contains codes; other text between them is ignored
- * @param {string} name the lesson's id @param {Lesson} lesson @param {Core} core
+ * @param {Lesson} lesson @param {Core} core
  * @returns {Promise<Row[]>}
  */
-export async function readHomework(text, name, lesson, core) {
+export async function readHomework(text, lesson, core) {
+  const [name, tasks] = [lessonId(lesson), tasksOf(lesson)];
+  /** Most students give the same few answers. @type {Map<string, Mark>} */
+  const known = new Map();
   /** @type {Row[]} */
   const rows = [];
-  for (const code of text.split(BEGIN).slice(1, CODES_MAX + 1)) {
+  for (const code of text.split(BEGIN).slice(1)) {
     const [, body = '', sum] = CODE.exec(code.replace(BREAKS, '')) ?? [];
     const homework = checksum(body) === sum ? decoded(body) : null;
     const problem = !homework ? 'damaged' : homework.name !== name ? 'other' : null;
     /** @type {Mark[]} */
     const marks = [];
-    for (const [place, step] of problem ? [] : lesson.steps.entries()) {
-      const isTask = step.question ?? step.goal;
-      if (isTask) marks.push(await markOf(step, homework?.results[place]?.given, core));
+    for (const { id, step } of problem ? [] : tasks) {
+      const given = homework?.results[id]?.given;
+      const key = JSON.stringify({ id, given });
+      const mark = known.get(key) ?? await markOf(lesson.steps[step], given, core);
+      known.set(key, mark);
+      marks.push(mark);
     }
     rows.push({ who: homework?.who ?? '', problem, marks });
   }

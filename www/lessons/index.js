@@ -11,14 +11,16 @@ import { createProgress } from './progress.js';
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { LessonAddress } from './address.js' */
 /** @import { LessonControl } from './control.js' */
+/** @import { Results } from './state.js' */
 
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
 
 /** Longer texts are damaged or hostile. The parser has its own, lower limit. */
-const TEXT_BYTES_MAX = 256 * 1024;
+const TEXT_BYTES_MAX = 1024 * 1024;
 
 const loadModules = () => Promise.all([
-  import('./control.js'), import('./open.js'), import('./panel.js'), import('./present.js')]);
+  import('./control.js'), import('./open.js'), import('./panel.js'), import('./present.js'),
+  import('./texts.js')]);
 
 /** Shows the first run of the gallery, and why there is no lesson.
  * @param {Commands} commands @param {string} message */
@@ -42,10 +44,12 @@ export function createLessons(el, store, { commands, documents, href }) {
   let editor = null;
 
   async function load() {
-    const [{ createControl }, { createOpener, LESSONS }, panel, { createPresenter }] =
+    const [{ createControl }, { createOpener }, panel, { createPresenter }, texts] =
       await loadModules();
-    const control = createControl(store, { commands, progress, names: LESSONS,
-      opener: createOpener(store, { commands, language, progress }), firstRun: GALLERY[0].text });
+    const opener = createOpener(store,
+      { commands, progress, loadLesson: (name) => texts.loadLesson(language, name) });
+    const control = createControl(store,
+      { commands, progress, opener, names: texts.LESSONS, firstRun: GALLERY[0].text });
     panel.mount(el, store, { ...control, edit });
     return { ...control, ...createPresenter(page, store, control) };
   }
@@ -92,10 +96,8 @@ export function createLessons(el, store, { commands, documents, href }) {
     else delete page.body.dataset.lesson;
   });
   return {
-    open,
-    openText,
-    openAddress,
-    edit,
+    open, openText, openAddress, edit,
+    restore: async (/** @type {Results} */ results) => (await loaded)?.restore(results),
     printCards: async () => (await import('./cards.js')).printCards(page, store),
     openNotes: async () => (await loaded)?.openNotes(),
     current: progress.current,

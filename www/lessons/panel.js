@@ -1,6 +1,8 @@
 // The open lesson beside the run: one step at a time, with its question or its goal.
 
 import { html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { hasPart } from '../app/state.js';
 import * as icons from '../ui/icons.js';
 import { renderOnChange } from '../ui/template.js';
 import { errorText } from '../language/core.js';
@@ -90,7 +92,20 @@ function questionPart(question, lesson, control, store) {
       question.answers.map((one) => answerButton(one, lesson, control))}</ul>
     ${phase === 'asking' ? html`<p class="quiet small">${lessons.choose}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
-    <div role="status">${phase === 'done' ? verdictOn(question, lesson) : nothing}</div>`;
+    <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
+}
+
+/** Says which result counts, if the task was done before.
+ * @param {Question | null} question @param {LessonState} lesson */
+function earlierResult(question, { tasks, results, step, phase, guess }) {
+  const result = results[tasks.find((task) => task.step === step)?.id ?? ''];
+  const isOpen = phase === 'asking' || phase === 'trying';
+  if (!result || (!isOpen && result.given !== null && (!question || result.given === guess))) {
+    return nothing;
+  }
+  const label = question?.answers.find(({ value }) => value === result.given)?.label ?? [];
+  return html`<p class="quiet small" data-figure="earlier">${result.given === null
+    ? words.wasShown : question ? words.firstCounts : words.wasReached}${drawText(label)}</p>`;
 }
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
@@ -147,9 +162,9 @@ function goalPart(goal, store, lesson, control, program) {
 }
 
 /** The code that a student sends to the lecturer. The page never writes into these fields.
- * @param {LessonState} lesson @param {LessonControl} control
+ * @param {LessonState} lesson @param {(() => void) | null} startAgain
  * @param {(text: string) => Promise<boolean>} copyText */
-function homeworkPart({ name, tasks, results }, { startAgain }, copyText) {
+function homeworkPart({ name, tasks, results }, startAgain, copyText) {
   const write = async (/** @type {Event} */ { currentTarget }) => {
     const form = /** @type {HTMLElement} */ (currentTarget).closest('.homework');
     const [who, code] = /** @type {NodeListOf<HTMLInputElement>} */ (
@@ -159,14 +174,14 @@ function homeworkPart({ name, tasks, results }, { startAgain }, copyText) {
     code.select();
     await copyText(code.value);
   };
-  const done = tasks.filter((place) => results[place]).length;
+  const done = tasks.filter(({ id }) => results[id]).length;
   return html`<div class="homework"><p>${words.tasksDone(done, tasks.length)}</p>
     <label>${words.yourName} <input class="field" autocomplete="name" maxlength="80"></label>
     <button class="primary" data-action="homework-code" @click=${write}>${words.makeCode}</button>
-    <label>${words.code} <input class="field" readonly></label>
+    <label>${words.code} ${keyed(results, html`<input class="field" readonly>`)}</label>
     <p class="quiet small">${words.codeNote}</p>
-    <button class="plain link" data-action="lesson-start-again" @click=${startAgain}>${
-      words.startAgain}</button></div>`;
+    ${startAgain && html`<button class="plain link" data-action="lesson-start-again"
+      @click=${startAgain}>${words.startAgain}</button>`}</div>`;
 }
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
@@ -210,6 +225,8 @@ export function mount(el, store, control) {
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, accusation, homework } = step;
+    const isPractice = hasPart(state, 'practice');
+    const isMarked = !isPractice || text.steps.some((one) => one.homework);
     const program = programPart(step, lesson, control);
     const fault = store.run()?.report.output?.fault;
     const problem = lesson.problem || (fault ? errorText(fault.error) : '');
@@ -221,7 +238,8 @@ export function mount(el, store, control) {
       ${goal ? goalPart(goal, store, { ...lesson, problem }, control,
         goal.against ? lies(state) : program) : nothing}
       ${accusation ? accusePart(accusation, store) : nothing}
-      ${homework ? homeworkPart(lesson, control, copyText) : nothing}
+      ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
+      ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null, copyText) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase', 'hideTraitors']);

@@ -1,6 +1,7 @@
 // Presents a lesson: the keys that a presenter's clicker sends, and a second window with the notes.
 
 import { html, nothing, render } from 'lit';
+import { hasPart } from '../app/state.js';
 import { strings } from '../language/strings.js';
 import { openWindow } from '../ui/second-window.js';
 import { drawText } from './markdown.js';
@@ -24,7 +25,7 @@ const isTyping = ({ target, ctrlKey, metaKey, altKey }) => ctrlKey || metaKey ||
 export function turn(store, { lesson, answer, showSolution, go }, by) {
   const { lesson: now, ticks } = store.state();
   const steps = lesson()?.steps ?? [];
-  if (!now || !steps[now.step]) return false;
+  if (!now || !steps[now.step] || !hasPart(store.state(), 'practice')) return false;
   const next = now.step + by;
   if (by === 1 && now.phase === 'asking') answer(null);
   else if (by === 1 && now.phase === 'playing') store.dispatch({ type: 'seek', t: ticks });

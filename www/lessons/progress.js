@@ -1,20 +1,12 @@
 // How far the reader came in each lesson, and which one is open, for the next visit.
 
 /** @import { Documents } from '../platform/documents.js' */
-/** @import { LessonState, Results } from './state.js' */
+/** @import { LessonState, Result, Results } from './state.js' */
 
 /** @typedef {{ step: number, finished: boolean, results: Results }} LessonProgress */
 /** @typedef {ReturnType<typeof createProgress>} Progress */
 
 const FIRST = 'three-generals';
-
-/** The results of both. Where they have different answers to a task, the stored one came first.
- * @param {Results} stored @param {Results} results @returns {Results} */
-function merged(stored, results) {
-  const given = new Map(Object.entries(results).map(([task, one]) => [task, one.given]));
-  const first = Object.entries(stored).filter(([task, one]) => one.given !== given.get(task));
-  return { ...results, ...Object.fromEntries(first) };
-}
 
 /** @param {Documents} documents */
 export function createProgress(documents) {
@@ -29,12 +21,22 @@ export function createProgress(documents) {
 
   return {
     of,
-    /** Never removes an answer: another tab may have given it.
-     * @param {LessonState} lesson @param {number} steps how many it has */
-    save({ name, packed, step, phase, results }, steps) {
-      const stored = of(name);
-      const finished = stored.finished || (phase === 'done' && step === steps - 1);
-      update(name, { step, finished, results: merged(stored.results, results) });
+    /** Stores the result of a task. Only the first answer counts, in whichever tab it was given.
+     * @param {string} name @param {string} task @param {Result} result */
+    record(name, task, result) {
+      const { results } = of(name);
+      const first = results[task];
+      const counts = !first || (first.right === null && first.given === result.given);
+      update(name, { results: { ...results, [task]: counts ? result : first } });
+    },
+    /** Stores results that are older than those here.
+     * @param {string} name @param {Results} results */
+    restore: (name, results) => update(name, { results: { ...of(name).results, ...results } }),
+    subscribe: documents.subscribe,
+    /** @param {LessonState} lesson @param {number} steps how many it has */
+    save({ name, packed, step, phase }, steps) {
+      const finished = of(name).finished || (phase === 'done' && step === steps - 1);
+      update(name, { step, finished });
       // The text of another lesson is only in its own link.
       setOpen(packed ? lastVisit()?.open ?? null : name);
     },

@@ -2,11 +2,13 @@
 
 /** @import { Action, State } from '../app/state.js' */
 /** @import { Problem } from './parse.js' */
+/** @import { Task } from './tasks.js' */
 
 /**
  * @typedef {object} LessonState
  * @property {string} name of its file, or the id of a text that is not one of the page's lessons
- * @property {string} packed such a text, compressed for the address; empty for the page's lessons
+ * @property {string} packed such a text without its notes, compressed for the address; empty for
+ *   the page's lessons
  * @property {boolean} editing the editor with its text is open
  * @property {readonly Problem[]} problems what is wrong with the text; then there are no steps
  * @property {number} step the current one, from 0
@@ -16,20 +18,24 @@
  *   done: also where there is nothing to do
  * @property {string | null} guess
  * @property {string | null} answer the core's
- * @property {readonly number[]} tasks the steps that have a question or a goal
+ * @property {readonly Task[]} tasks
  * @property {Results} results of this lesson so far
  * @property {Record<string, string>} settings that were changed to reach the goal
- * @property {boolean} isGiven the page showed these settings, so they are no result of the reader
- * @property {string} problem what is wrong with them
+ * @property {string} problem why the core has no answer
  */
 
-/** The first answer to each question and the settings that reached each goal, by step.
- * @typedef {Record<number, { given: string, right: boolean }>} Results */
+/**
+ * @typedef {object} Result
+ * @property {string | null} given the first answer to a question, or the settings that reached a
+ *   goal; null: the page showed the solution before that
+ * @property {boolean | null} right null until the core has computed it
+ */
+/** @typedef {Record<string, Result>} Results by the id of the task */
 
 /** @type {LessonState} */
 const OPENING = Object.freeze({
   name: '', packed: '', problems: [], editing: false, step: 0, phase: 'asking',
-  guess: null, answer: null, tasks: [], results: {}, settings: {}, isGiven: false, problem: '',
+  guess: null, answer: null, tasks: [], results: {}, settings: {}, problem: '',
 });
 
 /** Parts that the page hides while a lesson is open. */

@@ -5,7 +5,7 @@ import { strings } from '../language/strings.js';
 
 const words = strings.exportDialog;
 /** A larger file is neither a scenario nor a lesson. */
-export const FILE_MAX = 256 * 1024;
+export const FILE_MAX = 1024 * 1024;
 
 /**
  * @param {File} file

@@ -13,7 +13,7 @@ const WRITABLE = {
 
 /** @type {Record<string, string>} */
 const data = { 'cmi.core.lesson_status': 'not attempted', 'cmi.suspend_data': '',
-  'cmi.core.lesson_location': '' };
+  'cmi.core.lesson_location': '', 'cmi.interactions._count': '0' };
 /** @type {string[]} */
 const calls = [];
 let state = 'before';
@@ -51,6 +51,8 @@ const API = {
     if (!isAllowed) return done('401');
     if (typeof value !== 'string' || !isAllowed(value)) return done('405');
     data[name] = value;
+    const count = data['cmi.interactions._count'];
+    if (name === `cmi.interactions.${count}.id`) data['cmi.interactions._count'] = `${+count + 1}`;
     return done('0');
   },
   LMSCommit: (/** @type {string} */ none) =>

@@ -16,6 +16,9 @@
  */
 
 /** @typedef {import('../../pkg/messages.js').Result} Result */
+/** What suspend_data holds: the tick of a run, or the step and the results of a lesson.
+ * @typedef {{ t?: number, step?: number, results?: [string, Result['given'], Result['right']][] }}
+ *   Suspended */
 
 /** Limits of the standard: how many windows to search for the platform, and the longest text. */
 const LEVELS_MAX = 7;
@@ -48,16 +51,17 @@ function findApi(from) {
   return null;
 }
 
-/** @param {Api} api @param {string} name @param {string} value */
+/** @param {Api} api @param {string} name @param {string} value
+ * @returns {boolean} whether the platform stored it */
 function report(api, name, value) {
-  if (api.LMSSetValue(name, value) === 'true' && api.LMSCommit('') === 'true') return;
+  if (api.LMSSetValue(name, value) === 'true' && api.LMSCommit('') === 'true') return true;
   told.textContent = `The learning platform did not store ${name} (error `
     + `${api.LMSGetLastError()}).`;
+  return false;
 }
 
-/** @param {import('../../pkg/messages.js').Status} state @returns {string} the scenario with the
- * moment */
-const placeOf = ({ scenario, t }) => (t > 0 ? `${scenario}&at=${t}` : scenario);
+/** @param {import('../../pkg/messages.js').Status} state */
+const placeOf = ({ t }) => JSON.stringify({ t });
 
 /** Remembers which parts of the run were seen. @param {string} known one character for each part, 1
  * if it was seen */
@@ -83,7 +87,7 @@ function follow(api) {
 
   function keep() {
     waiting = false;
-    if (place === kept || place.length > DATA_MAX) return;
+    if (place === kept) return;
     kept = place;
     report(api, 'cmi.suspend_data', place);
     report(api, 'cmi.core.lesson_location', seen.text());
@@ -96,8 +100,8 @@ function follow(api) {
       told.textContent = 'Watch the whole run to complete it.';
       return;
     }
-    done = true;
-    report(api, 'cmi.core.lesson_status', 'completed');
+    done = report(api, 'cmi.core.lesson_status', 'completed');
+    if (!done) return;
     told.textContent = 'You have watched the whole run. The learning platform knows this now.';
   }
 
@@ -134,53 +138,81 @@ function leaveWith(api, keep) {
   });
 }
 
-/** @param {Api} api @param {Result} result @param {number} place its number among the reported
- * results */
-function tellResult(api, { step, given, right }, place) {
-  const name = `cmi.interactions.${place}`;
-  report(api, `${name}.id`, `step-${step + 1}`);
-  report(api, `${name}.type`, 'fill-in');
-  report(api, `${name}.student_response`, given.slice(0, 255));
-  report(api, `${name}.result`, right ? 'correct' : 'wrong');
+/** @param {Api} api @param {Result} result @param {number} step */
+function tellResult(api, { task, given, right }, step) {
+  const name = `cmi.interactions.${Number(api.LMSGetValue('cmi.interactions._count'))}`;
+  // The standard does not require a platform to store interactions.
+  api.LMSSetValue(`${name}.id`, `step-${step + 1}-${task}`);
+  api.LMSSetValue(`${name}.type`, 'fill-in');
+  api.LMSSetValue(`${name}.student_response`, (given ?? '').slice(0, 255));
+  api.LMSSetValue(`${name}.result`, right ? 'correct' : 'wrong');
 }
 
-/** @param {Api} api @param {Result[]} before results of earlier visits, which count */
+/** If the results are too long for the platform, the longest answers keep only their mark.
+ * @param {number} step @param {Result[]} results @returns {string} */
+function suspendData(step, results) {
+  for (let longest = DATA_MAX; ; longest >>= 1) {
+    const data = JSON.stringify({ step, results: results.map(({ task, given, right }) =>
+      [task, given && given.length > longest && right !== null ? '' : given, right]) });
+    if (data.length <= DATA_MAX || longest === 0) return data;
+  }
+}
+
+/** @param {Api} api @param {Suspended} before its results count */
 function followLesson(api, before) {
-  const results = new Map(before.map((one) => [one.step, one]));
+  const results = new Map(before.results?.map(([task, given, right]) =>
+    [task, { task, given, right }]));
   let done = OPEN.includes(api.LMSGetValue('cmi.core.lesson_status'));
   let kept = '';
+  /** Opening a lesson does not change its score. A report that failed is tried again. */
+  let isScoreDue = false;
   if (!done) report(api, 'cmi.core.lesson_status', 'incomplete');
+  scene.addEventListener('bivouac-ready', () => scene.restore([...results.values()])
+    .catch((error) => { told.textContent = error.message; }));
   scene.addEventListener('bivouac-lesson', (event) => {
     /** @type {import('../../pkg/messages.js').Lesson} */
     const { step, tasks, results: now } = /** @type {CustomEvent} */ (event).detail;
-    for (const one of now.filter((result) => !results.has(result.step))) {
-      tellResult(api, one, results.size);
-      results.set(one.step, one);
+    if (tasks.length === 0) return;
+    for (const task of tasks) {
+      const [first, next] = [results.get(task.id), now.find((one) => one.task === task.id)];
+      if (!next || (first && (first.right !== null || first.given !== next.given))) continue;
+      results.set(task.id, next);
+      if (next.right === null) continue;
+      tellResult(api, next, task.step);
+      isScoreDue = true;
     }
-    const data = JSON.stringify({ step, results: [...results.values()] });
-    if (data === kept || data.length > DATA_MAX) return;
-    kept = data;
-    report(api, 'cmi.suspend_data', data);
-    const right = tasks.filter((task) => results.get(task)?.right).length;
-    report(api, 'cmi.core.score.raw', String(Math.round(100 * right / tasks.length)));
-    if (done || !tasks.every((task) => results.has(task))) return;
-    done = true;
-    report(api, 'cmi.core.lesson_status', 'completed');
-    told.textContent = 'You have done all tasks. The learning platform knows this now.';
+    const all = tasks.flatMap(({ id }) => results.get(id) ?? []);
+    const data = suspendData(step, all);
+    if (data !== kept && report(api, 'cmi.suspend_data', data)) kept = data;
+    const completes = !done && all.filter(({ right }) => right !== null).length === tasks.length;
+    const score = Math.round(100 * all.filter(({ right }) => right).length / tasks.length);
+    if (isScoreDue || completes) isScoreDue = !report(api, 'cmi.core.score.raw', String(score));
+    if (!completes || isScoreDue) return;
+    done = report(api, 'cmi.core.lesson_status', 'completed');
+    if (done) told.textContent = 'You have done all tasks. The learning platform knows this now.';
   });
   leaveWith(api, () => {});
 }
 
+/** @param {Api} api @returns {Suspended} empty at the first visit */
+function suspended(api) {
+  try {
+    return JSON.parse(api.LMSGetValue('cmi.suspend_data')) ?? {};
+  } catch {
+    return {};
+  }
+}
+
 const api = findApi(window) ?? (window.opener ? findApi(window.opener) : null);
 const begun = api?.LMSInitialize('') === 'true';
-const place = begun ? api.LMSGetValue('cmi.suspend_data') : '';
+const before = begun ? suspended(api) : {};
 /** @type {string} */
 const first = Reflect.get(globalThis, 'BIVOUAC_SCENARIO');
 const isLesson = first.startsWith('lesson');
-/** @type {{ step: number, results: Result[] }} */
-const { step, results } = isLesson && place ? JSON.parse(place) : { step: 0, results: [] };
-scene.setAttribute('scenario', isLesson ? first.replace(/\.\d+$/, `.${step + 1}`) : place || first);
-if (api && begun && isLesson) followLesson(api, results);
+scene.setAttribute('scenario',
+  isLesson ? first.replace(/(\.\d+)?$/, `.${(before.step ?? 0) + 1}`) : first);
+if (before.t && !isLesson) scene.seek(before.t).catch(() => {});
+if (api && begun && isLesson) followLesson(api, before);
 else if (api && begun) follow(api);
 else told.textContent = 'There is no learning platform here, so nothing is reported.';
 

@@ -94,7 +94,11 @@ Das siehst nur du, im Fenster mit deinen Notizen.
   noCodes: 'In diesem Text ist kein Code.',
   codeProblem: { damaged: 'Dieser Code ist beschädigt.',
     other: 'Dieser Code gehört zu einer anderen Lektion.' },
-  mark: { right: 'richtig', wrong: 'falsch', missing: 'fehlt' },
+  mark: { right: 'richtig', wrong: 'falsch', missing: 'fehlt', shown: 'Lösung gezeigt',
+    unchecked: 'nicht prüfbar' },
+  firstCounts: 'Deine erste Antwort zählt:',
+  wasReached: 'Du hast dieses Ziel schon erreicht. Das zählt.',
+  wasShown: 'Die Lösung wurde gezeigt, darum zählt diese Aufgabe nicht als richtig.',
   today: 'Rätsel des Tages',
   lies: {
     any: 'Sei der Verräter',

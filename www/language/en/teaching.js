@@ -89,7 +89,11 @@ Only you see this, in the window with your notes.
   codes: 'Codes',
   noCodes: 'There is no code in this text.',
   codeProblem: { damaged: 'This code is damaged.', other: 'This code is for another lesson.' },
-  mark: { right: 'right', wrong: 'wrong', missing: 'not done' },
+  mark: { right: 'right', wrong: 'wrong', missing: 'not done', shown: 'solution shown',
+    unchecked: 'could not be checked' },
+  firstCounts: 'Your first answer counts:',
+  wasReached: 'You have reached this goal before. That counts.',
+  wasShown: 'The solution was shown, so this task does not count as right.',
   today: 'Puzzle of the day',
   lies: {
     any: 'Be the traitor',

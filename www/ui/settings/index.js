@@ -8,7 +8,8 @@ import { repeat } from 'lit/directives/repeat.js';
 import { costCard } from '../cost.js';
 import { fieldFor, shownValue, wrongLine } from '../fields.js';
 import { nodeNamesOf } from '../node-names.js';
-import { FILE_MAX, fileChoice } from '../open-file.js';
+import { LINK_MAX } from '../../address/link.js';
+import { fileChoice } from '../open-file.js';
 import { forAlgorithm, settingsOf } from './visible.js';
 import { renderOnChange } from '../template.js';
 import * as icons from '../icons.js';
@@ -215,7 +216,7 @@ function draftText(state, store, { editDraft }) {
     editDraft({ text: value.trim(), autoRun: false, editedField });
   };
   return html`<textarea id="draft-text" class="field draft" rows="3" spellcheck="false"
-    maxlength=${FILE_MAX} @input=${edit} @blur=${() => store.dispatch({ type: 'leaveField' })}
+    maxlength=${LINK_MAX} @input=${edit} @blur=${() => store.dispatch({ type: 'leaveField' })}
     .value=${live(editedField?.key === TEXT ? editedField.value : text)}></textarea>`;
 }
 
