@@ -47,16 +47,50 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
     }
 }
 
+const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/programs/leader.py");
+/// The subcommands that take a scenario, each with an option that makes it quick.
+const VERBS: [[&str; 2]; 3] =
+    [["run", "--format=text"], ["sweep", "--seeds=5"], ["search", "--budget=20"]];
+
 #[test]
-fn a_program_runs_from_its_file() {
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/programs/leader.py");
-    let answer = call(&["run", file, "n=5"], "");
-    assert_eq!((answer.code, answer.err.as_str()), (0, ""));
-    assert!(answer.out.contains("alg=program&n=5"), "{}", answer.out);
-    let with_options = call(&["run", file, "--n", "7", "--strict", "--t=2"], "");
-    assert_eq!((with_options.code, with_options.err.as_str()), (0, ""));
-    assert_eq!(with_options.out, call(&["run", file, "n=7", "t=2"], "").out);
-    assert_eq!(call(&["run", file, "--n"], "").code, 2);
+fn all_subcommands_take_the_same_arguments() {
+    for verb in VERBS {
+        let out = |words: &[&str]| {
+            let answer = call(&[&verb, words].concat(), "");
+            assert_eq!((answer.code, answer.err.as_str()), (0, ""), "{verb:?} {words:?}");
+            answer.out
+        };
+        let generals = out(&["alg=om&n=3&t=1"]);
+        assert_eq!(out(&["alg=om", "n=3", "t=1"]), generals);
+        assert_eq!(out(&["--alg", "om", "--n=3", "t=1"]), generals);
+        assert_eq!(out(&["https://example.org/#v=1&alg=om&n=9&t=1", "n=3"]), generals);
+        let program = out(&[LEADER, "n=4", "bad=0"]);
+        assert_eq!(out(&["--bad", "0", LEADER]), program);
+        assert_eq!(out(&[LEADER, "v=1&alg=program&n=4&bad=0"]), program);
+        for wrong in [&[LEADER, "--n"][..], &[LEADER, LEADER], &["n=3", "n=4", "alg=om"]] {
+            assert_eq!(call(&[&verb, wrong].concat(), "").code, 2, "{verb:?} {wrong:?}");
+        }
+    }
+    assert!(call(&["run", "-", "t=1"], "alg=om&n=3").out.starts_with("v=1&alg=om&n=3&t=1\n"));
+}
+
+/// The line for people and the scenario in JSON both repeat the run.
+#[test]
+fn output_for_people_names_a_program_and_json_contains_it() {
+    let json = |words: &[&str]| -> serde_json::Value {
+        serde_json::from_str(&call(&[words, &["--format=json"]].concat(), "").out).expect("JSON")
+    };
+    for verb in ["run", "search"] {
+        let out = call(&[verb, LEADER, "bad=0"], "").out;
+        let (_, settings) = out.lines().next().unwrap().split_once("leader.py").expect(&out);
+        let words: Vec<&str> =
+            ["run", LEADER].into_iter().chain(settings.split(' ').skip(1)).collect();
+        let report = json(&[verb, LEADER, "bad=0"]);
+        let scenario = report["scenario"].as_str().unwrap();
+        assert_eq!(json(&words), json(&["run", scenario]));
+        let of_text = call(&[verb, scenario], "").out;
+        assert!(of_text.contains("py=…") && !(out + &of_text).contains('%'), "{of_text}");
+    }
 }
 
 #[test]
@@ -119,17 +153,26 @@ fn a_refused_run_still_has_the_answer_of_the_closed_form() {
 }
 
 #[test]
-fn an_unknown_key_is_a_notice_and_strictly_an_error() {
-    let text = "v=1&alg=om&n=4&t=1&colour=red&x_mine=1";
-    let answer = call(&["run", text], "");
-    assert_eq!(answer.code, 0, "{}", answer.err);
-    assert!(answer.err.contains("colour: this key is unknown"), "{}", answer.err);
-    assert!(!answer.err.contains("x_mine"), "{}", answer.err);
-    assert!(answer.out.starts_with(text), "unknown keys are kept: {}", answer.out);
-    assert_eq!(call(&["run", text, "--strict"], "").code, 2);
+fn an_unknown_key_and_a_wrong_checksum_are_errors() {
+    for (text, said) in [
+        ("alg=om&n=3&traitors=1", "traitors: this key is unknown. The most similar key is t."),
+        ("alg=om&n=3&sed=1", "key is seed."),
+        ("alg=om&n=3&loss=1", "key is loss_pm."),
+        ("v=1&c=0000&alg=om&n=3", "its checksum is wrong"),
+    ] {
+        for [verb, option] in VERBS {
+            let answer = call(&[verb, option, text], "");
+            assert_eq!((answer.code, answer.out.as_str()), (2, ""), "{verb} {text}");
+            assert!(answer.err.contains(said), "{verb} {text}: {}", answer.err);
+        }
+        assert!(error_of(text)["message"].as_str().unwrap().contains(said));
+    }
+    assert_eq!(call(&["sweep", "alg=om&n=3", "--vary", "traitors=0..1"], "").code, 2);
+    let own_key = "v=1&alg=om&n=4&t=1&x_mine=1";
+    assert!(call(&["run", own_key], "").out.starts_with(own_key));
     // A notice about the run does not make the text wrong.
     let apart = "v=1&alg=lottery&n=3&topo=edges&edges=0-1&clients=0&blocks=3";
-    let answer = call(&["run", apart, "--strict"], "");
+    let answer = call(&["run", apart], "");
     assert_eq!(answer.code, 0, "{}", answer.err);
     assert!(answer.err.contains("only when the chain of peer 2"), "{}", answer.err);
 }
@@ -335,10 +378,37 @@ fn a_setting_without_effect_is_named() {
         ("alg=gossip&n=10&ttl=6", "ttl: this setting changes nothing here. It needs one of these"),
         ("alg=neighbours&n=9&degree=4", "degree: this setting changes nothing here"),
     ] {
-        let answer = call(&["run", text, "--strict"], "");
+        let answer = call(&["run", text], "");
         assert_eq!(answer.code, 0, "{}", answer.err);
         assert!(answer.err.contains(said), "{text}: {}", answer.err);
     }
     let quiet = "v=1&alg=gossip&n=10&gossip=push&ttl=2&part=0.1.2&part_from=1500000";
     assert_eq!(call(&["run", quiet], "").err, "");
+}
+
+/// The trace is the same with and without each of these settings.
+#[test]
+fn a_setting_that_depends_on_another_one_is_named() {
+    for (text, setting) in [
+        ("alg=gossip&n=5", "part_from=5"),
+        ("alg=gossip&n=5", "part_to=2000000"),
+        ("alg=gossip&n=5&bandwidth=free", "bandwidth_sd=40"),
+        ("alg=gossip&n=5&then=majority", "then_adv=split"),
+        ("alg=om&n=4", "adv=flip"),
+        ("alg=om&n=4&bad=1", "pick=random"),
+        ("alg=majority&n=3&inputs=a.b.a", "share_pm=1.999"),
+        ("alg=majority&n=4&inputs=a.b.a.b&rule=strict&rounds=5", "tie=own"),
+        ("alg=neighbours&n=9", "stable=1"),
+        ("alg=neighbours&n=9&update=sync", "order_seed=7"),
+        ("alg=neighbours&n=9&topo=ring", "topo_seed=7"),
+        ("alg=neighbours&n=9&p_ppm=900000", "p_pm=1"),
+    ] {
+        let run = |text: &str| call(&["run", text, "--format=csv"], "");
+        let (without, with) = (run(text), run(&format!("{text}&{setting}")));
+        assert!(with.code == 0 && with.out == without.out, "{setting}");
+        let said = format!("{}: this setting changes nothing", setting.split('=').next().unwrap());
+        assert!(with.err.contains(&said), "{setting}: {}", with.err);
+    }
+    let used_once = ["sweep", "alg=majority&n=3&stable=2", "--vary=stop=oracle.local"];
+    assert_eq!(call(&used_once, "").err, "");
 }

@@ -234,7 +234,7 @@ fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     assert_eq!(commander.nodes[0].heard[&"a"], 0);
     let said: Vec<u32> = (1..4).map(|id| commander.nodes[id].heard[&"a"]).collect();
     assert_eq!(said.iter().sum::<u32>(), 3, "one order to attack, relayed twice: {said:?}");
-    assert_eq!(commander.verdict.validity, Validity::Vacuous);
+    assert_eq!(commander.verdict.unwrap().validity, Validity::Vacuous);
     let back = report(&format!("{FOUR}&do=1-turn-0.3-turn-0&adv=flip"));
     assert_eq!((1..4).map(|id| back.nodes[id].heard[&"a"]).sum::<u32>(), 6);
     assert!(!back.nodes[0].loyal);
@@ -288,7 +288,7 @@ fn a_node_that_has_crashed_does_nothing_any_more() {
 #[test]
 fn the_others_still_agree_after_a_lieutenant_crashes() {
     let report = report(&format!("{FOUR}&do=6-crash-3"));
-    assert_eq!(report.verdict.agreement, Agreement::Held);
+    assert_eq!(report.verdict.unwrap().agreement, Agreement::Held);
     assert_eq!(report.decisions[3], None);
 }
 
@@ -370,7 +370,7 @@ fn sweeps_and_searches_consider_interventions() {
     let swept = call(&["sweep", text, "--seeds", "6", "--format", "json"], "");
     assert_eq!(swept.code, 0, "{}", swept.err);
     let wrong = (1..=6).filter(|seed| {
-        report(&format!("{text}&seed={seed}")).verdict.validity == Validity::Violated
+        report(&format!("{text}&seed={seed}")).verdict.unwrap().validity == Validity::Violated
     });
     let rows: serde_json::Value = serde_json::from_str(swept.out.lines().last().unwrap()).unwrap();
     let cell = &rows[0];

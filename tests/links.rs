@@ -40,7 +40,7 @@ fn line(link: &str) -> String {
     let (digest, verdict) = match Run::of(scenario, Record::Everything) {
         Ok(run) => {
             let report = run.finish().report();
-            let verdict = serde_json::to_value(report.verdict.agreement).expect("a word");
+            let verdict = serde_json::to_value(report.verdict.unwrap().agreement).expect("a word");
             (report.digest, verdict.as_str().expect("a word").to_owned())
         }
         Err(error) if error.code == "E_COST" => (REFUSED.into(), REFUSED.into()),

@@ -21,7 +21,7 @@ fn judged(text: &str) -> Judgement {
 
 fn verdict(text: &str) -> Verdict {
     let run = Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
-    run.finish().report().verdict
+    run.finish().report().verdict.expect("generals have a verdict")
 }
 
 fn held(finding: &Finding) -> bool {

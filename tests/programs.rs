@@ -51,6 +51,7 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         for seed in 1..=long::cases(2_000) {
             let settings = with_faults(&text("holds"), seed);
             let Report { verdict, output, .. } = report(&scenario(&program, &settings));
+            let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
             let fault = output.and_then(|output| output.fault);
             let kept = fault.is_none()
                 && verdict.agreement == Agreement::Held
@@ -64,7 +65,7 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         let found = found.unwrap_or_else(|| panic!("{} copes with all", text("file")));
         // The page opens these settings as they are, so their own seed must break the program, too.
         for found in [found, scenario(&program, &text("breaks"))] {
-            let verdict = report(&found).verdict;
+            let verdict = report(&found).verdict.unwrap();
             let as_named = match &*broken {
                 "agreement" => verdict.agreement == Agreement::Violated,
                 _ => verdict.termination == Termination::Capped,
@@ -106,7 +107,7 @@ fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
             let settings = format!(
                 "n=3&bad={traitor}&inputs={input}.a.b&promise=sender&adv=scripted&say={lies}"
             );
-            let verdict = report(&scenario(&program, &settings)).verdict;
+            let verdict = report(&scenario(&program, &settings)).verdict.unwrap();
             assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
             assert_ne!(verdict.validity, Validity::Violated, "{settings}");
         }
@@ -207,7 +208,7 @@ def wake(me, name):
     let texts: Vec<&str> = output.printed.iter().map(|line| &*line.text).collect();
     assert!(texts.contains(&"1 0 hello [1, {'a': (2, None)}] 1 1"), "{texts:?}");
     assert!(texts.contains(&"tick 15.0 3"), "{texts:?}");
-    assert_eq!(report.verdict.termination, Termination::Reached);
+    assert_eq!(report.verdict.unwrap().termination, Termination::Reached);
 }
 
 #[test]
@@ -264,6 +265,7 @@ fn pbft_replaces_a_faulty_primary() {
             let settings = format!("n={n}&bad={bad}&adv=equivocate&promise=sender");
             let settings = with_faults(&settings, seed);
             let Report { verdict, output, .. } = report(&scenario(&program, &settings));
+            let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
             assert_eq!(output.expect("a program").fault, None, "{settings}");
             assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
         }
@@ -324,7 +326,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
     let failures = |file: &str| {
         let program = read(file);
         let text = |seed| after_gossip(&program, &format!("then_adv=equivocate&seed={seed}"));
-        let fails = |seed: &u32| report(&text(*seed)).verdict.agreement != Agreement::Held;
+        let fails = |seed: &u32| report(&text(*seed)).verdict.unwrap().agreement != Agreement::Held;
         (0..100).filter(fails).collect::<Vec<_>>()
     };
     assert_eq!(failures("www/programs/phase-king.py"), [0_u32; 0]);
@@ -354,7 +356,7 @@ fn an_observer_ends_a_run_whose_peers_hold_one_value() {
     let agreed = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed"));
     assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b"); 3]));
     let cut_short = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed&rounds=2"));
-    assert_eq!(cut_short.verdict.termination, Termination::Capped);
+    assert_eq!(cut_short.verdict.unwrap().termination, Termination::Capped);
 }
 
 #[test]

@@ -263,7 +263,7 @@ fn two_peers_that_swap_values_repeat_with_period_two() {
     let report = report(text);
     let measures = [report.measures[&"stuck_period"], report.measures[&"stuck_since"]];
     assert_eq!(measures, [2, 0]);
-    assert_eq!(report.verdict.agreement, Agreement::Undecided);
+    assert_eq!(report.verdict.unwrap().agreement, Agreement::Undecided);
 }
 
 /// Without its trace, a run has the same digest and the same report.
@@ -295,7 +295,7 @@ fn a_vote_out_of_messages_ends_undecided() {
     while !run.advance(u32::MAX).done {}
     let report = run.report();
     assert_eq!((report.messages.sent, report.rounds), (1_000_000, 100), "{text}");
-    assert_eq!(report.verdict.agreement, Agreement::Undecided, "{text}");
+    assert_eq!(report.verdict.unwrap().agreement, Agreement::Undecided, "{text}");
     assert!(!report.measures.contains_key("stuck_period"), "{text}");
 }
 

@@ -132,7 +132,7 @@ fn the_fewest_lies_are_found_for_each_goal() {
 /// Whether the loyal lieutenants of a scenario decide differently.
 fn disagrees(text: &str) -> bool {
     let report = Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
-    report.report().verdict.agreement == Agreement::Violated
+    report.report().verdict.unwrap().agreement == Agreement::Violated
 }
 
 /// The fewest lies break agreement in the engine. Fewer never do: all of them are tried.

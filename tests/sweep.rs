@@ -154,11 +154,11 @@ fn a_share_counts_only_the_runs_to_which_the_rule_applies() {
     let measures = ["--format", "csv", "--measures", "valid"];
     let out = call(&[&sweep[..], &measures].concat(), "").out;
     let lines: Vec<&str> = out.lines().collect();
-    assert_eq!(lines[0], "t,runs,refused,valid,valid_of,valid_share,valid_low,valid_high");
-    assert!(lines[1].starts_with("0,200,0,3,3,1.000000,0.438503"), "{}", lines[1]);
+    assert_eq!(lines[0], "t,runs,refused,errors,valid,valid_of,valid_share,valid_low,valid_high");
+    assert!(lines[1].starts_with("0,200,0,0,3,3,1.000000,0.438503"), "{}", lines[1]);
     let never = ["sweep", "v=1&alg=benor&n=4&inputs=a.a.b.b", "--seeds", "5"];
     let out = call(&[&never[..], &measures].concat(), "").out;
-    assert_eq!(out.lines().nth(1), Some("5,0,0,0,,,"), "no run could be judged");
+    assert_eq!(out.lines().nth(1), Some("5,0,0,0,0,,,"), "no run could be judged");
 }
 
 #[test]
@@ -192,4 +192,32 @@ fn a_terminal_gets_the_table_for_the_terminal() {
     let script = std::process::Command::new("script").args(["-qec", &sweep, "/dev/null"]).output();
     let out = String::from_utf8(script.expect("script is there").stdout).expect("UTF-8");
     assert!(out.contains("t  runs  agreed  ") && !out.contains("agreed,"), "{out}");
+}
+
+/// 4,993 of 5,000 are 99.86 %.
+#[test]
+fn rounding_never_makes_all_or_none() {
+    let sweep = ["sweep", "alg=om&n=2&loss_pm=1", "--seeds=5000", "--measures=valid,invalid"];
+    assert!(call(&sweep, "").out.contains(",4993,5000,"));
+    let table = call(&[&sweep[..], &["--format=table"]].concat(), "").out;
+    assert!(table.contains("████░ 99.9 % (99.7–99.9)  █░░░░ 0.1 % (0.1–0.3)"), "{table}");
+    for (verdict, expected) in [("held", "99"), ("violated", "1")] {
+        let question = format!("percent of 2000 runs where validity={verdict}");
+        assert_eq!(bivouac::questions::answer(&question, sweep[1]).unwrap().answer, expected);
+    }
+}
+
+#[test]
+fn commas_separate_values_that_contain_dots() {
+    let cells = |axis| {
+        let out = call(&["sweep", "alg=om&n=7", "--vary", axis, "--seeds=1"], "").out;
+        out.lines()
+            .skip(1)
+            .map(|line| line.split(',').next().unwrap().to_owned())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(cells("bad=0.1,5.6"), ["0.1", "5.6"]);
+    assert_eq!(cells("bad=0.1,"), ["0.1"]);
+    assert_eq!(cells("bad=,3"), ["", "3"]);
+    assert!(cells("t=1,2&traitors=3").is_empty());
 }

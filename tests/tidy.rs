@@ -41,7 +41,7 @@ fn functions_fit_a_screen() {
         for (start, line) in lines.iter().enumerate() {
             let indent = line.len() - line.trim_start().len();
             let words = line.trim_start();
-            if !starts_function(words, source.is("rs")) {
+            if !starts_function(words, source.is("rs")) || words.ends_with(';') {
                 continue;
             }
             let ends = |line: &&str| {

@@ -86,7 +86,7 @@ test('a random seed has 64 bits, is passed as text, and differs each time', () =
 test('a search finds the lie that breaks three generals, and its scenario is broken', () => {
   const { scenario } = search('v=1&alg=om&n=3&m=1&bad=2', 10000);
   assert.match(scenario ?? '', /adv=scripted.*say=/);
-  assert.equal(run(scenario ?? '').report.verdict.validity, 'violated');
+  assert.equal(run(scenario ?? '').report.verdict?.validity, 'violated');
 });
 
 test('a search says whether it tried every lie that can matter', () => {

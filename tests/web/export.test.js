@@ -183,12 +183,14 @@ test('no name becomes a formula in a spreadsheet', () => {
 test('the table of many runs has a column for each measure', () => {
   const spread = { n: 1, sum: 2, mean: 2, p50: 2, p90: 2, max: 2, bars: [] };
   const row = (/** @type {string} */ n, /** @type {object} */ more) => /** @type {any} */ ({
-    cell: { n }, outcome: { runs: 3, refused: 0, distributions: { rounds: spread, ...more },
+    cell: { n }, outcome: { runs: 3, refused: 0, errors: 0,
+      distributions: { rounds: spread, ...more },
       verdicts: { agreed: { count: 3, share: 1, low: 0.4, high: 1 } } } });
   const rows = [row('4', {}), { cell: { n: '5' }, outcome: null }, row('9', { tosses: spread })];
   assert.deepEqual(sweepCells(rows), [
-    ['n', 'runs', 'refused', 'agreed', 'rounds_mean', 'rounds_p90', 'rounds_max', 'tosses_mean'],
-    ['4', 3, 0, 3, 2, 2, 2, null], ['9', 3, 0, 3, 2, 2, 2, 2]]);
+    ['n', 'runs', 'refused', 'errors', 'agreed', 'rounds_mean', 'rounds_p90', 'rounds_max',
+      'tosses_mean'],
+    ['4', 3, 0, 0, 3, 2, 2, 2, null], ['9', 3, 0, 0, 3, 2, 2, 2, 2]]);
 });
 
 test('the log as text has every event once, in its order', () => {

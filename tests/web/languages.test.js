@@ -209,7 +209,7 @@ test('every scenario of the gallery has a title and says what to look for', () =
 test('German numbers have points and commas, and nouns agree', () => {
   assert.equal(de.number('19029436804'), '19.029.436.804');
   assert.equal(de.number('> 3.4e38'), '> 3,4e38');
-  assert.equal(de.network.percent(1, 3), '33,3 %');
+  assert.equal(de.network.percent(1, 3), '33,3\u00a0%');
   assert.equal(de.messagesOf(0, 1), '0 von 1 Nachricht');
   assert.equal(de.messagesOf(0, 2), '0 von 2 Nachrichten');
 });
@@ -240,4 +240,21 @@ test('the page names its language, and is mirrored if that is written from the r
   const turned = scope(null, []);
   applyLanguage(turned, 'en', new URLSearchParams('dir=rtl'));
   assert.deepEqual(turned.document.documentElement, { lang: 'en', dir: 'rtl' });
+});
+
+test('rounding never makes all or none of a share', () => {
+  for (const [words, point] of /** @type {[any, string][]} */ ([[en, '.'], [de, ',']])) {
+    for (const [count, expected] of /** @type {const} */ ([[4999, '99.98'], [1, '0.02']])) {
+      const part = count / 5000;
+      const share = { count, all: 5000, share: part, low: part, high: part };
+      for (const text of [words.sweepDialog.share(share), words.sweepDialog.interval(share),
+        words.methodsDialog.interval(share), words.map.says({ kind: 'share', share }, ''),
+        words.network.percent(count, 5000), words.network.verdict.coverage(count, 5000)]) {
+        assert.ok(text.includes(`${expected.replace('.', point)}\u00a0%`), text);
+      }
+    }
+    assert.equal([0, 0.001, 0.999, 1].map(words.shortPerCent).join().replaceAll('\u00a0%', ''),
+      '0,<1,>99,100');
+    assert.equal(words.map.figure({ kind: 'mean', mean: 0.001 }), `0${point}001`);
+  }
 });

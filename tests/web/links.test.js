@@ -33,7 +33,7 @@ for (const [link = '', text = '', digest, verdict] of rows) {
       return;
     }
     const { report } = run(link);
-    assert.deepEqual([report.digest, report.verdict.agreement], [digest, verdict]);
+    assert.deepEqual([report.digest, report.verdict?.agreement], [digest, verdict]);
   });
 }
 

@@ -52,14 +52,15 @@ test('each kind of end has its own sentence', () => {
     /The commander is a traitor\. If every .* they would disagree/);
   const seeds = Array.from({ length: 20 },
     (_, seed) => `v=1&alg=om&n=6&t=2&adv=random&seed=${seed}`);
-  const parted = seeds.find((text) => compute(text).report.verdict.agreement === 'violated');
+  const parted = seeds.find((text) => compute(text).report.verdict?.agreement === 'violated');
   assert.match(endOf(parted ?? ''), /disagree/);
   assert.match(endOf('v=1&alg=om&n=2&t=2'), /No loyal general/);
 });
 
 test('after a run the page suggests what to try next', () => {
   /** @param {string} text */
-  const next = (text) => nextStepOf(parse(text).valid, compute(text).report.verdict)?.step;
+  const next = (text) =>
+    nextStepOf(parse(text).valid, compute(text).report.verdict ?? assert.fail())?.step;
   assert.equal(next('v=1&alg=om&n=3&t=1'), 'general');
   assert.equal(next('v=1&alg=om&n=4&t=1'), 'traitor');
   assert.equal(next('v=1&alg=om&n=7&t=2&rule=flat'), 'rule');

@@ -103,7 +103,7 @@ test('at the end the verdicts agree with the report', () => {
   for (const text of [CRASHES, THEN, LOTTERY, `${THEN}&t=2&adv=tamper`]) {
     const run = realIndex(text);
     const verdicts = networkVerdictsAt(run, run.trace.header.ticks);
-    const { agreement } = run.report.verdict;
+    const { agreement } = run.report.verdict ?? assert.fail();
     assert.equal(verdicts.find(({ name }) => name === 'agreement')?.tone, agreement, text);
   }
 });

@@ -72,7 +72,7 @@ test('a run ends with its last message, a time-out loses what is still under way
   const early = reportOf('v=1&alg=om&n=7&t=2&timeout=200000');
   assert.ok(early.messages.dropped > 0 && early.messages.delivered > 0);
   assert.equal(early.ticks, 200_000);
-  assert.equal(early.verdict.termination, 'reached', 'everybody decides on what it has');
+  assert.equal(early.verdict?.termination, 'reached', 'everybody decides on what it has');
 });
 
 // Seed row 24.

@@ -125,8 +125,8 @@ for (const then of METHODS) {
       assert.equal(found.length, items.list.length);
       for (const { payment: about, decisions, verdict } of report.instances ?? []) {
         const one = found.find(({ item }) => item.id === about);
-        assert.equal(one?.state === 'agreed', verdict.agreement === 'held');
-        if (verdict.agreement !== 'held') continue;
+        assert.equal(one?.state === 'agreed', verdict?.agreement === 'held');
+        if (verdict?.agreement !== 'held') continue;
         decisions.slice(0, 11).forEach((name, node) => {
           const place = /** @type {number} */ (one?.item.place);
           const value = settlement.settled(ticks, node, place)?.value;

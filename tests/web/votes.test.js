@@ -76,7 +76,7 @@ for (const text of RUNS) {
       }
     }
     const ending = plainText(voteEnding(run.run));
-    const agreed = run.report.verdict.agreement === 'held';
+    const agreed = run.report.verdict?.agreement === 'held';
     assert.equal(/^All .* agree on/.test(ending), agreed, ending);
     if (run.report.measures.stuck_period) assert.match(ending, /never agree/);
     assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);

@@ -40,3 +40,6 @@ export const runKey = (text) => text.trim().split('&')
 
 /** @param {string} one @param {string} other */
 export const sameRun = (one, other) => runKey(one) === runKey(other);
+
+/** @param {string} text @returns {string} the text for people: without its program */
+export const shortened = (text) => text.replace(/(^|&)py=[^&]+/, '$1py=…');

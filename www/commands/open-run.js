@@ -32,13 +32,13 @@ import { latest } from './latest.js';
 const GIVEN = ['link', 'file'];
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 export const HARMLESS = ['UNKNOWN', 'MENDED', 'APART', 'GROUPS', 'NO_BLOCKS', 'MOSTLY_CHECKS',
-  'UNUSED', 'TOO_LATE'];
+  'UNUSED', 'OVERRIDDEN', 'TOO_LATE'];
 
 /** Says what the page uses instead of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */
 function instead(key, valid) {
   if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario'].includes(key)) return [];
-  const used = Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
+  const used = key !== 'py' && Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
   return [used === undefined ? strings.shareDialog.leftOut : strings.shareDialog.usedInstead(used)];
 }
 

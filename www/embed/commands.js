@@ -2,6 +2,7 @@
 // actions as the reader's clicks.
 
 import { readPalette } from '../draw/palette.js';
+import { failureText } from '../ui/program-failure.js';
 import { titleOf } from '../ui/node-names.js';
 import { asSvg } from '../ui/picture.js';
 import { strings } from '../language/strings.js';
@@ -49,10 +50,13 @@ export function statusOf(state, run) {
   return { phase, scenario, title: titleOf(state), t, ticks, playing, speed, selection, digest };
 }
 
-/** @param {Run} run @returns {Outcome} */
+/** @param {Run} run @returns {Outcome | null} null if its program failed */
 export function outcomeOf({ report: { verdict, rounds, messages, digest } }) {
-  return { verdict, rounds, messages, digest };
+  return verdict && { verdict, rounds, messages, digest };
 }
+
+/** @param {Run} run whose program failed @returns {Problem} */
+export const failureOf = (run) => problemOf('E_PROGRAM', failureText(run));
 
 /** Why there is no run; null while it may still come.
  * @param {State} state @returns {Problem | null} */
@@ -198,8 +202,8 @@ export function commandsFor(services) {
     getResult: async () => {
       await untilReady(store);
       const run = store.state().phase === 'ready' ? store.run() : null;
-      return run ? done(outcomeOf(run))
-        : failed(problemIn(store.state()) ?? problemOf('E_PHASE', strings.embedFrame.noRun));
+      if (run) return run.report.verdict ? done(outcomeOf(run)) : failed(failureOf(run));
+      return failed(problemIn(store.state()) ?? problemOf('E_PHASE', strings.embedFrame.noRun));
     },
     getSnapshot: ({ form }) => snapshot(services, form),
     setTheme: ({ theme }) => {

@@ -1,7 +1,7 @@
 // Sends events to the page around the frame: its state, the end of a run, notices and errors.
 
 import { HARMLESS } from '../commands/open-run.js';
-import { problemIn, outcomeOf, statusOf } from './commands.js';
+import { failureOf, problemIn, outcomeOf, statusOf } from './commands.js';
 
 /** @import { News } from './port.js' */
 /** @import { Notice, State } from '../app/state.js' */
@@ -65,7 +65,8 @@ export function tellEvents(store, { tell, setTimer, recovers }) {
     const run = store.run();
     if (phase !== 'ready' || t < ticks || !run || finished === run.report) return;
     finished = run.report;
-    tell({ type: 'finish', outcome: outcomeOf(run) });
+    const outcome = outcomeOf(run);
+    tell(outcome ? { type: 'finish', outcome } : { type: 'error', problem: failureOf(run) });
   }
 
   return store.subscribe((state, before) => {

@@ -39,7 +39,10 @@ async function render({ model, el }) {
     const value = model.get(name);
     if (value !== null) scene.setAttribute(name, String(value));
   }
-  el.append(scene);
+  // Python has answered, so the scene can replace its picture. The saved notebook keeps that.
+  const style = document.createElement('style');
+  style.textContent = `img.${CSS.escape(model.get('_picture_class'))} { display: none }`;
+  el.append(style, scene);
   return follow(scene, model);
 }
 

@@ -1,7 +1,7 @@
 // Runs scenarios with many seeds in a pool of workers. Each task is a chunk of runs; their sums are
 // the same for every size and order of chunks.
 
-import { paramOf, withParams } from '../address/params.js';
+import { withParams } from '../address/params.js';
 
 /** @import { InputError, Outcome, Speed } from '../pkg/types.js' */
 /** @import { Request, SamplePart } from '../pkg/bivouac_wasm.js' */
@@ -27,12 +27,12 @@ const NODES_TIMES_RUNS = 1600;
 export const chunkFor = (speed = 'slow', n) =>
   Math.min(Math.max(Math.floor(NODES_TIMES_RUNS / n), 1), RUNS[speed]);
 
-/** Repeats one unfinished run to find out whether the program that the reader has written has an
- * error. @param {Pool} pool @param {Outcome} outcome @param {AbortSignal} [signal]
+/** Repeats the first run in which the program failed, to get its error.
+ * @param {Pool} pool @param {Outcome} outcome @param {AbortSignal} [signal]
  * @returns {Promise<InputError | null>} */
-async function faultIn(pool, { scenario, seeds: { capped } }, signal) {
-  if (!capped || paramOf(scenario, 'py') === null) return null;
-  const again = { run: { text: withParams(scenario, { seed: capped }) } };
+async function faultIn(pool, { scenario, seeds: { error } }, signal) {
+  if (!error) return null;
+  const again = { run: { text: withParams(scenario, { seed: error }) } };
   const [{ report }] = await pool.run([again], { signal, first: true });
   return report.output?.fault?.error ?? null;
 }

@@ -75,7 +75,7 @@ function verdictOf(items, { settled }, begin, t, item, loyal) {
 export function itemVerdicts(run, t) {
   const { items } = run.index;
   const settlement = settlementOf(run);
-  if (!items || !settlement) return [];
+  if (!items || !settlement || !run.report.verdict) return [];
   const loyal = loyalPeers(run);
   const begin = settlingFrom(run);
   if (t < (run.trace.header.network?.phase ?? 0)) return [];

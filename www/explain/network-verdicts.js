@@ -86,7 +86,7 @@ export function decidedAt(run, t) {
   const asked = madeBy(run, phase);
   // What peers hold at the end of a vote that did not finish is no decision.
   const unfinished = new Set(run.report.instances
-    ?.filter(({ verdict }) => verdict.termination === 'capped').map(({ payment }) => payment));
+    ?.filter(({ verdict }) => verdict?.termination !== 'reached').map(({ payment }) => payment));
   const found = { items: asked.length, agreed: 0, split: 0 };
   for (const item of asked) {
     const isOver = t >= run.trace.header.ticks && !unfinished.has(item.id);
@@ -162,6 +162,7 @@ const toneOf = (broken, whole, items) =>
  * @returns {NetworkVerdict[]}
  */
 export function networkVerdictsAt(run, t) {
+  if (!run.report.verdict) return [];
   const verdicts = seenAt(run, t);
   const { agreement, termination } = run.report.verdict;
   if (t < run.trace.header.ticks) return verdicts;
@@ -229,6 +230,6 @@ function onceVerdict(run, t, verdict) {
  * @param {(what: NetworkVerdict['what'], tone: NetworkVerdict['tone'], part: number, whole: number)
  * => NetworkVerdict} verdict */
 function validityVerdict({ report, trace }, t, verdict) {
-  if (t < trace.header.ticks) return [verdict('validity', 'undecided', 0, 0)];
+  if (!report.verdict || t < trace.header.ticks) return [verdict('validity', 'undecided', 0, 0)];
   return [verdict('validity', report.verdict.validity, 0, 0)];
 }

@@ -3,7 +3,7 @@
 import { loyalDeciders } from './verdicts.js';
 
 /** @import { Run } from '../app/store.js' */
-/** @import { Valid } from '../pkg/types.js' */
+/** @import { Valid, Verdict } from '../pkg/types.js' */
 
 /**
  * @typedef {{ node: number, attack: number, retreat: number }} Reason a general and the messages
@@ -33,7 +33,7 @@ export function reasonsOf(run) {
 
 /**
  * What to change next: what the generals lack if they failed, else one traitor more.
- * @param {Valid} valid @param {Run['report']['verdict']} verdict
+ * @param {Valid} valid @param {Verdict} verdict
  * @returns {{ step: NextStep, changes: Record<string, string | null> } | null}
  */
 export function nextStepOf({ n, m, bad, values }, { agreement, validity }) {

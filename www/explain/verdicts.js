@@ -34,7 +34,7 @@ export function verdictsAt(run, t) {
   const loyal = loyalDeciders(run);
   const values = loyal.map((id) => index.decision(t, id)).filter((value) => value !== null);
   const count = { decided: values.length, loyal: loyal.length };
-  if (t >= trace.header.ticks) return { ...report.verdict, ...count };
+  if (report.verdict && t >= trace.header.ticks) return { ...report.verdict, ...count };
   const all = values.length === loyal.length;
   const order = index.valueHeld(0, commander);
   const disobeyed = values.some((value) => value !== order);

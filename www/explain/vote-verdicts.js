@@ -8,7 +8,7 @@
 /** @param {Run} run @returns {boolean} whether only an observer can tell that this vote is over */
 export function observed({ report, index }) {
   const kinds = index.milestones().map(({ kind }) => kind);
-  return report.verdict.termination === 'reached' && !kinds.includes('first-decision');
+  return report.verdict?.termination === 'reached' && !kinds.includes('first-decision');
 }
 
 /**
@@ -61,7 +61,7 @@ export function voteVerdictsAt(run, t) {
   const values = outcomes(run, t);
   const known = values.filter((value) => value !== null);
   const count = { decided: known.length, loyal: values.length };
-  if (t >= run.trace.header.ticks) return { ...run.report.verdict, ...count };
+  if (run.report.verdict && t >= run.trace.header.ticks) return { ...run.report.verdict, ...count };
   const all = known.length === values.length;
   return {
     agreement: new Set(known).size > 1 ? 'violated' : all ? 'held' : 'undecided',

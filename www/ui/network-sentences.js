@@ -1,6 +1,7 @@
 // The sentences above the animation of a network: what happens now, and how the run ended.
 
 import { nodeNamesOf } from './node-names.js';
+import { failureText } from './program-failure.js';
 import { networkNarrationAt } from '../explain/network-narration.js';
 import { namesIn } from '../explain/network-facts.js';
 import {
@@ -74,6 +75,7 @@ function sentenceAt(run, t, followed, hideTraitors) {
 
 /** @param {Run} run @returns {string} how it ended */
 export function networkEnding(run) {
+  if (!run.report.verdict) return failureText(run);
   const { header } = run.trace;
   const { ticks } = header;
   const net = netOf(run);

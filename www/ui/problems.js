@@ -2,6 +2,7 @@
 // that was not run.
 
 import { html } from 'lit';
+import { shortened } from '../address/params.js';
 import * as icons from './icons.js';
 import { strings } from '../language/strings.js';
 
@@ -23,8 +24,8 @@ export function reportOf({ scenario, opened, description }, notice, agent) {
   return [
     `Bivouac, major version ${description?.engine ?? 'unknown'}`,
     `${notice.code}: ${notice.detail ?? notice.message}`,
-    scenario,
-    ...(asked === scenario ? [] : [`asked for: ${asked}`]),
+    shortened(scenario),
+    ...(asked === scenario ? [] : [`asked for: ${shortened(asked)}`]),
     agent,
   ].join('\n');
 }

@@ -1,6 +1,7 @@
 // The sentences above the animation of a vote: what happens now, and how the run ended.
 
 import { nodeNamesOf } from './node-names.js';
+import { failureText } from './program-failure.js';
 import { paramOf } from '../address/params.js';
 import { withLetters, stageAt, voteNarrationAt } from '../explain/vote-narration.js';
 import { observed } from '../explain/vote-verdicts.js';
@@ -98,7 +99,7 @@ export function startSentence(run) {
 
 /** @param {Run} run @param {string | null} letter @returns {string} whether this value is valid */
 function judged(run, letter) {
-  const isInvalid = run.report.verdict.validity === 'violated';
+  const isInvalid = run.report.verdict?.validity === 'violated';
   if (run.trace.header.traits.valid === 'order') return startSentence(run);
   if (run.trace.header.traits.valid !== 'unanimous') {
     return isInvalid ? words.endWrong : words.endRight;
@@ -112,6 +113,7 @@ function judged(run, letter) {
 /** @param {Run} run @returns {string} how it ended */
 export function voteEnding(run) {
   const { trace, index, report } = run;
+  if (!report.verdict) return failureText(run);
   const loyal = index.votes?.deciders ?? [];
   if (loyal.length === 0) return words.endNobody;
   const counts = words.held(holdings(run, trace.header.ticks));

@@ -105,6 +105,7 @@ fn tables() -> Tables {
             "refused",
             "How many runs were not possible: the scenario is not valid, or too large.",
         ),
+        single("errors", "In how many of the runs the program failed. These have no verdict."),
     ];
     cell.extend(VERDICTS);
     cell.push(distribution("rounds", "rounds", "The rounds of the runs that terminated."));

@@ -4,6 +4,7 @@
 mod arrow;
 mod csv;
 mod describe;
+mod input;
 mod lines;
 mod link;
 mod merge;
@@ -24,9 +25,9 @@ use std::process::ExitCode;
 
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
-Exit codes: 0 success, 1 a file could not be read or written, 2 wrong input,
-3 the run would have too many messages, 130 stopped with Ctrl+C. With several
-scenarios, the highest code counts.";
+Exit codes: 0 success, 1 the program failed, or a file could not be read or
+written, 2 wrong input, 3 the run would have too many messages, 130 stopped with
+Ctrl+C. With several scenarios, the highest code counts.";
 
 /// Simulate how distributed systems agree, and why they fail to.
 #[derive(Parser)]
@@ -38,7 +39,7 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Verb {
-    /// Run one scenario, or each line of standard input.
+    /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]
     Run(run::Arguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
@@ -52,7 +53,7 @@ enum Verb {
 }
 
 fn main() -> ExitCode {
-    match Arguments::parse_from(link::with_options_as_settings(std::env::args_os())).verb {
+    match Arguments::parse_from(input::with_options_as_settings(std::env::args_os())).verb {
         Verb::Run(arguments) => run::run(&arguments),
         Verb::Sweep(arguments) => sweep::sweep(&arguments),
         Verb::Merge(arguments) => merge::merge(&arguments),
@@ -71,7 +72,7 @@ mod tests {
         for verb in super::Arguments::command().get_subcommands() {
             for option in verb.get_arguments().filter_map(clap::Arg::get_long) {
                 let words = ["a.py", &format!("--{option}")].map(OsString::from);
-                assert_eq!(super::link::with_options_as_settings(words.iter().cloned()), words);
+                assert_eq!(super::input::with_options_as_settings(words.iter().cloned()), words);
             }
         }
     }

@@ -1,16 +1,20 @@
 //! The result of a run as a table for people: the counts that the course notebook prints, and the
 //! verdicts.
 
-use bivouac::{Answer, Generals, NodeReport, Preview, Report, Run};
+use crate::sentences::visible;
+use bivouac::{Answer, Generals, NodeReport, Preview, Printed, Report, Verdict};
 use std::io::{self, Write};
 
-/// Prints a finished run.
-pub(crate) fn run(run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    let report = run.report();
-    writeln!(out, "{}", report.scenario)?;
+/// Prints a finished run below a heading. If its program failed, there is only what that printed.
+pub(crate) fn run(heading: &str, report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "{heading}")?;
+    for Printed { node, t, text } in report.output.iter().flat_map(|output| &output.printed) {
+        writeln!(out, "node {node}, tick {t}: {}", visible(text))?;
+    }
+    let Some(verdict) = report.verdict else { return Ok(()) };
     match &report.generals {
-        Some(generals) => of_generals(&report, generals, out)?,
-        None => of_voters(&report, out)?,
+        Some(generals) => of_generals(report, generals, out)?,
+        None => of_voters(report, verdict, out)?,
     }
     for one in report.interventions.iter().filter(|one| one.missed.is_none()) {
         let (row, tick) = (one.row.unwrap_or(0), one.tick.unwrap_or(0));
@@ -55,8 +59,7 @@ fn of_generals(report: &Report, generals: &Generals, out: &mut dyn Write) -> io:
     answer("flat count", &generals.flat, out)
 }
 
-fn of_voters(report: &Report, out: &mut dyn Write) -> io::Result<()> {
-    let verdict = &report.verdict;
+fn of_voters(report: &Report, verdict: Verdict, out: &mut dyn Write) -> io::Result<()> {
     let plain = |verdict: String| verdict.to_lowercase();
     writeln!(
         out,

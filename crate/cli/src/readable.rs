@@ -1,6 +1,7 @@
 //! The table of a sweep's cells for people: the columns that matter most, with small bars.
 
 use crate::sentences::{filled, text};
+use bivouac::analysis::rounding::{decimal, scaled};
 use bivouac::sweep::{Columns, Form, Row, Share, Summary};
 use serde_json::json;
 use std::io::{self, Write};
@@ -28,12 +29,15 @@ pub(crate) fn write(
     let keys = headings.filter(|heading| matches!(heading.form, Form::Key(_)));
     let keys: Vec<String> = keys.map(|heading| heading.name).collect();
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());
+    let errors = rows.iter().any(|row| row.errors > 0).then(|| "errors".to_owned());
     let head = keys.iter().cloned().chain([String::from("runs")]).chain(refused.clone());
-    let mut lines = vec![head.chain(names.iter().cloned()).collect::<Vec<_>>()];
+    let mut lines =
+        vec![head.chain(errors.clone()).chain(names.iter().cloned()).collect::<Vec<_>>()];
     for row in rows {
         let mut line: Vec<String> = keys.iter().map(|key| row.cell[key].clone()).collect();
         line.push(row.runs.to_string());
         line.extend(refused.as_ref().map(|_| row.refused.to_string()));
+        line.extend(errors.as_ref().map(|_| row.errors.to_string()));
         line.extend(names.iter().map(|name| cell(row, name)));
         lines.push(line);
     }
@@ -53,13 +57,13 @@ fn cell(row: &Row, name: &str) -> String {
 }
 
 /// A bar, the share with its interval, and how many runs could be judged if not all could.
-fn share(Share { of, share, low, high, .. }: Share, runs: u64) -> String {
+fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     if of == 0 {
         return NOTHING.into();
     }
-    let full = (share * BAR as f64).round() as usize;
+    let full = scaled(count, of, BAR as u64) as usize;
     let bar = "█".repeat(full) + &"░".repeat(BAR - full);
-    let [share, low, high] = [share, low, high].map(|part| (part * 100.0).round());
+    let [share, low, high] = [share, low, high].map(|part| decimal(part * 100.0, 0, &[0.0, 100.0]));
     let judged = filled(text("sweep", "judged"), &json!({ "count": of }));
     let judged = if of < runs { format!(" {judged}") } else { String::new() };
     format!("{bar} {share:>3} % ({low}–{high}){judged}")
@@ -69,8 +73,9 @@ fn share(Share { of, share, low, high, .. }: Share, runs: u64) -> String {
 fn mean(summary: Option<&Summary>) -> String {
     match summary {
         Some(Summary { mean: Some(mean), p90: Some(most), .. }) => {
-            let digits = usize::from(*mean < 100.0);
-            format!("{mean:.digits$} ({most})")
+            // A mean is a share, too, if the measure is 0 or 1, or is per mille.
+            let mean = decimal(*mean, usize::from(*mean < 100.0), &[0.0, 1.0, 1_000.0]);
+            format!("{mean} ({most})")
         }
         _ => NOTHING.into(),
     }

@@ -1,28 +1,20 @@
 //! `bivouac run`: runs scenarios and prints their results.
 
-use crate::link::{advice, of_program, scenario, with_seed};
+use crate::input::{self, Input};
 use crate::output::Output;
 use crate::table::failed;
 use crate::{csv, lines, plain, sentences};
-use bivouac::{InputError, InterventionReport, Preview, Run, Source, preview};
+use bivouac::{InputError, InterventionReport, Report, Run, Source, preview};
 use clap::ValueEnum;
-use std::borrow::Cow;
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::slice;
 
 /// What to run and how to print it.
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// The scenario, such as 'v=1&alg=om&n=7&bad=5.6', or a share link, or - to read a scenario
-    /// from each line of standard input.
-    ///
-    /// It can also be a program in Python, NAME.py, which every node runs.
-    scenario: String,
-    /// Only with a program: the settings, such as n=7 t=2 adv=split, or --n 7 --t 2. Without n
-    /// there are four nodes.
-    settings: Vec<String>,
+    #[command(flatten)]
+    input: Input,
     /// What to print: a table for people, a JSON object, or the trace as CSV or in the page's
     /// format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
@@ -31,9 +23,6 @@ pub(crate) struct Arguments {
     /// that the run can be repeated.
     #[arg(long)]
     random_seed: bool,
-    /// Refuse unknown keys and wrong checksums.
-    #[arg(long)]
-    strict: bool,
     /// Write to this file instead of standard output.
     #[arg(long)]
     out: Option<PathBuf>,
@@ -47,6 +36,8 @@ enum Format {
     Trace,
 }
 
+/// The exit code if the program of a run fails.
+pub(crate) const EXIT_PROGRAM: u8 = 1;
 /// The exit code if a scenario is not valid.
 pub(crate) const EXIT_INPUT: u8 = 2;
 /// The exit code if a run would have too many messages.
@@ -57,13 +48,6 @@ pub(crate) fn run(arguments: &Arguments) -> ExitCode {
     print_all(arguments).map_or_else(|error| failed(&error), ExitCode::from)
 }
 
-/// Prints the notices about a scenario.
-pub(crate) fn notices(preview: &Preview, label: &str) {
-    for notice in &preview.notices {
-        eprintln!("bivouac: {label}{}", sentences::notice(notice));
-    }
-}
-
 /// Writes a line to standard output.
 pub(crate) fn print(text: &str) -> ExitCode {
     let mut out = io::stdout().lock();
@@ -72,18 +56,19 @@ pub(crate) fn print(text: &str) -> ExitCode {
 }
 
 fn print_all(arguments: &Arguments) -> io::Result<u8> {
-    let given = &arguments.scenario;
-    let text = of_program(given, &arguments.settings)?.unwrap_or_else(|| given.clone());
     let mut out = Output::open(arguments.out.as_deref())?;
     let mut worst = 0;
-    if arguments.scenario == "-" {
+    if arguments.input.is_list() {
         let mut input = io::stdin().lock();
         let mut number = 0;
         while let Some(line) = lines::next(&mut input).map_err(|error| named(&error))? {
             number += 1;
             let code = match line.as_deref().map(str::trim) {
                 Ok("") => continue,
-                Ok(text) => one(&wanted(text, arguments)?, Some(number), arguments, &mut out)?,
+                Ok(line) => {
+                    let text = seeded(arguments.input.text_of_line(line)?, arguments)?;
+                    one(&text, Some(number), arguments, &mut out)?
+                }
                 Err(error) => unreadable(error, number, arguments.format, &mut out)?,
             };
             // Then a reader has every complete line, even if the command is stopped.
@@ -91,11 +76,8 @@ fn print_all(arguments: &Arguments) -> io::Result<u8> {
             worst = worst.max(code);
         }
     } else {
-        worst = one(&wanted(&text, arguments)?, None, arguments, &mut out)?;
-        if let Some(advice) = advice(&text) {
-            eprintln!("bivouac: {advice}");
-        }
-        if worst != 0 {
+        worst = one(&seeded(arguments.input.text()?, arguments)?, None, arguments, &mut out)?;
+        if worst >= EXIT_INPUT {
             // Nothing was printed, so a file that exists already stays as it is.
             return Ok(worst);
         }
@@ -104,15 +86,14 @@ fn print_all(arguments: &Arguments) -> io::Result<u8> {
     Ok(worst)
 }
 
-/// The scenario of a text or a link, with the seed that the arguments ask for.
-fn wanted<'a>(text: &'a str, arguments: &Arguments) -> io::Result<Cow<'a, str>> {
-    let text = scenario(text);
+/// The scenario with the seed that the arguments ask for.
+fn seeded(text: String, arguments: &Arguments) -> io::Result<String> {
     if !arguments.random_seed {
         return Ok(text);
     }
     let seed = getrandom::u64()?;
     eprintln!("bivouac: seed={seed}");
-    Ok(with_seed(&text, seed).into())
+    Ok(input::with_settings(&text, &format!("seed={seed}")))
 }
 
 fn named(error: &io::Error) -> io::Error {
@@ -128,25 +109,28 @@ fn one(
 ) -> io::Result<u8> {
     let label = line.map_or_else(String::new, |line| format!("line {line}: "));
     let preview = preview(text, Source::File);
-    notices(&preview, &label);
-    // Notices about the run do not make the text wrong.
-    let strict = arguments.strict && preview.notices.iter().any(|notice| !notice.is_about_run());
-    if preview.ok && !strict {
+    let is_meant = input::check(&preview, &label);
+    if preview.ok && is_meant {
         let run = Run::begin(text).expect("a previewed scenario begins").finish();
-        for sentence in difference(&run).into_iter().chain(missed(&run)) {
+        let report = run.report();
+        write_run(&run, &report, arguments, out)?;
+        out.flush()?;
+        let fault = report.fault().map(sentences::fault);
+        for sentence in difference(&run, &report).into_iter().chain(missed(&report)).chain(fault) {
             eprintln!("bivouac: {label}{sentence}");
         }
-        write_run(&run, arguments.format, out)?;
-        return Ok(0);
+        return Ok(report.fault().map_or(0, |_| EXIT_PROGRAM));
     }
     for error in &preview.errors {
         eprintln!("bivouac: {label}{}", sentences::error(error));
     }
     if line.is_some() && arguments.format == Format::Json {
-        writeln!(out, "{}", errors_json(&preview.errors))?;
+        let errors = preview.errors.iter().map(sentences::error_json);
+        let notices = preview.notices.iter().filter(|notice| input::is_error(notice));
+        writeln!(out, "{}", errors_json(errors.chain(notices.map(sentences::notice_json))))?;
     }
     let only_cost = preview.errors.iter().all(|error| error.code == "E_COST");
-    if !only_cost || strict {
+    if !only_cost || !is_meant {
         return Ok(EXIT_INPUT);
     }
     plain::forecast(&preview, &mut io::stderr())?;
@@ -162,39 +146,41 @@ fn unreadable(
 ) -> io::Result<u8> {
     eprintln!("bivouac: line {number}: {}", sentences::error(error));
     if format == Format::Json {
-        writeln!(out, "{}", errors_json(slice::from_ref(error)))?;
+        writeln!(out, "{}", errors_json([sentences::error_json(error)]))?;
     }
     Ok(EXIT_INPUT)
 }
 
 /// Takes the place of a report in a list, if a scenario cannot run.
-fn errors_json(errors: &[InputError]) -> serde_json::Value {
-    let errors: Vec<_> = errors.iter().map(sentences::error_json).collect();
+fn errors_json(errors: impl IntoIterator<Item = serde_json::Value>) -> serde_json::Value {
+    let errors: Vec<_> = errors.into_iter().collect();
     serde_json::json!({ "error": errors })
 }
 
 /// A sentence if the run has another digest than its text expects.
-fn difference(run: &Run) -> Option<String> {
+fn difference(run: &Run, report: &Report) -> Option<String> {
     let expected = run.scenario().expected_digest.as_ref()?;
-    let digest = run.report().digest;
+    let digest = &report.digest;
     (!digest.starts_with(expected))
         .then(|| format!("d: this run has the digest {digest}, but {expected} was expected."))
 }
 
 /// For each intervention without an effect, a sentence that says why.
-fn missed(run: &Run) -> Vec<String> {
-    if run.scenario().interventions.is_empty() {
-        return Vec::new();
-    }
+fn missed(report: &Report) -> Vec<String> {
     let sentence = |one: &InterventionReport| one.missed.map(|_| sentences::missed(one));
-    run.report().interventions.iter().filter_map(sentence).collect()
+    report.interventions.iter().filter_map(sentence).collect()
 }
 
-fn write_run(run: &Run, format: Format, out: &mut dyn Write) -> io::Result<()> {
-    match format {
-        Format::Text => plain::run(run, out),
+fn write_run(
+    run: &Run,
+    report: &Report,
+    arguments: &Arguments,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    match arguments.format {
+        Format::Text => plain::run(&arguments.input.shown(&report.scenario), report, out),
         Format::Json => {
-            serde_json::to_writer(&mut *out, &run.report())?;
+            serde_json::to_writer(&mut *out, report)?;
             writeln!(out)
         }
         Format::Csv => csv::rows(run.trace(), run.scenario().alphabet(), out),

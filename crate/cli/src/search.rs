@@ -1,8 +1,9 @@
 //! `bivouac search`: finds the lies that do the most harm, and prints them as a scenario.
 
-use crate::link::{advice, scenario};
-use crate::run::{EXIT_INPUT, notices, print};
+use crate::input::{self, Input};
+use crate::run::{EXIT_INPUT, EXIT_PROGRAM, print};
 use crate::sentences::{self, filled, text};
+use crate::table::failed;
 use bivouac::search::{self, BUDGET, Search, SearchReport};
 use bivouac::{InputError, Scenario, Source, preview};
 use clap::ValueEnum;
@@ -11,9 +12,8 @@ use std::process::ExitCode;
 /// What to search.
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// The scenario, such as 'v=1&alg=om&n=6&t=2'. The search keeps its traitors and chooses their
-    /// lies.
-    scenario: String,
+    #[command(flatten)]
+    input: Input,
     /// What the lies must achieve.
     #[arg(long, value_enum, default_value_t = Goal::Most)]
     goal: Goal,
@@ -56,8 +56,13 @@ const SLICE: u64 = 1 << 20;
 
 /// Searches for lies. The exit code is 0 even if there are none.
 pub(crate) fn search(arguments: &Arguments) -> ExitCode {
-    let text = scenario(&arguments.scenario);
-    notices(&preview(&text, Source::File), "");
+    let text = match arguments.input.text() {
+        Ok(text) => text,
+        Err(error) => return failed(&error),
+    };
+    if !input::check(&preview(&text, Source::File), "") {
+        return ExitCode::from(EXIT_INPUT);
+    }
     let begun = Scenario::parse(&text).and_then(|scenario| {
         Search::begin(&scenario, arguments.goal.into(), arguments.budget)
             .map_err(|error| vec![error])
@@ -67,26 +72,29 @@ pub(crate) fn search(arguments: &Arguments) -> ExitCode {
             while !search.advance(SLICE).done {}
             let report = search.report();
             let text = match arguments.format {
-                Format::Text => sentences(&report),
+                Format::Text => sentences(&report, &arguments.input),
                 Format::Json => serde_json::to_string(&report).expect("a report is plain data"),
             };
-            print(&text)
+            let code = print(&text);
+            let Some(fault) = &report.fault else { return code };
+            eprintln!("bivouac: {}", sentences::fault(fault));
+            ExitCode::from(EXIT_PROGRAM)
         }
-        Err(errors) => refuse(&errors, &arguments.scenario),
+        Err(errors) => refuse(&errors),
     }
 }
 
-fn refuse(errors: &[InputError], given: &str) -> ExitCode {
-    for sentence in errors.iter().map(sentences::error).chain(advice(given)) {
+fn refuse(errors: &[InputError]) -> ExitCode {
+    for sentence in errors.iter().map(sentences::error) {
         eprintln!("bivouac: {sentence}");
     }
     ExitCode::from(EXIT_INPUT)
 }
 
 /// The scenario with the lies, if there are any, and sentences about them.
-fn sentences(report: &SearchReport) -> String {
+fn sentences(report: &SearchReport, input: &Input) -> String {
     let given = serde_json::to_value(report).expect("a report is plain data");
     let sentences = report.says.iter().map(|code| filled(text("search", code), &given));
-    let scenario = report.scenario.iter().map(|scenario| format!("{scenario}\n"));
+    let scenario = report.scenario.iter().map(|scenario| input.shown(scenario) + "\n");
     scenario.chain([sentences.collect::<Vec<_>>().join(" ")]).collect()
 }

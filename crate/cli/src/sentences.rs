@@ -1,7 +1,7 @@
 //! The English sentence for each code of the core. The page uses the same file.
 
 use bivouac::scenario::params::Param;
-use bivouac::{InputError, InterventionReport, Notice};
+use bivouac::{InputError, InterventionReport, Notice, RunFault};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
@@ -14,6 +14,23 @@ static ENGLISH: LazyLock<Value> = LazyLock::new(|| {
 /// What is wrong, and what would be allowed.
 pub(crate) fn error(error: &InputError) -> String {
     sentence("errors", "reason", error)
+}
+
+/// Where and when a program failed, and why.
+pub(crate) fn fault(fault: &RunFault) -> String {
+    format!("node {}, tick {}: {}", fault.node, fault.t, visible(&error(&fault.error)))
+}
+
+/// A text of a program without control characters, which a terminal would obey.
+pub(crate) fn visible(text: &str) -> String {
+    text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
+}
+
+/// A notice for programs: its code, its parameters, and its sentence.
+pub(crate) fn notice_json(one: &Notice) -> Value {
+    let mut json = json!(one);
+    json["message"] = notice(one).into();
+    json
 }
 
 /// The sentence of a notice.

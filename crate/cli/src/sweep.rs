@@ -1,16 +1,18 @@
 //! `bivouac sweep`: runs a grid of scenarios on all cores, and writes a table of its cells or of
 //! its runs, or a shard of such a table.
 
-use crate::link::{advice, scenario};
+use crate::input::{self, Input};
 use crate::output::Output;
-use crate::run::notices;
+use crate::run::EXIT_INPUT;
 use crate::runs::{Runs, Sink};
 use crate::sentences;
 use crate::shard::{self, Header, Line, Shard};
 use crate::table::{self, Each, Format};
 use crate::work::{Done, Work};
-use bivouac::sweep::{Grid, Partial, count, count_by_engine, results, results_by_engine};
-use bivouac::{Notice, Source, preview};
+use bivouac::sweep::{
+    Grid, Partial, RunResult, count, count_by_engine, results, results_by_engine,
+};
+use bivouac::{Notice, Scenario, Source, preview};
 use clap::value_parser;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -19,10 +21,10 @@ use std::process::ExitCode;
 /// What to sweep.
 #[derive(clap::Args)]
 pub(crate) struct Arguments {
-    /// The scenario, such as 'v=1&alg=om&n=4&adv=random'.
-    scenario: String,
+    #[command(flatten)]
+    input: Input,
     /// A key and its values: n=4..16, adv=flip.split or, for keys that vary together, n-t=9-3.4-2.
-    /// You can use it several times.
+    /// Values that contain dots need commas: bad=0.1,5.6. You can use it several times.
     #[arg(long)]
     vary: Vec<String>,
     /// How many seeds each cell runs. They follow from the scenario's seed.
@@ -56,21 +58,19 @@ pub(crate) struct Arguments {
 
 /// Runs the sweep.
 pub(crate) fn sweep(arguments: &Arguments) -> ExitCode {
-    if let Some(advice) = advice(&arguments.scenario) {
-        return table::refuse(&advice);
-    }
+    let text = match arguments.input.text() {
+        Ok(text) => text,
+        Err(error) => return table::failed(&error),
+    };
     if arguments.each == Each::Run && !arguments.measures.is_empty() {
         return table::refuse(sentences::text("sweep", "measures_of_runs"));
     }
-    let grid = match Grid::new(&scenario(&arguments.scenario), &arguments.vary, arguments.seeds) {
+    let grid = match Grid::new(&text, &arguments.vary, arguments.seeds) {
         Ok(grid) => grid,
         Err(error) => return table::refuse(&sentences::error(&error)),
     };
-    if let Some(cell) = grid.cells().first() {
-        let mut first = preview(cell.text(), Source::File);
-        // Other seeds have other graphs.
-        first.notices.retain(|notice| !matches!(notice, Notice::Groups { .. }));
-        notices(&first, "");
+    if !check(&text, &grid) {
+        return ExitCode::from(EXIT_INPUT);
     }
     let format = match (arguments.each, arguments.shard) {
         (Each::Run, Some(_)) => Format::Arrow,
@@ -90,6 +90,24 @@ pub(crate) fn sweep(arguments: &Arguments) -> ExitCode {
         Err(error) => (Err(error), None),
     };
     table::finish(written, &grid, arguments.shard.is_some(), done)
+}
+
+/// Prints the notices about a sweep. Returns whether none of them is an error.
+fn check(text: &str, grid: &Grid) -> bool {
+    let previews = || grid.cells().iter().map(|cell| preview(cell.text(), Source::File));
+    let Some(mut first) = previews().find(|it| it.valid.is_some()) else { return true };
+    first.notices.retain(|notice| match notice {
+        // Other seeds have other graphs.
+        Notice::Groups { .. } => false,
+        Notice::Unused { .. } | Notice::Overridden { .. } => {
+            previews().all(|other| other.notices.contains(notice))
+        }
+        _ => true,
+    });
+    // The texts of the cells have no checksum.
+    let of_text = Scenario::read(text, Source::File).notices.into_iter();
+    first.notices.extend(of_text.filter(|notice| *notice == Notice::Cut));
+    input::check(&first, "")
 }
 
 fn work<'a>(arguments: &Arguments, grid: &'a Grid) -> Work<'a> {
@@ -133,13 +151,22 @@ fn runs(arguments: &Arguments, work: &Work, format: Format, out: Output) -> Swep
     let note = Header::of(work.grid, Each::Run, arguments.shard).note();
     let mut sink = Sink::begin(out, format, &table.columns, &note)?;
     let results = if arguments.by_engine { results_by_engine } else { results };
-    let mut runs = 0;
+    let (mut runs, mut errors, mut first_error) = (0, 0, None);
     let done = work.run(
-        |block| table.rows(block, &results(work.grid, block)),
-        |_, rows| {
+        |block| {
+            let results = results(work.grid, block);
+            let is_error =
+                |result: &Option<RunResult>| result.as_ref().is_some_and(|it| it.verdict.is_err());
+            let failed = block.seeds.clone().zip(&results).filter(|(_, it)| is_error(it));
+            (table.rows(block, &results), failed.map(|(run, _)| run).collect::<Vec<_>>())
+        },
+        |block, (rows, failed)| {
+            errors += failed.len() as u64;
+            first_error = first_error.or(failed.first().map(|&run| (block.cell, run)));
             runs += table.possible(&rows);
             sink.push(rows)
         },
     )?;
+    table::print_errors(work.grid, first_error, errors, runs);
     Ok((sink.finish()?, runs, done))
 }

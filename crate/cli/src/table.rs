@@ -3,13 +3,15 @@
 use crate::arrow::{Bits, Column, ColumnType, Writer};
 use crate::output::Output;
 use crate::readable;
-use crate::run::{EXIT_INPUT, notices};
+use crate::run::EXIT_INPUT;
 use crate::runs::column_type_of;
 use crate::sentences::{self, text};
 use crate::shard::Header;
 use crate::work::{Done, EXIT_STOPPED};
-use bivouac::sweep::{Columns, Entry, Form, Grid, Partial, Row, column_names, csv, rows};
-use bivouac::{Source, preview};
+use bivouac::sweep::{
+    Columns, Entry, Form, Grid, Partial, Row, RunResult, column_names, csv, rows,
+};
+use bivouac::{Scenario, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
 use std::path::Path;
@@ -79,6 +81,9 @@ pub(crate) fn write(
     if runs > 0 {
         print_refused(grid, cells, runs);
     }
+    let first_error =
+        cells.iter().zip(0..).find_map(|(sums, cell)| Some((cell, sums.first_error?)));
+    print_errors(grid, first_error, cells.iter().map(|cell| cell.errors).sum(), runs);
     let mut out = out;
     let mut columns = Columns::of(grid, &rows);
     if !measures.is_empty() {
@@ -106,6 +111,19 @@ fn print_refused(grid: &Grid, cells: &[Partial], runs: u64) {
     let where_and_why: Vec<String> = values.chain(why).collect();
     let all = runs + refused;
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
+}
+
+/// If the program failed in some runs, prints in how many, and the error of the first one. That run
+/// is given by its cell and its number.
+pub(crate) fn print_errors(grid: &Grid, first: Option<(usize, u64)>, errors: u64, runs: u64) {
+    let Some((cell, run)) = first else { return };
+    let cell = &grid.cells()[cell];
+    let result = Scenario::parse(&grid.text(cell, run)).ok().and_then(RunResult::of);
+    let why = result.and_then(|it| it.verdict.err()).map(|fault| sentences::fault(&fault));
+    let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
+    let seed = format!("seed={}", grid.seed(cell, run));
+    let first = values.chain([seed]).chain(why).collect::<Vec<_>>().join(", ");
+    eprintln!("bivouac: the program failed in {errors} of {runs} runs; first: {first}");
 }
 
 fn arrow(grid: &Grid, of_rows: &Columns, rows: &[Row], out: Output) -> io::Result<Output> {
@@ -179,7 +197,6 @@ pub(crate) fn finish(
 fn nothing_ran(grid: &Grid) -> ExitCode {
     let text = grid.cells().first().map_or("", |cell| cell.text());
     let preview = preview(text, Source::File);
-    notices(&preview, "");
     for error in &preview.errors {
         eprintln!("bivouac: {}", sentences::error(error));
     }

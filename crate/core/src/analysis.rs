@@ -9,6 +9,7 @@ pub mod map;
 pub(crate) mod measures;
 pub(crate) mod moment;
 pub(crate) mod report;
+pub mod rounding;
 pub mod search;
 pub mod sweep;
 

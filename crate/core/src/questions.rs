@@ -22,16 +22,17 @@
 //! ```
 //!
 //! A question with `is` is answered with yes or no. A lesson's goal is such a
-//! question: it is reached when the answer is yes.
+//! question: it is reached when the answer is yes. If a program fails in a run that a subject
+//! needs, its answer is `error`, with that run.
 
 mod facts;
 
-use crate::Run;
-use crate::analysis::search::{Goal, Search};
+use crate::analysis::search::{Goal, Search, SearchReport};
 use crate::map::{self, Finding, Ground};
 use crate::scenario::{Allowed, InputError, Scenario};
 use crate::terms::NodeId;
 use crate::trace::Outcome;
+use crate::{Report, Run};
 use serde::Serialize;
 
 /// How many tables of lies are tried for each set of traitors.
@@ -42,6 +43,9 @@ const STEPS: u64 = 1_000;
 const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 /// The settings that each say who is a traitor: one replaces the others.
 const TRAITORS: [&str; 3] = ["bad", "t", "t_pm"];
+
+/// The answer if the program fails.
+const ERROR: &str = "error";
 
 /// How a question begins.
 const SUBJECTS: &[&str] = &[
@@ -85,7 +89,11 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     let text = changed(scenario, changes);
     if let Some(node) = subject.strip_prefix("same messages to ") {
         let node = node_id(node)?;
-        let same = messages_to(node, scenario)? == messages_to(node, &text)?;
+        let runs = [Run::begin(scenario)?.finish(), Run::begin(&text)?.finish()];
+        if let Some(failed) = runs.iter().map(Run::report).find(|it| it.verdict.is_none()) {
+            return Ok(QuestionAnswer::new(ERROR, &failed.scenario));
+        }
+        let same = messages_to(node, &runs[0]) == messages_to(node, &runs[1]);
         return Ok(QuestionAnswer::new(yes_or_no(same), scenario));
     }
     if let Some((key, condition)) =
@@ -95,7 +103,7 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     }
     if let Some((subject, expected)) = subject.split_once(" is ") {
         let found = answer(subject, &text)?;
-        if expected == "less" {
+        if expected == "less" && found.answer != ERROR {
             let before = answer(subject, scenario)?;
             let less = number(&found.answer) < number(&before.answer);
             return Ok(QuestionAnswer { answer: yes_or_no(less).into(), ..before });
@@ -124,9 +132,9 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     let Some(node) = subject.strip_prefix("decision of ") else {
         return facts::of_run(subject, &text);
     };
-    let decisions = Run::begin(&text)?.finish().report().decisions;
+    let Report { decisions, verdict, .. } = Run::begin(&text)?.finish().report();
     let decision = decisions.get(node_id(node)? as usize).ok_or_else(|| no_question(subject))?;
-    Ok(QuestionAnswer::new(decision.unwrap_or("none"), &text))
+    Ok(QuestionAnswer::new(verdict.map_or(ERROR, |_| decision.unwrap_or("none")), &text))
 }
 
 const fn yes_or_no(yes: bool) -> &'static str {
@@ -176,8 +184,7 @@ fn changed(scenario: &str, changes: &str) -> String {
 type Heard = (u16, NodeId, u8, Vec<u16>);
 
 /// What reaches a node in a run, in an order that does not depend on when it arrives.
-fn messages_to(node: NodeId, scenario: &str) -> Result<Vec<Heard>, Vec<InputError>> {
-    let run = Run::begin(scenario)?.finish();
+fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
     let trace = run.trace();
     let messages = trace.messages();
     let arrived = (0..messages.to.len()).filter(|&message| {
@@ -191,7 +198,7 @@ fn messages_to(node: NodeId, scenario: &str) -> Result<Vec<Heard>, Vec<InputErro
         .map(|id| (messages.round[id], messages.from[id], messages.value[id], path(id)))
         .collect();
     heard.sort_unstable();
-    Ok(heard)
+    heard
 }
 
 /// The least value of a setting with which a question is answered with yes. Values that the
@@ -242,8 +249,8 @@ fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let mut search =
         Search::begin(&Scenario::parse(text)?, Goal::Most, budget).map_err(|error| vec![error])?;
     while !search.advance(budget).done {}
-    let found = search.report().scenario;
-    let answer = yes_or_no(found.is_some()).into();
+    let SearchReport { scenario: found, fault, .. } = search.report();
+    let answer = fault.map_or(yes_or_no(found.is_some()), |_| ERROR).into();
     Ok(QuestionAnswer { answer, scenario: found.or_else(|| Some(text.into())) })
 }
 
@@ -259,6 +266,7 @@ fn fewest_lies(verdict: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     while !search.advance(STEPS).done {}
     let report = search.report();
     let answer = report.scenario.as_ref().map_or("none".into(), |_| report.lies.to_string());
+    let answer = report.fault.map_or(answer, |_| ERROR.into());
     Ok(QuestionAnswer { answer, scenario: report.scenario })
 }
 

@@ -38,8 +38,7 @@ pub(crate) use param_reader::ParamReader;
 pub use param_types::ParamType;
 pub use script::Lie;
 pub(crate) use script::{step_lie_error, text as script_text, vote_lie_error};
-pub(crate) use text::escape;
-pub use text::{Source, TEXT_MAX, checksum};
+pub use text::{Source, TEXT_MAX, checksum, escape};
 
 use crate::protocol::{Config, Protocol, RunTraits};
 use crate::simulation::message_key::MessageKey;

@@ -4,8 +4,8 @@ A scenario is the text of a link of the page, such as "v=1&alg=om&n=7&t=2". The 
 run here, on the command line and on the page.
 """
 
-from ._command import BivouacError, Run, describe, run, search, sweep
+from ._command import BivouacError, ProgramError, Run, describe, run, search, sweep
 from ._program import program
 from ._scene import Scene
 
-__all__ = ["BivouacError", "Run", "Scene", "describe", "program", "run", "search", "sweep"]
+__all__ = ["BivouacError", "ProgramError", "Run", "Scene", "describe", "program", "run", "search", "sweep"]

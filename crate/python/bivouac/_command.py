@@ -3,9 +3,12 @@
 import io
 import json
 import os
+import re
 import shutil
 import subprocess
 import sysconfig
+import warnings
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
@@ -16,6 +19,19 @@ import pyarrow.ipc
 
 class BivouacError(ValueError):
     """A scenario, or a setting of a sweep, that is refused. The text says what would be allowed."""
+
+
+class ProgramError(BivouacError):
+    """The program of a scenario failed. `report` is that of the run or the search: its `scenario` repeats the run."""
+
+    report: dict
+
+
+class ScenarioText(str):
+    """The text of a scenario. Its repr leaves out the program."""
+
+    def __repr__(self):
+        return repr(re.sub(r"(^|&)py=[^&]+", r"\1py=…", str(self)))
 
 
 def _executable():
@@ -30,13 +46,27 @@ def _executable():
     return program
 
 
-def _call(*words):
-    """What the command prints on standard output, as bytes."""
+def _call(*words, warn=True):
+    """What the command prints on standard output, as bytes. What else it says becomes warnings."""
     done = subprocess.run([_executable(), *words], capture_output=True, check=False)
+    lines = [line.removeprefix("bivouac: ") for line in done.stderr.decode(errors="replace").splitlines()]
+    if done.returncode == 1 and done.stdout.startswith(b"{"):
+        error = ProgramError("\n".join(lines))
+        error.report = _report(done.stdout)
+        for printed in error.report.get("output", {}).get("printed", []):
+            error.add_note("node {node} printed at tick {t}: {text}".format(**printed))
+        raise error
     if done.returncode:
-        reason = done.stderr.decode(errors="replace").strip()
-        raise BivouacError(reason.removeprefix("bivouac: "))
+        raise BivouacError("\n".join(lines))
+    if warn:
+        for line in lines:
+            warnings.warn(line, stacklevel=3)
     return done.stdout
+
+
+def _report(printed):
+    report = json.loads(printed)
+    return {**report, "scenario": report["scenario"] and ScenarioText(report["scenario"])}
 
 
 @dataclass(frozen=True)
@@ -45,6 +75,9 @@ class Run:
 
     report: dict
     """Everything that the command says of the run: verdict, decisions, messages, measures, digest."""
+
+    def __repr__(self):
+        return f"Run({self.scenario!r}, verdict={self.verdict})"
 
     @property
     def scenario(self):
@@ -63,12 +96,22 @@ class Run:
     @cached_property
     def trace(self):
         """A DataFrame with a row for each event."""
-        return pandas.read_csv(io.BytesIO(_call("run", self.scenario, "--format", "csv")))
+        return pandas.read_csv(io.BytesIO(_call("run", self.scenario, "--format", "csv", warn=False)))
 
 
 def run(scenario):
     """Runs one scenario."""
-    return Run(json.loads(_call("run", scenario, "--format", "json")))
+    return Run(_report(_call("run", scenario, "--format", "json")))
+
+
+def _items(values):
+    """The items of a list. A text or a number is a single item."""
+    return list(values) if isinstance(values, Iterable) and not isinstance(values, str) else [values]
+
+
+def _text(value):
+    """A value as a scenario has it. Commas are escaped, because they separate the values of a key."""
+    return ".".join(map(str, _items(value))).replace(",", "%2C")
 
 
 def sweep(scenario, vary=None, seeds=100, each="cell"):
@@ -78,18 +121,23 @@ def sweep(scenario, vary=None, seeds=100, each="cell"):
     each cell of the grid, or with each="run" one for each run. For polars, give the result to
     polars.from_pandas.
     """
-    grid = [f"{key}={'.'.join(map(str, values))}" for key, values in (vary or {}).items()]
-    options = [word for text in grid for word in ("--vary", text)]
+    grid = {key: list(map(_text, _items(values))) for key, values in (vary or {}).items()}
+    options = [f"--vary={key}=" + "".join(f"{text}," for text in texts) for key, texts in grid.items()]
     words = ["sweep", scenario, *options, "--seeds", str(seeds), "--each", each]
     if each == "run":
         with pyarrow.ipc.open_file(_call(*words, "--format", "arrow")) as table:
             return table.read_pandas()
-    return pandas.read_csv(io.BytesIO(_call(*words, "--format", "csv")))
+    # The ids 0.1 and 0.10 are different texts, not the same number.
+    as_text = {key: str for keys in grid for key in keys.split("-")}
+    table = pandas.read_csv(io.BytesIO(_call(*words, "--format", "csv")), dtype=as_text)
+    table = table.fillna(dict.fromkeys(as_text, ""))
+    numbers = [key for key in as_text if table[key].str.isdecimal().all()]
+    return table.assign(**{key: pandas.to_numeric(table[key]) for key in numbers})
 
 
 def search(scenario, budget=10_000_000):
     """Looks for the worst that the traitors can say, and returns what was found as a dict."""
-    return json.loads(_call("search", scenario, "--budget", str(budget), "--format", "json"))
+    return _report(_call("search", scenario, "--budget", str(budget), "--format", "json"))
 
 
 def describe():

@@ -4,6 +4,8 @@ import inspect
 import textwrap
 from urllib.parse import quote
 
+from ._command import ScenarioText
+
 
 def program(*parts, settings="n=4"):
     """The scenario in which every peer runs a program, for `run`, `sweep`, `search` and `Scene`.
@@ -17,4 +19,4 @@ def program(*parts, settings="n=4"):
     given = {pair.partition("=")[0] for pair in settings.split("&")}
     defaults = {"v": 1, "then" if "alg" in given else "alg": "program"}
     start = "".join(f"{key}={value}&" for key, value in defaults.items() if key not in given)
-    return f"{start}{settings}&py=" + quote("\n".join(sources), safe="")
+    return ScenarioText(f"{start}{settings}&py=" + quote("\n".join(sources), safe=""))

@@ -1,12 +1,17 @@
 """A run that plays in a notebook."""
 
+from base64 import b64encode
+from contextlib import suppress
 from functools import cache
+from html import escape
 from pathlib import Path
+from uuid import uuid4
 
 import anywidget
 import traitlets
+from IPython.display import display
 
-from ._command import BivouacError, run
+from ._command import BivouacError, ProgramError, ScenarioText, run
 from ._picture import picture
 
 _PARTS = Path(__file__).parent / "pkg"
@@ -37,20 +42,26 @@ class Scene(anywidget.AnyWidget):
     lang = traitlets.Unicode(None, allow_none=True).tag(sync=True)
     width = traitlets.Int(720).tag(sync=True)
     height = traitlets.Int(480).tag(sync=True)
+    _picture_class = traitlets.Unicode().tag(sync=True)
 
     def __init__(self, scenario, **settings):
-        super().__init__(scenario=scenario, **settings)
+        known = [name for name in Scene.class_traits(sync=True) if not name.startswith("_")]
+        if unknown := [name for name in settings if name not in known]:
+            raise TypeError(f"a scene has no setting {unknown[0]}; allowed are {', '.join(known)}")
+        super().__init__(scenario=scenario, _picture_class=f"bivouac-{uuid4().hex}", **settings)
         self.on_msg(self._answer)
 
     @traitlets.validate("scenario")
     def _checked(self, proposal):
-        run(proposal.value)
-        return proposal.value
+        # A run can be watched up to the error of its program.
+        with suppress(ProgramError):
+            run(proposal.value)
+        return ScenarioText(proposal.value)
 
     @traitlets.validate("selection")
     def _checked_selection(self, proposal):
         node = proposal.value
-        if node is not None and not 0 <= node < (count := len(self.result.decisions)):
+        if node is not None and not 0 <= node < (count := len(self._report()["nodes"])):
             raise BivouacError(f"selection: got {node}; allowed is None or a node from 0 to {count - 1}")
         return node
 
@@ -59,17 +70,31 @@ class Scene(anywidget.AnyWidget):
         """The run that is shown: its verdict, decisions and trace."""
         return run(self.scenario)
 
+    def _report(self):
+        try:
+            return self.result.report
+        except ProgramError as error:
+            return error.report
+
     def _answer(self, _widget, message, _buffers):
         if message == "page":
             self.send({"page": _page()})
 
-    def _repr_mimebundle_(self, **options):
-        """The widget, and for places without JavaScript a picture and the verdict in words."""
-        bundle = super()._repr_mimebundle_(**options)
-        result = self.result
-        words = ", ".join(f"{name} {word}" for name, word in result.verdict.items())
-        for data in bundle if isinstance(bundle, tuple) else (bundle,):
-            if "text/plain" in data:
-                data["text/plain"] = f"{self.scenario}: {words}"
-                data["image/svg+xml"] = picture(result.report, words.capitalize())
-        return bundle
+    def __repr__(self):
+        return f"Scene({self.scenario!r})"
+
+    def _ipython_display_(self):
+        """Shows a picture of the run's end, and the widget, which hides the picture while it works.
+
+        They are two outputs. Of a single one, Jupyter would show the widget even without a kernel.
+        """
+        report = self._report()
+        verdicts = [f"{name} {word}" for name, word in (report["verdict"] or {}).items()]
+        words = ", ".join(verdicts).capitalize() or "No verdict: the program fails"
+        svg = picture(report, words)
+        # A notebook that is not trusted shows no SVG, but it shows an img element.
+        source = f"data:image/svg+xml;base64,{b64encode(svg.encode()).decode()}"
+        image = f'<img class="{self._picture_class}" alt="{escape(words)}" src="{source}">'
+        display({"text/html": image, "image/svg+xml": svg, "text/plain": words}, raw=True)
+        data, metadata = self._repr_mimebundle_()
+        display(data, metadata=metadata, raw=True)

@@ -1,9 +1,6 @@
 // The sentences of the comparison of algorithms that decide between two versions, in German.
 
-import { number, plural } from './format.js';
-
-/** @param {number} share */
-const perCent = (share) => `${number(Math.round(share * 1000) / 10)}\u00a0%`;
+import { number, perCent, plural } from './format.js';
 
 export const methodsDialog = Object.freeze({
   title: 'Wege zu einer Entscheidung',

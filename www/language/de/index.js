@@ -38,7 +38,7 @@ import { lessons } from './lessons.js';
 import { teaching } from './teaching.js';
 import { reason } from './reason.js';
 import { why } from './why.js';
-import { byCount, capital, number, plural } from './format.js';
+import { byCount, capital, number, plural, shortPerCent } from './format.js';
 
 /** @import { Strings } from '../strings.js' */
 
@@ -56,7 +56,8 @@ const army = (count, traitors) => `${plural(count, 'General', 'Generäle')}, ${
 /** @type {Strings} */
 export const de = Object.freeze({
   core,
-  number, capital, chain, comparison, interventions, embedFrame, embedDialog, exportDialog,
+  number, shortPerCent, capital,
+  chain, comparison, interventions, embedFrame, embedDialog, exportDialog,
     pathMessages,
   galleryTexts, glossary, gossipStage, graph, algorithms, map, network, networkSettings,
   networkStage,

@@ -1,20 +1,11 @@
 // The sentences of the map in German.
 
-import { number, plural } from './format.js';
+import { number, perCent, plural, rounded, shortPerCent } from './format.js';
 
 /** @import { CellState } from '../../views/map/cell.js' */
 
 /** @param {number} value */
-const decimal = (value) => number(Math.round(value * 100) / 100);
-/** @param {number} share */
-const perCent = (share) => {
-  const value = share * 100;
-  const rounded = value > 0 && value < 1 ? '<1' : value < 100 && value > 99 ? '>99'
-    : String(Math.round(value));
-  return `${rounded}\u00a0%`;
-};
-/** @param {number} share to a tenth */
-const exactly = (share) => `${number(Math.round(share * 1000) / 10)}\u00a0%`;
+const decimal = (value) => number(rounded(value, 2));
 /** @param {number} value */
 const short = (value) => {
   if (value >= 1e6) return `${number(Math.round(value / 1e5) / 10)} Mio.`;
@@ -23,7 +14,7 @@ const short = (value) => {
 };
 /** @param {CellState['share']} share */
 const interval = (share) => (share
-  ? `mit 95 % Sicherheit ${exactly(share.low)} bis ${exactly(share.high)}` : '');
+  ? `mit 95 % Sicherheit ${perCent(share.low)} bis ${perCent(share.high)}` : '');
 /** @param {number} count */
 const cells = (count) => plural(count, 'Feld', 'Felder');
 
@@ -105,6 +96,7 @@ export const map = {
     `Karte mit Zeilen für ${down} und Spalten für ${across}. Die Pfeiltasten wählen ein Feld aus, `
     + 'Enter öffnet seinen Lauf.',
   legend: {
+    error: 'das Programm brach ab',
     theorem: 'sicher: Ein Satz beweist es', exhausted: 'sicher: jede Lüge probiert',
     unbroken: 'noch keine schädliche Lüge gefunden', some: 'einige Lügen schaden',
     most: 'die meisten Lügen schaden', vacuous: 'nichts zu beurteilen', none: 'nicht möglich',
@@ -118,7 +110,7 @@ export const map = {
   }),
   /** @param {CellState} state @returns {string} what fits into a cell */
   figure: ({ kind, share, mean, tried }) => {
-    if (['some', 'most', 'share'].includes(kind)) return share ? perCent(share.share) : '';
+    if (['some', 'most', 'share'].includes(kind)) return share ? shortPerCent(share.share) : '';
     if (kind === 'mean') return short(mean ?? 0);
     return kind === 'exhausted' ? short(tried) : '';
   },
@@ -128,10 +120,12 @@ export const map = {
   says: ({ kind, tried, runs: sampledRuns, share, mean, lies }, what) => {
     const sampled = share && sampledRuns > 0
       ? ` In ${number(share.count)} von ${plural(share.all, 'Lauf', 'Läufen')} mit zufälligen `
-        + `Lügen gelang es (${exactly(share.share)}, ${interval(share)}).` : '';
+        + `Lügen gelang es (${perCent(share.share)}, ${interval(share)}).` : '';
     switch (kind) {
       case 'pending': return 'Noch nicht berechnet.';
       case 'none': return 'Dieses Szenario ist nicht möglich oder zu groß.';
+      case 'error': return `Das Programm brach in ${number(share?.count ?? 0)} von ${
+        plural(share?.all ?? 0, 'Lauf', 'Läufen')} mit einem Fehler ab.`;
       case 'vacuous': return 'Es gibt nichts zu beurteilen: Zu wenige sind loyal, oder kein Lauf '
         + 'kam so weit.';
       case 'theorem': return 'Sicher: n ist mindestens 3m + 1. Ein Satz beweist, dass keine Lügen '
@@ -144,7 +138,7 @@ export const map = {
         : lies === 1 ? 'Eine Lüge verletzt'
           : `${number(lies)} Lügen verletzen`} ${what}.${sampled}`;
       case 'share': return `${what}: in ${number(share?.count ?? 0)} von ${
-        plural(share?.all ?? 0, 'Lauf', 'Läufen')}, ${exactly(share?.share ?? 0)}, ${
+        plural(share?.all ?? 0, 'Lauf', 'Läufen')}, ${perCent(share?.share ?? 0)}, ${
         interval(share)}.`;
       default: return `${what}: im Durchschnitt ${short(mean ?? 0)} in ${
         plural(sampledRuns, 'Lauf', 'Läufen')}.`;

@@ -40,6 +40,9 @@ export const program = {
     + 'einmal aus. me.input ist die Version, die der Peer hält, oder None. '
     + 'Jeder Peer muss me.decide aufrufen.',
   prints: (/** @type {string} */ who, /** @type {string} */ text) => `${who} gibt „${text}“ aus.`,
+  noVerdict: 'Kein Urteil: Das Programm bricht ab',
+  failedAt: (/** @type {string} */ who, /** @type {number} */ t) =>
+    `${who} brach bei Tick ${number(t)} mit einem Fehler ab.`,
   search: {
     begin: 'Einen Lauf suchen, der scheitert', stop: 'Anhalten', open: 'Diesen Lauf zeigen',
     progress: (/** @type {number} */ tried) => `${plural(tried, 'Lauf', 'Läufe')} versucht.`,

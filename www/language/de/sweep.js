@@ -1,9 +1,6 @@
 // The sentences of the dialog that runs many scenarios, in German.
 
-import { number, plural } from './format.js';
-
-/** @param {number} share */
-const perCent = (share) => `${number(Math.round(share * 1000) / 10)}\u00a0%`;
+import { number, perCent, plural, rounded } from './format.js';
 
 export const sweepDialog = {
   button: 'Viele Läufe',
@@ -33,6 +30,7 @@ export const sweepDialog = {
     wrong: 'Übereinstimmung, aber keine Gültigkeit',
     undecided: 'Nicht entschieden', rounds: 'Runden: Durchschnitt, p90, max.',
   },
+  errors: 'Programmfehler',
   refused: 'nicht möglich',
   none: 'keiner',
   /** @param {{ count: number, share: number, low: number, high: number } | undefined} share */
@@ -47,5 +45,5 @@ export const sweepDialog = {
   interval: (share) =>
     (share ? `mit 95 % Sicherheit ${perCent(share.low)} bis ${perCent(share.high)}` : ''),
   /** @param {number} value */
-  number: (value) => number(Math.round(value * 100) / 100),
+  number: (value) => number(rounded(value, 2)),
 };

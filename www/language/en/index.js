@@ -38,7 +38,7 @@ import { lessons } from './lessons.js';
 import { teaching } from './teaching.js';
 import { reason } from './reason.js';
 import { why } from './why.js';
-import { capital, number, plural } from './format.js';
+import { capital, number, plural, shortPerCent } from './format.js';
 
 /** @typedef {{ name: (node: number) => string, commander: number | null }} NodeNames who is who */
 
@@ -49,7 +49,8 @@ const decide = (who) => (who === null ? 'All loyal generals decide' : `${capital
 
 export const en = Object.freeze({
   core,
-  number, capital, chain, comparison, interventions, embedFrame, embedDialog, exportDialog,
+  number, shortPerCent, capital,
+  chain, comparison, interventions, embedFrame, embedDialog, exportDialog,
     pathMessages,
   galleryTexts, glossary, gossipStage, graph, algorithms, map, network, networkSettings,
   networkStage,

@@ -1,27 +1,18 @@
 // The sentences of the map in English.
 
-import { number, plural } from './format.js';
+import { number, perCent, plural, rounded, shortPerCent } from './format.js';
 
 /** @import { CellState } from '../../views/map/cell.js' */
 
-/** @param {number} share */
-const perCent = (share) => {
-  const value = share * 100;
-  const rounded = value > 0 && value < 1 ? '<1' : value < 100 && value > 99 ? '>99'
-    : String(Math.round(value));
-  return `${rounded}\u00a0%`;
-};
-/** @param {number} share to a tenth */
-const exactly = (share) => `${Math.round(share * 1000) / 10}\u00a0%`;
 /** @param {number} value */
 const short = (value) => {
   if (value >= 1e6) return `${Math.round(value / 1e5) / 10}M`;
   if (value >= 1e4) return `${Math.round(value / 1e3)}k`;
-  return String(Math.round(value * 100) / 100);
+  return String(rounded(value, 2));
 };
 /** @param {CellState['share']} share */
 const interval = (share) => (share
-  ? `with 95 % confidence ${exactly(share.low)} to ${exactly(share.high)}` : '');
+  ? `with 95 % confidence ${perCent(share.low)} to ${perCent(share.high)}` : '');
 /** @param {CellState['share']} share */
 const of = (share) => (share ? `${number(share.count)} of ${number(share.all)}` : '');
 
@@ -94,6 +85,7 @@ export const map = {
   grid: (across, down) => `Map with rows for ${down} and columns for ${across}. The arrow keys `
     + 'select a cell, Enter opens its run.',
   legend: {
+    error: 'the program failed',
     theorem: 'safe: a theorem proves it', exhausted: 'safe: every lie was tried',
     unbroken: 'no harmful lie found yet', some: 'some lies do harm',
     most: 'most lies do harm', vacuous: 'nothing to judge', none: 'not possible',
@@ -107,7 +99,7 @@ export const map = {
   }),
   /** @param {CellState} state @returns {string} what fits into a cell */
   figure: ({ kind, share, mean, tried }) => {
-    if (['some', 'most', 'share'].includes(kind)) return share ? perCent(share.share) : '';
+    if (['some', 'most', 'share'].includes(kind)) return share ? shortPerCent(share.share) : '';
     if (kind === 'mean') return short(mean ?? 0);
     return kind === 'exhausted' ? short(tried) : '';
   },
@@ -117,10 +109,11 @@ export const map = {
   says: ({ kind, tried, runs, share, mean, lies }, what) => {
     const sampled = share && runs > 0
       ? ` In ${number(share.count)} of ${plural(share.all, 'run')} with random lies they broke it `
-        + `(${exactly(share.share)}, ${interval(share)}).` : '';
+        + `(${perCent(share.share)}, ${interval(share)}).` : '';
     switch (kind) {
       case 'pending': return 'Not computed yet.';
       case 'none': return 'This scenario is not possible or too large.';
+      case 'error': return `The program failed in ${of(share)} runs.`;
       case 'vacuous': return 'There is nothing to judge: too few are loyal, or no run got so far.';
       case 'theorem': return 'Safe: n is at least 3m + 1. A theorem proves that no lies break '
         + `${what}.`;
@@ -130,7 +123,7 @@ export const map = {
         + `broke ${what}. But it did not try all of them.`;
       case 'some': case 'most': return `Not safe: ${lies === 0 ? 'some lies break'
         : lies === 1 ? 'one lie breaks' : `${number(lies)} lies break`} ${what}.${sampled}`;
-      case 'share': return `${what}: in ${of(share)} runs, ${exactly(share?.share ?? 0)}, `
+      case 'share': return `${what}: in ${of(share)} runs, ${perCent(share?.share ?? 0)}, `
         + `${interval(share)}.`;
       default: return `${what}: ${short(mean ?? 0)} on average in ${plural(runs, 'run')}.`;
     }

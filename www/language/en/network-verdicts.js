@@ -1,11 +1,10 @@
 // What the verdicts say of gossip and blockchains.
 
-import { number } from './format.js';
+import { number, perCent } from './format.js';
 import { PEERS } from './verdicts.js';
 
 /** @param {number} part @param {number} whole */
-const share = (part, whole) =>
-  (whole === 0 ? '' : ` ${((100 * part) / whole).toFixed(part === whole ? 0 : 1)} %`);
+const share = (part, whole) => (whole === 0 ? '' : ` ${perCent(part / whole)}`);
 
 export const networkVerdicts = Object.freeze({
   verdict: {

@@ -3,7 +3,7 @@
 
 import { networkEvents } from './network-events.js';
 import { networkVerdicts } from './network-verdicts.js';
-import { capital, number, plural } from './format.js';
+import { capital, number, perCent, plural } from './format.js';
 
 /** @typedef {{ letter: string, count: number }} Count how many hold a version */
 
@@ -18,8 +18,7 @@ const size = (bytes) => (bytes < 10_000 ? `${number(Math.round(bytes))} B`
   : bytes < 10_000_000 ? `${number(Math.round(bytes / 1000))} kB`
     : `${number(Math.round(bytes / 1_000_000))} MB`);
 /** @param {number} part @param {number} whole */
-const percent = (part, whole) => (whole === 0 ? '–'
-  : `${((100 * part) / whole).toFixed(part === whole || part === 0 ? 0 : 1)} %`);
+const percent = (part, whole) => (whole === 0 ? '–' : perCent(part / whole));
 /** @param {string | null} letter @returns {string} the version as a coloured letter */
 export const version = (letter) =>
   (letter === null ? 'nothing' : `{${letter}:${letter === 'u' ? '?' : letter.toUpperCase()}}`);

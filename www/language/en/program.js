@@ -36,6 +36,9 @@ export const program = {
   payments: 'After gossip, each peer runs the program once for each payment without agreement. '
     + 'me.input is the version that the peer holds, or None. Each peer must call me.decide.',
   prints: (/** @type {string} */ who, /** @type {string} */ text) => `${who} prints “${text}”.`,
+  noVerdict: 'No verdict: the program fails',
+  failedAt: (/** @type {string} */ who, /** @type {number} */ t) =>
+    `${who} stopped with an error at tick ${number(t)}.`,
   search: {
     begin: 'Find a run that breaks it', stop: 'Stop', open: 'Show this run',
     progress: (/** @type {number} */ tried) => `${plural(tried, 'run')} tried.`,

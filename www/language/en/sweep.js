@@ -1,9 +1,6 @@
 // The sentences of the dialog that runs many scenarios, in English.
 
-import { number, plural } from './format.js';
-
-/** @param {number} share */
-const perCent = (share) => `${Math.round(share * 1000) / 10}\u00a0%`;
+import { number, perCent, plural, rounded } from './format.js';
 
 export const sweepDialog = {
   button: 'Many runs',
@@ -33,6 +30,7 @@ export const sweepDialog = {
     wrong: 'Agreement, but not validity', undecided: 'Not decided',
     rounds: 'Rounds: average, p90, max',
   },
+  errors: 'Program errors',
   refused: 'not possible',
   none: 'none',
   /** @param {{ count: number, share: number, low: number, high: number } | undefined} share */
@@ -47,5 +45,5 @@ export const sweepDialog = {
   interval: (share) =>
     (share ? `with 95 % confidence ${perCent(share.low)} to ${perCent(share.high)}` : ''),
   /** @param {number} value */
-  number: (value) => number(Math.round(value * 100) / 100),
+  number: (value) => number(rounded(value, 2)),
 };

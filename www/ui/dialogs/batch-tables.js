@@ -16,10 +16,10 @@ export function sweepCells(all) {
   const [cell, verdicts] = [keys('cell'), keys('verdicts')];
   const measures = keys('distributions').filter((key) => !['rounds', 'messages'].includes(key));
   return [
-    [...cell, 'runs', 'refused', ...verdicts, 'rounds_mean', 'rounds_p90', 'rounds_max',
+    [...cell, 'runs', 'refused', 'errors', ...verdicts, 'rounds_mean', 'rounds_p90', 'rounds_max',
       ...measures.map((key) => `${key}_mean`)],
     ...rows.map((row) => [...cell.map((key) => row.cell[key] ?? null), row.runs, row.refused,
-      ...verdicts.map((key) => row.verdicts[key]?.count ?? null),
+      row.errors, ...verdicts.map((key) => row.verdicts[key]?.count ?? null),
       row.distributions.rounds?.mean ?? null, row.distributions.rounds?.p90 ?? null,
       row.distributions.rounds?.max ?? null,
       ...measures.map((key) => row.distributions[key]?.mean ?? null)]),

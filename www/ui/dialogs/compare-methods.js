@@ -31,7 +31,9 @@ function outcome({ preview }, row) {
   const { settled, about, valid } = settledOf(row);
   const agreed = row.verdicts.agreed?.count ?? 0;
   const { way: _, ...names } = words.columns;
-  const cells = [share(settled, about), words.ofAll(valid, settled), share(agreed, row.runs),
+  const cells = [share(settled, about), words.ofAll(valid, settled),
+    html`${share(agreed, row.runs - row.errors)}${row.errors > 0
+      ? html`<br><b>${strings.sweepDialog.errors}: ${row.errors}</b>` : null}`,
     html`${mean(row.distributions.rounds)}${preview?.valid?.traits.blocks
       ? html`<br><span class="small quiet">${words.height}</span>` : null}`,
     mean(row.distributions.then_messages)];

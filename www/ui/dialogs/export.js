@@ -2,6 +2,7 @@
 
 import { html } from 'lit';
 import { addressOf } from '../../address/link.js';
+import { shortened } from '../../address/params.js';
 import { shareText } from '../../address/share-link.js';
 import { readPalette } from '../../draw/palette.js';
 import { strings } from '../../language/strings.js';
@@ -110,11 +111,14 @@ function dataOf(source) {
 }
 
 /** @param {Source} source */
-function quotes({ store, run, services }) {
+export function quotes({ store, run, services }) {
   const state = store.state();
   const link = addressOf(services.href(), shareText(state)) ?? '';
   const { digest } = run.report;
-  const citation = words.cite({ title: titleOf(state), scenario: state.scenario, digest, link });
+  const scenario = shortened(state.scenario);
+  // A link that contains a program is too long for a citation.
+  const citation = words.cite({ title: titleOf(state), scenario, digest,
+    link: scenario === state.scenario ? link : '' }).trimEnd();
   return { link, digest, citation };
 }
 

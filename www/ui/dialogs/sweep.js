@@ -23,10 +23,10 @@ const words = strings.sweepDialog;
 const valueIn = (event) => /** @type {HTMLInputElement} */ (event.target).value;
 
 /** The share of the runs that could be judged. @param {Outcome} row @param {string} name */
-function share({ verdicts, runs }, name) {
+function share({ verdicts, runs, errors }, name) {
   const known = verdicts[name];
   const rule = /^(.*)(valid|agreed_but_wrong)$/.exec(name)?.[1];
-  const of = rule === undefined ? runs
+  const of = rule === undefined ? runs - errors
     : (verdicts[`${rule}valid`] ?? verdicts[`${rule}invalid`])?.of ?? 0;
   if (of === 0) return html`—`;
   return html`<span title=${words.interval(known)}>${words.share(known)}${
@@ -69,8 +69,9 @@ const COLUMNS = {
 
 /** @param {Sweep} sweep @param {Commands} commands */
 function table({ rows, text, commander }, { openRun }) {
-  const columns = COLUMNS[commander ? 'generals' : 'votes'];
+  const columns = [...COLUMNS[commander ? 'generals' : 'votes']];
   const broken = rows.find(({ fault }) => fault);
+  if (broken) columns.unshift([words.errors, ({ errors }) => html`${errors}`]);
   return html`<div class="scroll-x"><table class="tally stack" data-runs>
     <caption class="unseen">${words.caption}</caption>
     <thead><tr><th scope="col">${words.columns.case}</th><th scope="col">${words.columns.runs}</th>

@@ -9,6 +9,7 @@ import { voteWord } from '../../ui/value.js';
 import { linkText, readLink } from '../../address/link.js';
 import { factsOf } from '../../explain/event-facts.js';
 import { differInRule, presetsOf, withSeed } from './presets.js';
+import { shortened } from '../../address/params.js';
 import { strings } from '../../language/strings.js';
 import { firstDifference, inboxes } from '../../trace/compare.js';
 import { keepLast } from '../../trace/memoize.js';
@@ -241,7 +242,8 @@ function changesOf(store) {
   const { scenario, compare } = store.state();
   const own = new Set(scenario.split('&'));
   const other = (compare.preview?.valid?.scenario ?? '').split('&');
-  return other.filter((pair) => !own.has(pair) && !/^(at|title)=/.test(pair)).join(' ');
+  return other.filter((pair) => !own.has(pair) && !/^(at|title)=/.test(pair))
+    .map(shortened).join(' ');
 }
 
 /** @param {Store} store @param {Commands} commands */

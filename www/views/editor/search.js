@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { sameRun } from '../../address/params.js';
+import { errorText } from '../../language/core.js';
 import { strings } from '../../language/strings.js';
 
 /** @import { State } from '../../app/state.js' */
@@ -16,6 +17,7 @@ function resultOf({ search: { text, report, message }, scenario }) {
   if (report?.scenario && sameRun(report.scenario, scenario)) return words.shown;
   if (text !== scenario) return '';
   if (!report) return message;
+  if (report.fault) return `${strings.core.search.fault} ${errorText(report.fault.error)}`;
   return report.scenario === null ? words.none(report.tried)
     : words.found(report.tried, report.lies);
 }

@@ -38,6 +38,7 @@ function ways({ kind, shows, usual }, store, commands) {
     return opened ? html`<p class="small" data-opened>${words.opened}</p>`
       : button(words.opens, shows, true);
   }
+  if (kind === 'error') return button(strings.program.search.open, shows, true);
   if (kind === 'mean') return button(words.opensMean, shows, true);
   if (kind !== 'share') return nothing;
   return html`${button(words.worst, shows === usual ? null : shows, true)}

@@ -15,6 +15,7 @@ const LOOKS = {
   unbroken: { ground: 'map-open', hatch: true, sign: 'ask' },
   some: { ground: 'map-some', sign: 'cross', ink: 'map-sign-violated', text: 'map-text-violated' },
   most: { ground: 'map-most', sign: 'cross', ink: 'map-sign-light', text: 'map-text-light' },
+  error: { ground: 'map-none', sign: 'cross', ink: 'map-sign-violated' },
   vacuous: { ground: 'map-none', sign: 'dash', ink: 'map-sign-faint' },
   none: { ground: 'map-none' },
   pending: { ground: 'map-pending', sign: 'dots', ink: 'map-sign-faint' },

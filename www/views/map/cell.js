@@ -17,7 +17,7 @@ import { wilsonInterval } from '../../explain/wilson-interval.js';
 /**
  * @typedef {object} CellState
  * @property {'pending' | 'none' | 'vacuous' | 'theorem' | 'exhausted' | 'unbroken' | 'some'
- *   | 'most' | 'share' | 'mean'} kind
+ *   | 'most' | 'share' | 'mean' | 'error'} kind
  * @property {number} tried tables of lies
  * @property {number} runs sampled
  * @property {Sampled | null} share of the runs in which it held, or in which lies broke it
@@ -110,6 +110,10 @@ export function runState({ outcome, refused }, show) {
   if (refused) return { ...PLAIN, kind: 'none' };
   if (!outcome) return PLAIN;
   if (outcome.runs === 0) return { ...PLAIN, kind: 'none' };
+  if (outcome.errors > 0) {
+    return { ...PLAIN, kind: 'error', runs: outcome.runs, shows: runOf(outcome, ['error']),
+      share: sampled(outcome.errors, outcome.runs) };
+  }
   const opposites = OPPOSITES[show];
   if (opposites) {
     const held = countOf(outcome, show);

@@ -68,6 +68,7 @@ function legendOf(states, { about }, show, { preview }) {
   return [
     ...kinds.map((kind) => ({ sign: kind, text: words.legend[kind] })),
     ...(bound ? [{ sign: 'bound', text: bound }] : []),
+    ...(there('error') ? [{ sign: 'error', text: words.legend.error }] : []),
     ...(there('pending') ? [{ sign: 'pending', text: words.legend.pending }] : []),
   ];
 }

@@ -36,7 +36,7 @@ export function mapCells(plan, cells) {
   const lies = plan.about === 'lies';
   const keys = [plan.down.key, plan.across.key];
   const [verdicts, spreads] = [namesOf(cells, 'verdicts'), namesOf(cells, 'distributions')];
-  const head = [...keys, ...(lies ? OF_LIES : []), 'runs', 'refused',
+  const head = [...keys, ...(lies ? OF_LIES : []), 'runs', 'refused', 'errors',
     ...verdicts.flatMap((name) => ['', '_of', '_share', '_low', '_high']
       .map((part) => name + part)),
     ...spreads.flatMap((name) => ['n', 'mean', 'p50', 'p90', 'max'].map((part) =>
@@ -45,7 +45,7 @@ export function mapCells(plan, cells) {
   const lines = cells.map((cell, index) => {
     const runs = cell.outcome?.runs ?? 0;
     return [...keys.map((key) => places[index][key]), ...(lies ? ofLies(cell) : []),
-      cell.outcome?.runs ?? null, cell.outcome?.refused ?? null,
+      cell.outcome?.runs ?? null, cell.outcome?.refused ?? null, cell.outcome?.errors ?? null,
       ...verdicts.flatMap((name) => ofShare(cell.outcome?.verdicts[name], runs)),
       ...spreads.flatMap((name) => ofSpread(cell.outcome?.distributions[name])),
       cellText(plan, index)];

@@ -3,6 +3,7 @@
 
 import { html, render } from 'lit';
 import { mountSvg } from '../../ui/svg-view.js';
+import { shortened } from '../../address/params.js';
 import { strings } from '../../language/strings.js';
 import { card, showRun, toStage } from './card.js';
 import { drawMap } from './draw.js';
@@ -24,7 +25,8 @@ export const pictureSize = { width: 760, height: 0 };
 export const hasPicture = (store) => store.state().map.plan !== null;
 
 /** @param {State} state */
-export const caption = ({ map }) => strings.exportDialog.mapCaption(map.plan?.base ?? '');
+export const caption = ({ map }) =>
+  strings.exportDialog.mapCaption(shortened(map.plan?.base ?? ''));
 
 /** @type {Record<string, ExportTable>} */
 export const tables = {

@@ -28,7 +28,7 @@ export function reasonText(run) {
 export function nextStep(state, run, { openRun }) {
   const { phase, t, ticks, playing, preview, scenario, lesson, hideTraitors } = state;
   const ended = phase === 'ready' && t >= ticks && !playing && !lesson && !hideTraitors;
-  if (!ended || !run || !preview?.valid?.traits.commander) return null;
+  if (!ended || !run?.report.verdict || !preview?.valid?.traits.commander) return null;
   const next = nextStepOf(preview.valid, run.report.verdict);
   if (!next) return null;
   const text = withParams(scenario, { ...next.changes, d: null, title: null });

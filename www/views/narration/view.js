@@ -63,7 +63,7 @@ export function ending(state, run) {
   const loyal = loyalDeciders(run);
   if (state.hideTraitors) return hiddenEnding(report.decisions);
   if (loyal.length === 0) return strings.endNobody;
-  if (report.verdict.termination === 'capped') return strings.endCut;
+  if (report.verdict?.termination === 'capped') return strings.endCut;
   const decision = sharedDecision(report.decisions, loyal);
   const { order: ordered, m = 0, recursive, flat: flatly } = report;
   const order = trace.header.bad.includes(COMMANDER) ? null : valueNumber(ordered);

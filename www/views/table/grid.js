@@ -74,7 +74,7 @@ function shareCell(share, made) {
   const height = Math.round(24 * share * 10) / 10;
   return html`<td>${made ? html`<svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
     x="2" y=${24 - height} width="16" height=${height} /></svg>${
-      Math.round(100 * share)} %` : null}</td>`;
+      strings.shortPerCent(share)}` : null}</td>`;
 }
 
 /** @param {State} state @param {TableModel} model */

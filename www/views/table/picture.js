@@ -139,7 +139,7 @@ function drawSums(pen, { model, plan }, top) {
     if (!made) return;
     const share = nones / peers;
     pen.rect(middle(plan, i) - 20, y - 4 - 12 * share, 8, 12 * share + 0.5).paint('table-share');
-    const text = `${Math.round(100 * share)} %`;
+    const text = strings.shortPerCent(share);
     pen.text(text, middle(plan, i) + 8, y, 'axis-text');
   });
 }

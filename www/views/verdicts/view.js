@@ -5,6 +5,7 @@ import { html } from 'lit';
 import { plainText } from '../../ui/colored-text.js';
 import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
+import { failureText } from '../../ui/program-failure.js';
 import { startSentence } from '../../ui/vote-sentences.js';
 import { networkVerdictsAt, seenAt } from '../../explain/network-verdicts.js';
 import { strings } from '../../language/strings.js';
@@ -40,6 +41,10 @@ function hiddenVerdict(name) {
 /** @param {State} state @param {Run | null} run */
 export function verdicts(state, run) {
   const valid = state.preview?.valid;
+  if (run && !run.report.verdict) {
+    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
+      verdictItem('error', 'violated', strings.program.noVerdict, failureText(run))}</ul>`;
+  }
   if (valid?.traits.payments) return networkVerdicts(state, run);
   if (state.hideTraitors) {
     return html`<ul class="verdicts" aria-label=${strings.verdicts}>${

@@ -5,6 +5,7 @@ use crate::arrow::{Bits, Column, ColumnType};
 use crate::sentences;
 use bivouac::MEASURES;
 use bivouac::checks::{Agreement, Validity};
+use bivouac::scenario::params::PARAMS;
 use bivouac::sweep::RunResult;
 
 /// A column and where its values come from.
@@ -37,6 +38,7 @@ pub(crate) enum ColumnSource {
 /// A part of the result of a run.
 #[derive(Clone, Copy)]
 pub(crate) enum ResultField {
+    Error,
     Agreement(JudgedBy),
     Validity(JudgedBy),
     Termination,
@@ -102,6 +104,10 @@ pub(crate) fn outcome() -> Vec<KnownColumn> {
     let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
                    the other columns are empty.";
     let rounds = "How many rounds the run took, or after how many it was stopped.";
+    let error = "Whether the program failed. Then the verdicts and measures are empty.";
+    let programs = PARAMS.iter().filter(|param| param.key == "py");
+    let programs: Vec<&str> = programs.flat_map(|param| param.algorithms).copied().collect();
+    let failed = ColumnSource::ResultField(ResultField::Error);
     let first = [
         KnownColumn::new(
             "scenario",
@@ -111,6 +117,7 @@ pub(crate) fn outcome() -> Vec<KnownColumn> {
         ),
         KnownColumn::new("seed", ColumnType::Seed, ColumnSource::Seed, "The seed of the run."),
         KnownColumn::new("refused", ColumnType::Flag, ColumnSource::Refused, refused),
+        KnownColumn::new("error", ColumnType::Flag, failed, error).of(&programs),
     ];
     let counts = [
         KnownColumn::number("rounds", "rounds", ResultField::Rounds, rounds),
@@ -162,9 +169,11 @@ impl ResultField {
     /// This part of a result, as 64 bits.
     pub(crate) fn of(self, results: &RunResult) -> Bits {
         match self {
+            Self::Error => Some(results.verdict.is_err().into()),
+            _ if results.verdict.is_err() => None,
             Self::Agreement(by) => by.verdict(results).map(|(agreement, _)| agreement as u64),
             Self::Validity(by) => by.verdict(results).map(|(_, validity)| validity as u64),
-            Self::Termination => Some(results.verdict.termination as u64),
+            Self::Termination => Some(results.verdict.as_ref().ok()?.termination as u64),
             Self::Plan => results.generals?.plan.map(|plan| u64::from(plan == ORDERS[1])),
             Self::Rounds => Some(results.rounds.into()),
             Self::Messages => Some(results.sent),
@@ -176,7 +185,7 @@ impl ResultField {
 impl JudgedBy {
     fn verdict(self, results: &RunResult) -> Option<(Agreement, Validity)> {
         match self {
-            Self::Decisions => Some((results.verdict.agreement, results.verdict.validity)),
+            Self::Decisions => results.verdict.as_ref().ok().map(|it| (it.agreement, it.validity)),
             Self::Flat => results.generals.map(|generals| generals.flat),
             Self::Recursive => results.generals.map(|generals| generals.recursive),
         }

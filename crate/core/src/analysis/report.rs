@@ -34,8 +34,8 @@ pub struct Report {
     /// The tick of the last event.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub ticks: u64,
-    /// The three verdicts on the decisions.
-    pub verdict: Verdict,
+    /// The three verdicts on the decisions; `None` if the program failed.
+    pub verdict: Option<Verdict>,
     /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
     /// what each node held when all loyal ones held the same.
     pub decisions: Vec<Named>,
@@ -92,8 +92,8 @@ pub struct InstanceReport {
     pub inputs: Vec<Named>,
     /// The version that each peer decided on.
     pub decisions: Vec<Named>,
-    /// The verdict on these decisions.
-    pub verdict: Verdict,
+    /// The verdict on these decisions; `None` if the program failed.
+    pub verdict: Option<Verdict>,
     /// How many rounds it took; where payments are put into blocks, the height of the chain.
     pub rounds: u16,
     /// How many messages it took; with blocks, those of the whole run.
@@ -207,6 +207,27 @@ pub struct Answer {
     pub validity: Validity,
 }
 
+impl Report {
+    /// The error with which the reader's program failed, if it did.
+    pub fn fault(&self) -> Option<&RunFault> {
+        self.output.as_ref()?.fault.as_ref()
+    }
+
+    /// Removes all that judges the run. What nodes decided before their program failed says nothing
+    /// about the algorithm.
+    fn without_verdicts(mut self) -> Self {
+        self.verdict = None;
+        self.measures.clear();
+        for instance in &mut self.instances {
+            instance.verdict = None;
+        }
+        if let Some(output) = &mut self.output {
+            output.pairs.clear();
+        }
+        self
+    }
+}
+
 impl Verdict {
     /// The verdict on what the nodes decided.
     pub(crate) fn of(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
@@ -240,14 +261,14 @@ pub(crate) fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         let missed = interventions.outcomes().filter(|(_, outcome)| outcome.is_err());
         measures.insert("missed_interventions", missed.count() as u64);
     }
-    Report {
+    let report = Report {
         scenario: scenario.text(),
         engine: crate::terms::MAJOR_VERSION,
         digest: trace.digest(),
         messages: counts(trace),
         rounds,
         ticks: trace.ticks(),
-        verdict,
+        verdict: Some(verdict),
         measures,
         instances,
         interventions: interventions::reports(scenario, interventions),
@@ -255,7 +276,8 @@ pub(crate) fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         nodes: nodes(scenario, trace, &decisions),
         generals,
         output,
-    }
+    };
+    if report.fault().is_some() { report.without_verdicts() } else { report }
 }
 
 /// The names of some values.

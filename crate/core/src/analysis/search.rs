@@ -1,6 +1,7 @@
 //! The search for the worst lie: what the faulty would have to send so that the loyal disagree or
 //! disobey, and how few lies are enough. Each protocol that offers it searches in its own way.
 
+use super::report::RunFault;
 use crate::scenario::{InputError, Scenario};
 use crate::terms::NodeId;
 use serde::{Deserialize, Serialize};
@@ -59,6 +60,10 @@ pub struct SearchReport {
     pub loyal_lieutenants: u32,
     /// The scenario with the lies that break it; `None` if none were found, or too many to write.
     pub scenario: Option<String>,
+    /// The error that ended the search, if the program failed. Then `scenario` is that run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub fault: Option<RunFault>,
     /// How many lies it has. Each of them is necessary.
     pub lies: usize,
     /// Whether fewer lies never do as much. Else they are the fewest that were found.
@@ -84,6 +89,7 @@ impl SearchReport {
         let fewest = if self.fewest { "fewest" } else { "fewest_found" };
         let worst = if self.exhausted { "worst" } else { "perhaps_worse" };
         let mut sentences = match (self.scenario.is_some(), self.goal) {
+            _ if self.fault.is_some() => vec!["fault"],
             (true, Goal::Most) => vec!["most", worst, fewest],
             (true, Goal::Agreement) => vec!["agreement", fewest],
             (true, Goal::Validity) => vec!["validity", fewest],

@@ -23,13 +23,13 @@ use crate::scenario::Scenario;
 
 /// Counts one block of a grid. Runs that can be evaluated without an engine are.
 pub fn count(grid: &Grid, block: &Block) -> Partial {
-    results(grid, block).iter().collect()
+    Partial::of(block.seeds.start, &results(grid, block))
 }
 
 /// Counts one block of a grid by the engine alone. The result is the same; tests compare both.
 #[doc(hidden)]
 pub fn count_by_engine(grid: &Grid, block: &Block) -> Partial {
-    results_by_engine(grid, block).iter().collect()
+    Partial::of(block.seeds.start, &results_by_engine(grid, block))
 }
 
 /// The result of each run of a block, in the order of its seeds; `None` for a run that is

@@ -31,5 +31,6 @@ pub static MAJORITY: MajorityVote = MajorityVote {
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
     param("rule", Group::Algorithm, choice(VoteRule::NAMES), Value("plurality")),
-    param("tie", Group::Algorithm, choice(NeighbourTie::NAMES), Value("lowest")),
+    param("tie", Group::Algorithm, choice(NeighbourTie::NAMES), Value("lowest"))
+        .needs(&[("rule", &["plurality"])]),
 ];

@@ -1,7 +1,8 @@
 //! Facts about one run, and how often they hold in many runs.
 
-use super::{QuestionAnswer, no_question};
+use super::{ERROR, QuestionAnswer, no_question};
 use crate::analysis::checks::{Agreement, Validity};
+use crate::analysis::rounding;
 use crate::analysis::sweep::{Block, Grid, RunResult, results};
 use crate::run::refusal;
 use crate::scenario::{InputError, Scenario};
@@ -27,38 +28,56 @@ pub(super) fn percent(question: &str, text: &str) -> Result<QuestionAnswer, Vec<
         question.split_once(" runs where ").ok_or_else(|| no_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| no_question(question))?;
     let found = facts(name, runs, text)?;
+    if let Some(failed) = first_error(&found) {
+        return Ok(failed);
+    }
     let (count, runs) = (found.iter().filter(|(fact, _)| fact == expected).count(), found.len());
     let shown = found.iter().find(|(fact, _)| fact == expected).or(found.first());
     Ok(QuestionAnswer {
-        answer: ((200 * count + runs) / (2 * runs)).to_string(),
+        answer: rounding::scaled(count as u64, runs as u64, 100).to_string(),
         scenario: shown.map(|(_, scenario)| scenario.clone()),
     })
 }
 
 /// The greatest number in some runs, and the first run that has it: `rounds in 500 runs`.
 pub(super) fn greatest(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let found = numbers(question, text)?;
-    let most = found.iter().map(|(number, _)| *number).max().unwrap_or(0);
-    let shown = found.into_iter().find(|(number, _)| *number == most);
-    Ok(QuestionAnswer { answer: most.to_string(), scenario: shown.map(|(_, run)| run) })
+    of_numbers(question, text, |found| {
+        let most = found.iter().map(|(number, _)| *number).max().unwrap_or(0);
+        let shown = found.into_iter().find(|(number, _)| *number == most);
+        QuestionAnswer { answer: most.to_string(), scenario: shown.map(|(_, run)| run) }
+    })
 }
 
 /// The mean number in some runs, rounded, and the run that is nearest to it.
 pub(super) fn mean(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let found = numbers(question, text)?;
-    let (sum, count) = (found.iter().map(|(number, _)| number).sum::<u64>(), found.len() as u64);
-    let mean = (2 * sum + count) / (2 * count);
-    let shown = found.into_iter().min_by_key(|(number, _)| number.abs_diff(mean));
-    Ok(QuestionAnswer { answer: mean.to_string(), scenario: shown.map(|(_, run)| run) })
+    of_numbers(question, text, |found| {
+        let (sum, count) =
+            (found.iter().map(|(number, _)| number).sum::<u64>(), found.len() as u64);
+        let mean = (2 * sum + count) / (2 * count);
+        let shown = found.into_iter().min_by_key(|(number, _)| number.abs_diff(mean));
+        QuestionAnswer { answer: mean.to_string(), scenario: shown.map(|(_, run)| run) }
+    })
 }
 
-/// A number of each run: `rounds in 500 runs`.
-fn numbers(question: &str, text: &str) -> Result<Vec<(u64, String)>, Vec<InputError>> {
+/// The answer that follows from a number of each run: `rounds in 500 runs`.
+fn of_numbers(
+    question: &str,
+    text: &str,
+    answer: fn(Vec<(u64, String)>) -> QuestionAnswer,
+) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = question.strip_suffix(" runs").and_then(|rest| rest.split_once(" in "));
     let (name, runs) = runs.ok_or_else(|| no_question(question))?;
-    let found = facts(name, runs, text)?.into_iter();
-    let found = found.filter_map(|(fact, run)| Some((fact.parse().ok()?, run))).collect::<Vec<_>>();
-    if found.is_empty() { Err(no_question(name)) } else { Ok(found) }
+    let found = facts(name, runs, text)?;
+    if let Some(failed) = first_error(&found) {
+        return Ok(failed);
+    }
+    let found: Vec<_> =
+        found.into_iter().filter_map(|(fact, run)| Some((fact.parse().ok()?, run))).collect();
+    if found.is_empty() { Err(no_question(name)) } else { Ok(answer(found)) }
+}
+
+fn first_error(facts: &[(String, String)]) -> Option<QuestionAnswer> {
+    facts.iter().find(|(fact, _)| fact == ERROR).map(|(_, run)| QuestionAnswer::new(ERROR, run))
 }
 
 /// A fact about each of some runs with different seeds, and the scenario of each.
@@ -77,13 +96,14 @@ fn facts(name: &str, runs: &str, text: &str) -> Result<Vec<(String, String)>, Ve
 }
 
 fn fact(result: &RunResult, name: &str) -> Option<String> {
+    let Ok(verdict) = result.verdict else { return Some(ERROR.into()) };
     Some(match name {
-        "agreement" => match result.verdict.agreement {
+        "agreement" => match verdict.agreement {
             Agreement::Held => "held".into(),
             Agreement::Violated => "violated".into(),
             Agreement::Undecided => "undecided".into(),
         },
-        "validity" => match result.verdict.validity {
+        "validity" => match verdict.validity {
             Validity::Held => "held".into(),
             Validity::Violated => "violated".into(),
             Validity::Vacuous => "vacuous".into(),

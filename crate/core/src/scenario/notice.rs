@@ -1,6 +1,6 @@
 //! Notices about a scenario that can be opened all the same, as codes with parameters.
 
-use super::{Downtime, Scenario};
+use super::{Downtime, Graph, Scenario};
 use crate::terms::{NodeId, Tick};
 use serde::Serialize;
 
@@ -57,6 +57,13 @@ pub enum Notice {
         /// The settings with which it has an effect, such as `gossip=push`.
         needs: Vec<String>,
     },
+    /// A setting has no effect, because another one takes precedence.
+    Overridden {
+        /// Its key.
+        key: &'static str,
+        /// The other setting.
+        by: &'static str,
+    },
     /// A setting has no effect, because the run ends before.
     TooLate {
         /// Its key.
@@ -67,17 +74,12 @@ pub enum Notice {
     },
 }
 
-impl Notice {
-    /// Whether it is about the run, not about a mistake in the text.
-    pub fn is_about_run(&self) -> bool {
-        !matches!(self, Self::Unknown { .. } | Self::Cut | Self::Mended)
-    }
-}
-
 /// The notices about a run.
 pub(super) fn about_run(scenario: &Scenario) -> Vec<Notice> {
     let mut notices = Vec::from_iter(scenario.protocol.notice(scenario));
     notices.extend(unused(scenario));
+    notices.extend(without_partition(scenario));
+    notices.extend(overridden(scenario));
     notices.extend(too_late(scenario));
     notices
 }
@@ -94,6 +96,32 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
         let needs = choices.iter().map(|choice| format!("{key}={choice}")).collect();
         Some(Notice::Unused { key: param.key, needs })
     })
+}
+
+/// The times of a partition that were given without its nodes.
+fn without_partition(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    let is_unused = |key: &&str| scenario.settings.has(key) && !scenario.settings.has("part");
+    let keys = ["part_from", "part_to"].into_iter().filter(is_unused);
+    keys.map(|key| Notice::Unused { key, needs: vec!["part".into()] })
+}
+
+/// The settings that were given, but leave nothing to choose beside another one.
+fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    let settings = &scenario.settings;
+    let is_fixed = matches!(
+        scenario.graph,
+        Graph::Complete | Graph::Ring | Graph::Grid | Graph::Star | Graph::Listed(_)
+    );
+    // The inputs and the links of clients are always random.
+    let no_clients = scenario.clients == 0;
+    let rules = [
+        ("p_pm", "p_ppm", settings.has("p_ppm")),
+        ("share_pm", "inputs", settings.has("inputs") && no_clients),
+        ("topo_seed", "topo", is_fixed && no_clients),
+        ("bandwidth_sd", "bandwidth", settings.word("bandwidth").is_some()),
+    ];
+    let found = rules.into_iter().filter(|&(key, _, applies)| applies && settings.has(key));
+    found.map(|(key, by, _)| Notice::Overridden { key, by })
 }
 
 /// The settings that were given, but have an effect only after the last tick.

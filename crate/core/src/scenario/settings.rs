@@ -91,9 +91,21 @@ impl Settings {
         let value = escaped_again(raw)
             .ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
         self.unknown.push((key.into(), value));
-        let known = self.params().map(|param| param.key);
-        let notice = || Notice::Unknown { key: key.into(), nearest: nearest(key, known) };
+        let notice = || Notice::Unknown { key: key.into(), nearest: self.nearest_key(key) };
         Ok((!key.starts_with("x_")).then(notice))
+    }
+
+    /// The key that was probably meant: one that was written out, as in `peers=4`, one without its
+    /// end, as in `loss=5`, or else the one with the nearest spelling.
+    fn nearest_key(&self, unknown: &str) -> &'static str {
+        let keys = || self.params().map(|param| param.key);
+        let continues =
+            |key: &&str| key.strip_prefix(unknown).is_some_and(|it| it.starts_with('_'));
+        match unknown {
+            "nodes" | "peers" | "generals" => "n",
+            "faulty" | "traitors" | "byzantine" => "t",
+            _ => keys().find(continues).unwrap_or_else(|| nearest(unknown, keys())),
+        }
     }
 
     /// What the table allows for one of the algorithm's keys.

@@ -94,7 +94,7 @@ fn hex(digit: u8) -> Option<u8> {
 }
 
 /// Percent-encodes all but letters, digits and `-_.~`.
-pub(crate) fn escape(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     text.bytes().fold(String::with_capacity(text.len()), |mut out, byte| {
         if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
             out.push(char::from(byte));

@@ -5,6 +5,7 @@ use super::grid::Grid;
 use super::partial::verdicts;
 use super::table::{Row, Share, Summary};
 use crate::analysis::measures::MEASURES;
+use crate::analysis::rounding;
 use std::collections::BTreeSet;
 
 /// A column of the table.
@@ -114,7 +115,7 @@ impl<'a> Columns<'a> {
                 |&(end, form): &(&str, Form)| Heading { name: format!("{name}{end}"), form };
             headings.extend(ends.iter().map(named));
         };
-        for name in ["runs", "refused"] {
+        for name in ["runs", "refused", "errors"] {
             add(name, &SHARE[..1]);
         }
         for name in &self.verdicts {
@@ -130,7 +131,7 @@ impl<'a> Columns<'a> {
     pub fn entries(&self, row: &Row) -> Vec<Entry> {
         let mut entries: Vec<Entry> =
             self.keys.iter().map(|&key| Entry::Text(row.cell[key].clone())).collect();
-        entries.extend([row.runs, row.refused].map(Entry::Whole));
+        entries.extend([row.runs, row.refused, row.errors].map(Entry::Whole));
         for &name in &self.verdicts {
             let Share { count, of, share, low, high } = row.share(name);
             entries.extend([count, of].map(Entry::Whole));
@@ -151,7 +152,7 @@ fn summary(summary: Option<&Summary>) -> [Entry; 6] {
     [Entry::Whole(summary.n), mean, whole(p50), whole(p90), whole(p99), whole(max)]
 }
 
-/// The table as CSV, reals with six places. What does not apply is empty.
+/// The table as CSV, reals with at least six places. What does not apply is empty.
 pub fn csv(columns: &Columns, rows: &[Row]) -> String {
     let head = columns.headings().into_iter().map(|heading| heading.name);
     let mut text = head.collect::<Vec<_>>().join(",") + "\n";
@@ -170,7 +171,7 @@ impl Entry {
             Self::Nothing => String::new(),
             Self::Text(text) => quoted(text),
             Self::Whole(number) => number.to_string(),
-            Self::Real(number) => format!("{number:.6}"),
+            Self::Real(number) => rounding::decimal(*number, 6, &[0.0, 1.0]),
         }
     }
 }

@@ -221,7 +221,8 @@ fn unpacked_text(scenario: &str) -> String {
     read.map_or_else(|| scenario.into(), |scenario| scenario.text())
 }
 
-/// Reads `n=4..16`, `n=4.7.10`, `adv=flip.split` or `n-t=9-3.4-2`.
+/// Reads `n=4..16`, `n=4.7.10`, `adv=flip.split` or `n-t=9-3.4-2`. If there is a comma, only commas
+/// separate the values, and one may follow the last: `bad=0.1,5.6` has two, `bad=0.1,` has one.
 fn read_axis(text: &str) -> Result<Axis, InputError> {
     let wrong = || InputError::value("vary", text, Allowed::Axis);
     let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
@@ -231,7 +232,9 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
     if !keys.iter().all(|key| !key.is_empty() && letters(key)) {
         return Err(wrong());
     }
+    let has_commas = values.contains(',');
     let values = match values.split_once("..") {
+        _ if has_commas => values.split_terminator(',').map(ToString::to_string).collect(),
         Some((low, high)) => {
             range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
         }
@@ -241,9 +244,8 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
         if keys.len() == 1 { vec![value] } else { value.split('-').map(String::from).collect() }
     };
     let values: Vec<Vec<String>> = values.into_iter().map(split).collect();
-    let fits = values
-        .iter()
-        .all(|value| value.len() == keys.len() && value.iter().all(|value| !value.is_empty()));
+    let is_value = |value: &String| (has_commas || !value.is_empty()) && !value.contains('&');
+    let fits = values.iter().all(|value| value.len() == keys.len() && value.iter().all(is_value));
     if !fits {
         return Err(wrong());
     }

@@ -1,7 +1,7 @@
 //! The sums of some runs of one cell. They are whole numbers, so they do not depend on the order.
 
 use super::run_result::RunResult;
-use crate::analysis::checks::{Agreement, Validity};
+use crate::analysis::checks::{Agreement, Termination, Validity};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -15,6 +15,10 @@ pub struct Partial {
     pub runs: u64,
     /// How many runs were not possible: the scenario is not valid, or too large.
     pub refused: u64,
+    /// In how many of the runs the program failed. These have no verdicts and no measures.
+    pub errors: u64,
+    /// The number of the first of them.
+    pub first_error: Option<u64>,
     /// How many runs had each verdict, by name.
     pub verdicts: BTreeMap<String, u64>,
     /// The rounds of those that terminated.
@@ -54,25 +58,32 @@ pub fn verdicts() -> impl Iterator<Item = &'static str> {
     by_rule.chain(OF_THE_END).chain(OF_PLANS)
 }
 
-impl<'a> FromIterator<&'a Option<RunResult>> for Partial {
-    fn from_iter<I: IntoIterator<Item = &'a Option<RunResult>>>(results: I) -> Self {
+impl Partial {
+    /// The sums of consecutive runs, of which the first has this number.
+    pub(super) fn of(first: u64, results: &[Option<RunResult>]) -> Self {
         let mut partial = Self::default();
-        results.into_iter().for_each(|results| partial.add(results.as_ref()));
+        for (index, result) in (first..).zip(results) {
+            partial.add(index, result.as_ref());
+        }
         partial
     }
-}
 
-impl Partial {
-    /// Adds a run; `None` stands for one that was not possible.
-    pub(super) fn add(&mut self, results: Option<&RunResult>) {
+    /// Adds the run with this number; `None` stands for one that was not possible.
+    pub(super) fn add(&mut self, index: u64, results: Option<&RunResult>) {
         let Some(results) = results else {
             self.refused += 1;
             return;
         };
         self.runs += 1;
-        self.judge(OF_ALL, (results.verdict.agreement, results.verdict.validity));
+        let Ok(verdict) = results.verdict else {
+            self.errors += 1;
+            self.first_error.get_or_insert(index);
+            return;
+        };
+        self.judge(OF_ALL, (verdict.agreement, verdict.validity));
+        let all_decided = verdict.termination == Termination::Reached;
         let [terminated, capped] = OF_THE_END;
-        self.count(if results.terminated() { terminated } else { capped });
+        self.count(if all_decided { terminated } else { capped });
         if let Some(generals) = &results.generals {
             self.judge(OF_FLAT, generals.flat);
             self.judge(OF_RECURSIVE, generals.recursive);
@@ -83,7 +94,7 @@ impl Partial {
                 None => none,
             });
         }
-        if results.terminated() {
+        if all_decided {
             *self.rounds.entry(results.rounds.into()).or_default() += 1;
         }
         *self.messages.entry(results.sent).or_default() += 1;
@@ -118,6 +129,8 @@ impl Partial {
     pub fn merge(&mut self, other: &Self) {
         self.runs += other.runs;
         self.refused += other.refused;
+        self.errors += other.errors;
+        self.first_error = self.first_error.into_iter().chain(other.first_error).min();
         add_all(&mut self.verdicts, &other.verdicts);
         add_all(&mut self.rounds, &other.rounds);
         add_all(&mut self.messages, &other.messages);

@@ -1,9 +1,9 @@
 //! What a sweep needs to know of one run. Where the protocol can evaluate the scenario without an
 //! engine, it does; both results are equal.
 
-use crate::analysis::checks::{Agreement, Termination, Validity};
+use crate::analysis::checks::{Agreement, Validity};
 use crate::analysis::measures::Measures;
-use crate::analysis::report::{Report, Verdict};
+use crate::analysis::report::{Report, RunFault, Verdict};
 use crate::run::{Run, refusal};
 use crate::scenario::Scenario;
 use crate::terms::Round;
@@ -12,8 +12,8 @@ use crate::trace::Record;
 /// The result of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RunResult {
-    /// The verdict on the decisions.
-    pub verdict: Verdict,
+    /// The verdict on the decisions, or the error with which the program failed.
+    pub verdict: Result<Verdict, Box<RunFault>>,
     /// The verdicts by both rules, where there is a commander.
     pub generals: Option<Generals>,
     /// How many rounds it took.
@@ -57,17 +57,13 @@ impl RunResult {
             recursive: (generals.recursive.agreement, generals.recursive.validity),
             plan: generals.plan,
         });
+        let fault = || report.fault().expect("only a failed run has no verdict").clone().into();
         Self {
-            verdict: report.verdict,
+            verdict: report.verdict.ok_or_else(fault),
             generals,
             rounds: report.rounds,
             sent: report.messages.sent.into(),
             measures: report.measures.clone(),
         }
-    }
-
-    /// Whether all loyal participants decided.
-    pub(crate) fn terminated(&self) -> bool {
-        self.verdict.termination == Termination::Reached
     }
 }

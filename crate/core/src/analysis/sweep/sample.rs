@@ -42,12 +42,15 @@ pub struct Outcome {
     /// How many runs were not possible: the scenario is not valid, or too large.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub refused: u64,
+    /// In how many of the runs the program failed. These have no verdict.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub errors: u64,
     /// Whether the conditions hold under which the algorithm keeps its promise; `None` where none
     /// is known.
     pub bound: Option<bool>,
     /// How many runs had each verdict.
     pub verdicts: BTreeMap<String, Share>,
-    /// The seed of the first run with each verdict, as text.
+    /// The seed of the first run with each verdict, and with an `error`, as text.
     pub seeds: BTreeMap<String, String>,
     /// The distributions of the rounds, the messages and each further measure.
     pub distributions: BTreeMap<String, Distribution>,
@@ -133,7 +136,7 @@ pub fn outcome(scenario: &str, samples: &[Sample]) -> Outcome {
     let grid = cell_of(scenario);
     let cell = &grid.cells()[0];
     let seed = |index: u64| grid.seed(cell, index).to_string();
-    let share = |name: &String| (name.clone(), Share::of(name, &sums.verdicts, sums.runs));
+    let share = |name: &String| (name.clone(), Share::of(name, &sums));
     let measures = sums.measures.iter().map(|(name, histogram)| (name.as_str(), histogram));
     let fixed = [("rounds", &sums.rounds), ("messages", &sums.messages)];
     let summary = |(name, histogram): (&str, &Histogram)| {
@@ -143,13 +146,15 @@ pub fn outcome(scenario: &str, samples: &[Sample]) -> Outcome {
             Distribution::of(histogram, |value| firsts.get(&value).copied(), seed),
         ))
     };
+    let seeds = firsts.verdicts.iter().map(|(name, &first)| (name.clone(), seed(first)));
     Outcome {
         scenario: cell.text().into(),
         runs: sums.runs,
         refused: sums.refused,
+        errors: sums.errors,
         bound: bound(cell.text()),
         verdicts: sums.verdicts.keys().map(share).collect(),
-        seeds: firsts.verdicts.iter().map(|(name, &first)| (name.clone(), seed(first))).collect(),
+        seeds: seeds.chain(sums.first_error.map(|first| ("error".into(), seed(first)))).collect(),
         distributions: fixed.into_iter().chain(measures).filter_map(summary).collect(),
     }
 }
@@ -162,7 +167,7 @@ fn bound(text: &str) -> Option<bool> {
 impl Sample {
     fn with(mut self, index: u64, results: Option<&RunResult>) -> Self {
         let mut one = Partial::default();
-        one.add(results);
+        one.add(index, results);
         self.firsts.note(index, &one);
         self.sums.merge(&one);
         self

@@ -16,6 +16,8 @@ pub struct Row {
     pub runs: u64,
     /// How many runs were not possible.
     pub refused: u64,
+    /// In how many of the runs the program failed.
+    pub errors: u64,
     /// How many runs had each verdict.
     pub verdicts: BTreeMap<String, Share>,
     /// The rounds of those that terminated.
@@ -71,7 +73,7 @@ impl Row {
     /// How many runs had a verdict, of those that could be judged.
     pub fn share(&self, verdict: &str) -> Share {
         let count = |name: &str| self.verdicts.get(name).map_or(0, |share| share.count);
-        Share::with_interval(count(verdict), judged(verdict, self.runs, count))
+        Share::with_interval(count(verdict), judged(verdict, self.runs - self.errors, count))
     }
 
     /// The distribution of the rounds, the messages or a measure; `None` for a measure that no run
@@ -86,10 +88,10 @@ impl Row {
 }
 
 impl Share {
-    /// The share of a verdict; 0 if it is not in `counts`.
-    pub(super) fn of(verdict: &str, counts: &BTreeMap<String, u64>, runs: u64) -> Self {
-        let count = |name: &str| counts.get(name).copied().unwrap_or(0);
-        Self::with_interval(count(verdict), judged(verdict, runs, count))
+    /// The share of a verdict; 0 if no run has it.
+    pub(super) fn of(verdict: &str, sums: &Partial) -> Self {
+        let count = |name: &str| sums.verdicts.get(name).copied().unwrap_or(0);
+        Self::with_interval(count(verdict), judged(verdict, sums.runs - sums.errors, count))
     }
 
     fn with_interval(count: u64, of: u64) -> Self {
@@ -145,10 +147,11 @@ pub fn rows(grid: &Grid, sums: &[Partial]) -> Vec<Row> {
             scenario: cell.text().into(),
             runs: sum.runs,
             refused: sum.refused,
+            errors: sum.errors,
             verdicts: sum
                 .verdicts
                 .keys()
-                .map(|name| (name.clone(), Share::of(name, &sum.verdicts, sum.runs)))
+                .map(|name| (name.clone(), Share::of(name, sum)))
                 .collect(),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),

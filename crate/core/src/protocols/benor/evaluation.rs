@@ -123,7 +123,7 @@ impl Run {
             self.decided.iter().map(|decided| decided.map(|(value, _)| value)).collect();
         let tosses = deciders(scenario).map(|node| self.tosses[node as usize]).sum();
         RunResult {
-            verdict: Verdict::of(scenario, &decisions),
+            verdict: Ok(Verdict::of(scenario, &decisions)),
             generals: None,
             rounds: rounds_until_decided(scenario, &self.decided).unwrap_or(self.rounds),
             sent: self.sent,

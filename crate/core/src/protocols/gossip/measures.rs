@@ -5,6 +5,7 @@ use super::peer::Peer;
 use super::run::NetworkRun;
 use super::store::StoredPayment;
 use crate::analysis::measures::{Measure, Measures, measure};
+use crate::analysis::rounding;
 use crate::protocol::ProtocolRun;
 use crate::protocols::lottery::Miner;
 use crate::scenario::Scenario;
@@ -82,7 +83,7 @@ pub(super) fn measures(scenario: &Scenario, run: &NetworkRun) -> Measures {
 }
 
 fn per_mille(part: usize, whole: usize) -> u64 {
-    if whole == 0 { 0 } else { libm::round(1_000.0 * part as f64 / whole as f64) as u64 }
+    rounding::scaled(part as u64, whole as u64, 1_000)
 }
 
 /// Messages and bytes that loyal peers handled.

@@ -90,7 +90,7 @@ fn instance(scenario: &Scenario, payment: &DecidedPayment) -> InstanceReport {
         payment: payment.id,
         inputs: names(scenario, &payment.held),
         decisions: names(scenario, &decisions),
-        verdict: judge(scenario, payment, &decisions),
+        verdict: Some(judge(scenario, payment, &decisions)),
         rounds,
         messages: payment.messages,
     }
@@ -129,8 +129,9 @@ fn add_decisions(measures: &mut Measures, instances: &[InstanceReport]) {
     if instances.is_empty() {
         return;
     }
-    let agreed = || instances.iter().filter(|one| one.verdict.agreement == Agreement::Held);
-    let valid = agreed().filter(|one| one.verdict.validity == Validity::Held).count();
+    let verdicts = || instances.iter().filter_map(|one| one.verdict);
+    let agreed = || verdicts().filter(|one| one.agreement == Agreement::Held);
+    let valid = agreed().filter(|one| one.validity == Validity::Held).count();
     measures.insert("decided_about", instances.len() as u64);
     measures.insert("settled", agreed().count() as u64);
     measures.insert("settled_valid", valid as u64);
@@ -142,7 +143,7 @@ fn verdict(scenario: &Scenario, run: &NetworkRun, instances: &[InstanceReport]) 
     if instances.is_empty() && run.engine().trace().items().is_empty() {
         return verdict_on_chains(scenario, run);
     }
-    let all = || instances.iter().map(|instance| instance.verdict);
+    let all = || instances.iter().filter_map(|instance| instance.verdict);
     let agreement = if all().any(|one| one.agreement == Agreement::Violated) {
         Agreement::Violated
     } else if all().any(|one| one.agreement == Agreement::Undecided) {

@@ -96,7 +96,7 @@ const STRATEGIES: &[&str] = &[
 pub(crate) const MAJORITY_VOTES: &[Param] = &[
     param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values"),
     param("stop", Algorithm, choice(Stop::NAMES), Value("oracle")),
-    param("stable", Algorithm, ROUNDS, Value("3")).unit("rounds"),
+    param("stable", Algorithm, ROUNDS, Value("3")).unit("rounds").needs(&[("stop", &["local"])]),
     param("after", Algorithm, ParamType::Int { min: 0, max: 1_000 }, Value("0")).unit("rounds"),
     param("adv", Generals, choice(STRATEGIES), Value("random")),
 ];
@@ -106,9 +106,10 @@ pub(crate) const MAJORITY_VOTES: &[Param] = &[
 pub(super) const PARAMS: &[Param] = &[
     param("clients", Generals, ParamType::Int { min: 0, max: 100 }, Value("0")).unit("clients"),
     param("rule", Algorithm, choice(VoteRule::NAMES), Value("plurality")),
-    param("tie", Algorithm, choice(NeighbourTie::NAMES), Value("first")),
+    param("tie", Algorithm, choice(NeighbourTie::NAMES), Value("first"))
+        .needs(&[("rule", &["plurality"])]),
     param("update", Algorithm, choice(Update::NAMES), Value("in_place")),
-    param("order_seed", Network, SEED, Derived("seed")),
+    param("order_seed", Network, SEED, Derived("seed")).needs(&[("update", &["in_place"])]),
 ];
 
 /// Reads the parameters. `among_all` says that everybody votes with everybody.

@@ -34,7 +34,7 @@ pub(super) fn result(scenario: &Scenario, vote: &Evaluation) -> RunResult {
     let Evaluation { observation, held, decided, sent } = vote;
     let decisions = decisions(scenario, observation, held, decided);
     RunResult {
-        verdict: Verdict::of(scenario, &decisions),
+        verdict: Ok(Verdict::of(scenario, &decisions)),
         generals: None,
         rounds: observation.reached.unwrap_or(observation.rounds),
         sent: *sent,

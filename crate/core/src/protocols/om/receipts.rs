@@ -119,8 +119,12 @@ mod tests {
                 let report = run(receipts, lost).report();
                 let parted = lost == receipts + 1;
                 let expected = if parted { Agreement::Violated } else { Agreement::Held };
-                assert_eq!(report.verdict.agreement, expected, "{lost} of {receipts} receipts");
-                assert_eq!(report.verdict.validity, Validity::Violated);
+                assert_eq!(
+                    report.verdict.unwrap().agreement,
+                    expected,
+                    "{lost} of {receipts} receipts"
+                );
+                assert_eq!(report.verdict.unwrap().validity, Validity::Violated);
                 let sender = lost as usize % 2;
                 assert_eq!(report.decisions[1 - sender] == Some("a"), parted);
             }

@@ -58,7 +58,7 @@ pub(super) fn result(scenario: &Scenario, evaluation: &Evaluation) -> RunResult 
     let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();
     let plan = checks::plan(scenario, decisions);
     RunResult {
-        verdict: Verdict::of(scenario, decisions),
+        verdict: Ok(Verdict::of(scenario, decisions)),
         generals: Some(sweep::Generals {
             flat: by(Rule::Flat),
             recursive: by(Rule::Recursive),
@@ -75,7 +75,7 @@ pub(super) fn result_of_decisions(scenario: &Scenario, decisions: &[Option<Value
     let m = scenario.config::<OmConfig>().m;
     let sent = super::messages(scenario.n.into(), m.into()).unwrap_or(u128::MAX);
     RunResult {
-        verdict: Verdict::of(scenario, decisions),
+        verdict: Ok(Verdict::of(scenario, decisions)),
         generals: None,
         rounds: m as Round + 1,
         sent: u64::try_from(sent).unwrap_or(u64::MAX),

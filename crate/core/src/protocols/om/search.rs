@@ -181,6 +181,7 @@ fn blank(scenario: &Scenario, goal: search::Goal) -> SearchReport {
         traitors: scenario.bad.clone(),
         loyal_lieutenants: loyal,
         scenario: None,
+        fault: None,
         lies: 0,
         fewest: false,
         harm: 0,

@@ -1,12 +1,14 @@
 //! Looks for a run that breaks what a program promises: other seeds, and with them other delays and
 //! coins, and other lies or crashes of the same faulty nodes. Then it removes needless lies.
 //!
-//! It tries a limited number of runs. If it finds none, that is no proof.
+//! It tries a limited number of runs. If it finds none, that is no proof. It ends at the first run
+//! in which the program fails.
 
 use super::run::ProgramRun;
 use crate::analysis::checks::{Agreement, Termination, Validity, deciders};
+use crate::analysis::report::{Named, Report, RunFault, report};
 use crate::analysis::search::{Goal, SearchProgress, SearchReport, SearchSteps};
-use crate::protocol::{ProtocolReport, ProtocolRun};
+use crate::protocol::ProtocolRun;
 use crate::scenario::{Allowed, InputError, Lie, Scenario, Strategy, script_text};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::rng::{Purpose, draw};
@@ -33,6 +35,8 @@ struct Search {
     budget: u64,
     tried: u64,
     found: Option<Found>,
+    /// The scenario in which the program failed, and its error.
+    failed: Option<(String, RunFault)>,
 }
 
 /// A run that breaks the promise.
@@ -64,7 +68,7 @@ pub(super) fn begin(
     let strategies = if crashes { CRASHES } else { LIES };
     let budget = budget.min(TRIES_MAX);
     let scenario = scenario.clone();
-    Ok(Box::new(Search { scenario, goal, strategies, budget, tried: 0, found: None }))
+    Ok(Box::new(Search { scenario, goal, strategies, budget, tried: 0, found: None, failed: None }))
 }
 
 impl Search {
@@ -81,10 +85,10 @@ impl Search {
         let strategy = self.strategies[self.tried as usize % self.strategies.len()];
         self.tried += 1;
         let Some(scenario) = self.variant(seed, strategy, &[]) else { return };
-        let Some((harm, lies)) = outcome(&scenario, self.goal).filter(|(harm, _)| *harm > 0) else {
-            return;
-        };
-        let text = scenario.text();
+        let Some((run, report)) = finished(&scenario) else { return };
+        self.failed = report.fault().map(|fault| (scenario.text(), fault.clone()));
+        let Some(harm) = harm(&scenario, &report, self.goal) else { return };
+        let (text, lies) = (report.scenario, lies(&scenario, &run));
         let piece = lies.len().div_ceil(2).max(1);
         let mut found = Found { seed, text, harm, lies, piece, place: 0, done: false };
         // If the lies of the run, listed one by one, do not break the promise, the strategy stays.
@@ -100,8 +104,8 @@ impl Search {
     fn without(&self, found: &Found, from: usize, to: usize) -> Option<(String, u32)> {
         let rest = [&found.lies[..from], &found.lies[to..]].concat();
         let scenario = self.variant(found.seed, "scripted", &rest)?;
-        let (harm, _) = outcome(&scenario, self.goal).filter(|(harm, _)| *harm > 0)?;
-        Some((scenario.text(), harm))
+        let (_, report) = finished(&scenario)?;
+        harm(&scenario, &report, self.goal).map(|harm| (report.scenario, harm))
     }
 
     /// Tries to leave out some lies: large parts first, then smaller ones.
@@ -123,37 +127,37 @@ impl Search {
     }
 
     fn done(&self) -> bool {
-        self.found.as_ref().map_or(self.tried >= self.budget, |found| found.done)
+        let is_over = self.failed.is_some() || self.tried >= self.budget;
+        self.found.as_ref().map_or(is_over, |found| found.done)
     }
 }
 
-/// How many loyal nodes disagree with most others or do not decide, at least one if the run breaks
-/// the promise, and the lies of the run. `None` if the run is too long.
-fn outcome(scenario: &Scenario, goal: Goal) -> Option<(u32, Vec<Lie>)> {
+/// The run of a scenario with its report; `None` if it is too long.
+fn finished(scenario: &Scenario) -> Option<(ProgramRun, Report)> {
     let mut run = ProgramRun::begin(scenario, Record::Everything);
-    if !run.advance(EVENTS_MAX) {
-        return None;
-    }
-    let report = run.report(scenario);
-    let disagrees = report.verdict.agreement == Agreement::Violated;
-    let disobeys = report.verdict.validity == Validity::Violated;
-    let stops = report.output.as_ref().is_some_and(|output| output.fault.is_some());
+    let report = run.advance(EVENTS_MAX).then(|| report(scenario, &run))?;
+    Some((run, report))
+}
+
+/// If the run breaks the promise: how many loyal nodes disagree with most others or do not decide,
+/// at least one.
+fn harm(scenario: &Scenario, report: &Report, goal: Goal) -> Option<u32> {
+    let verdict = report.verdict?;
+    let disagrees = verdict.agreement == Agreement::Violated;
+    let disobeys = verdict.validity == Validity::Violated;
     let breaks = match goal {
         Goal::Agreement => disagrees,
         Goal::Validity => disobeys,
-        Goal::Most => {
-            disagrees || disobeys || stops || report.verdict.termination == Termination::Capped
-        }
+        Goal::Most => disagrees || disobeys || verdict.termination == Termination::Capped,
     };
-    let harm = if breaks { apart(scenario, &report).max(1) } else { 0 };
-    Some((harm, lies(scenario, &run)))
+    breaks.then(|| apart(scenario, report).max(1))
 }
 
 /// How many loyal nodes did not decide what most of them decided.
-fn apart(scenario: &Scenario, report: &ProtocolReport) -> u32 {
-    let decisions: Vec<Option<Value>> =
+fn apart(scenario: &Scenario, report: &Report) -> u32 {
+    let decisions: Vec<Named> =
         deciders(scenario).map(|node| report.decisions[node as usize]).collect();
-    let same = |one: &Option<Value>| decisions.iter().filter(|other| *other == one).count();
+    let same = |one: &Named| decisions.iter().filter(|other| *other == one).count();
     let most = decisions.iter().filter(|one| one.is_some()).map(same).max().unwrap_or(0);
     (decisions.len() - most) as u32
 }
@@ -183,7 +187,7 @@ impl SearchSteps for Search {
                     break;
                 }
                 Some(found) => self.found = Some(self.shrink(found)),
-                None if self.tried >= self.budget => break,
+                None if self.done() => break,
                 None => self.try_next(),
             }
         }
@@ -193,13 +197,15 @@ impl SearchSteps for Search {
 
     fn report(&self) -> SearchReport {
         let found = self.found.as_ref().filter(|found| found.done);
+        let (failed, fault) = self.failed.clone().unzip();
         SearchReport {
             goal: self.goal,
             traitors: Vec::new(),
             loyal_lieutenants: deciders(&self.scenario).count() as u32,
             fewest: false,
             says: Vec::new(),
-            scenario: found.map(|found| found.text.clone()),
+            scenario: found.map(|found| found.text.clone()).or(failed),
+            fault,
             lies: found.map_or(0, |found| found.lies.len()),
             harm: found.map_or(0, |found| found.harm),
             tried: self.tried,

@@ -1,0 +1,30 @@
+//! Rounds shares. Rounding never turns "nearly all" into "all", or "a few" into "none".
+
+/// A share as a whole number from 0 to `scale`, such as per cent. It is 0 if `whole` is.
+pub fn scaled(part: u64, whole: u64, scale: u64) -> u64 {
+    match part {
+        0 => 0,
+        _ if part == whole => scale,
+        _ => ((2 * scale * part + whole) / (2 * whole)).clamp(1, scale - 1),
+    }
+}
+
+/// A number with these decimal places, or with as many more as it takes to tell it from `ends`.
+pub fn decimal(number: f64, places: usize, ends: &[f64]) -> String {
+    let text = format!("{number:.places$}");
+    let misleads = !ends.contains(&number) && text.parse().is_ok_and(|read| ends.contains(&read));
+    if misleads { decimal(number, places + 1, ends) } else { text }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_all_is_all_and_only_none_is_none() {
+        let per_mille = [0, 1, 2_503, 4_999, 5_000].map(|part| scaled(part, 5_000, 1_000));
+        assert_eq!(per_mille, [0, 1, 501, 999, 1_000]);
+        let texts = [0.0, 0.02, 49.7, 99.86, 100.0].map(|it| decimal(it, 0, &[0.0, 100.0]));
+        assert_eq!(texts, ["0", "0.02", "50", "99.9", "100"]);
+    }
+}

@@ -1,0 +1,15 @@
+// What the page says in place of verdicts if the program of a run fails.
+
+import { errorText } from '../language/core.js';
+import { strings } from '../language/strings.js';
+import { nodeNamesOf } from './node-names.js';
+
+/** @import { Run } from '../app/store.js' */
+
+/** @param {Run} run @returns {string} the node, the tick and the error; empty without an error */
+export function failureText({ report, trace }) {
+  const fault = report.output?.fault;
+  if (!fault) return '';
+  const who = strings.capital(nodeNamesOf(trace.header).name(fault.node));
+  return `${strings.program.failedAt(who, fault.t)} ${errorText(fault.error)}`;
+}
