@@ -17,7 +17,7 @@ use crate::trace::{Outcome, Record};
 
 /// The most runs of a search.
 const TRIES_MAX: u64 = 100_000;
-/// The most events of a run. A longer run is not judged.
+/// Lies are removed only from runs with at most this many events.
 const EVENTS_MAX: u32 = 200_000;
 /// Lies that go on after this round are not removed one by one, because that takes too long.
 const ROUNDS_MAX: Round = 100;
@@ -85,7 +85,9 @@ impl Search {
         let strategy = self.strategies[self.tried as usize % self.strategies.len()];
         self.tried += 1;
         let Some(scenario) = self.variant(seed, strategy, &[]) else { return };
-        let Some((run, report)) = finished(&scenario) else { return };
+        let mut run = ProgramRun::begin(&scenario, Record::Everything);
+        while !run.advance(u32::MAX) {}
+        let report = report(&scenario, &run);
         self.failed = report.fault().map(|fault| (scenario.text(), fault.clone()));
         let Some(harm) = harm(&scenario, &report, self.goal) else { return };
         let (text, lies) = (report.scenario, lies(&scenario, &run));
@@ -104,7 +106,8 @@ impl Search {
     fn without(&self, found: &Found, from: usize, to: usize) -> Option<(String, u32)> {
         let rest = [&found.lies[..from], &found.lies[to..]].concat();
         let scenario = self.variant(found.seed, "scripted", &rest)?;
-        let (_, report) = finished(&scenario)?;
+        let mut run = ProgramRun::begin(&scenario, Record::Everything);
+        let report = run.advance(EVENTS_MAX).then(|| report(&scenario, &run))?;
         harm(&scenario, &report, self.goal).map(|harm| (report.scenario, harm))
     }
 
@@ -130,13 +133,6 @@ impl Search {
         let is_over = self.failed.is_some() || self.tried >= self.budget;
         self.found.as_ref().map_or(is_over, |found| found.done)
     }
-}
-
-/// The run of a scenario with its report; `None` if it is too long.
-fn finished(scenario: &Scenario) -> Option<(ProgramRun, Report)> {
-    let mut run = ProgramRun::begin(scenario, Record::Everything);
-    let report = run.advance(EVENTS_MAX).then(|| report(scenario, &run))?;
-    Some((run, report))
 }
 
 /// If the run breaks the promise: how many loyal nodes disagree with most others or do not decide,
