@@ -169,3 +169,10 @@ fn a_text_that_was_broken_into_lines_is_repaired() {
     assert_eq!(codes(&broken), ["MENDED"]);
     assert_eq!(broken.valid.expect("a scenario").scenario, "v=1&alg=om&n=4&bad=3");
 }
+
+#[test]
+fn a_repair_keeps_the_backslashes_of_a_program() {
+    let text = "v=1&alg=program&n=4&py=def%20start%28me%29%3A%20print%28%27a%5Cn%27%29&loss_pm=1";
+    let scenario = |text: &str| preview(text, Source::Link).valid.expect("a scenario").scenario;
+    assert_eq!(scenario(&text.replace('_', "%5C_")), scenario(text));
+}

@@ -101,6 +101,7 @@ fn the_programs_of_the_library_run_with_fifty_peers() {
 #[test]
 fn raft_commits_an_older_entry_only_with_one_of_the_leaders_term() {
     let raft = read("www/programs/raft.py").replace("def start(", "def begin(");
+    assert!(raft.contains("An entry of the leader's own term"), "the comment must say so, too");
     let start = "
 def start(me):
     begin(me)

@@ -124,8 +124,7 @@ for (const { name, program } of CASES) {
     });
     await test.step('embed', async () => {
       await page.goto('./hosts/empty.html');
-      await page.evaluate((code) => { document.body.innerHTML = code; },
-        embedCode.replace('embed.html#', `embed.html?from=${TICK}#`));
+      await page.setContent(embedCode.replace('embed.html#', `embed.html?from=${TICK}#`));
       await expectRun(page.frameLocator('iframe'), digest);
     });
     await test.step('notebook', async () => {

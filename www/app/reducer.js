@@ -148,8 +148,8 @@ const CHANGES = {
   lesson: (state, { change }) => withLesson(state, change),
   stalled: (_, { stalled }) => ({ stalled }),
   discardDraft: () => ({ unsavedDraft: null }),
-  notice: ({ notices }, { notice }) =>
-    ({ notices: [...notices.filter(({ message }) => message !== notice.message), notice] }),
+  notice: (state, { notice }) =>
+    ({ notices: [...state.notices.filter((one) => one.message !== notice.message), notice] }),
   differs: (state, { notice }) => ({ notices: [...state.notices, notice], matchesLink: false }),
   dismiss: (state, { notice }) => ({ notices: state.notices.filter((one) => one !== notice) }),
 };

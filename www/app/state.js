@@ -175,7 +175,8 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   | { type: 'map', change: Partial<MapState> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
  *   | { type: 'stalled', stalled: boolean } | { type: 'discardDraft' }
- *   | { type: 'notice' | 'differs', notice: Notice } | { type: 'dismiss', notice: Notice }} Action
+ *   | { type: 'notice', notice: Notice } | { type: 'differs', notice: Notice }
+ *   | { type: 'dismiss', notice: Notice }} Action
  */
 
 export const SPEEDS = Object.freeze([0.25, 0.5, 1, 2, 4, 8, 32]);

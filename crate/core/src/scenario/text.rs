@@ -158,10 +158,15 @@ const TAILS: [&str; 25] = [
     "%E2%80%99",
 ];
 /// Changes that other programs make inside a link, and the text before the change.
-const CHANGED: [(&str, &str); 9] = [
+const CHANGED: [(&str, &str); 13] = [
     ("&amp;", "&"),
     ("\\", ""),
-    ("%5C", ""),
+    // Markdown escapes punctuation. Other backslashes may belong to a program.
+    ("%5C_", "_"),
+    ("%5C&", "&"),
+    ("%5C=", "="),
+    ("%5C.", "."),
+    ("%5C-", "-"),
     ("\u{200b}", ""),
     ("%E2%80%8B", ""),
     ("\u{feff}", ""),
