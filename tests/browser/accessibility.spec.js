@@ -64,12 +64,12 @@ test('a file can be dropped anywhere and opens, unless it is too large', async (
   const long = `v=1&alg=om&n=5&bad=4&order=r&${[...new Set(names)].slice(0, 80).join('&')}`;
   expect(long.length).toBeGreaterThan(4096);
   await drag(page, 'dragover', long, 'long.bivouac');
-  await expect(page.locator('#file-drop')).toContainText('Drop a scenario file');
-  await expect(page.locator('#live-region')).toContainText('Drop a scenario file');
+  await expect(page.locator('#file-drop')).toContainText('Drop a scenario');
+  await expect(page.locator('#live-region')).toContainText('Drop a scenario');
   await drag(page, 'drop', long, 'long.bivouac');
   await expect(page.locator('#file-drop')).toBeEmpty();
   await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
-  await drag(page, 'drop', 'v=1&'.padEnd(256 * 1024 + 1, 'x'), 'endless.bivouac');
+  await drag(page, 'drop', 'v=1&'.padEnd(1024 * 1024 + 1, 'x'), 'endless.bivouac');
   await expect(page.locator('#narration')).toContainText('endless.bivouac is too large');
   await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
 });

@@ -133,9 +133,9 @@ test('an exported scenario file opens again, and another file is refused', async
   const choice = page.locator('#settings-panel input[type=file]');
   await choice.setInputFiles({ name: 'page.bivouac', mimeType: 'text/plain',
     buffer: Buffer.from(' \n') });
-  await expect(page.getByText('page.bivouac contains no scenario').first()).toBeVisible();
+  await expect(page.getByText('page.bivouac is empty').first()).toBeVisible();
   await choice.setInputFiles({ name: 'long.bivouac', mimeType: 'text/plain',
-    buffer: Buffer.alloc(300_000, 'a') });
+    buffer: Buffer.alloc(1_100_000, 'a') });
   await expect(page.getByText('long.bivouac is too large').first()).toBeVisible();
   await choice.setInputFiles({ name, mimeType: 'text/plain', buffer: bytes });
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);

@@ -61,6 +61,36 @@ test('the longest program stays in the address, and opens from there and in a fr
 embedTests(() => browser, () => site.url);
 interventionTests(() => browser, () => site.url);
 
+test('a program, a lesson and an answer are there at the next visit', async () => {
+  const find = (/** @type {string} */ selector) => `document.querySelector('${selector}')`;
+  const places = [
+    ['?view=editor#v=1&alg=program&n=4',
+      `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`],
+    ['#v=1&alg=om&n=4', find('.editing textarea'), find('[data-action=lessonEditor]')],
+    ['#lesson=own-rule.2', find('.missing-line input')],
+  ];
+  // Another port has another storage, so other tests do not find these drafts.
+  const own = await serve();
+  try {
+    for (const [address, field, button] of places) {
+      const visit = async () => {
+        await browser.open('about:blank');
+        await browser.open(own.url + address);
+        await browser.until(DIGEST);
+        if (button) await browser.evaluate(`${button}.click()`);
+        await browser.until(`return Boolean(${field})`);
+      };
+      await visit();
+      await browser.evaluate(`${field}.focus(); document.execCommand('insertText', false, 'mine')`);
+      await visit();
+      assert.match(String(await browser.evaluate(`return ${field}.value ?? ${field}.textContent`)),
+        /mine/);
+    }
+  } finally {
+    await own.close();
+  }
+});
+
 test('a core that fails is replaced, with the scenario kept and a report to copy', async () => {
   const broken = await serve({ core: sabotaged() });
   const sound = 'v=1&alg=om&n=4&m=1&bad=3';

@@ -1,6 +1,8 @@
 // Changes single key=value pairs in the text of a scenario. Only the core knows what the pairs mean
 // and whether they are valid.
 
+/** @import { State } from '../app/state.js' */
+
 /** @param {string} value */
 export function encodeValue(value) {
   return encodeURIComponent(value).replace(/[!'()*]/g,
@@ -14,6 +16,13 @@ const written = (key, value) => `${key}=${encodeValue(value)}`;
 export function paramOf(text, key) {
   const found = text.split('&').find((pair) => pair.startsWith(`${key}=`));
   return found === undefined ? null : found.slice(key.length + 1);
+}
+
+/** @param {Pick<State, 'scenario' | 'preview'>} state
+ * @returns {string} the program of the run, empty if it has none */
+export function programOf({ scenario, preview }) {
+  if (!preview?.valid?.traits.editable) return '';
+  return decodeURIComponent(paramOf(scenario, 'py') ?? preview.valid.values.py ?? '');
 }
 
 /**

@@ -1,8 +1,8 @@
-// Lets the reader drop a scenario file anywhere on the page. While a file is dragged over it, the
+// Lets the reader drop a file anywhere on the page. While a file is dragged over it, the
 // page shows and announces this. Then it opens the file, or says why it cannot.
 
 import { html, nothing, render } from 'lit';
-import { readScenario } from '../ui/open-file.js';
+import { readFile } from '../ui/open-file.js';
 import { strings } from '../language/strings.js';
 
 /** @import { Store } from './store.js' */
@@ -39,7 +39,7 @@ export function mount(el, store, { commands, page, say }) {
     show(false);
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (!file || others.length > 0) return refuse(new Error(strings.hints.dropOne));
-    readScenario(file).then(commands.openFile, refuse);
+    readFile(file).then(commands.openFile, refuse);
   }
   /** The event also comes when the file moves from one element of the page to another.
    * @param {DragEvent} event */

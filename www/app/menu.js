@@ -13,6 +13,7 @@ import { hasPart } from './state.js';
 /** @import { Store } from './store.js' */
 /** @import { Commands } from '../commands/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
+/** @import { OpenedFile } from '../ui/open-file.js' */
 /** @import { DialogName, State, Theme } from './state.js' */
 
 /** @type {Theme[]} */
@@ -61,9 +62,9 @@ export function more(state, store, { commands, languageMenu, href, lessons }) {
       @click=${() => { leave(); act(); }}>${text}</button>` : nothing);
   const narrow = (/** @type {string} */ part) =>
     ({ extra: 'narrow-only', action: `${part}-too` });
-  const opened = (/** @type {string} */ text) => {
+  const opened = (/** @type {OpenedFile} */ file) => {
     leave();
-    commands.openFile(text);
+    commands.openFile(file);
   };
   const refused = (/** @type {string} */ message) => {
     leave();
@@ -79,6 +80,7 @@ export function more(state, store, { commands, languageMenu, href, lessons }) {
       ${hasPart(state, 'guides') ? html`<a class="more-item" href="./docs/index.html"
         target="_blank" rel="noopener">${strings.guides}</a>` : nothing}
       ${item('lessonEditor', strings.teaching.write, { act: lessons.edit })}
+      ${item('drafts', strings.drafts.title)}
       ${canPrint(state) ? item('cards', strings.teaching.cards.title, { act: lessons.printCards })
         : nothing}
       ${state.lesson ? item('notes', strings.teaching.openNotes, { act: lessons.openNotes })

@@ -2,6 +2,7 @@
 // app/site.js starts it as a site, embed/page.js as a frame in another page.
 
 import { Client } from '../engine/client.js';
+import { containedCore } from '../engine/fetch-core.js';
 import { workerCountFor, Pool } from '../engine/pool.js';
 import * as selectionLink from './selection-link.js';
 import * as settingsPanel from '../ui/settings/index.js';
@@ -18,6 +19,7 @@ import { sameRun } from '../address/params.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/node-names.js';
 import { copier } from '../ui/clipboard.js';
+import { mountWarning } from '../ui/drafts.js';
 import { saver } from '../ui/save-file.js';
 import { createSpeaker } from '../ui/speaker.js';
 import { allowTranslation } from '../ui/template.js';
@@ -43,6 +45,7 @@ import * as timeline from '../views/timeline/view.js';
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { LanguageMenu } from '../language/preference.js' */
 /** @import { Engine } from '../engine/index.js' */
+/** @import { Documents } from '../platform/documents.js' */
 /** @import { State } from './state.js' */
 
 /**
@@ -93,12 +96,16 @@ function keepWindowTitle(store) {
 
 /** The functions that mount the parts of the page.
  * @param {Store} store @param {Commands} commands @param {Lessons} lessons @param {Frame} frame
+ * @param {Documents} documents
  * @param {Pick<PageOptions, 'href' | 'thumbnails' | 'languageMenu'>} options
  * @returns {Record<string, () => void>} */
-function parts(store, commands, lessons, frame, { href, thumbnails, languageMenu }) {
+function parts(store, commands, lessons, frame, documents, { href, thumbnails, languageMenu }) {
   const copyText = copier(navigator);
   const say = createSpeaker(place('live-region'), setTimer);
+  const save = saver(document, setTimer);
   return {
+    unsaved: () => mountWarning(place('unsaved'),
+      { documents, save, unsavedAnswers: lessons.unsavedAnswers }),
     keyboard: () => keys.listen(document, store, commands),
     header: () => header.mount(place('header'), store,
       { commands, languageMenu, href, lessons }),
@@ -120,8 +127,9 @@ function parts(store, commands, lessons, frame, { href, thumbnails, languageMenu
     settings: () => settingsPanel.mount(place('settings-panel'), store, commands),
     dialog: () => dialogs.mount(/** @type {HTMLDialogElement} */ (place('dialog')), store,
       { commands, galleryEntries: GALLERY, thumbnails, href, copyText, document,
-        lessonList: lessons.list,
-        save: saver(document, setTimer),
+        lessonList: lessons.list, documents, save,
+        openDraft: (draft) => (draft.kind === 'lesson' ? lessons.edit(draft)
+          : commands.openProgramDraft(draft).then(panel.scrollToPanel)),
         saved: isSandboxed(window) ? strings.embedFrame.noDownload : '',
         pause: () => new Promise((go) => { setTimer(() => go(), 0); }) }),
   };
@@ -129,7 +137,7 @@ function parts(store, commands, lessons, frame, { href, thumbnails, languageMenu
 
 /**
  * @param {PageOptions} options
- * @returns {{ store: Store, commands: Commands, lessons: Lessons,
+ * @returns {{ store: Store, commands: Commands, lessons: Lessons, documents: Documents,
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
 export function start(options) {
@@ -148,6 +156,9 @@ export function start(options) {
   const documents = createDocuments(window);
   const commands = createCommands({ store, client, setTimer, otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
+    // embed.html has no editor, so it shows the program of its run and never a draft.
+    programDrafts: (containedCore(document) ? createDocuments(null) : documents).python,
+    openAnswers: (file) => lessons.openAnswers(file),
     openLesson: (text) => lessons.openText(text) });
   startPlayer(store, frame, () => reducedMotion.matches);
   keepWindowTitle(store);
@@ -158,11 +169,11 @@ export function start(options) {
   async function mount(firstRun) {
     await Promise.race([firstRun,
       new Promise((go) => { setTimer(() => go(null), FIRST_RUN_MS); })]);
-    const all = Object.entries(parts(store, commands, lessons, frame, options));
+    const all = Object.entries(parts(store, commands, lessons, frame, documents, options));
     for (const [name, mountPart] of all) if (hasPart(store.state(), name)) mountPart();
     document.body.dataset.whole = '';
   }
-  return { store, commands, lessons, mount };
+  return { store, commands, lessons, documents, mount };
 }
 
 /** Whether this browser can compute runs; if not, the page says what it needs. */

@@ -72,6 +72,8 @@ const CHANGES = {
       history: movedTo(withPlayhead(state.history, state.t), step),
       ...(edited ? { unsavedDraft } : { dialog: null, draft: null, draftPreview: null,
         editedField: null, unsavedDraft: unsavedDraftOf(state) }),
+      // The preview of a lesson follows its text after a pause. A dialog may be open by then.
+      ...(from === 'lesson' && state.lesson?.editing ? { dialog: state.dialog } : {}),
     };
   },
   read: (state, { preview, scenario, notices, matchesLink }) => ({
@@ -147,6 +149,7 @@ const CHANGES = {
   }),
   lesson: (state, { change }) => withLesson(state, change),
   stalled: (_, { stalled }) => ({ stalled }),
+  editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   discardDraft: () => ({ unsavedDraft: null }),
   notice: (state, { notice }) =>
     ({ notices: [...state.notices.filter((one) => one.message !== notice.message), notice] }),

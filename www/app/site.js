@@ -39,6 +39,13 @@ async function openAddress({ openRun }, lessons) {
   return openRun(named || GALLERY[0].text, { from: 'link', notice });
 }
 
+/** Whether a reload or Back has led to the text of a lesson. Its editor then opens again. */
+function isReturnToLesson() {
+  const [entry] = /** @type {PerformanceNavigationTiming[]} */ (
+    performance.getEntriesByType('navigation'));
+  return entry?.type !== 'navigate' && Boolean(lessonIn(readLink(href()).text)?.packed);
+}
+
 /** Follows an item once its run is there. @param {Store} store @param {number} item */
 function followWhenReady(store, item) {
   const stop = store.subscribe(({ phase }) => {
@@ -57,7 +64,7 @@ export function open(engine, policy) {
     const state = store.state();
     return (state.scenario && addressOf(href(), linkText(state), viewOptionsOf(state))) || href();
   }
-  const { store, commands, lessons, mount } = start({
+  const { store, commands, lessons, documents, mount } = start({
     engine,
     first: { theme: firstTheme(window), savePower: firstSavePower(window), ...viewSettings },
     href, thumbnails: THUMBNAILS,
@@ -67,7 +74,9 @@ export function open(engine, policy) {
   const writeAddress = followState(store, { href, setTimer, write: ({ href: next, text, isNew }) =>
     (isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next)) });
   if (followedItem !== null) followWhenReady(store, followedItem);
-  mount(openAddress(commands, lessons));
+  if (!isReturnToLesson()) documents.lesson.select(null);
+  const draft = documents.lesson.current();
+  mount(draft ? lessons.edit(draft) : openAddress(commands, lessons));
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());
     // A link to a part of the page names no scenario.

@@ -4,6 +4,7 @@
 import { NO_HISTORY } from './history.js';
 import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
 
+/** @import { EditedProgram } from '../commands/edit-program.js' */
 /** @import { Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree,
  *   SearchReport, PathMessages } from '../pkg/types.js' */
 /** @import { Intervention } from '../address/interventions.js' */
@@ -20,7 +21,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   zoom, and how many levels of a report tree are folded (null: all) */
 /** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export' | 'sweep' | 'methods'
- *   | 'glossary' | 'embed' | 'lessons' | null} DialogName */
+ *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has it */
 /** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
@@ -120,6 +121,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
  * @property {Reply | null} answers how the selected general would vote now
+ * @property {EditedProgram} program what the editor for programs holds
  * @property {ProgramCall | null} programCall what a peer's program did last
  * @property {(ProgramCall | null)[] | null} logs the last call of each peer's program
  * @property {LineMoments | null} lineMoments when a line of the program ran
@@ -149,6 +151,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'described', description: Description }
  *   | ({ type: 'draft' } & Draft) | { type: 'leaveField' }
+ *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'draftPreview', text: string, preview: Preview }
  *   | { type: 'answered',
  *     change: { answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
@@ -222,7 +225,7 @@ export const START = Object.freeze({
   tab: 'inspector', secondTab: null, theme: 'auto', savePower: false, dialog: null, term: null,
   settingsOpen: false, draft: null, autoRun: false, editedField: null, draftPreview: null,
   description: null, notices: [], matchesLink: true, history: NO_HISTORY, unsavedDraft: null,
-  stalled: false,
+  stalled: false, program: { text: '', isRestored: false, error: null },
   sweep: NO_SWEEP, table: DEFAULT_TABLE, methods: NO_METHODS, search: NO_SEARCH,
   embed: DEFAULT_EMBED, map: NO_MAP, lesson: null, hiddenParts: ['openPage'],
 });

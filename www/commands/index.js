@@ -4,6 +4,7 @@
 import { createCompare } from './compare.js';
 import { createCompareMethods } from './compare-methods.js';
 import { createEditDraft } from './edit-draft.js';
+import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
 import { createDrawMap } from './map.js';
 import { createMomentAnswers } from './moment-answers.js';
@@ -16,6 +17,8 @@ import { createSweep } from './sweep.js';
 /** @import { Client } from '../engine/client.js' */
 /** @import { Pool } from '../engine/pool.js' */
 /** @import { Store } from '../app/store.js' */
+/** @import { DraftEditor } from '../platform/documents.js' */
+/** @import { OpenedFile } from '../ui/open-file.js' */
 
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 
@@ -27,8 +30,11 @@ import { createSweep } from './sweep.js';
  * @param {Pool} parts.pool runs many scenarios
  * @param {(task: () => void, ms: number) => unknown} parts.setTimer
  * @param {(text: string) => unknown} parts.openLesson
+ * @param {(file: OpenedFile) => unknown} parts.openAnswers
+ * @param {DraftEditor} parts.programDrafts
  */
-export function createCommands({ store, client, otherClient, pool, setTimer, openLesson }) {
+export function createCommands({ store, client, otherClient, pool, setTimer, openLesson,
+  openAnswers, programDrafts }) {
   /** @param {number} ms @returns {Promise<void>} */
   const pause = (ms) => new Promise((resolve) => { setTimer(() => resolve(), ms); });
   const comparison = createCompare(store, otherClient, pause);
@@ -37,15 +43,22 @@ export function createCommands({ store, client, otherClient, pool, setTimer, ope
     comparison.endComparison();
     search.abort();
   });
+  const program = createEditProgram(store, client, openRun, programDrafts);
   return {
     openRun,
-    /** A file holds a scenario, or a lesson, which begins with a heading. @param {string} text */
-    openFile: (text) => (text.startsWith('#') ? openLesson(text) : openRun(text, { from: 'file' })),
+    /** @param {OpenedFile} file */
+    openFile: (file) => ({
+      scenario: () => openRun(file.text, { from: 'file' }),
+      python: () => program.openProgramText(file.text).then(program.showEditor),
+      lesson: () => openLesson(file.text),
+      answers: () => openAnswers(file),
+    })[file.kind](),
     stopRun,
     editDraft: createEditDraft(store, client, openRun, pause),
     ...createHistoryCommands(store, openRun),
     ...createMomentAnswers(store, client, pause),
-    ...createProgramCommands(store, client, openRun, pause),
+    ...program,
+    ...createProgramCommands(store, client, pause),
     loadPathMessages: createLoadPathMessages(store, client),
     ...comparison,
     search,

@@ -4,18 +4,19 @@
 /** Parts that only the whole page has, to which the frame links. */
 const ONLY_WHOLE_PAGE = ['lessons', 'lessonEditor', 'selectionLink', 'drop', 'branches', 'map',
   'algorithm', 'sweep', 'methods', 'glossary', 'guides', 'search', 'embed', 'findInLog',
-  'ownProgram'];
+  'ownProgram', 'drafts'];
 /** What embed.html does not show when it is opened as a whole page: a link to itself, the dialog
- * that embeds a run, because its policy forbids frames, the editor of programs, and the guides,
+ * that embeds a run, because its policy forbids frames, the editors and drafts, and the guides,
  * which are other files. */
-export const WHOLE_PAGE = ['openPage', 'embed', 'ownProgram', 'guides'];
+export const WHOLE_PAGE = ['openPage', 'embed', 'ownProgram', 'lessonEditor', 'drafts', 'guides'];
 const DIALOGS = ['gallery', 'help', 'share', 'export'];
 
 /** By the parameter `controls`. @type {Record<string, string[]>} */
 const HIDDEN = {
   full: [],
-  basic: [...DIALOGS, 'header', 'panel', 'settings'],
-  none: [...DIALOGS, 'header', 'panel', 'settings', 'toolbar', 'verdicts', 'timeline', 'keyboard'],
+  basic: [...DIALOGS, 'header', 'panel', 'settings', 'unsaved'],
+  none: [...DIALOGS, 'header', 'panel', 'settings', 'toolbar', 'verdicts', 'timeline', 'keyboard',
+    'unsaved'],
 };
 
 /**

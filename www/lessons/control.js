@@ -139,7 +139,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
   });
 
   return {
-    ...opener, answer, change, playAgain: () => replay(store),
+    ...opener, progress, answer, change, playAgain: () => replay(store),
     showSolution: () => solve(store, opener, progress, change),
     next: () => nextLesson(store.state(), names),
     close: () => close(store, commands, firstRun),

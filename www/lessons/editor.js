@@ -7,6 +7,7 @@ import { pack } from '../address/packed-text.js';
 import { latest } from '../commands/latest.js';
 import { snippet } from '../embed/snippet.js';
 import { copier } from '../ui/clipboard.js';
+import { draftsButton } from '../ui/drafts.js';
 import { fileName, saver } from '../ui/save-file.js';
 import { strings } from '../language/strings.js';
 import { lessonAddress } from './address.js';
@@ -18,14 +19,16 @@ import { withoutNotes } from './source.js';
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Commands } from '../commands/index.js' */
+/** @import { Draft, DraftEditor } from '../platform/documents.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Row } from './homework.js' */
 /** @import { Lesson, Problem } from './parse.js' */
 
 /** @typedef {Pick<Lesson, 'title' | 'steps'>} Outline */
+/** @typedef {{ control: LessonControl, commands: Commands, drafts: DraftEditor,
+ *   href: () => string }} Services */
 
 const words = strings.teaching;
-const KEY = 'bivouac-lesson-text';
 const TYPING_MS = 500;
 const RUN = 'v=1&alg=om&n=4&t=1&messengers=each';
 /** The frame for a lesson: it has space for a run with a step beside it, and a clicker controls
@@ -33,26 +36,45 @@ const RUN = 'v=1&alg=om&n=4&t=1&messengers=each';
 const FRAME = /** @type {const} */ ({ form: 'iframe', controls: 'basic', view: 'stage', width: 960,
   height: 600, links: 'off', slide: 'hold' });
 
-/** The text of the last visit, if the browser stores it. @param {() => Storage} storage */
-function createDraft(storage) {
-  let text = '';
-  try {
-    text = storage().getItem(KEY) ?? '';
-  } catch {
-    // In a sandbox the text is kept until the page is closed.
-  }
-  return {
-    text: () => text,
-    /** @param {string} next */
-    write(next) {
-      text = next;
-      try {
-        storage().setItem(KEY, next);
-      } catch {
-        // As above.
-      }
-    },
-  };
+/** The draft that a lesson on the page comes from. A link has no notes, so it may come from a draft
+ * that has some. Other texts, such as a file with other notes, are new documents.
+ * @param {DraftEditor} drafts @param {string} text @param {string} packed
+ * @param {boolean} isPreview whether the editor opened the lesson */
+function draftOf(drafts, text, packed, isPreview) {
+  const mayDiffer = isPreview || text === withoutNotes(text);
+  return drafts.find((draft) => draft.text === text || (mayDiffer && draft.base === packed));
+}
+
+/** @param {Lesson | null} lesson @param {string} codes @param {Commands} commands */
+const checkHomework = async (lesson, codes, commands) => ({
+  homework: lesson && await readHomework(codes, lesson, commands),
+  tasks: (lesson?.steps ?? []).filter(({ question, goal }) => question ?? goal)
+    .map(({ heading }) => heading),
+});
+
+/**
+ * Shows the step that is being written, and asks the core whether its answers are right.
+ * @param {Store} store @param {Services} services @param {() => HTMLTextAreaElement} field
+ * @param {(problems: readonly Problem[]) => void} report
+ */
+function createPreview(store, { control, commands, drafts }, field, report) {
+  /** The text and the step that were checked last, and the text of the lesson on the right. */
+  let [seen, opened] = ['', ''];
+  const show = latest(async () => {
+    const [text, step] = [field().value, stepOf(field())];
+    if (seen === `${step} ${text}` || !store.state().lesson?.editing) return;
+    // Another document replaces the lesson on the right even if it has mistakes.
+    const isSameDocument = seen !== '';
+    seen = `${step} ${text}`;
+    const found = await control.openText(text, step, isSameDocument);
+    const { editing, packed = '' } = store.state().lesson ?? {};
+    if (!editing) return;
+    opened = control.text();
+    drafts.rebase(packed);
+    const lesson = control.lesson();
+    report(found.length === 0 && lesson ? await problemsOfAnswers(lesson, commands) : found);
+  });
+  return { show, isShown: () => control.text() === opened, reset() { seen = ''; } };
 }
 
 /** The step in which the writer is. @param {HTMLTextAreaElement} field @returns {number} */
@@ -123,42 +145,34 @@ function createExports(store, href, page) {
 /**
  * @param {HTMLElement} el
  * @param {Store} store
- * @param {{ control: LessonControl, commands: Commands, href: () => string }} services
- * @returns {{ open: () => void }}
+ * @param {Services} services
+ * @returns {{ open: (draft?: Draft) => void }}
  */
-export function createEditor(el, store, { control, commands, href }) {
+export function createEditor(el, store, services) {
+  const { control, commands, drafts, href } = services;
   const scope = /** @type {Window} */ (el.ownerDocument.defaultView);
-  const draft = createDraft(() => scope.localStorage);
   const exports = createExports(store, href, el.ownerDocument);
   const view = { problems: /** @type {readonly Problem[]} */ ([]), said: '', run: RUN,
     homework: /** @type {Row[] | null} */ (null), tasks: /** @type {string[]} */ ([]) };
-  /** The text and the step that were checked last, and the text of the lesson on the right. */
-  let [seen, opened] = ['', ''];
   let timer = 0;
 
   const field = () => /** @type {HTMLTextAreaElement} */ (el.querySelector('textarea'));
-  const draw = () => render(template(view, { typed, close, give, field, check }), el);
-
-  /** Shows the step that is being written, and asks the core whether its answers are right. */
-  const show = latest(async () => {
-    const text = field().value;
-    const step = stepOf(field());
-    if (seen === `${step} ${text}`) return;
-    seen = `${step} ${text}`;
-    const found = await control.openText(text, step, true);
-    if (found.length === 0) opened = text;
-    const lesson = control.lesson();
-    const problems = found.length === 0 && lesson
-      ? await problemsOfAnswers(lesson, commands) : found;
+  const draw = () => render(
+    template(view, store, { typed, moved, begin: () => load(null), give, field, check }), el);
+  const preview = createPreview(store, services, field, (problems) => {
     view.problems = problems;
     draw();
   });
 
-  function typed() {
-    if (field().value !== draft.text()) view.said = '';
-    draft.write(field().value);
+  function moved() {
     scope.clearTimeout(timer);
-    timer = scope.setTimeout(show, TYPING_MS);
+    timer = scope.setTimeout(preview.show, TYPING_MS);
+  }
+
+  function typed() {
+    view.said = '';
+    drafts.save(field().value, store.state().lesson?.packed ?? '');
+    moved();
   }
 
   /** @param {Parameters<typeof exports>[0]} form */
@@ -168,30 +182,35 @@ export function createEditor(el, store, { control, commands, href }) {
   }
 
   const check = latest(async (_, /** @type {string} */ codes) => {
-    const lesson = control.lesson();
-    view.homework = lesson && await readHomework(codes, lesson, commands);
-    view.tasks = (lesson?.steps ?? []).filter(({ question, goal }) => question ?? goal)
-      .map(({ heading }) => heading);
+    Object.assign(view, await checkHomework(control.lesson(), codes, commands));
     draw();
   });
 
-  function close() {
-    scope.clearTimeout(timer);
-    store.dispatch({ type: 'lesson', change: { editing: false } });
-  }
-
-  function open() {
-    const { lesson, scenario, t } = store.state();
-    if (!lesson && scenario) view.run = t > 0 ? `${scenario}&at=${t}` : scenario;
-    const other = lesson?.packed && control.text() !== opened ? control.text() : '';
+  /** @param {Draft | null} draft @param {string} [text] */
+  function load(draft, text = draft?.text ?? words.start(view.run)) {
+    drafts.select(draft);
+    Object.assign(view, { problems: [], said: '', homework: null });
+    // In a new field, undo cannot write the document before into this one.
+    render(null, el);
     draw();
-    field().value = other || draft.text() || words.start(view.run);
+    field().value = text;
     field().setSelectionRange(field().value.length, field().value.length);
     // The field can have the focus only when it is visible.
     const stop = store.subscribe(() => { stop(); field().focus(); });
     store.dispatch({ type: 'lesson', change: { editing: true } });
-    seen = '';
-    show();
+    preview.reset();
+    preview.show();
+  }
+
+  /** Opens this draft, else the text of the lesson on the page, else the newest draft.
+   * @param {Draft} [draft] */
+  function open(draft) {
+    const { lesson, scenario, t } = store.state();
+    if (!lesson && scenario) view.run = t > 0 ? `${scenario}&at=${t}` : scenario;
+    if (!draft && lesson?.editing) return field().focus();
+    if (draft || !lesson?.packed) return load(draft ?? drafts.find(() => true));
+    const own = draftOf(drafts, control.text(), lesson.packed, preview.isShown());
+    return load(own, own?.text ?? control.text());
   }
   return { open };
 }
@@ -208,20 +227,26 @@ const homeworkTable = (rows, tasks) => (rows.length === 0 ? html`<p>${words.noCo
  * The template does not set the text, so drawing it again does not change what was typed.
  * @param {{ problems: readonly Problem[], said: string, run: string, homework: Row[] | null, tasks:
  * string[] }} view
- * @param {{ typed: () => void, close: () => void, field: () => HTMLTextAreaElement, give: (form:
- * 'file' | 'link' | 'frame' | 'scorm') => void, check: (codes: string) => void }} acts
+ * @param {Store} store
+ * @param {{ typed: () => void, moved: () => void, begin: () => void,
+ *   field: () => HTMLTextAreaElement, give: (form: 'file' | 'link' | 'frame' | 'scorm') => void,
+ *   check: (codes: string) => void }} acts
  */
-function template({ problems, said, run, homework, tasks }, { typed, close, field, give, check }) {
+function template({ problems, said, run, homework, tasks }, store, acts) {
+  const { typed, moved, begin, field, give, check } = acts;
+  const close = () => store.dispatch({ type: 'lesson', change: { editing: false } });
   const part = (/** @type {keyof typeof words.parts} */ name) => html`<button class="ghost"
     data-part=${name} @click=${() => insert(field(), words.parts[name].text(run))}>
     ${words.parts[name].label}</button>`;
   return html`<header class="editor-head"><h2>${words.editor}</h2>
+      <button class="ghost" data-action="new-lesson" @click=${begin}>${strings.drafts.newLesson}
+      </button>${draftsButton(store)}
       <button class="ghost" data-action="close-editor" @click=${close}>${words.closeEditor}
       </button></header>
     <div class="editor-row" role="group" aria-label=${words.add}>${words.add}
       ${part('step')}${part('question')}${part('goal')}${part('notes')}</div>
     <textarea class="field" spellcheck="true" aria-label=${words.text} @input=${typed}
-      @keyup=${typed} @click=${typed}></textarea>
+      @keyup=${moved} @click=${moved}></textarea>
     <div role="status">${problems.length > 0 ? problemList(problems) : nothing}</div>
     <footer class="editor-row">
       <button data-action="save-lesson" @click=${() => give('file')}>${words.saveFile}</button>

@@ -8,9 +8,11 @@ import { createProgress } from './progress.js';
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Commands } from '../commands/index.js' */
-/** @import { Documents } from '../platform/documents.js' */
+/** @import { Documents, Draft } from '../platform/documents.js' */
+/** @import { OpenedFile } from '../ui/open-file.js' */
 /** @import { LessonAddress } from './address.js' */
 /** @import { LessonControl } from './control.js' */
+/** @import { Progress } from './progress.js' */
 /** @import { Results } from './state.js' */
 
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
@@ -29,6 +31,29 @@ async function refuse({ openRun }, message) {
   await openRun(GALLERY[0].text, { from: 'link', notice });
 }
 
+/** The editor has the text of one lesson, so it closes when another opens. @param {Store} store */
+function closeEditor({ state, dispatch }) {
+  if (state().lesson?.editing) dispatch({ type: 'lesson', change: { editing: false } });
+}
+
+/** @param {Store} store @param {Progress} progress @param {OpenedFile} file */
+function openAnswers(store, progress, { name, text }) {
+  const [code, message] = progress.addAnswers(text) ? ['COPIED', strings.drafts.answersRead]
+    : ['E_FILE', strings.drafts.noAnswers(name)];
+  store.dispatch({ type: 'notice', notice: { code, key: null, message } });
+}
+
+/** Tells the style sheets about the lesson, and the storage when its editor closes.
+ * @param {Store} store @param {Document} page @param {Documents} documents */
+function followLesson(store, { body }, documents) {
+  store.subscribe(({ lesson }, before) => {
+    if (before.lesson?.editing && !lesson?.editing) documents.lesson.select(null);
+    body.classList.toggle('editing', Boolean(lesson?.editing));
+    if (lesson) body.dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
+    else delete body.dataset.lesson;
+  });
+}
+
 /**
  * @param {HTMLElement} el where the open lesson is shown
  * @param {Store} store
@@ -40,7 +65,7 @@ export function createLessons(el, store, { commands, documents, href }) {
   const progress = createProgress(documents);
   /** @type {Promise<LessonControl & { openNotes: () => void }> | null} */
   let loaded = null;
-  /** @type {Promise<{ open: () => void }> | null} */
+  /** @type {Promise<{ open: (draft?: Draft) => void }> | null} */
   let editor = null;
 
   async function load() {
@@ -50,7 +75,7 @@ export function createLessons(el, store, { commands, documents, href }) {
       { commands, progress, loadLesson: (name) => texts.loadLesson(language, name) });
     const control = createControl(store,
       { commands, progress, opener, names: texts.LESSONS, firstRun: GALLERY[0].text });
-    panel.mount(el, store, { ...control, edit });
+    panel.mount(el, store, { ...control, edit: () => edit() });
     return { ...control, ...createPresenter(page, store, control) };
   }
 
@@ -60,27 +85,27 @@ export function createLessons(el, store, { commands, documents, href }) {
     const place = page.createElement('section');
     place.className = 'lesson-editor';
     el.before(place);
-    return createEditor(place, store, { control, commands, href });
+    return createEditor(place, store, { control, commands, href, drafts: documents.lesson });
   }
 
-  /** Opens the text of a lesson beside it. */
-  async function edit() {
+  /** Opens the text of a lesson beside it. @param {Draft} [draft] */
+  async function edit(draft) {
     editor ??= loadEditor();
-    (await editor).open();
+    (await editor).open(draft);
   }
 
   /** @param {string} name @param {number} [step] */
   async function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
     const { LESSONS } = await import('./texts.js');
     if (!LESSONS.includes(name)) return refuse(commands, strings.teaching.unknownLesson(name));
-    loaded ??= load();
-    await (await loaded).open(name, step);
+    closeEditor(store);
+    await (await (loaded ??= load())).open(name, step);
   }
 
   /** Opens a lesson that is not one of the page's. @param {string} text @param {number} [step] */
   async function openText(text, step) {
-    loaded ??= load();
-    await (await loaded).openText(text, step);
+    closeEditor(store);
+    await (await (loaded ??= load())).openText(text, step);
   }
 
   /** @param {LessonAddress} address */
@@ -90,16 +115,14 @@ export function createLessons(el, store, { commands, documents, href }) {
     return text === null ? refuse(commands, strings.teaching.damaged) : openText(text, step);
   }
 
-  store.subscribe(({ lesson }) => {
-    page.body.classList.toggle('editing', Boolean(lesson?.editing));
-    if (lesson) page.body.dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
-    else delete page.body.dataset.lesson;
-  });
+  followLesson(store, page, documents);
   return {
     open, openText, openAddress, edit,
     restore: async (/** @type {Results} */ results) => (await loaded)?.restore(results),
     printCards: async () => (await import('./cards.js')).printCards(page, store),
     openNotes: async () => (await loaded)?.openNotes(),
+    openAnswers: (/** @type {OpenedFile} */ file) => openAnswers(store, progress, file),
+    unsavedAnswers: progress.unsavedAnswers,
     current: progress.current,
     list: async () => (await import('./list.js'))
       .lessonList(language, progress, { open, openText }),

@@ -82,12 +82,12 @@ export function createOpener(store, services) {
   }
 
   /** Opens a text, or shows what is wrong with it. If it is a draft with mistakes, the lesson on
-   * the page does not change.
+   * the page does not change. Nor does it if the editor has closed in the meantime.
    * @param {string} next @param {number} [at] @param {boolean} [isDraft] */
   async function openText(next, at = 0, isDraft = false) {
     const found = await readLesson(next, commands);
     const { problems } = found;
-    if (isDraft && problems.length > 0) return problems;
+    if (isDraft && (problems.length > 0 || !store.state().lesson?.editing)) return problems;
     text = next;
     ({ lesson } = found);
     const name = lesson ? lessonId(lesson) : 'text';

@@ -2,7 +2,17 @@
 // `localStorage`, which writes at once, so a tab can be closed at any moment. Records are not
 // cached, because another tab may change them. What the browser refuses to store stays in memory.
 
-/** @typedef {'program' | 'lesson' | 'answers' | 'visit'} Kind */
+/**
+ * @typedef {object} Draft a text that the reader typed
+ * @property {'python' | 'lesson'} kind
+ * @property {string} id changes whenever the draft is saved
+ * @property {string} text
+ * @property {string} base what the page showed beside it: a scenario, or a packed lesson
+ * @property {number} time when it was saved, in ms since 1970
+ */
+/** @typedef {Draft['kind'] | 'answers' | 'visit'} Kind */
+/** @typedef {ReturnType<typeof createRecords>} Records */
+/** @typedef {ReturnType<typeof createDraftEditor>} DraftEditor */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
 /** @typedef {Pick<Window, 'localStorage' | 'sessionStorage' | 'addEventListener'>} Scope reading a
  *   storage throws where it is blocked */
@@ -21,14 +31,19 @@ function attempt(use) {
   }
 }
 
-/** @param {Scope | null} scope null: all records stay in memory */
-export function createDocuments(scope) {
+/** @param {Kind} kind @param {string[]} keys @returns {string[]} */
+const idsIn = (kind, keys) => keys.filter((key) => key.startsWith(keyOf(kind, '')))
+  .map((key) => key.slice(keyOf(kind, '').length));
+
+/** @param {Scope | null} scope */
+function createRecords(scope) {
   /** The records that the browser refused, each with the key of the record that it replaces.
    * @type {Map<string, { json: string, replaces: string }>} */
   const unsaved = new Map();
-  /** @type {Set<(byOtherTab: boolean) => void>} */
+  /** @type {Set<() => void>} */
   const listeners = new Set();
   const storage = () => /** @type {Scope} */ (scope).localStorage;
+  const notify = () => { for (const listener of listeners) listener(); };
 
   /** Tries all unsaved records, because there may be space again. */
   function flush() {
@@ -39,10 +54,10 @@ export function createDocuments(scope) {
         unsaved.delete(key);
       });
     }
-    for (const listener of listeners) listener(false);
+    notify();
   }
 
-  scope?.addEventListener('storage', () => { for (const listener of listeners) listener(true); });
+  scope?.addEventListener('storage', notify);
   return {
     /** @param {Kind} kind @param {string} id @returns {any} null if it is missing or damaged */
     read: (kind, id) => attempt(() => JSON.parse(
@@ -67,13 +82,70 @@ export function createDocuments(scope) {
     ids(kind) {
       const replaced = [...unsaved.values()].map(({ replaces }) => replaces);
       const stored = attempt(() => Object.keys(storage())) ?? [];
-      const start = keyOf(kind, '');
-      return [...stored.filter((key) => !replaced.includes(key)), ...unsaved.keys()]
-        .filter((key) => key.startsWith(start)).map((key) => key.slice(start.length));
+      return idsIn(kind, [...stored.filter((key) => !replaced.includes(key)), ...unsaved.keys()]);
     },
-    /** @param {Kind} kind @param {string} id */
-    isUnsaved: (kind, id) => unsaved.has(keyOf(kind, id)),
-    /** @param {(byOtherTab: boolean) => void} listener is called after each change */
+    /** @param {Kind} kind */
+    unsavedIds: (kind) => idsIn(kind, [...unsaved.keys()]),
+    /** @param {() => void} listener is called after each change, also by another tab */
     subscribe(listener) { listeners.add(listener); },
+  };
+}
+
+/** @param {Records} records @param {Draft['kind'][]} kinds @param {Records['ids']} [ids]
+ * @returns {Draft[]} the newest first */
+const draftsOf = (records, kinds, ids = records.ids) => kinds
+  .flatMap((kind) => ids(kind).map((id) => records.read(kind, id)))
+  .filter((draft) => typeof draft?.text === 'string' && typeof draft.base === 'string')
+  .sort((one, other) => other.time - one.time);
+
+/**
+ * Saves the draft that is in an editor of this tab. `localStorage` has no locks, so a draft is
+ * never overwritten: each version gets a new id, and the version before is removed. If two tabs
+ * change the same version, there are two drafts afterwards.
+ * @param {Scope | null} scope @param {Records} records @param {Draft['kind']} kind
+ */
+function createDraftEditor(scope, records, kind) {
+  let id = attempt(() => scope?.sessionStorage.getItem(PREFIX + kind)) ?? '';
+  /** The draft in the editor, also after a reload. @returns {Draft | null} */
+  const current = () => draftsOf(records, [kind], () => [id])[0] ?? null;
+
+  /** @param {Draft | null} draft null: the next text that is saved is a new draft */
+  function select(draft) {
+    id = draft?.id ?? '';
+    attempt(() => scope?.sessionStorage.setItem(PREFIX + kind, id));
+  }
+
+  /** @param {string} text @param {string} base */
+  function save(text, base) {
+    if (!text.trim()) return records.remove(kind, id);
+    const [random] = crypto.getRandomValues(new BigUint64Array(1));
+    const draft = { kind, id: random.toString(36), text, base, time: Date.now() };
+    records.write(kind, draft.id, draft, id);
+    return select(draft);
+  }
+
+  return {
+    current, select, save,
+    /** Notes what the page shows now beside the draft, if there is one. @param {string} base */
+    rebase(base) {
+      const draft = current();
+      if (draft && draft.base !== base) save(draft.text, base);
+    },
+    /** The draft of this tab if it matches, else the newest that does.
+     * @param {(draft: Draft) => boolean} matches */
+    find: (matches) =>
+      [current(), ...draftsOf(records, [kind])].find((draft) => draft && matches(draft)) ?? null,
+  };
+}
+
+/** @param {Scope | null} scope null: all documents stay in memory */
+export function createDocuments(scope) {
+  const records = createRecords(scope);
+  return {
+    ...records,
+    /** @param {Records['ids']} [ids] of some of them */
+    drafts: (ids) => draftsOf(records, ['python', 'lesson'], ids),
+    python: createDraftEditor(scope, records, 'python'),
+    lesson: createDraftEditor(scope, records, 'lesson'),
   };
 }

@@ -1,27 +1,35 @@
-// Reads a scenario or a lesson from a file. It may be far longer than a link.
+// Reads a scenario, a program, a lesson or answers from a file. It may be far longer than a link.
 
 import { html } from 'lit';
 import { strings } from '../language/strings.js';
 
+/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers', name: string,
+ *   text: string }} OpenedFile */
+
 const words = strings.exportDialog;
-/** A larger file is neither a scenario nor a lesson. */
+/** A larger file is none of these. */
 export const FILE_MAX = 1024 * 1024;
 
 /**
  * @param {File} file
- * @returns {Promise<string>} its text, without the spaces and lines around it
+ * @returns {Promise<OpenedFile>}
  * @throws {Error} with a sentence for the reader
  */
-export async function readScenario(file) {
+export async function readFile(file) {
   if (file.size > FILE_MAX) throw new Error(words.fileTooLong(file.name, FILE_MAX));
-  const text = await file.text().catch(() => { throw new Error(words.fileUnread(file.name)); });
-  const plain = text.trim();
-  if (!plain || plain.includes('\0')) throw new Error(words.fileUnread(file.name));
-  return plain.replace(/^#(?=\w)/, '');
+  const { name } = file;
+  // Decoding removes a byte order mark.
+  const text = (await file.text().catch(() => '')).replace(/\r\n?/g, '\n');
+  if (!text.trim() || text.includes('\0')) throw new Error(words.fileUnread(name));
+  if (/\.py$/i.test(name)) return { kind: 'python', name, text };
+  if (/\.json$/i.test(name)) return { kind: 'answers', name, text };
+  // A lesson begins with a heading. A scenario may begin with the # of its link.
+  if (/\.md$/i.test(name) || /^\s*#\W/.test(text)) return { kind: 'lesson', name, text };
+  return { kind: 'scenario', name, text: text.trim().replace(/^#/, '') };
 }
 
 /**
- * @param {(text: string) => void} opened
+ * @param {(file: OpenedFile) => void} opened
  * @param {(sentence: string) => void} refused
  */
 export function fileChoice(opened, refused) {
@@ -29,9 +37,10 @@ export function fileChoice(opened, refused) {
     const input = /** @type {HTMLInputElement} */ (event.target);
     const [file] = input.files ?? [];
     if (!file) return;
-    await readScenario(file).then(opened, (error) => refused(error.message));
+    await readFile(file).then(opened, (error) => refused(error.message));
     input.value = '';
   };
   return html`<label class="file-choice"><span>${words.openFile}</span>
-    <input type="file" accept=".bivouac,.md,text/plain,text/markdown" @change=${choose}></label>`;
+    <input type="file" accept=".bivouac,.py,.md,.json,text/plain,text/markdown"
+      @change=${choose}></label>`;
 }

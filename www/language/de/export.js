@@ -29,17 +29,18 @@ export const exportDialog = {
     methods: 'Der Vergleich von Wegen zu einer Entscheidung',
     rows: 'Alle Ereignisse', messages: 'Alle Nachrichten', log: 'Das Protokoll',
     trace: 'Der aufgezeichnete Lauf (binär)', scenario: 'Das Szenario',
+    python: 'Das Programm im Editor (.py)',
   },
-  csv: 'CSV', file: 'Datei', text: 'Text', svg: 'SVG', png: 'PNG',
+  csv: 'CSV', file: 'Datei', text: 'Text', svg: 'SVG', png: 'PNG', python: 'Python',
   words: 'Zitat',
   link: 'Link zu diesem Zeitpunkt', digest: 'Digest des Laufs', citation: 'Zitat',
-  openFile: 'Szenario oder Lektion öffnen',
+  openFile: 'Datei öffnen',
   /** @param {string} name @param {number} most */
-  fileTooLong: (name, most) => `${name} ist zu groß. Eine Szenariodatei hat höchstens ${
+  fileTooLong: (name, most) => `${name} ist zu groß. Erlaubt sind höchstens ${
     number(most)} Byte.`,
   /** @param {string} name */
-  fileUnread: (name) => `${name} enthält kein Szenario. Ein Szenario ist eine Textzeile wie `
-    + 'v=1&alg=om&n=7&t=2.',
+  fileUnread: (name) => `${name} ist leer oder kein Text in UTF-8. Die Seite öffnet Szenarien `
+    + '(.bivouac), Programme (.py) und Lektionen (.md).',
   copy: 'Kopieren',
   copied: 'Kopiert.',
   notCopied: 'Die Seite kann hier nicht kopieren. Bitte kopiere es selbst:',

@@ -2,7 +2,7 @@
 // about the details of the selection.
 
 export const hints = Object.freeze({
-  dropHere: 'Ziehe eine Szenariodatei auf die Seite, um sie zu öffnen.',
+  dropHere: 'Ziehe ein Szenario, ein Programm oder eine Lektion zum Öffnen auf die Seite.',
   dropOne: 'Du kannst nur eine Datei auf einmal öffnen.',
   closer: (/** @type {string} */ name) => `${name}: Details zeigen`,
 });

@@ -27,17 +27,18 @@ export const exportDialog = {
     methods: 'The comparison of ways to decide',
     rows: 'All events', messages: 'All messages', log: 'The log',
     trace: 'The recorded run (binary)', scenario: 'The scenario',
+    python: 'The program in the editor (.py)',
   },
-  csv: 'CSV', file: 'File', text: 'Text', svg: 'SVG', png: 'PNG',
+  csv: 'CSV', file: 'File', text: 'Text', svg: 'SVG', png: 'PNG', python: 'Python',
   words: 'Citation',
   link: 'Link to this moment', digest: 'Digest of the run', citation: 'Citation',
-  openFile: 'Open a scenario or a lesson',
+  openFile: 'Open a file',
   /** @param {string} name @param {number} most */
-  fileTooLong: (name, most) => `${name} is too large. A scenario file has at most ${
+  fileTooLong: (name, most) => `${name} is too large. A file may have at most ${
     number(most)} bytes.`,
   /** @param {string} name */
-  fileUnread: (name) => `${name} contains no scenario. A scenario is a line of text such as `
-    + 'v=1&alg=om&n=7&t=2.',
+  fileUnread: (name) => `${name} is empty or is not text in UTF-8. The page opens scenarios `
+    + '(.bivouac), programs (.py) and lessons (.md).',
   copy: 'Copy',
   copied: 'Copied.', notCopied: 'The page cannot copy here. Please copy it yourself:',
   writing: 'Saving…',

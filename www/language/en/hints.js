@@ -2,7 +2,7 @@
 // about the details of the selection.
 
 export const hints = Object.freeze({
-  dropHere: 'Drop a scenario file anywhere on the page to open it.',
+  dropHere: 'Drop a scenario, a program or a lesson anywhere on the page to open it.',
   dropOne: 'You can only open one file at a time.',
   closer: (/** @type {string} */ name) => `${name}: show details`,
 });

@@ -4,6 +4,7 @@
 import { chain } from './chain.js';
 import core from './core.json' with { type: 'json' };
 import { comparison } from './compare.js';
+import { drafts } from './drafts.js';
 import { interventions } from './interventions.js';
 import { settingsPanel } from './settings.js';
 import { embedFrame } from './embed.js';
@@ -55,7 +56,7 @@ export const en = Object.freeze({
   galleryTexts, glossary, gossipStage, graph, algorithms, map, network, networkSettings,
   networkStage,
   sweepDialog, search, methodsDialog, shareDialog, spacetime, stage, table, tree, votes, votesChart,
-  program, votesSettings, hints, lessons, reason, teaching, why,
+  program, votesSettings, hints, lessons, reason, teaching, why, drafts,
   ...settingsPanel,
   ...errors, ...events,
   value: (/** @type {number | null} */ value) => (value === null ? '—' : VALUE[value] ?? '—'),

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { addressOf } from '../../address/link.js';
-import { shortened } from '../../address/params.js';
+import { programOf, shortened } from '../../address/params.js';
 import { shareText } from '../../address/share-link.js';
 import { readPalette } from '../../draw/palette.js';
 import { strings } from '../../language/strings.js';
@@ -107,6 +107,8 @@ function dataOf(source) {
       new Blob([/** @type {ArrayBuffer} */ (run.trace.rows.time.buffer)])) },
     { name: 'scenario', format: words.file, save: () =>
       saveText(source, '.bivouac', [`${store.state().scenario}\n`], 'text/plain') },
+    ...(programOf(store.state()) ? [{ name: 'python', format: words.python, save: () =>
+      saveText(source, '.py', [store.state().program.text], 'text/x-python') }] : []),
   ];
 }
 

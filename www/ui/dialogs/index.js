@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
+import { draftsDialog } from '../drafts.js';
 import * as icons from '../icons.js';
 import { strings } from '../../language/strings.js';
 import { embedDialog } from './embed.js';
@@ -16,6 +17,7 @@ import { shareDialog } from './share.js';
 /** @import { Store } from '../../app/store.js' */
 /** @import { Commands } from '../../commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
+/** @import { DraftServices } from '../drafts.js' */
 /** @import { ExportServices } from './export.js' */
 /** @import { Place } from './share.js' */
 
@@ -25,7 +27,7 @@ const TITLES = {
   export: strings.exportDialog.title,
   sweep: strings.sweepDialog.title, methods: strings.methodsDialog.title,
   glossary: strings.glossary.title, embed: strings.embedDialog.title,
-  lessons: strings.lessons.title,
+  lessons: strings.lessons.title, drafts: strings.drafts.title,
 };
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
@@ -53,8 +55,9 @@ function onLeaving(el, isShown, close) {
 /**
  * @param {HTMLDialogElement} el
  * @param {Store} store
- * @param {Place & ExportServices & { commands: Commands, galleryEntries: GalleryEntry[],
- *   thumbnails: Record<string, string>, lessonList: () => Promise<unknown> }} services
+ * @param {Place & ExportServices & DraftServices & { commands: Commands,
+ *   galleryEntries: GalleryEntry[], thumbnails: Record<string, string>,
+ *   lessonList: () => Promise<unknown> }} services
  * @returns {() => void} unmount
  */
 export function mount(el, store, services) {
@@ -62,6 +65,7 @@ export function mount(el, store, services) {
   const shares = shareDialog(store, services, draw);
   const exports = exportDialog(store, services, draw);
   const embeds = embedDialog(store, services, draw);
+  const drafts = draftsDialog(store, services, draw);
   let shown = false;
 
   function close() {
@@ -79,6 +83,7 @@ export function mount(el, store, services) {
       export: exports.body,
       share: shares.body,
       embed: embeds.body,
+      drafts,
       sweep: () => sweepDialog(store, commands),
       methods: () => methodsDialog(store, commands),
       glossary: () => glossary(store),

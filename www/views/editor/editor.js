@@ -85,11 +85,12 @@ const struck = StateField.define({
 /**
  * @param {HTMLElement} el
  * @param {object} options
- * @param {string} options.text @param {string} options.label
+ * @param {string} options.label
  * @param {() => void} options.run
+ * @param {(text: string) => void} options.typed
  * @param {() => void} options.changed the text, or the line with the cursor
  */
-export function createEditor(el, { text, label, run, changed }) {
+export function createEditor(el, { label, run, typed, changed }) {
   const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
   const go = () => { run(); return true; };
   /** Takes a line out of the program, or puts it back, and runs the program. */
@@ -109,24 +110,25 @@ export function createEditor(el, { text, label, run, changed }) {
     indentUnit.of('    '), syntaxHighlighting(COLOURS), LOOK, marked, struck,
     EditorView.lineWrapping, EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ 'aria-label': label }),
-    EditorView.updateListener.of(({ docChanged, selectionSet }) => {
+    // The page opens a dropped file. CodeMirror would also insert it into this document.
+    EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
+    EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
+      if (docChanged) typed(state.doc.toString());
       if (docChanged || selectionSet) changed();
     }),
     keymap.of([{ key: 'Ctrl-Enter', mac: 'Cmd-Enter', run: go }, indentWithTab,
       ...defaultKeymap, ...historyKeymap]),
   ];
-  const view = new EditorView({ doc: text, extensions, root, parent: root });
+  const view = new EditorView({ extensions, root, parent: root });
   return {
-    text: () => view.state.doc.toString(),
     /** The line with the cursor. @returns {Line} */
     line: () => {
       const { number, text: content } = view.state.doc.lineAt(view.state.selection.main.head);
       return { number, text: content, isStruck: markIn(content) !== null };
     },
     strike,
-    /** @param {string} next */
-    replace: (next) => view.dispatch({
-      changes: { from: 0, to: view.state.doc.length, insert: next } }),
+    /** Shows another document. Undo must not write the one before into it. @param {string} doc */
+    replace: (doc) => view.setState(EditorState.create({ doc, extensions })),
     /** @param {Marks} marks */
     mark: (marks) => view.dispatch({ effects: mark.of(marks) }),
     destroy: () => view.destroy(),

@@ -8,8 +8,9 @@ import { html, nothing, render } from 'lit';
 export const tools = () => ({ above: nothing, below: nothing });
 
 /** @type {(...options: Parameters<typeof create>) => Pick<ReturnType<typeof create>,
- *   'text' | 'replace' | 'mark' | 'destroy'>} */
-export function createEditor(el, { text, label }) {
+ *   'replace' | 'mark' | 'destroy'>} */
+export function createEditor(el, { label }) {
+  let text = '';
   /** @type {Marks} */
   let marks = { ran: [], fault: null };
   function draw() {
@@ -20,7 +21,6 @@ export function createEditor(el, { text, label }) {
   }
   draw();
   return {
-    text: () => text,
     replace: (next) => { text = next; draw(); },
     mark: (next) => { marks = next; draw(); },
     destroy: () => render(null, el),

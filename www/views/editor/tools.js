@@ -2,9 +2,9 @@
 // can be done with the line at the cursor, and the search for a run that breaks the promise.
 
 import { html, nothing } from 'lit';
-import { withParams } from '../../address/params.js';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { strings } from '../../language/strings.js';
+import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { help } from './help.js';
 import { LIBRARY, programText } from './library.js';
@@ -22,7 +22,7 @@ const SILENT = /^(?:\S|\s*(?:#|def |else:|$))/;
 
 /** After gossip, a program of the library runs in the network on the page. Else it has settings of
  * its own. @param {Store} store @param {Commands} commands @param {boolean} afterGossip */
-function library(store, { openRun }, afterGossip) {
+function library(store, { openProgramText }, afterGossip) {
   const open = async (/** @type {Event} */ { target }) => {
     const choice = /** @type {HTMLSelectElement} */ (target);
     const [file, fails] = choice.value.split(' ');
@@ -31,7 +31,7 @@ function library(store, { openRun }, afterGossip) {
     if (!entry) return;
     const scenario = afterGossip ? store.state().scenario
       : `${PROGRAM}&${fails ? entry.breaks : entry.opens}`;
-    openRun(withParams(scenario, { py: await programText(file) }), { from: 'gallery' });
+    openProgramText(await programText(file), scenario);
   };
   return html`<select class="field" data-action="program-library" aria-label=${words.library}
     @change=${open}><option value="">${words.library}</option>${LIBRARY.map(({ file, name }) =>
@@ -94,7 +94,10 @@ export function tools(store, commands, { editor, run, isRun }) {
   return {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"
       @click=${() => run()}>${words.run}</button>${library(store, commands, afterGossip)}
-      <span class="quiet">${words.keys}</span></p>`,
+      ${draftsButton(store)}<span class="quiet">${words.keys}</span></p>
+      ${store.state().program.isRestored && !isRun ? html`<p>${strings.drafts.restored}
+        <button class="plain link" data-action="close-draft" @click=${commands.closeProgramDraft}>${
+          strings.drafts.showOriginal}</button></p>` : nothing}`,
     below: html`${lineTools(editor, store, shown)}
       ${afterGossip ? html`<p class="small">${words.payments}</p>`
         : [breakingRun(store.state(), commands), ring(store.state(), shown, commands)]}

@@ -1,8 +1,8 @@
 // The program that all peers run: an editor, the lines that ran last at the moment shown, and the
-// variables of the peer that ran them. What is typed stays until another program is opened.
+// variables of the peer that ran them.
 
 import { html, nothing, render } from 'lit';
-import { paramOf } from '../../address/params.js';
+import { programOf } from '../../address/params.js';
 import { errorText } from '../../language/core.js';
 import { strings } from '../../language/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
@@ -17,18 +17,6 @@ import { uncalled } from './uncalled.js';
 const words = strings.program;
 /** How many printed lines are shown. */
 const PRINTED = 20;
-
-/** @param {State} state @returns {string} the program of the scenario */
-export function programOf({ scenario, preview }) {
-  const written = paramOf(scenario, 'py') ?? preview?.valid?.values.py ?? '';
-  return decodeURIComponent(written);
-}
-
-/** The text of the editor when it was closed, and the program of the run at that time.
- * @type {{ program: string, text: string }} */
-let closed = { program: '', text: '' };
-/** @param {string} program */
-const textFor = (program) => (closed.program === program ? closed.text : program);
 
 /** @param {InputError | null | undefined} error @returns {number | null} its line */
 const lineOf = (error) => (error && 'line' in error.allowed ? error.allowed.line : null);
@@ -65,45 +53,40 @@ export function mount(el, store, { commands }) {
   place.className = 'program-editor';
   let editor = /** @type {Editor | null} */ (null);
   let toolsOf = /** @type {typeof import('./editor.js').tools | null} */ (null);
-  let refused = /** @type {InputError | null} */ (null);
-  let shown = programOf(store.state());
-  /** The texts that the reader ran and whose runs are not shown yet. @type {string[]} */
-  const ran = [];
+  /** The text that the editor has. */
+  let shown = '';
   let marks = '';
   let removed = false;
 
-  async function run(scenario = store.state().scenario) {
-    if (!editor) return;
-    const text = editor.text();
-    ran.push(text);
-    refused = await commands.runProgram(text, scenario);
+  /** @param {string} [scenario] */
+  async function run(scenario) {
+    await commands.runProgram(scenario);
     marks = '';
     draw();
-    ran.splice(ran.indexOf(text), 1);
   }
 
   /** Marks the lines that ran, and the one with the fault. While somebody writes, the marks move
    * with the text. @param {InputError | null} error @param {boolean} isRun */
   function markLines(error, isRun) {
-    if (!isRun && !refused) return;
-    const { programCall } = store.state();
+    const { programCall, program: { error: refused } } = store.state();
+    if (!editor || (!isRun && !refused)) return;
     const now = { ran: refused ? [] : programCall?.lines ?? [], fault: lineOf(error) };
     if (JSON.stringify(now) === marks) return;
     marks = JSON.stringify(now);
-    editor?.mark(now);
+    editor.mark(now);
   }
 
   function draw() {
     if (removed) return;
     const [state, run_] = [store.state(), store.run()];
     const program = programOf(state);
-    if (program && program !== shown && state.phase === 'ready') {
-      const keepsText = ran.includes(program) || (!shown && editor?.text());
-      if (!keepsText && editor?.text() !== program) editor?.replace(program);
-      [shown, refused] = [program, null];
+    const { text, error: refused } = state.program;
+    if (editor && text !== shown) {
+      [shown, marks] = [text, ''];
+      editor.replace(text);
     }
     const error = refused ?? run_?.report.output?.fault?.error ?? null;
-    const isRun = editor?.text() === program;
+    const isRun = text === program;
     const tools = editor && toolsOf?.(store, commands, { editor, run, isRun });
     render(html`<div class="program">
       ${tools?.above}
@@ -115,10 +98,16 @@ export function mount(el, store, { commands }) {
     commands.loadProgramCall();
   }
 
+  /** @param {string} text */
+  function typed(text) {
+    shown = text;
+    commands.typeProgram(text);
+  }
+
   draw();
   import('./editor.js').then(({ createEditor, tools }) => {
     if (removed) return;
-    editor = createEditor(place, { text: textFor(shown), label: words.editor, run, changed: draw });
+    editor = createEditor(place, { label: words.editor, run, typed, changed: draw });
     toolsOf = tools;
     draw();
   }).catch(() => render(html`<p class="quiet pad">${strings.viewFailed}</p>`, place));
@@ -126,7 +115,6 @@ export function mount(el, store, { commands }) {
   return () => {
     removed = true;
     stop();
-    if (editor) closed = { program: shown, text: editor.text() };
     editor?.destroy();
     render(null, el);
   };

@@ -1,0 +1,101 @@
+// Shows the reader's documents: the list of drafts, and a warning about those that the browser did
+// not store. Both offer each document as a file.
+
+import { html, nothing, render } from 'lit';
+import { strings } from '../language/strings.js';
+import { fileName } from './save-file.js';
+
+/** @import { Store } from '../app/store.js' */
+/** @import { Documents, Draft } from '../platform/documents.js' */
+/** @import { Save } from './save-file.js' */
+
+/** @typedef {{ kind: keyof typeof ENDINGS, text: string }} Content */
+/** @typedef {{ documents: Documents, save: Save,
+ *   openDraft: (draft: Draft) => void }} DraftServices */
+
+const words = strings.drafts;
+const ENDINGS = { python: 'py', lesson: 'md', answers: 'json' };
+const TITLE_MAX = 80;
+
+/** The first line of a draft, which is usually a heading or a comment. @param {Content} content */
+const titleOf = ({ kind, text }) =>
+  (kind !== 'answers' && /[^#\s].*/.exec(text)?.[0].slice(0, TITLE_MAX)) || words.kinds[kind];
+
+/** @param {Content} content */
+const nameOf = (content) => `${fileName(titleOf(content))}.${ENDINGS[content.kind]}`;
+
+/** @param {Save} save @param {Content} content */
+const saveFile = (save, content) => save(nameOf(content), new Blob([content.text]));
+
+/** The button that opens the list. @param {Store} store */
+export const draftsButton = (store) => html`<button class="ghost" data-action="show-drafts"
+  @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}>${words.title}</button>`;
+
+/** @param {Store} store @param {DraftServices} services @param {() => void} redraw
+ * @returns {() => unknown} the body of the dialog */
+export function draftsDialog(store, { documents, save, openDraft }, redraw) {
+  /** The deleted drafts, the last one first. @type {Draft[]} */
+  const removed = [];
+  /** @param {Draft} draft */
+  function remove(draft) {
+    removed.unshift(draft);
+    documents.remove(draft.kind, draft.id);
+    document.getElementById('undo-delete')?.focus();
+  }
+  function undo() {
+    const draft = /** @type {Draft} */ (removed.shift());
+    documents.write(draft.kind, draft.id, draft);
+  }
+  /** @param {Draft} draft */
+  function open(draft) {
+    store.dispatch({ type: 'dialog', dialog: null });
+    openDraft(draft);
+  }
+  /** @param {Draft} draft */
+  const row = (draft) => html`<li>
+    <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
+      <b>${titleOf(draft)}</b><span class="quiet small">${words.kinds[draft.kind]} · ${
+        new Date(draft.time).toLocaleString(document.documentElement.lang,
+          { dateStyle: 'medium', timeStyle: 'short' })}</span></button>
+    <button class="ghost" data-action="save-draft" aria-label="${words.saveFile}: ${titleOf(draft)}"
+      @click=${() => saveFile(save, draft)}>${words.saveFile}</button>
+    <button class="ghost" data-action="delete-draft" aria-label="${words.remove}: ${titleOf(draft)}"
+      @click=${() => remove(draft)}>${words.remove}</button></li>`;
+
+  documents.subscribe(() => { if (store.state().dialog === 'drafts') redraw(); });
+  return () => {
+    const rows = documents.drafts().map(row);
+    return html`<p class="dialog-intro">${words.intro}</p>
+      ${rows.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${words.none}</p>`}
+      <p role="status">${removed.length === 0 ? nothing : html`${words.removed(titleOf(removed[0]))}
+        <button class="plain link" id="undo-delete" @click=${undo}>${words.undo}</button>`}</p>`;
+  };
+}
+
+/** Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
+ * the page.
+ * @param {HTMLElement} el
+ * @param {{ documents: Documents, save: Save, unsavedAnswers: () => string | null }} services */
+export function mountWarning(el, { documents, save, unsavedAnswers }) {
+  /** @type {Content[]} */
+  let unsaved = [];
+  const textsInFiles = new Set();
+  /** @param {Content} content */
+  const button = (content) => html`<button @click=${() => {
+    saveFile(save, content);
+    textsInFiles.add(content.text);
+  }}>${nameOf(content)}</button>`;
+
+  documents.subscribe(() => {
+    unsaved = documents.drafts(documents.unsavedIds);
+    const answers = unsavedAnswers();
+    if (answers) unsaved.push({ kind: 'answers', text: answers });
+    render(unsaved.length === 0 ? nothing : html`<p class="notice">
+      <span role="alert">${words.unsaved}</span>${unsaved.map(button)}</p>`, el);
+  });
+  // A frame must not keep the reader on the page around it.
+  if (window.parent !== window) return;
+  window.addEventListener('beforeunload', (event) => {
+    if (unsaved.some(({ text }) => !textsInFiles.has(text))) event.preventDefault();
+  });
+}
