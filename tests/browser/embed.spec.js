@@ -148,3 +148,13 @@ for (const [target, places] of Object.entries(TOURED)) {
     await expect(page.getByText('javascript:alert(1)').first()).toBeVisible();
   });
 }
+
+test('embed.html as a whole page has the lessons and the views that it offers', async ({
+  page }) => {
+  await page.goto('./embed.html#v=1&alg=om&n=4');
+  await page.locator('[data-action=more]').click();
+  await page.locator('[data-action=algorithm]').click();
+  await expect(page.locator('#panel .steps')).toBeVisible();
+  await page.locator('[data-action=lessons]').click();
+  await expect(page.locator('#dialog')).toContainText('Can two generals ever be sure?');
+});

@@ -231,12 +231,12 @@ test('an address names a lesson and a step, and the address of a run names none'
 
 test('an address can hold a whole lesson; a damaged or too long one is refused', async () => {
   const text = readFileSync(new URL('de/three-generals.md', FOLDER), 'utf8');
-  const packed = await pack(text);
+  const packed = pack(text);
   const address = lessonAddress({ ...lessonAt('text-1a2b', 1), packed });
   assert.deepEqual(lessonIn(address), { name: '', packed, step: 1 });
   assert.equal(await unpack(packed, 9000), text);
   assert.equal(await unpack(packed.slice(0, -9), 9000), null);
-  assert.equal(await unpack(await pack('x'.repeat(9001)), 9000), null);
+  assert.equal(await unpack(pack('x'.repeat(9001)), 9000), null);
 });
 
 test('progress is kept for the next visit if the browser can store it', () => {

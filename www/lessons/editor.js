@@ -107,7 +107,7 @@ function createExports(store, href, page) {
   const copy = async (text) => (text === null ? words.tooLong
     : await copyText(text) ? words.copied : words.notCopied);
   const addressFor = async (/** @type {string} */ text) =>
-    lessonAddress({ name: '', packed: await pack(withoutNotes(text)), step: 0 });
+    lessonAddress({ name: '', packed: pack(withoutNotes(text)), step: 0 });
 
   const forms = {
     /** @param {string} text @param {Outline} lesson */

@@ -63,35 +63,35 @@ export function createLessons(el, store, { commands, documents, href }) {
   const page = el.ownerDocument;
   const language = page.documentElement.lang;
   const progress = createProgress(documents);
-  /** @type {Promise<LessonControl & { openNotes: () => void }> | null} */
+  /** @type {LessonControl & { openNotes: () => void } | null} */
   let loaded = null;
-  /** @type {Promise<{ open: (draft?: Draft) => void }> | null} */
+  /** @type {{ open: (draft?: Draft) => void } | null} */
   let editor = null;
 
+  /** Imports each time, so that each failed download is reported. */
   async function load() {
     const [{ createControl }, { createOpener }, panel, { createPresenter }, texts] =
       await loadModules();
+    if (loaded) return loaded;
     const opener = createOpener(store,
       { commands, progress, loadLesson: (name) => texts.loadLesson(language, name) });
     const control = createControl(store,
       { commands, progress, opener, names: texts.LESSONS, firstRun: GALLERY[0].text });
     panel.mount(el, store, { ...control, edit: () => edit() });
-    return { ...control, ...createPresenter(page, store, control) };
-  }
-
-  async function loadEditor() {
-    loaded ??= load();
-    const [{ createEditor }, control] = await Promise.all([import('./editor.js'), loaded]);
-    const place = page.createElement('section');
-    place.className = 'lesson-editor';
-    el.before(place);
-    return createEditor(place, store, { control, commands, href, drafts: documents.lesson });
+    loaded = { ...control, ...createPresenter(page, store, control) };
+    return loaded;
   }
 
   /** Opens the text of a lesson beside it. @param {Draft} [draft] */
   async function edit(draft) {
-    editor ??= loadEditor();
-    (await editor).open(draft);
+    const [{ createEditor }, control] = await Promise.all([import('./editor.js'), load()]);
+    if (!editor) {
+      const section = page.createElement('section');
+      section.className = 'lesson-editor';
+      el.before(section);
+      editor = createEditor(section, store, { control, commands, href, drafts: documents.lesson });
+    }
+    editor.open(draft);
   }
 
   /** @param {string} name @param {number} [step] */
@@ -99,13 +99,13 @@ export function createLessons(el, store, { commands, documents, href }) {
     const { LESSONS } = await import('./texts.js');
     if (!LESSONS.includes(name)) return refuse(commands, strings.teaching.unknownLesson(name));
     closeEditor(store);
-    await (await (loaded ??= load())).open(name, step);
+    await (await load()).open(name, step);
   }
 
   /** Opens a lesson that is not one of the page's. @param {string} text @param {number} [step] */
   async function openText(text, step) {
     closeEditor(store);
-    await (await (loaded ??= load())).openText(text, step);
+    await (await load()).openText(text, step);
   }
 
   /** @param {LessonAddress} address */
@@ -118,9 +118,9 @@ export function createLessons(el, store, { commands, documents, href }) {
   followLesson(store, page, documents);
   return {
     open, openText, openAddress, edit,
-    restore: async (/** @type {Results} */ results) => (await loaded)?.restore(results),
+    restore: async (/** @type {Results} */ results) => (await load()).restore(results),
     printCards: async () => (await import('./cards.js')).printCards(page, store),
-    openNotes: async () => (await loaded)?.openNotes(),
+    openNotes: async () => loaded?.openNotes(),
     openAnswers: (/** @type {OpenedFile} */ file) => openAnswers(store, progress, file),
     unsavedAnswers: progress.unsavedAnswers,
     current: progress.current,

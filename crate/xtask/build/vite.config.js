@@ -58,10 +58,9 @@ export default page;
  * www/embed/parts.js. An embed shows programs, but has no editor for them. Each has the paths of
  * modules in www/, and what replaces them. @type {[RegExp, string][]} */
 const LEFT_OUT = [
-  [/^(?:app\/site|lessons\/(?:list|editor)|views\/(?:map|algorithm)\/view)\.js$/, 'export {};'],
+  [/^(?:app\/site|lessons\/editor)\.js$/, 'export {};'],
   [/^views\/editor\/editor\.js$/, "export * from './listing.js';"],
   [/^language\/\w+\/program-help\.js$/, 'export const help = null;'],
-  [/^language\/\w+\/algorithm-pages\.js$/, 'export const pages = {}; export const questions = [];'],
 ];
 
 /** @type {import('vite').Plugin} */
