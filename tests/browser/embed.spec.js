@@ -158,3 +158,17 @@ test('embed.html as a whole page has the lessons and the views that it offers', 
   await page.locator('[data-action=lessons]').click();
   await expect(page.locator('#dialog')).toContainText('Can two generals ever be sure?');
 });
+
+test('the element connects to a frame that says twice that it is ready', async ({ page }) => {
+  await page.goto('./hosts/empty.html');
+  await page.addScriptTag({ url: '../v1/embed.js' });
+  const state = await page.evaluate(() => {
+    window.addEventListener('message', ({ data, source }) =>
+      window.dispatchEvent(Object.defineProperty(
+        new MessageEvent('message', { data }), 'source', { value: source })), { once: true });
+    const scene = /** @type {any} */ (document.createElement('bivouac-scene'));
+    document.body.append(scene);
+    return scene.seek(5);
+  });
+  expect(state.t).toBe(5);
+});

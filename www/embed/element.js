@@ -238,16 +238,18 @@ export class BivouacScene extends HTMLElement {
     return scenario === null ? address : new URL(`#${scenario}`, address);
   }
 
-  /** Connects to the frame when it is ready. @param {MessageEvent} event */
+  /** Offers a connection when the frame is ready. A busy frame says so several times and takes only
+   * the first offer, so a connection counts when the frame answers on it.
+   * @param {MessageEvent} event */
   #connect({ source, data }) {
     if (!this.#frame || source !== this.#frame.contentWindow) return;
     if (!isHandshake(data) || data.type !== 'ready' || !data.versions.includes(1)) return;
-    this.#disconnect();
     const { port1, port2 } = new MessageChannel();
     const nonce = String(crypto.getRandomValues(new Uint32Array(1))[0]);
-    const connection = new Connection(port1, (news) => this.#onEvent(news, nonce, connection));
+    const connection = new Connection(port1, (news) => {
+      if (source === this.#frame?.contentWindow) this.#onEvent(news, nonce, connection);
+    });
     this.#frame.contentWindow?.postMessage({ ...HEADER, type: 'hello', nonce }, '*', [port2]);
-    this.#connection = connection;
     this.#engine = data.engine;
   }
 
@@ -259,6 +261,8 @@ export class BivouacScene extends HTMLElement {
     const { ns, v, type, ...detail } = /** @type {any} */ (news);
     if (type === 'hello') {
       if (detail.nonce !== nonce) return;
+      this.#disconnect();
+      this.#connection = connection;
       this.#setConnected(connection);
       this.#emit('ready', { engine: this.#engine });
       return;
