@@ -6,6 +6,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { unpack } from '../../www/address/packed-text.js';
 import { lessonIn } from '../../www/lessons/address.js';
 import { withoutNotes } from '../../www/lessons/source.js';
+import { lessonText, NOTES, question } from '../web/homework.js';
 import { saved, watchSaves } from './downloads.js';
 import { onPlatform } from './platform.js';
 
@@ -162,4 +163,24 @@ test('a lecture is written, shown with a clicker, put on a slide and marked', as
     await expect.poll(async () => (await told()).data['cmi.core.score.raw']).toMatch(/^(0|50)$/);
     expect((await told()).data['cmi.core.lesson_status']).toBe('incomplete');
   });
+});
+
+test('a link opens the notes only in the browser of the lecturer', async ({ page }) => {
+  await page.goto('./#v=1&alg=om&n=4&t=1');
+  await page.locator('[data-digest]').first().waitFor();
+  await page.evaluate((text) => {
+    const dataTransfer = { types: ['Files'], files: [new File([text], 'lesson.md')] };
+    document.dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }));
+  }, lessonText(question(), NOTES));
+  await expect.poll(() => page.evaluate(() => location.hash)).toContain('lesson-text=');
+  for (const expected of ['Secret', 'This step has no notes.']) {
+    await page.reload();
+    await page.locator('[data-answer=a]').waitFor();
+    await page.locator('[data-action=more]').click();
+    const [notes] = await Promise.all([page.waitForEvent('popup'),
+      page.locator('[data-action=notes]').click()]);
+    await expect(notes.locator('body')).toContainText(expected);
+    await notes.close();
+    await page.evaluate(() => localStorage.clear());
+  }
 });

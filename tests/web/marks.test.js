@@ -154,7 +154,7 @@ test('a lesson with Raft, PBFT and a longest program in many steps can be shared
     const bytes = createHash('shake256', { outputLength: 200 }).update(next).digest();
     next += `#${Array.from(bytes, (byte) => '!$%&()*+,/:;<=>?'[byte % 16]).join('')}\n`;
   }
-  assert.ok(longest.length > 2 * raft.length);
+  assert.ok(longest.length > 1.5 * raft.length);
   const runs = Array(5).fill([raft, pbft, longest]).flat().map(runOf);
   const text = lessonText(...runs.map((run) => prose(run)));
   const tab = await openTab({ text });

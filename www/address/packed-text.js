@@ -7,7 +7,7 @@ export const base64url = (bytes) => btoa(strFromU8(bytes, true))
   .replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 
 /** @param {string} text @returns {string} raw deflate, as base64url */
-export const pack = (text) => base64url(deflateSync(strToU8(text), { level: 9 }));
+export const pack = (text) => base64url(deflateSync(strToU8(text)));
 
 /**
  * @param {string} packed

@@ -1,10 +1,11 @@
 // The lessons of the page. Their texts, and what reads and draws them, are loaded when the first
 // lesson opens.
 
-import { unpack } from '../address/packed-text.js';
+import { pack, unpack } from '../address/packed-text.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { strings } from '../language/strings.js';
 import { createProgress } from './progress.js';
+import { withoutNotes } from './source.js';
 
 /** @import { Store } from '../app/store.js' */
 /** @import { Commands } from '../commands/index.js' */
@@ -41,6 +42,23 @@ function openAnswers(store, progress, { name, text }) {
   const [code, message] = progress.addAnswers(text) ? ['COPIED', strings.drafts.answersRead]
     : ['E_FILE', strings.drafts.noAnswers(name)];
   store.dispatch({ type: 'notice', notice: { code, key: null, message } });
+}
+
+/**
+ * An address has no notes, so they are stored in a draft. A text with notes becomes a draft, and a
+ * text without them gets those of its draft.
+ * @param {string} text @param {Documents['lesson']} drafts @returns {string}
+ */
+function withOwnNotes(text, drafts) {
+  const shared = withoutNotes(text);
+  const own = drafts.find((draft) =>
+    (text === shared ? withoutNotes(draft.text) : draft.text) === text);
+  if (!own && text !== shared) {
+    drafts.select(null);
+    drafts.save(text, pack(shared));
+    drafts.select(null);
+  }
+  return own?.text ?? text;
 }
 
 /** Tells the style sheets about the lesson, and the storage when its editor closes.
@@ -105,14 +123,15 @@ export function createLessons(el, store, { commands, documents, href }) {
   /** Opens a lesson that is not one of the page's. @param {string} text @param {number} [step] */
   async function openText(text, step) {
     closeEditor(store);
-    await (await load()).openText(text, step);
+    await (await load()).openText(withOwnNotes(text, documents.lesson), step);
   }
 
   /** @param {LessonAddress} address */
   async function openAddress({ name, packed, step }) {
     if (name) return open(name, step);
     const text = await unpack(packed, TEXT_BYTES_MAX);
-    return text === null ? refuse(commands, strings.teaching.damaged) : openText(text, step);
+    return text === null ? refuse(commands, strings.teaching.damaged)
+      : openText(withoutNotes(text), step);
   }
 
   followLesson(store, page, documents);
