@@ -34,7 +34,8 @@ function hiding(store, bad) {
   const state = store.state();
   const known = /** @type {NonNullable<ReturnType<Store['run']>>} */ (store.run());
   const { trace, report } = known;
-  const header = { ...trace.header, bad, traitors: bad };
+  const header = { ...trace.header, bad, traitors: bad,
+    verdicts: bad === state.bad ? trace.header.verdicts : [] };
   const run = hiddenRun({ ...known, trace: { ...trace, header }, report: { ...report,
     verdict: { agreement: bad.includes(1) ? 'held' : 'violated', validity: 'vacuous',
       termination: 'capped' } } });
@@ -75,6 +76,7 @@ function shown(store) {
 for (const [text, others] of /** @type {[string, number[]][]} */ ([
   ['v=1&alg=om&n=7&t=2&rule=flat', [1, 2]], ['v=1&alg=om&n=5&bad=0&adv=silent', [4]],
   ['v=1&alg=neighbours&n=12&t=2', [0, 1]], ['v=1&alg=benor&n=11&t=2', [0, 1]],
+  ['v=1&alg=gossip&n=5&t=1&produce_count=2&until=2000000&then=benor', [1]],
   ['v=1&alg=consistency&n=5&t=1', [1]],
   ['v=1&alg=gossip&n=9&t=2&adv=tamper', [0, 1]], ['v=1&alg=lottery&n=9&t=2', [0, 1]],
 ])) {

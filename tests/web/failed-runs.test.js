@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { encodeValue } from '../../www/address/params.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { tellEvents } from '../../www/embed/events.js';
-import { itemVerdicts } from '../../www/explain/item-verdicts.js';
+import { itemResults } from '../../www/explain/item-results.js';
 import { sweepCells } from '../../www/ui/dialogs/batch-tables.js';
 import { runState } from '../../www/views/map/cell.js';
 import { narrationOf } from '../../www/views/narration/view.js';
@@ -26,7 +26,7 @@ test('the error takes the place of the verdicts and of the last sentence', () =>
     assert.deepEqual(shown.match(/data-verdict-name=\w+/g), ['data-verdict-name=error']);
     assert.match(narrationOf(store.state(), store.run(), null).sentence, /^Peer 0.*line 3/);
   }
-  assert.deepEqual(itemVerdicts(load(AFTER_GOSSIP), Infinity), []);
+  assert.deepEqual(itemResults(load(AFTER_GOSSIP), Infinity), []);
 });
 
 test('a frame reports an error instead of a result', async () => {

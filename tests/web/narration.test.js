@@ -9,7 +9,6 @@ import { placeLabels } from '../../www/draw/line-labels.js';
 import { eventToNarrate } from '../../www/explain/general-narration.js';
 import { playbackSpeedAt, playbackSections } from '../../www/explain/playback-speed.js';
 import { nextStepOf } from '../../www/explain/reason.js';
-import { verdictsAt } from '../../www/explain/verdicts.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { fullName } from '../../www/ui/node-names.js';
@@ -92,22 +91,11 @@ test('while the run plays, each sentence stays long enough to be read', () => {
   assert.equal(one, other);
 });
 
-// Seed row 11.
-test('the verdicts are open at first and agree with the report at the end', () => {
-  for (const text of ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=om&n=6&t=2&adv=random',
-    'v=1&alg=om&n=7&bad=0&m=2&adv=split']) {
-    const { run, state } = open(text);
-    assert.equal(verdictsAt(run, 0).agreement, 'undecided');
-    const { agreement, validity, termination } = verdictsAt(run, state.ticks);
-    assert.deepEqual({ agreement, validity, termination }, run.report.verdict);
-  }
-});
-
 test('a violation shows from the first wrong decision on', () => {
   const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
   const wrong = run.index.milestones().find(({ kind }) => kind === 'first-wrong-decision');
-  assert.notEqual(verdictsAt(run, (wrong?.t ?? 0) - 1).validity, 'violated');
-  assert.equal(verdictsAt(run, wrong?.t ?? 0).validity, 'violated');
+  assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').status, 'violated');
+  assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').status, 'violated');
 });
 
 test('a long run plays in a minute and a half, a short one slowly enough to watch', () => {

@@ -1,5 +1,5 @@
 // The narration of networks: every moment has a sentence, the sentence at the end agrees with the
-// run, the verdicts agree with the report, and rare events also have sentences.
+// run, each phase has its verdicts, and rare events also have sentences.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,12 +9,14 @@ import { plainText } from '../../www/ui/colored-text.js';
 import { START } from '../../www/app/state.js';
 import { factsOf } from '../../www/explain/event-facts.js';
 import { networkNarrationAt } from '../../www/explain/network-narration.js';
-import { itemVerdicts } from '../../www/explain/item-verdicts.js';
-import { heldAt, networkVerdictsAt } from '../../www/explain/network-verdicts.js';
+import { itemResults } from '../../www/explain/item-results.js';
+import { countItems, heldAt } from '../../www/explain/network-counts.js';
 import { strings } from '../../www/language/strings.js';
 import { narrationOf } from '../../www/views/narration/view.js';
+import { verdicts } from '../../www/views/verdicts/view.js';
 import { describe, parse } from './core.js';
 import { ITEM, realIndex, smallIndex } from './network-run.js';
+import { markupOf } from './template.js';
 
 /** @import { Run } from '../../www/app/store.js' */
 
@@ -28,6 +30,10 @@ function small() {
   const { trace, index } = smallIndex();
   return { trace, index, report: realIndex(THEN).report };
 }
+
+/** @param {Run} run @param {number} t @returns {string} the row of verdicts */
+const rowAt = (run, t) =>
+  markupOf(verdicts({ ...START, preview: parse(run.trace.header.scenario), t }, run));
 
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   for (const text of [CRASHES, THEN, LOTTERY]) {
@@ -61,11 +67,12 @@ test('for a followed item the page says who has it, or that it does not exist ye
 
 test('the sentence about the end has the numbers of the run', () => {
   const crashes = realIndex(CRASHES);
-  const { cells, all, unanimous } = heldAt(crashes, crashes.trace.header.ticks);
+  const { cells, all } = heldAt(crashes, crashes.trace.header.ticks);
+  const unanimous = countItems(crashes, crashes.trace.header.ticks, 'convergence', 'held');
   assert.equal(all, 25 * crashes.net.list.length);
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
-  assert.match(networkEnding(crashes), new RegExp(`received ${share} %`));
+  assert.match(networkEnding(crashes), new RegExp(`received ${share}\\s%`));
   assert.match(networkEnding(realIndex(THEN)),
     /used a majority of all peers\. Now they agree on 3 of 3 payments\./);
   assert.match(networkEnding(realIndex(LOTTERY)), /honest peers have the same chain of \d+ blocks/);
@@ -76,7 +83,7 @@ test('the sentence about the end agrees with the table for every way to decide',
     + '&then=om&then_adv=equivocate';
   const run = realIndex(text);
   const { ticks } = run.trace.header;
-  assert.equal(itemVerdicts(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
+  assert.equal(itemResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
   assert.match(networkEnding(run), /Now they agree on 2 of 2 payments\./);
   assert.doesNotMatch(networkEnding(run), /agree on 0 of 2/);
 });
@@ -84,37 +91,19 @@ test('the sentence about the end agrees with the table for every way to decide',
 test('coverage never falls, and a verdict shows it', () => {
   const run = realIndex(CRASHES);
   const shares = [1_500_000, 2_500_000, 5_200_000].map((t) => {
-    const verdict = networkVerdictsAt(run, t).find(({ what }) => what === 'coverage');
     const { cells, all } = heldAt(run, t);
-    assert.deepEqual([verdict?.part, verdict?.whole], [cells, all]);
+    assert.ok(rowAt(run, t).includes(strings.network.verdict.coverage(cells, all)));
     return cells;
   });
   assert.deepEqual([...shares].sort((a, b) => a - b), shares);
 });
 
-test('agreement is violated from the first item held in two versions', () => {
-  const run = small();
-  const tone = (/** @type {number} */ t) =>
-    networkVerdictsAt(run, t).find(({ name }) => name === 'agreement')?.tone;
-  assert.deepEqual([999, 2999, 3000].map(tone), ['vacuous', 'undecided', 'violated']);
-});
-
-test('at the end the verdicts agree with the report', () => {
-  for (const text of [CRASHES, THEN, LOTTERY, `${THEN}&t=2&adv=tamper`]) {
-    const run = realIndex(text);
-    const verdicts = networkVerdictsAt(run, run.trace.header.ticks);
-    const { agreement } = run.report.verdict ?? assert.fail();
-    assert.equal(verdicts.find(({ name }) => name === 'agreement')?.tone, agreement, text);
-  }
-});
-
 test('in the second phase the verdicts are about the decisions', () => {
   const run = realIndex(THEN);
   const phase = run.index.roundBands()[1].from;
-  assert.deepEqual(networkVerdictsAt(run, phase).map(({ what }) => what),
-    ['decisions', 'validity', 'decided']);
-  assert.equal(networkVerdictsAt(run, phase)[2].part, 0);
-  assert.equal(networkVerdictsAt(run, run.trace.header.ticks)[2].part, 3);
+  assert.doesNotMatch(rowAt(run, phase - 1), /Decided|broken/);
+  assert.match(rowAt(run, phase), /Agreement.*Validity.*Decided 0 of 3/s);
+  assert.match(rowAt(run, run.trace.header.ticks), /Decided 3 of 3/);
 });
 
 test('events that only long runs have also have sentences', () => {
@@ -146,12 +135,11 @@ test('every type and every outcome of a message has a sentence', () => {
 // Seed row 51.
 test('a verdict and the end say if a chain holds both versions of a payment', () => {
   const text = 'v=1&alg=lottery&n=8&clients=1&mine_mean=200000&produce_count=2&until=5000000';
-  const lampAt = (/** @type {Run} */ run, /** @type {number} */ t) =>
-    networkVerdictsAt(run, t).find(({ what }) => what === 'once');
   const [strict, loose] = [text, `${text}&valid=any`].map((one) => realIndex(one));
-  assert.equal(lampAt(strict, strict.trace.header.ticks), undefined);
+  assert.doesNotMatch(rowAt(strict, strict.trace.header.ticks), /double spend/i);
   assert.doesNotMatch(networkEnding(strict), /both versions/);
   const { ticks } = loose.trace.header;
-  assert.deepEqual([lampAt(loose, 0)?.tone, lampAt(loose, ticks)?.tone], ['held', 'violated']);
+  assert.match(rowAt(loose, 0), /No double spend/);
+  assert.match(rowAt(loose, ticks), /Double spend/);
   assert.match(networkEnding(loose), /But the chain contains both versions of \d payments?\./);
 });

@@ -7,7 +7,7 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
 import { stepFrom } from '../../www/app/step.js';
-import { decidedAt } from '../../www/explain/network-verdicts.js';
+import { itemResults } from '../../www/explain/item-results.js';
 import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { errorText } from '../../www/language/core.js';
@@ -128,6 +128,6 @@ test('after gossip, what peers only hold is no decision, and a step is one event
   const program = encodeURIComponent("def start(me):\n    me.value = 'a'\n    me.broadcast('a')");
   const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { tab: 'editor' });
   const run = /** @type {Run} */ (store.run());
-  assert.deepEqual(decidedAt(run, run.report.ticks), { items: 2, agreed: 0, split: 0 });
+  assert.deepEqual(itemResults(run, run.report.ticks).map(({ state }) => state), ['open', 'open']);
   assert.equal(stepFrom(store, -1), run.index.previousTick(run.report.ticks));
 });

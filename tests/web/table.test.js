@@ -7,7 +7,7 @@ import { plainText } from '../../www/ui/colored-text.js';
 import { reduce } from '../../www/app/reducer.js';
 import { START } from '../../www/app/state.js';
 import { tabsOf } from '../../www/views/index.js';
-import { itemVerdicts, loyalPeers } from '../../www/explain/item-verdicts.js';
+import { itemResults } from '../../www/explain/item-results.js';
 import { settlementOf } from '../../www/explain/settlement.js';
 import { methodsOf, methodText, settledOf, withoutMethod } from '../../www/commands/methods.js';
 import { wilsonInterval } from '../../www/explain/wilson-interval.js';
@@ -120,8 +120,8 @@ for (const then of METHODS) {
       assert.ok(settlement && phase > 0 && (report.instances?.length ?? 0) > 0);
       assert.equal(stageAt(run, phase - 1, settings()), 'before');
       assert.equal(stageAt(run, phase, settings()), 'after');
-      assert.deepEqual(itemVerdicts(run, phase - 1), []);
-      const found = itemVerdicts(run, ticks);
+      assert.deepEqual(itemResults(run, phase - 1), []);
+      const found = itemResults(run, ticks);
       assert.equal(found.length, items.list.length);
       for (const { payment: about, decisions, verdict } of report.instances ?? []) {
         const one = found.find(({ item }) => item.id === about);
@@ -152,10 +152,10 @@ test('before the decision an item is open, and its peers decide one by one', () 
   const moments = Array.from({ length: 40 },
     (_, i) => begin + Math.floor((i * (ticks - begin)) / 39));
   const agreed = moments.map((t) =>
-    itemVerdicts(run, t).filter(({ state }) => state === 'agreed').length);
+    itemResults(run, t).filter(({ state }) => state === 'agreed').length);
   assert.ok(agreed.every((count, i) => i === 0 || count >= agreed[i - 1]), `${agreed}`);
   assert.ok(agreed[0] < agreed[39]);
-  assert.equal(loyalPeers(run).length, 11);
+  assert.equal(run.index.network?.loyal.length, 11);
 });
 
 test('a large table is shown in parts, and its sums cover all of it', () => {

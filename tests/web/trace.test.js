@@ -18,7 +18,8 @@ const A = 1;
  * @type {Parameters<typeof encode>[0]}
  */
 const SMALL = {
-  header: { n: 3, bad: [2], ticks: 60, rounds: 2 },
+  header: { n: 3, bad: [2], ticks: 60, rounds: 2,
+    verdicts: [{ t: 60, property: 'validity', subject: null, status: 'violated', nodes: [1] }] },
   hops: [0, 0, 0, 1, 0, 2],
   messages: [
     { from: 0, to: 1, value: A, held: A, round: 1, queued: 0, departed: 0, arrived: 10, path: 0 },
@@ -80,10 +81,8 @@ test('steps go to ticks with a row and stop at both ends', () => {
   assert.deepEqual([0, 5, 10, 60].map(index.previousTick), [null, 0, 0, 50]);
 });
 
-test('rounds, milestones, lies, silence and paths are found', () => {
+test('milestones, lies, silence and paths are found', () => {
   const { index } = small();
-  assert.deepEqual(index.roundBands(),
-    [{ round: 1, from: 0, to: 30 }, { round: 2, from: 10, to: 50 }]);
   assert.deepEqual(index.milestones().map(({ kind: name, t }) => `${name} ${t}`),
     ['first-lie 30', 'first-silence 40', 'first-decision 60', 'first-wrong-decision 60',
       'last-decision 60']);

@@ -8,7 +8,6 @@ import { forAlgorithm, settingsOf } from '../../www/ui/settings/visible.js';
 import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
 import { tabsOf } from '../../www/views/index.js';
 import { lastHeard } from '../../www/explain/last-heard.js';
-import { verdictsAt } from '../../www/explain/verdicts.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { UNSURE, valueName } from '../../www/trace/votes.js';
@@ -82,15 +81,12 @@ for (const text of RUNS) {
     assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);
   });
 
-  test(`verdicts agree with the report at the end, and hold only from then on: ${text}`, () => {
+  test(`agreement holds only while the honest peers have one value: ${text}`, () => {
     const run = open(text);
-    const { agreement, validity, termination } = verdictsAt(run.run, run.trace.header.ticks);
-    assert.deepEqual({ agreement, validity, termination }, run.report.verdict);
-    assert.equal(verdictsAt(run.run, 0).agreement, 'undecided');
     for (const t of moments(run)) {
-      const now = verdictsAt(run.run, t);
+      const { status } = run.index.verdict(t, 'agreement');
       const values = run.votes.loyal.map((node) => run.votes.held(t, node));
-      if (now.agreement === 'held' && run.trace.header.algorithm !== 'benor') {
+      if (status === 'held' && run.trace.header.algorithm !== 'benor') {
         assert.equal(new Set(values).size, 1);
       }
     }

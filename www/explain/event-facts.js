@@ -19,6 +19,7 @@ import { netFacts } from './network-facts.js';
  * @property {string | null} letter the name of the value
  * @property {string | null} heldLetter
  * @property {number} round
+ * @property {boolean} [withoutRounds] whether the run has no rounds
  * @property {number} phase the phase of the round, 0 without a message
  * @property {number | null} about among peers, whose value the message passes on
  * @property {boolean} lie
@@ -64,6 +65,7 @@ function plainFacts(run, row, hideTraitors) {
     letter: valueName(header, value),
     heldLetter: valueName(header, held),
     round: (kind === 'decide' && index.votes?.decidedIn(rows.node[row])) || rows.round[row],
+    withoutRounds: index.votes?.hasRounds === false,
     phase: message === null ? 0 : trace.messages.phase[message],
     about: message === null ? null : index.votes?.about(message) ?? null,
     lie: !hideTraitors && message !== null && index.isLie(message),

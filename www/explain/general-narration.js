@@ -42,9 +42,9 @@ export function eventToNarrate(run, t, hideTraitors = false) {
 
 /**
  * @param {Run} run @param {number} t
- * @returns {number} the latest round with messages at t, 1 before the first message
+ * @returns {number} the round that the timeline shows at t
  */
 export function roundAt({ index }, t) {
-  const begun = index.roundBands().filter((band) => band.from <= t);
-  return begun.at(-1)?.round ?? 1;
+  const bands = index.roundBands();
+  return (bands.find(({ to }) => t <= to) ?? bands.at(-1))?.round ?? 1;
 }

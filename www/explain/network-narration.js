@@ -3,7 +3,7 @@
 
 import { upperBound } from '../trace/binary-search.js';
 import { factsOf } from './event-facts.js';
-import { headsAt, madeBy } from './network-verdicts.js';
+import { headsAt, madeBy } from './network-counts.js';
 import { settlementOf } from './settlement.js';
 import { valueName } from '../trace/votes.js';
 import { tallyWave } from '../trace/waves.js';

@@ -1,7 +1,5 @@
 // Why a run of generals ended as it did, that is, what they heard; and which change to try next.
 
-import { loyalDeciders } from './verdicts.js';
-
 /** @import { Run } from '../app/store.js' */
 /** @import { Valid, Verdict } from '../pkg/types.js' */
 
@@ -10,6 +8,14 @@ import { loyalDeciders } from './verdicts.js';
  *   that it decided by
  */
 /** @typedef {'general' | 'traitor' | 'rule' | 'relay'} NextStep */
+
+/** @param {Run} run @returns {number[]} the loyal generals that decide. The commander is one of
+ * them only if it waits for receipts */
+export function loyalDeciders({ trace: { header }, report: { decisions } }) {
+  const bad = new Set(header.bad);
+  return decisions.flatMap((decision, id) =>
+    ((id === header.commander && decision === null) || bad.has(id) ? [] : [id]));
+}
 
 /**
  * What the first loyal general heard, and where the loyal generals disagree, also what the first

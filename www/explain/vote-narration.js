@@ -34,30 +34,25 @@ export function withLetters({ trace }, counts) {
   return counts.map((count, value) => ({ letter: trace.header.values[value], count }));
 }
 
-/** @typedef {{ round: number, phase: number, t: number }} Stage a phase, from its first message */
-
-/** The phases of a run, in their order. */
-const stagesOf = oncePer((/** @type {Run} */ { trace: { messages } }) => {
+/** By round, when its first proposal departs. */
+const firstProposals = oncePer((/** @type {Run} */ { trace: { messages } }) => {
   const { round, phase, departed, length } = messages;
-  /** @type {Map<number, Stage>} */
-  const first = new Map();
+  /** @type {number[]} */
+  const first = [];
   for (let id = 0; id < length; id++) {
-    const key = 2 * round[id] + phase[id];
-    const t = Math.min(departed[id], first.get(key)?.t ?? Infinity);
-    first.set(key, { round: round[id], phase: phase[id], t });
+    if (phase[id] === 2) first[round[id]] = Math.min(departed[id], first[round[id]] ?? Infinity);
   }
-  return [...first].sort(([one], [other]) => one - other).map(([, stage]) => stage);
+  return first;
 });
 
-/** The newest round and phase that any peer is in.
+/** The round that the timeline shows, and the newest phase of it.
  * @param {Run} run @param {number} t @returns {{ round: number, phase: number | null }} from 1; no
- *   phase where rounds have one, or before the first message */
+ *   phase where rounds have one */
 export function stageAt(run, t) {
   const votes = votesOf(run);
-  if (votes.phases === 1) {
-    return { round: Math.min(votes.roundAt(t) + 1, votes.rounds), phase: null };
-  }
-  return stagesOf(run).findLast((stage) => stage.t <= t) ?? { round: 1, phase: null };
+  const round = Math.min(votes.roundAt(t) + 1, votes.rounds);
+  if (votes.phases === 1) return { round, phase: null };
+  return { round, phase: firstProposals(run)[round] <= t ? 2 : 1 };
 }
 
 /** @param {Run} run @param {number} t @returns {number | null} the last message that was sent */

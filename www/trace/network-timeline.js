@@ -28,8 +28,9 @@ export function networkTimeline(trace, kinds, { info }) {
   const { header: { ticks }, rows: { time } } = trace;
   const turn = kinds.rows('phase')[0];
   const second = turn === undefined ? info.phase : time[turn];
-  const bands = second === null || second >= ticks ? [{ round: 1, from: 0, to: ticks }]
+  const phases = second === null || second >= ticks ? [{ round: 1, from: 0, to: ticks }]
     : [{ round: 1, from: 0, to: second }, { round: 2, from: second, to: ticks }];
+  const bands = phases.map((phase) => ({ ...phase, earliest: phase.from }));
   const found = milestonesOf(trace, kinds);
   return {
     nextTick: (t) => time[upperBound(time, t)] ?? null,

@@ -80,7 +80,7 @@ function stepped(times) {
 }
 
 /**
- * A round begins when its first message departs, even if the round before is not over.
+ * Each round has the same height.
  * @param {import('./timeline.js').Band[]} bands
  * @param {number} ticks
  * @returns {[number, number][]}  the times with their heights, both ascending

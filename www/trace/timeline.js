@@ -8,7 +8,7 @@ import { upperBound } from './binary-search.js';
 /** @import { Kinds } from './rows-by-kind.js' */
 /** @import { VoteHistory } from './votes.js' */
 
-/** @typedef {{round: number, from: number, to: number}} Band */
+/** @typedef {import('../pkg/types.js').RoundSpan} Band */
 /**
  * @typedef {Object} Milestone
  * @property {'first-lie' | 'first-silence' | 'first-decision' | 'first-wrong-decision'
@@ -25,8 +25,7 @@ import { upperBound } from './binary-search.js';
  * @typedef {Object} Timeline
  * @property {(t: number) => number | null} nextTick      the next tick with a row
  * @property {(t: number) => number | null} previousTick  the last tick before t with a row
- * @property {() => Band[]} roundBands  for generals from the first departure to the last arrival;
- *   for votes from the end of the round before to its own end
+ * @property {() => Band[]} roundBands  none if the run has no rounds
  * @property {() => Milestone[]} milestones  by time
  */
 
@@ -39,7 +38,7 @@ import { upperBound } from './binary-search.js';
  */
 export function timeline(trace, kinds, lies, votes) {
   const { time } = trace.rows;
-  const bands = votes ? votes.bands : bandsOf(trace, kinds.messages('depart'));
+  const bands = trace.header.round_spans.filter(({ earliest, to }) => earliest < to);
   const found = milestonesOf(trace, kinds, lies, votes);
   return {
     nextTick: (t) => time[upperBound(time, t)] ?? null,
@@ -47,23 +46,6 @@ export function timeline(trace, kinds, lies, votes) {
     roundBands: () => bands,
     milestones: () => found,
   };
-}
-
-/**
- * @param {Trace} trace
- * @param {Uint32Array} left  messages
- * @returns {Band[]}  without the rounds in which nobody sent a message
- */
-function bandsOf({ header, messages }, left) {
-  const bands = Array.from({ length: header.rounds },
-    (_, i) => ({ round: i + 1, from: Infinity, to: -Infinity }));
-  const { round, departed, arrived } = messages;
-  for (let i = 0; i < left.length; i++) {
-    const band = bands[round[left[i]] - 1];
-    if (departed[left[i]] < band.from) band.from = departed[left[i]];
-    if (arrived[left[i]] > band.to) band.to = arrived[left[i]];
-  }
-  return bands.filter((band) => band.from <= band.to);
 }
 
 /**
@@ -100,17 +82,13 @@ function milestonesOf(trace, kinds, lies, votes) {
 }
 
 /**
- * The first decision of a loyal lieutenant that disobeys a loyal commander. If the commander is a
- * traitor, or in a vote: the first loyal decision that differs from an earlier one.
+ * The decision with which the core first finds a property violated.
  * @param {Trace} trace
  * @param {Uint32Array} decided  rows
  * @returns {number | undefined}  a row
  */
-function firstWrong({ header, rows, messages }, decided) {
-  const loyal = decided.filter((row) => !header.bad.includes(rows.node[row])
-    && rows.node[row] !== header.commander);
-  const ordered = header.commander !== null && !header.bad.includes(header.commander)
-    && messages.length > 0;
-  const right = ordered ? messages.held[0] : rows.value[loyal[0]];
-  return loyal.find((row) => rows.value[row] !== right);
+function firstWrong({ header, rows }, decided) {
+  const first = header.verdicts.find(({ status }) => status === 'violated');
+  return decided.findLast((row) =>
+    rows.time[row] === first?.t && first.nodes.includes(rows.node[row]));
 }

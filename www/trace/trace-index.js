@@ -16,6 +16,7 @@ import { networkTimeline } from './network-timeline.js';
 import { byKind } from './rows-by-kind.js';
 import { timeline } from './timeline.js';
 import { trafficOf } from './traffic.js';
+import { verdictsOf } from './verdicts.js';
 import { voteHistory } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
@@ -25,6 +26,7 @@ import { voteHistory } from './votes.js';
 /** @import { Knowledge } from './knowledge.js' */
 /** @import { Network } from './network.js' */
 /** @import { Timeline } from './timeline.js' */
+/** @import { VerdictAt } from './verdicts.js' */
 /** @import { VoteHistory } from './votes.js' */
 /** @import { Items } from './items.js' */
 /** @import { Chain } from './chain.js' */
@@ -47,7 +49,7 @@ import { voteHistory } from './votes.js';
  *   ledger: Ledger | null, traffic: Traffic | null, network: Network | null}} Parts
  */
 /** @typedef {InTransit & Knowledge & Timeline & Messages & Parts
- *   & {nodeEvents: NodeEvents, interventions: Interventions}} Index */
+ *   & {nodeEvents: NodeEvents, interventions: Interventions, verdict: VerdictAt}} Index */
 
 /**
  * @param {Trace} trace
@@ -107,7 +109,7 @@ function* build(trace) {
   yield;
   const times = net ? networkTimeline(trace, kinds, net) : timeline(trace, kinds, lies.lies, votes);
   return { ...lies, ...where, ...known, ...parts, nodeEvents: nodeEventsOf(trace, kinds),
-    interventions, ...times };
+    interventions, verdict: verdictsOf(trace), ...times };
 }
 
 /**

@@ -5,7 +5,6 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
-/** @import { Band } from './timeline.js' */
 
 /**
  * @typedef {Object} VoteHistory
@@ -14,7 +13,7 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
  * @property {number[]} loyal         the honest peers
  * @property {number[]} deciders      those of them that have to decide: all but a commander
  * @property {number} rounds          the number of rounds
- * @property {Band[]} bands           the period of each round
+ * @property {boolean} hasRounds      if not, charts show the whole run as one round
  * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
  * @property {(t: number) => number} roundAt    the number of rounds that are over at t
  * @property {(t: number, node: number) => number | null} held  the value of a node
@@ -35,9 +34,6 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
  * @property {Float64Array} times
  * @property {Uint32Array} counts  for each time, one count for each value
  */
-
-/** The kinds of row that say how a round ended. @type {import('./rows-by-kind.js').Kind[]} */
-const MARKS = ['hold', 'decide', 'toss', 'unanimous'];
 
 /** The value of an empty proposal. */
 export const UNSURE = 254;
@@ -68,7 +64,8 @@ export function voteHistory(trace, kinds) {
   const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
   // In the ring of six, peer 3 is a copy of peer 0.
   const commanders = !hasOrder ? [] : header.scenario.includes('&copies=2') ? [0, 3] : [0];
-  const ends = endsOf(trace, kinds);
+  const hasRounds = header.round_spans.length > 0;
+  const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
   const { holds, rounds } = hasOrder ? ofLieutenants(trace, kinds, ends)
     : { holds: kinds.rows('hold'), rounds: rows.round };
   const { start, items } = groupItems(holds, rows.node, header.n);
@@ -83,12 +80,11 @@ export function voteHistory(trace, kinds) {
   // What the messages of a reader's own program mean, only the program knows.
   const phases = header.traits.proposals && !header.traits.editable ? 2 : 1;
   return {
-    peers, loyal, steps, phases, rounds: ends.length - 1,
+    peers, loyal, steps, phases, hasRounds, rounds: ends.length - 1,
     deciders: loyal.filter((id) => !commanders.includes(id)),
     complete: header.complete,
     about: (id) => (header.traits.relays && trace.messages.round[id] > 1
       ? trace.messages.phase[id] - 1 : null),
-    bands: bandsOf(ends, header.ticks),
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),
@@ -107,7 +103,7 @@ export function voteHistory(trace, kinds) {
 /**
  * Where peer 0 gives an order, a peer gets its value by its decision. The row of such a decision
  * names no round, so the round follows from its time.
- * @param {Trace} trace @param {Kinds} kinds @param {Float64Array} ends
+ * @param {Trace} trace @param {Kinds} kinds @param {number[]} ends
  */
 function ofLieutenants({ rows }, kinds, ends) {
   const rounds = rows.round.slice();
@@ -116,43 +112,6 @@ function ofLieutenants({ rows }, kinds, ends) {
   }
   const holds = Uint32Array.from([...kinds.rows('hold'), ...kinds.rows('decide')]).sort();
   return { holds, rounds };
-}
-
-/**
- * A peer sends the value that it holds after round r in the messages of round r + 1. So round r
- * ends when the last of those messages has been sent.
- * @param {Trace} trace
- * @param {Kinds} kinds
- * @returns {Float64Array}  by round, ascending; round 0 is the start of the run
- */
-function endsOf({ header, rows, messages }, kinds) {
-  let last = 1;
-  for (const kind of MARKS) {
-    for (const row of kinds.rows(kind)) last = Math.max(last, rows.round[row]);
-  }
-  // Otherwise the next messages have already been sent when the run ends.
-  const ahead = header.traits.synchronous || header.traits.valid === 'order' ? 0 : 1;
-  for (let id = 0; id < messages.length; id++) last = Math.max(last, messages.round[id] - ahead);
-  const ends = new Float64Array(last + 1);
-  for (let id = 0; id < messages.length; id++) {
-    const round = messages.round[id] - 1;
-    if (round > 0 && round < ends.length && messages.queued[id] > ends[round]) {
-      ends[round] = messages.queued[id];
-    }
-  }
-  const end = ends.length - 1;
-  ends[end] = header.ticks;
-  for (let round = 1; round < end; round++) {
-    ends[round] = Math.min(Math.max(ends[round], ends[round - 1]), header.ticks);
-  }
-  return ends;
-}
-
-/** @param {Float64Array} ends @param {number} ticks @returns {Band[]} */
-function bandsOf(ends, ticks) {
-  const bands = Array.from({ length: ends.length - 1 },
-    (_, i) => ({ round: i + 1, from: ends[i], to: ends[i + 1] }));
-  return bands.filter(({ from, to }) => from < to || to === ticks);
 }
 
 /**

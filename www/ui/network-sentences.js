@@ -5,8 +5,8 @@ import { failureText } from './program-failure.js';
 import { networkNarrationAt } from '../explain/network-narration.js';
 import { namesIn } from '../explain/network-facts.js';
 import {
-  decidedAt, finalsAt, headsAt, heldAt, settling, twiceAt,
-} from '../explain/network-verdicts.js';
+  confirmedAt, countItems, headsAt, heldAt, settling,
+} from '../explain/network-counts.js';
 import { strings } from '../language/strings.js';
 import { itemName } from './item-names.js';
 
@@ -80,17 +80,18 @@ export function networkEnding(run) {
   const { ticks } = header;
   const net = netOf(run);
   const over = Math.min(ticks, header.network?.phase ?? ticks);
-  const { cells, all, unanimous, items } = heldAt(run, over);
+  const { cells, all } = heldAt(run, over);
+  const items = net.list.length;
+  const unanimous = countItems(run, over, 'convergence', 'held');
   const gossip = net.blocksOnly ? '' : words.endGossip(cells, all, unanimous, items);
   const then = header.network?.then;
   if (run.index.chain) {
     const { same, peers, height } = headsAt(run, ticks);
-    const { final, items: count, reversed } = finalsAt(run, ticks);
     return `${gossip} ${words.endLottery(same, peers, height)}${
-      words.endFinal(final, count, reversed)}${words.endTwice(twiceAt(run, ticks))}${
+      words.endFinal(confirmedAt(run, ticks), items, net.reversals(ticks))}${
+      words.endTwice(run.report.measures.contradictions ?? 0)}${
       words.endShop(run.index.ledger?.lost(ticks) ?? 0)}`.trim();
   }
   if (!then || !settling(run, ticks)) return gossip;
-  const { agreed, items: asked } = decidedAt(run, ticks);
-  return gossip + words.endThen(then, agreed, asked);
+  return gossip + words.endThen(then, countItems(run, ticks, 'agreement', 'held'), items);
 }

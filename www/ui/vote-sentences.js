@@ -4,7 +4,6 @@ import { nodeNamesOf } from './node-names.js';
 import { failureText } from './program-failure.js';
 import { paramOf } from '../address/params.js';
 import { withLetters, stageAt, voteNarrationAt } from '../explain/vote-narration.js';
-import { observed } from '../explain/vote-verdicts.js';
 import { strings } from '../language/strings.js';
 import { valueName } from '../trace/votes.js';
 
@@ -73,7 +72,8 @@ function sentenceOf(narration, { trace, index }, hideTraitors) {
 export function voteSentence(run, t, hideTraitors) {
   const { round, phase } = stageAt(run, t);
   return {
-    kicker: words.roundLine(round, run.index.votes?.rounds ?? 1, phase),
+    kicker: run.index.votes?.hasRounds
+      ? words.roundLine(round, run.index.votes.rounds, phase) : words.running,
     sentence: strings.capital(sentenceOf(voteNarrationAt(run, t, hideTraitors), run, hideTraitors)),
   };
 }
@@ -97,17 +97,16 @@ export function startSentence(run) {
     : words.started(words.several(startsOf(run)));
 }
 
-/** @param {Run} run @param {string | null} letter @returns {string} whether this value is valid */
-function judged(run, letter) {
-  const isInvalid = run.report.verdict?.validity === 'violated';
-  if (run.trace.header.traits.valid === 'order') return startSentence(run);
-  if (run.trace.header.traits.valid !== 'unanimous') {
-    return isInvalid ? words.endWrong : words.endRight;
+/** @param {Run} run @returns {string} the reason for the verdict on validity */
+function validitySentence(run) {
+  const { traits, scenario } = run.trace.header;
+  const validity = run.report.verdict?.validity;
+  if ((paramOf(scenario, 'promise') ?? 'unanimous') !== 'unanimous') return startSentence(run);
+  if (traits.valid !== 'unanimous') {
+    return validity === 'violated' ? words.endWrong : words.endRight;
   }
-  if (isInvalid) return startSentence(run);
-  const atStart = startsOf(run).filter(({ count }) => count > 0);
-  if (atStart.length > 1) return words.endEither;
-  return atStart[0]?.letter === letter ? words.endKept : '';
+  if (validity === 'violated') return startSentence(run);
+  return validity === 'held' ? words.endKept : words.endEither;
 }
 
 /** @param {Run} run @returns {string} how it ended */
@@ -122,11 +121,12 @@ export function voteEnding(run) {
   const { agreement } = report.verdict;
   if (agreement === 'held') {
     const letter = report.decisions[loyal[0]];
-    return words.endAgreed(letter, report.rounds) + judged(run, letter) + after;
+    const rounds = index.votes?.hasRounds ? report.rounds : null;
+    return words.endAgreed(letter, rounds) + validitySentence(run) + after;
   }
   if (agreement === 'undecided') return unfinished(run, counts) + after;
   const names = loyal.map((id) => report.decisions[id]);
   const split = trace.header.values.map((letter) =>
     ({ letter, count: names.filter((name) => name === letter).length }));
-  return words.endSplit(observed(run) ? counts : words.several(split)) + after;
+  return words.endSplit(words.several(split)) + after;
 }

@@ -8,6 +8,7 @@ pub(crate) mod forecast;
 pub mod map;
 pub(crate) mod measures;
 pub(crate) mod moment;
+pub(crate) mod monitor;
 pub(crate) mod report;
 pub mod rounding;
 pub mod search;

@@ -2,12 +2,12 @@
 
 use crate::analysis::moment::{LineMoment, ProgramCall, Reply, ReportTree};
 use crate::analysis::report::{Report, report};
-use crate::protocol::{Analyses, ProtocolRun};
+use crate::protocol::{Analyses, ProtocolRun, ValidDecision};
 use crate::scenario::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
 use crate::scenario::{Allowed, InputError, Reason, Scenario};
 use crate::terms::{NodeId, Tick};
 use crate::trace::encode::{Sink, encode};
-use crate::trace::{Record, Trace};
+use crate::trace::{Record, RoundSpan, Trace, VerdictEvent};
 use serde::Serialize;
 
 /// A run in progress. It advances in slices, so that it can be stopped.
@@ -26,8 +26,8 @@ pub struct Progress {
     pub done: bool,
     /// Messages sent so far.
     pub sent: u32,
-    /// How many messages there will be if nothing is cut off.
-    pub expected: u32,
+    /// How many messages there will be if nothing is cut off; `None` if that is not known.
+    pub expected: Option<u32>,
 }
 
 impl Run {
@@ -55,11 +55,10 @@ impl Run {
     /// Handles at most `budget` events.
     pub fn advance(&mut self, budget: u32) -> Progress {
         self.done = self.done || self.running.advance(budget);
-        Progress {
-            done: self.done,
-            sent: self.trace().sent(),
-            expected: Cost::of(&self.scenario).messages.unwrap_or(0).min(MESSAGES_MAX) as u32,
-        }
+        let (cost, sent) = (Cost::of(&self.scenario), self.trace().sent());
+        let expected = cost.messages.map(|messages| messages.min(MESSAGES_MAX) as u32);
+        let expected = expected.filter(|&expected| cost.exact && sent <= expected);
+        Progress { done: self.done, sent, expected }
     }
 
     /// Runs to the end.
@@ -88,7 +87,31 @@ impl Run {
 
     /// The same, piece by piece into a sink.
     pub fn take_into(&self, sink: &mut impl Sink) {
-        encode(&self.scenario, self.trace(), sink);
+        encode(&self.scenario, self.trace(), self.rounds(), self.verdicts(), sink);
+    }
+
+    /// Each change of a verdict along a finished run, by time. There are none if the rows were not
+    /// recorded, or if a program failed.
+    pub fn verdicts(&self) -> Vec<VerdictEvent> {
+        if !self.trace().keeps_all() {
+            return Vec::new();
+        }
+        let faulty = self.running.engine().interventions().made_faulty();
+        self.running.verdicts(&self.scenario.with_faulty(&faulty)).into_events()
+    }
+
+    /// The period of each round of a recorded run. Networks have none, nor have programs that do
+    /// not use rounds.
+    pub fn rounds(&self) -> Vec<RoundSpan> {
+        let (traits, trace) = (self.scenario.traits(), self.trace());
+        let has_rounds = !traits.editable || traits.observer || trace.has_rounds();
+        if !trace.keeps_all() || traits.payments || !has_rounds {
+            Vec::new()
+        } else if traits.commander {
+            trace.rounds_of_relays()
+        } else {
+            trace.rounds_of_nodes(!traits.synchronous && traits.valid != ValidDecision::Order)
+        }
     }
 
     /// The report on the run.

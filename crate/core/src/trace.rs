@@ -7,15 +7,20 @@ mod columns;
 mod digest;
 pub mod encode;
 mod interventions;
+mod rounds;
 mod row_kinds;
 mod ticks;
 mod totals;
+mod verdicts;
 mod write;
 
 pub use columns::{MessageDetails, Messages, Rows};
+pub use rounds::RoundSpan;
 pub use row_kinds::{Missed, OUTCOME_NAMES, Outcome, ROW_KIND_NAMES, RowKind};
 pub use ticks::Ticks;
 pub use totals::Tally;
+pub(crate) use verdicts::VerdictLog;
+pub use verdicts::{Status, VerdictEvent};
 use write::Event;
 pub(crate) use write::Sent;
 
@@ -76,6 +81,8 @@ pub struct Trace {
     fields: Vec<String>,
     items: Vec<Item>,
     blocks: Vec<(Tick, Rc<Block>)>,
+    /// When the nodes were told that each round is over.
+    announced_ends: Vec<Tick>,
     digest: Digest,
 }
 
@@ -103,6 +110,7 @@ impl Trace {
             fields: Vec::new(),
             items: Vec::new(),
             blocks: Vec::new(),
+            announced_ends: Vec::new(),
             digest: Digest::new(),
         }
     }
@@ -137,6 +145,12 @@ impl Trace {
     /// The rows so far.
     pub fn rows(&self) -> &Rows {
         &self.rows
+    }
+
+    /// The kind and the index of each row that has one of these kinds.
+    pub(crate) fn rows_of(&self, kinds: &[RowKind]) -> impl Iterator<Item = (RowKind, usize)> {
+        let wanted = |number: u8| kinds.iter().copied().find(|&kind| kind as u8 == number);
+        self.rows.kind.iter().enumerate().filter_map(move |(row, &kind)| Some((wanted(kind)?, row)))
     }
 
     /// The messages so far.

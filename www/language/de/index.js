@@ -122,6 +122,7 @@ export const de = Object.freeze({
     (rule === 'flat' ? 'Wenn jede Nachricht als Stimme zählte,' : `Mit OM(${m})`),
   verdictHelp: generalsHelp,
   verdictHidden: 'Das ist verborgen, weil es zeigen würde, wer lügt.',
+  seeNodes: (/** @type {string[]} */ names) => ` Beteiligt: ${names.join(', ')}.`,
   bound: (/** @type {number} */ n, /** @type {number} */ m, /** @type {number} */ t) =>
     `n = ${n} ${n >= 3 * m + 1 ? '≥' : '<'} 3·${m} + 1${
       t > m ? `, aber ${number(t)} Verräter > m = ${m}` : ''}`,
@@ -154,15 +155,17 @@ export const de = Object.freeze({
     asking: 'Ein langer Lauf', stopped: 'Angehalten', failed: 'Fehler',
     start: 'Anfang des Laufs', end: 'Ende des Laufs',
   },
-  /** @param {number} round @param {number} rounds @param {number} n */
-  roundLine: (round, rounds, n) => `Runde ${round} von ${rounds} · ${
-    round === 1 ? 'der Befehl' : n > 2 ? 'Weitergeben' : 'eine Quittung'}`,
+  /** @param {number} round @param {number} rounds @param {number} n
+   * @param {number} narrated the round of the message in the sentence */
+  roundLine: (round, rounds, n, narrated) => `Runde ${round} von ${rounds} · ${
+    narrated > round ? 'einige Generäle sind voraus'
+      : round === 1 ? 'der Befehl' : n > 2 ? 'Weitergeben' : 'eine Quittung'}`,
   introduction: (/** @type {number} */ n, /** @type {number} */ bad, /** @type {number} */ count) =>
     `${army(n, bad)}, ${messages(count)}. Entscheiden die loyalen Generäle am Ende gleich?`,
   bigPlay: 'Diesen Lauf abspielen',
   computing: 'Der Lauf wird berechnet…',
-  progress: (/** @type {string | number} */ done, /** @type {string | number} */ all) =>
-    `${number(done)} von ${messages(all)} gesendet`,
+  progress: (/** @type {number} */ done, /** @type {number | null} */ all) =>
+    `${all === null ? '' : `${number(done)} von `}${messages(all ?? done)} gesendet`,
   stop: 'Anhalten',
   stoppedText: 'Du hast diesen Lauf angehalten. Du kannst ihn noch einmal starten.',
   runAgain: 'Noch einmal starten',

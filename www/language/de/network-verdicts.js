@@ -18,15 +18,15 @@ export const networkVerdicts = Object.freeze({
       `Entschieden ${number(part)} von ${number(whole)}`,
     heads: (/** @type {number} */ same, /** @type {number} */ peers) =>
       `Gleiche Kette: ${number(same)} von ${number(peers)}`,
-    once: (/** @type {number} */ twice) =>
-      (twice === 0 ? 'Kein Double Spend' : `Double Spends: ${number(twice)}`),
+    doubleSpend: { held: 'Kein Double Spend', violated: 'Double Spend' },
+    reversed: 'Endgültige Zahlung rückgängig',
     confirmed: (/** @type {number} */ part, /** @type {number} */ whole) =>
       `Endgültig ${number(part)} von ${number(whole)}`,
   },
   validityHelp: {
     held: `${PEERS.payments} So war es.`,
     violated: `${PEERS.payments} Hier haben sie sich für eine andere Version entschieden.`,
-    undecided: `${PEERS.payments} Das zeigt sich am Ende.`,
+    undecided: `${PEERS.payments} Einige haben noch nicht entschieden.`,
     vacuous: `${PEERS.payments} Hier haben sie sich nicht geeinigt.`,
   },
   verdictHelp: {
@@ -43,21 +43,20 @@ export const networkVerdicts = Object.freeze({
       violated: `${PEERS.agreement} Hier haben sich zwei von ihnen für verschiedene Versionen `
         + 'einer Zahlung entschieden.',
       undecided: `${PEERS.agreement} Einige haben noch nicht über jede Zahlung entschieden.`,
-      vacuous: 'Es gibt keine Zahlungen.',
     },
     finals: {
       held: 'Jede Zahlung ist für alle ehrlichen Peers in derselben Version endgültig. So ist es.',
       violated: 'Jede Zahlung ist für alle ehrlichen Peers in derselben Version endgültig. Hier '
-        + 'unterscheiden sich zwei von ihnen, oder eine endgültige Zahlung wurde rückgängig '
-        + 'gemacht.',
+        + 'unterscheiden sich zwei von ihnen.',
       undecided: 'Jede Zahlung ist für alle ehrlichen Peers in derselben Version endgültig. Einige '
         + 'Zahlungen sind noch nicht endgültig.',
-      vacuous: 'Es gibt noch keine Zahlungen.',
     },
     coverage: 'Wie viele der Zahlungen die ehrlichen Peers bekommen haben.',
     decided: 'Über wie viele Zahlungen alle ehrlichen Peers entschieden haben.',
     heads: 'Wie viele ehrliche Peers denselben letzten Block haben wie die meisten anderen.',
-    once: 'Wie viele Zahlungen in beiden Versionen in der Kette sind.',
+    doubleSpend: 'Kein ehrlicher Peer darf beide Versionen einer Zahlung in seiner Kette haben.',
+    reversed: 'Ist eine Zahlung für einen ehrlichen Peer endgültig, muss sie in seiner Kette '
+      + 'bleiben.',
     confirmed: 'Wie viele Zahlungen für alle ehrlichen Peers endgültig sind.',
   },
 });

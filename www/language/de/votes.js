@@ -19,6 +19,8 @@ const held = (counts) => several(counts) || 'keinen Wert';
 
 /** @param {number} since */
 const round = (since) => (since === 0 ? 'dem Start' : `Runde ${number(since)}`);
+/** @param {number} round @param {boolean} [withoutRounds] */
+const during = (round, withoutRounds) => (withoutRounds ? '' : ` in Runde ${round}`);
 
 /** @param {number} node @param {number | null} peer @param {NodeNames} nodes */
 const other = (node, peer, nodes) => (node === peer ? 'sich selbst' : nodes.name(peer ?? 0));
@@ -63,13 +65,16 @@ const EVENTS = {
     nodes.name(node)} bei ${other(node, peer, nodes)} ankommt.`,
   silence: ({ node, peer }, nodes) =>
     `${nodes.name(node)} bemerkt, dass von ${nodes.name(peer ?? 0)} keine Nachricht kam.`,
-  decide: ({ node, letter, round }, nodes) =>
-    `${nodes.name(node)} entscheidet sich in Runde ${round} für ${said(letter)}.`,
-  hold: ({ node, letter, round }, nodes) => (round === 0
+  decide: ({ node, letter, round, withoutRounds }, nodes) =>
+    `${nodes.name(node)} entscheidet sich${
+      during(round, withoutRounds)} für ${said(letter)}.`,
+  hold: ({ node, letter, round, withoutRounds }, nodes) => (round === 0
     ? `${nodes.name(node)} beginnt mit Wert ${said(letter)}.`
-    : `${nodes.name(node)} wechselt in Runde ${round} zu Wert ${said(letter)}.`),
-  toss: ({ node, letter, round }, nodes) =>
-    `${nodes.name(node)} wirft in Runde ${round} eine Münze. Das Ergebnis ist ${said(letter)}.`,
+    : `${nodes.name(node)} wechselt${
+      during(round, withoutRounds)} zu Wert ${said(letter)}.`),
+  toss: ({ node, letter, round, withoutRounds }, nodes) =>
+    `${nodes.name(node)} wirft${
+      during(round, withoutRounds)} eine Münze. Das Ergebnis ist ${said(letter)}.`,
   unanimous: ({ letter, round }) =>
     `Nach Runde ${round} halten alle ehrlichen Peers Wert ${said(letter)}.`,
 };
@@ -110,6 +115,7 @@ export const votes = Object.freeze({
   introductionOfOrder: (/** @type {string} */ value) =>
     `Peer 0 ist der Befehlshaber und beginnt mit ${value}. Einigen sich die anderen?`,
   computing: 'Der Lauf wird berechnet…',
+  running: 'Während des Laufs',
   roundLine: (/** @type {number} */ round, /** @type {number} */ all,
     /** @type {number | null} */ phase) => `Runde ${number(round)} von ${number(all)}${
     phase === null ? '' : phase === 1 ? ' · Phase 1, Werte' : ' · Phase 2, Vorschläge'}`,
@@ -152,14 +158,15 @@ export const votes = Object.freeze({
   /** While the faulty peers are hidden. @param {Count[]} counts of all peers */
   tellHidden: (counts) => `Die Peers halten ${held(counts)}.`,
   endNobody: 'Kein ehrlicher Peer nimmt teil.',
-  endAgreed: (/** @type {string | null} */ letter, /** @type {number} */ count) => 'Alle ehrlichen '
-    + `Peers sind sich nach ${plural(count, 'Runde', 'Runden')} einig: ${said(letter)}.`,
+  endAgreed: (/** @type {string | null} */ letter, /** @type {number | null} */ count) =>
+    `Alle ehrlichen Peers sind sich${
+      count === null ? '' : ` nach ${plural(count, 'Runde', 'Runden')}`} einig: ${said(letter)}.`,
   endRight: ' Das war am Anfang der häufigste Wert.',
   endWrong: ' Das war am Anfang nicht der häufigste Wert.',
   endKept: ' Alle haben mit diesem Wert begonnen.',
   started: (/** @type {string} */ counts) => ` Die ehrlichen Peers begannen mit ${counts}.`,
   senderStarted: (/** @type {string} */ value) => ` Peer 0 begann mit ${value}.`,
-  endEither: ' Sie haben mit verschiedenen Werten begonnen.',
+  endEither: ' Die Peers haben mit verschiedenen Werten begonnen.',
   endLost: (/** @type {number} */ count) => ` In ${
     plural(
       count, 'späteren Runde', 'späteren Runden')} hielten einige von ihnen einen anderen Wert.`,

@@ -115,6 +115,7 @@ export const en = Object.freeze({
     (rule === 'flat' ? 'If every message counted as a vote,' : `With OM(${m})`),
   verdictHelp: generalsHelp,
   verdictHidden: 'This is hidden, because it would tell who lies.',
+  seeNodes: (/** @type {string[]} */ names) => ` See ${names.join(', ')}.`,
   bound: (/** @type {number} */ n, /** @type {number} */ m, /** @type {number} */ t) =>
     `n = ${n} ${n >= 3 * m + 1 ? '≥' : '<'} 3·${m} + 1${
       t > m ? `, but ${plural(t, 'traitor')} > m = ${m}` : ''}`,
@@ -148,17 +149,19 @@ export const en = Object.freeze({
     stopped: 'Stopped', failed: 'Error', start: 'Start of the run', end: 'End of the run',
   },
   /** Two generals pass nothing on, but they can confirm what they heard.
-   * @param {number} round @param {number} rounds @param {number} n */
-  roundLine: (round, rounds, n) => `Round ${round} of ${rounds} · ${
-    round === 1 ? 'the order' : n > 2 ? 'passing on' : 'a receipt'}`,
+   * @param {number} round @param {number} rounds @param {number} n
+   * @param {number} narrated the round of the message in the sentence */
+  roundLine: (round, rounds, n, narrated) => `Round ${round} of ${rounds} · ${
+    narrated > round ? 'some generals are ahead'
+      : round === 1 ? 'the order' : n > 2 ? 'passing on' : 'a receipt'}`,
   /** @param {number} n @param {number} bad @param {number} messages */
   introduction: (n, bad, messages) =>
     `${plural(n, 'general')}, ${bad === 0 ? 'no traitor' : plural(bad, 'traitor')}, `
     + `${plural(messages, 'message')}. Watch whether the loyal generals decide the same.`,
   bigPlay: 'Play this run',
   computing: 'The run is being computed…',
-  progress: (/** @type {string | number} */ done, /** @type {string | number} */ all) =>
-    `${number(done)} of ${plural(all, 'message')} sent`,
+  progress: (/** @type {number} */ done, /** @type {number | null} */ all) =>
+    `${all === null ? '' : `${number(done)} of `}${plural(all ?? done, 'message')} sent`,
   stop: 'Stop',
   stoppedText: 'You stopped this run. You can run it again.',
   runAgain: 'Run again',

@@ -18,15 +18,15 @@ export const networkVerdicts = Object.freeze({
       `Decided ${number(part)} of ${number(whole)}`,
     heads: (/** @type {number} */ same, /** @type {number} */ peers) =>
       `Same chain: ${number(same)} of ${number(peers)}`,
-    once: (/** @type {number} */ twice) =>
-      (twice === 0 ? 'No double spend' : `Double spends: ${number(twice)}`),
+    doubleSpend: { held: 'No double spend', violated: 'Double spend' },
+    reversed: 'Final payment reversed',
     confirmed: (/** @type {number} */ part, /** @type {number} */ whole) =>
       `Final ${number(part)} of ${number(whole)}`,
   },
   validityHelp: {
     held: `${PEERS.payments} They did.`,
     violated: `${PEERS.payments} Here they decided another version.`,
-    undecided: `${PEERS.payments} This is judged at the end.`,
+    undecided: `${PEERS.payments} Some have not decided yet.`,
     vacuous: `${PEERS.payments} Here they did not agree.`,
   },
   verdictHelp: {
@@ -42,20 +42,19 @@ export const networkVerdicts = Object.freeze({
       held: `${PEERS.agreement} They did, for every payment.`,
       violated: `${PEERS.agreement} Here two of them decided different versions of a payment.`,
       undecided: `${PEERS.agreement} Some have not decided about every payment yet.`,
-      vacuous: 'There are no payments.',
     },
     finals: {
       held: 'Every payment is final in the same version for all honest peers. This is so.',
       violated: 'Every payment is final in the same version for all honest peers. Here two of them '
-        + 'differ, or a final payment was reversed.',
+        + 'differ.',
       undecided: 'Every payment is final in the same version for all honest peers. Some payments '
         + 'are not final yet.',
-      vacuous: 'There are no payments yet.',
     },
     coverage: 'How many of the payments the honest peers have received.',
     decided: 'How many payments all honest peers have decided about.',
     heads: 'How many honest peers have the same last block as most others.',
-    once: 'How many payments are in the chain in both versions.',
+    doubleSpend: 'No honest peer may have both versions of a payment in its chain.',
+    reversed: 'A payment that is final for an honest peer must stay in its chain.',
     confirmed: 'How many payments are final for all honest peers.',
   },
 });

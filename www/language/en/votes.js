@@ -25,6 +25,8 @@ const held = (counts) => several(counts) || 'no value';
 
 /** @param {number} since */
 const round = (since) => (since === 0 ? 'the start' : `round ${number(since)}`);
+/** @param {number} round @param {boolean} [withoutRounds] */
+const during = (round, withoutRounds) => (withoutRounds ? '' : ` in round ${round}`);
 
 /** @param {number} node @param {number | null} peer @param {NodeNames} nodes */
 const other = (node, peer, nodes) => (node === peer ? 'itself' : nodes.name(peer ?? 0));
@@ -69,13 +71,16 @@ const EVENTS = {
     nodes.name(node)} arrives at ${other(node, peer, nodes)}.`,
   silence: ({ node, peer }, nodes) =>
     `${nodes.name(node)} notices that no message came from ${nodes.name(peer ?? 0)}.`,
-  decide: ({ node, letter, round }, nodes) =>
-    `${nodes.name(node)} decides ${said(letter)} in round ${round}.`,
-  hold: ({ node, letter, round }, nodes) => (round === 0
+  decide: ({ node, letter, round, withoutRounds }, nodes) =>
+    `${nodes.name(node)} decides ${said(letter)}${
+      during(round, withoutRounds)}.`,
+  hold: ({ node, letter, round, withoutRounds }, nodes) => (round === 0
     ? `${nodes.name(node)} starts with value ${said(letter)}.`
-    : `${nodes.name(node)} changes to value ${said(letter)} in round ${round}.`),
-  toss: ({ node, letter, round }, nodes) =>
-    `${nodes.name(node)} tosses a coin in round ${round}. The result is ${said(letter)}.`,
+    : `${nodes.name(node)} changes to value ${said(letter)}${
+      during(round, withoutRounds)}.`),
+  toss: ({ node, letter, round, withoutRounds }, nodes) =>
+    `${nodes.name(node)} tosses a coin${
+      during(round, withoutRounds)}. The result is ${said(letter)}.`,
   unanimous: ({ letter, round }) =>
     `After round ${round} all honest peers hold value ${said(letter)}.`,
 };
@@ -115,6 +120,7 @@ export const votes = Object.freeze({
   introductionOfOrder: (/** @type {string} */ value) =>
     `Peer 0 is the commander and starts with ${value}. Watch whether the others agree.`,
   computing: 'The run is being computed…',
+  running: 'During the run',
   roundLine: (/** @type {number} */ round, /** @type {number} */ rounds,
     /** @type {number | null} */ phase) => `Round ${number(round)} of ${number(rounds)}${
     phase === null ? '' : phase === 1 ? ' · phase 1, values' : ' · phase 2, proposals'}`,
@@ -157,14 +163,15 @@ export const votes = Object.freeze({
 
   // How it ended.
   endNobody: 'No honest peer takes part.',
-  endAgreed: (/** @type {string | null} */ letter, /** @type {number} */ rounds) =>
-    `All honest peers agree on ${said(letter)} after ${plural(rounds, 'round')}.`,
+  endAgreed: (/** @type {string | null} */ letter, /** @type {number | null} */ rounds) =>
+    `All honest peers agree on ${said(letter)}${
+      rounds === null ? '' : ` after ${plural(rounds, 'round')}`}.`,
   endRight: ' This was the most common value at the start.',
   endWrong: ' This was not the most common value at the start.',
   endKept: ' All of them started with this value.',
   started: (/** @type {string} */ counts) => ` The honest peers started with ${counts}.`,
   senderStarted: (/** @type {string} */ value) => ` Peer 0 started with ${value}.`,
-  endEither: ' They started with different values.',
+  endEither: ' The peers started with different values.',
   endLost: (/** @type {number} */ rounds) =>
     ` In ${plural(rounds, 'later round')} some of them held another value.`,
   endSplit: (/** @type {string} */ counts) =>

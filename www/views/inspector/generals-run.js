@@ -8,7 +8,6 @@ import { mapLink } from '../../ui/map-link.js';
 import { generalsTable } from './generals-table.js';
 import { worstLie } from './worst-lie.js';
 import { valueNumber, valueWord } from '../../ui/value.js';
-import { loyalDeciders } from '../../explain/verdicts.js';
 import { hasPart } from '../../app/state.js';
 import { strings } from '../../language/strings.js';
 
@@ -48,10 +47,8 @@ function table(state, store, run) {
 /** @param {State} state @param {Run} run */
 function plan(state, run) {
   const { index, report } = run;
-  if (state.t >= state.ticks) return valueWord(valueNumber(report.plan), strings.planNone);
-  const decisions = new Set(loyalDeciders(run).map((node) => index.decision(state.t, node)));
-  const [only] = decisions;
-  return decisions.size === 1 && only !== null ? valueWord(only) : strings.planPending;
+  const isKnown = state.t >= state.ticks || index.verdict(state.t, 'agreement').status === 'held';
+  return isKnown ? valueWord(valueNumber(report.plan), strings.planNone) : strings.planPending;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands */

@@ -87,6 +87,7 @@ export function messageCard(state, store, run, id, commands) {
   const phase = (index.votes?.phases ?? 1) > 1 ? messages.phase[id] : null;
   const about = index.votes?.about(id) ?? null;
   const role = about !== null ? strings.votes.messageAbout(nodeNames.name(about))
+    : index.votes?.hasRounds === false ? ''
     : index.votes ? strings.votes.messageOf(messages.round[id], phase)
     : strings.messageRound(messages.round[id], header.rounds);
   return html`<article class="card" data-message=${id}>

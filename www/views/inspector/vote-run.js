@@ -51,7 +51,8 @@ function row(state, store, { trace, index }, node) {
         isClient ? words.role.client : faulty ? words.role.faulty : ''}</span></button></th>
     <td>${voteWord(letter(votes.heldAfter(0, node)))}</td>
     <td class=${faulty ? 'faint' : ''}>${voteWord(letter(votes.held(state.t, node)))}</td>
-    <td>${words.inRound(decided)}</td></tr>`;
+    <td>${votes.hasRounds || decided === null ? words.inRound(decided)
+      : voteWord(letter(index.decision(state.t, node)))}</td></tr>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run */
@@ -84,7 +85,8 @@ export function voteRunCard(state, store, run, commands) {
     <p class="role">${words.hintSelect}</p>
     ${over ? html`<p class="verdict" data-figure="verdict">${coloredText(voteEnding(run))}</p>`
       : null}
-    <dl class="facts">${fact(words.rounds, words.roundsOf(votes.roundAt(state.t), votes.rounds))}
+    <dl class="facts">${votes.hasRounds
+      ? fact(words.rounds, words.roundsOf(votes.roundAt(state.t), votes.rounds)) : null}
       ${over ? figures(run) : null}</dl>
     ${state.hideTraitors ? null : html`<h3 class="counts-head">${words.holdNow}</h3>
       ${countBars(holdings(run, state.t))}`}

@@ -38,7 +38,8 @@ function decision({ t }, { trace, index }, node) {
   if (trace.header.traits.observer) return words.observer;
   const value = valueName(trace.header, index.decision(t, node));
   return value === null ? html`<span class="quiet">${words.notYet}</span>`
-    : html`${voteWord(value)} <span class="quiet">${words.inRound(votes.decidedIn(node))}</span>`;
+    : html`${voteWord(value)} <span class="quiet">${
+      votes.hasRounds ? words.inRound(votes.decidedIn(node)) : null}</span>`;
 }
 
 /** Only for random agreement: its last proposal and coin toss. @param {State} state @param {Run}

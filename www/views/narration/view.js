@@ -17,7 +17,7 @@ import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
 import { playbackSpeedAt, playbackSectionAt } from '../../explain/playback-speed.js';
 import { roundAt, eventToNarrate } from '../../explain/general-narration.js';
-import { loyalDeciders } from '../../explain/verdicts.js';
+import { loyalDeciders } from '../../explain/reason.js';
 import { current } from '../../app/history.js';
 import { interventionName } from '../../ui/interventions/name.js';
 import { strings } from '../../language/strings.js';
@@ -39,17 +39,6 @@ import { STAND_MS } from '../../ui/speaker.js';
 
 /** @typedef {{ kicker: string, sentence: string }} Narration */
 
-/**
- * @param {(string | null)[]} decisions
- * @param {number[]} who
- * @returns {number | null | undefined} undefined if they differ
- */
-function sharedDecision(decisions, who) {
-  const values = new Set(who.map((node) => decisions[node]));
-  if (values.size !== 1) return undefined;
-  return valueNumber([...values][0]);
-}
-
 /** How many generals decided what, traitors included. @param {(string | null)[]} decisions */
 function hiddenEnding(decisions) {
   const count = (/** @type {string} */ letter) =>
@@ -64,20 +53,20 @@ export function ending(state, run) {
   if (state.hideTraitors) return hiddenEnding(report.decisions);
   if (loyal.length === 0) return strings.endNobody;
   if (report.verdict?.termination === 'capped') return strings.endCut;
-  const decision = sharedDecision(report.decisions, loyal);
+  const decision = report.verdict?.agreement === 'held' ? valueNumber(report.plan) : undefined;
   const { order: ordered, m = 0, recursive, flat: flatly } = report;
   const order = trace.header.bad.includes(COMMANDER) ? null : valueNumber(ordered);
   const flat = state.preview?.valid?.values.rule === 'flat';
   const rule = strings.withRule(flat ? 'recursive' : 'flat', m);
-  const other = sharedDecision((flat ? recursive : flatly)?.decisions ?? [], loyal);
+  const answer = flat ? recursive : flatly;
+  const other = answer?.agreement === 'held' ? valueNumber(answer.decisions[loyal[0]]) : undefined;
   // In a lesson, only the rule at hand counts.
   const otherwise = state.lesson || other === decision ? ''
     : other === undefined ? strings.endOtherSplit(rule)
       : strings.endOther(other, rule);
   const why = reasonText(run) || otherwise;
   if (decision === undefined) return strings.endSplit + why;
-  const obeyed = order === null || decision === order;
-  const tell = obeyed ? strings.endObey : strings.endDisobey;
+  const tell = report.verdict?.validity === 'violated' ? strings.endDisobey : strings.endObey;
   const alone = loyal.length > 1 ? null : nodeNamesOf(trace.header).name(loyal[0]);
   return tell(decision, order, alone) + why;
 }
@@ -129,7 +118,7 @@ export function narrationOf(state, run, known) {
     return { kicker: strings.phase.start, sentence };
   }
   return {
-    kicker: strings.roundLine(facts.path.length || roundAt(run, state.t), header.rounds, header.n),
+    kicker: strings.roundLine(roundAt(run, state.t), header.rounds, header.n, facts.path.length),
     sentence: strings.narration(facts, nodeNamesOf(run.trace.header)),
   };
 }
@@ -181,9 +170,9 @@ function duringPhase({ phase, preview }) {
 /** @param {State} state @param {Store} store @param {Commands} commands */
 function offer(state, store, commands) {
   if (state.phase === 'running') {
-    const { sent = 0, expected = 0 } = state.progress ?? {};
-    return html`<div class="working"><progress max="1" .value=${
-      sent / Math.max(expected, 1)}></progress>
+    const { sent = 0, expected = null } = state.progress ?? {};
+    return html`<div class="working">${expected
+      ? html`<progress max="1" .value=${sent / expected}></progress>` : html`<progress></progress>`}
       <span>${strings.progress(sent, expected)}</span>
       <button @click=${commands.stopRun}>${strings.stop}</button></div>`;
   }

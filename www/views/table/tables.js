@@ -2,7 +2,7 @@
 // item, and all items.
 
 import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
-import { itemVerdicts } from '../../explain/item-verdicts.js';
+import { itemResults } from '../../explain/item-results.js';
 import { settlementOf } from '../../explain/settlement.js';
 import { storesShown } from './two-stores.js';
 import { storeOf } from './stores.js';
@@ -62,7 +62,7 @@ function stores(state, run) {
 function settled({ t, names }, run) {
   return [['item', 'before_a', 'before_b', 'before_tampered', 'before_none', 'after_a', 'after_b',
     'after_tampered', 'after_none', 'state', 'version', 'record'],
-  ...itemVerdicts(run, t).map(({ item, before, after, state, value }) => [itemName(names, item),
+  ...itemResults(run, t).map(({ item, before, after, state, value }) => [itemName(names, item),
     before.a, before.b, before.tampered, before.none, after.a, after.b, after.tampered, after.none,
     state, letter(value), letter(item.record)])];
 }

@@ -4,16 +4,16 @@
 import { html } from 'lit';
 import { itemName, versionLetter } from '../../ui/item-names.js';
 import { coloredText } from '../../ui/colored-text.js';
-import { itemVerdicts } from '../../explain/item-verdicts.js';
+import { itemResults } from '../../explain/item-results.js';
 import { strings } from '../../language/strings.js';
 
 /** @import { State } from '../../app/state.js' */
 /** @import { Run } from '../../app/store.js' */
-/** @import { ItemVerdict } from '../../explain/item-verdicts.js' */
+/** @import { ItemResult } from '../../explain/item-results.js' */
 
 const words = strings.table;
 
-/** @param {ItemVerdict} verdict @param {boolean} over whether the run is @returns {string} */
+/** @param {ItemResult} verdict @param {boolean} over whether the run is @returns {string} */
 export function verdictSentence({ item, state, value, held, after }, over) {
   const loyal = after.a + after.b + after.tampered + after.none;
   if (state === 'split') return words.split(words.several(after));
@@ -24,7 +24,7 @@ export function verdictSentence({ item, state, value, held, after }, over) {
 
 /** @param {State} state @param {Run} run */
 export function verdicts({ t, names, selection }, run) {
-  const found = itemVerdicts(run, t);
+  const found = itemResults(run, t);
   if (found.length === 0) return null;
   const over = t >= run.trace.header.ticks;
   const agreed = found.filter(({ state }) => state === 'agreed');

@@ -36,18 +36,8 @@ const share = (state, t) => (state.ticks > 0 ? Math.min(t / state.ticks, 1) : 0)
 /** @param {State} state @param {number} t */
 const percent = (state, t) => `${(100 * share(state, t)).toFixed(3)}%`;
 
-/** @param {Run} run @returns the start of each round, and its band */
-function stretches({ index }) {
-  const bands = index.roundBands();
-  return bands.map((band, place) => {
-    const before = bands[place - 1];
-    const after = before && before.to < band.to ? Math.max(before.to, band.from) : band.from;
-    return { ...band, begins: after };
-  });
-}
-
 /** Merges rounds until their bands are wide enough to see.
- * @param {ReturnType<typeof stretches>} bands */
+ * @param {import('../../trace/timeline.js').Band[]} bands */
 function thinned(bands) {
   const every = Math.ceil(bands.length / ROUNDS_MAX);
   if (every === 1) return bands;
@@ -74,18 +64,18 @@ function downShapes(state, net) {
 function bandShapes(state, run) {
   const { network } = run.index;
   if (network) return [phaseShapes(state, run), downShapes(state, network)];
-  const bands = thinned(stretches(run));
+  const bands = thinned(run.index.roundBands());
   const lane = LANES.height / Math.max(run.index.votes ? 2 : bands.length, 1);
   const width = (/** @type {number} */ from, /** @type {number} */ to) =>
     `${Math.max(100 * share(state, to - from), 0.2).toFixed(3)}%`;
-  return bands.map(({ from, to, begins }, place) => svg`
+  return bands.map(({ from, to, earliest }, place) => svg`
     <rect class="band ${from <= state.t && state.t < to ? 'band-now' : ''}" rx="1"
-      x=${percent(state, from)} width=${width(from, to)}
+      x=${percent(state, earliest)} width=${width(earliest, to)}
       y=${LANES.top + lane * (run.index.votes ? place % 2 : place)}
       height=${Math.max(lane - 0.7, 1)} />
     ${place > 0 && bands.length <= EDGES_MAX ? svg`<line class="band-edge"
-      x1=${percent(state, begins)}
-      x2=${percent(state, begins)} y1="1" y2="29" />` : null}`);
+      x1=${percent(state, from)}
+      x2=${percent(state, from)} y1="1" y2="29" />` : null}`);
 }
 
 /** Draws the phases of a network. @param {State} state @param {Run} run */
@@ -127,9 +117,9 @@ function phaseNames({ trace: { header }, index }) {
 function labelsOf(state, run) {
   const nameRound = run.index.network ? phaseNames(run)
     : run.index.votes ? strings.votes.round : strings.round;
-  const rounds = thinned(stretches(run)).map(({ round, begins, to }) => {
-    const rank = ROUND_RANK * (1 - share(state, to - begins));
-    return { text: nameRound(round), t: begins, rank, kind: 'round' };
+  const rounds = thinned(run.index.roundBands()).map(({ round, from, to }) => {
+    const rank = ROUND_RANK * (1 - share(state, to - from));
+    return { text: nameRound(round), t: from, rank, kind: 'round' };
   });
   const named = marks(state, run).map(({ kind, t }) =>
     ({ text: strings.mark[kind], t, rank: RANK[kind], kind }));

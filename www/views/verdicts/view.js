@@ -7,9 +7,12 @@ import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
 import { failureText } from '../../ui/program-failure.js';
 import { startSentence } from '../../ui/vote-sentences.js';
-import { networkVerdictsAt, seenAt } from '../../explain/network-verdicts.js';
+import { nodeNamesOf } from '../../ui/node-names.js';
+import {
+  confirmedAt, countItems, headsAt, heldAt, madeBy, settling,
+} from '../../explain/network-counts.js';
 import { strings } from '../../language/strings.js';
-import { verdictsAt } from '../../explain/verdicts.js';
+import { UNDECIDED } from '../../trace/verdicts.js';
 
 /** @import { Store, Run } from '../../app/store.js' */
 /** @import { State } from '../../app/state.js' */
@@ -17,6 +20,9 @@ import { verdictsAt } from '../../explain/verdicts.js';
 
 /** How long the confirmation of a copy is shown. */
 const COPIED_MS = 2500;
+
+/** How many of the nodes that show a failure are named. */
+const NAMED_MAX = 3;
 
 const TONE = /** @type {const} */ ({
   held: 'held', reached: 'held', violated: 'violated', capped: 'violated',
@@ -38,6 +44,22 @@ function hiddenVerdict(name) {
   return verdictItem(name, 'undecided', undecided, strings.verdictHidden);
 }
 
+/**
+ * The verdict of the core on a property.
+ * @param {Run | null} run @param {number} t @param {string} property
+ * @param {string | Record<string, string>} text one, or one for each status
+ * @param {string | Record<string, string>} help the same
+ * @param {{ name?: string, more?: string }} [options] another name in the row, and more help
+ */
+function propertyItem(run, t, property, text, help, { name = property, more = '' } = {}) {
+  const { status, nodes } = run?.index.verdict(t, property) ?? UNDECIDED;
+  const pick = (/** @type {typeof text} */ texts) =>
+    (typeof texts === 'string' ? texts : texts[status]);
+  const see = run && nodes.length > 0
+    ? strings.seeNodes(nodes.slice(0, NAMED_MAX).map(nodeNamesOf(run.trace.header).name)) : '';
+  return verdictItem(name, status, pick(text), pick(help) + more + see);
+}
+
 /** @param {State} state @param {Run | null} run */
 export function verdicts(state, run) {
   const valid = state.preview?.valid;
@@ -45,13 +67,15 @@ export function verdicts(state, run) {
     return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
       verdictItem('error', 'violated', strings.program.noVerdict, failureText(run))}</ul>`;
   }
-  if (valid?.traits.payments) return networkVerdicts(state, run);
+  if (valid?.traits.payments) {
+    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
+      run?.index.network ? networkVerdicts(state, run) : null}</ul>`;
+  }
   if (state.hideTraitors) {
     return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
       ['agreement', 'validity', 'termination'].map(hiddenVerdict)}</ul>`;
   }
-  const { agreement, validity, termination } = /** @type {any} */ (run ? verdictsAt(run, state.t)
-    : { agreement: 'undecided', validity: 'undecided', termination: 'undecided' });
+  const { t } = state;
   const peers = valid?.traits.votes ?? false;
   const texts = /** @type {any} */ (strings);
   const { votes } = texts;
@@ -60,35 +84,50 @@ export function verdicts(state, run) {
     : help.validity;
   const exception = valid?.traits.observer ? votes.byObserver
     : peers && valid?.traits.valid === 'order' ? votes.butCommander : '';
-  const start = run && peers && validity === 'violated' ? plainText(startSentence(run)) : '';
+  const start = peers && run?.index.verdict(t, 'validity').status === 'violated'
+    ? plainText(startSentence(run)) : '';
+  const { validity, termination } = peers ? votes : texts;
   return html`<ul class="verdicts" aria-label=${strings.verdicts}>
-    ${verdictItem('agreement', agreement, texts.agreement[agreement], help.agreement[agreement])}
-    ${verdictItem('validity', validity, (peers ? votes : texts).validity[validity],
-      validityHelp[validity] + start)}
-    ${verdictItem('termination', termination, (peers ? votes : texts).termination[termination],
-      help.termination[termination] + exception)}
+    ${propertyItem(run, t, 'agreement', texts.agreement, help.agreement)}
+    ${propertyItem(run, t, 'validity', validity, validityHelp, { more: start })}
+    ${propertyItem(run, t, 'termination', termination, help.termination, { more: exception })}
   </ul>`;
 }
 
-/** The verdicts of a network that passes payments on.
- * @param {State} state @param {Run | null} run */
+/** The verdicts of a network that passes payments on. @param {State} state @param {Run} run */
 function networkVerdicts({ t, hideTraitors }, run) {
-  const verdictsOf = hideTraitors ? seenAt : networkVerdictsAt;
-  const { verdict, verdictHelp } = strings.network;
-  return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
-    (run?.index.network ? verdictsOf(run, t) : []).map(
-      ({ name, what, tone, part, whole }) => {
-      if (hideTraitors && ['agreement', 'validity'].includes(name)) return hiddenVerdict(name);
-      if (what === 'validity') {
-        const help = strings.network.validityHelp[tone];
-        return verdictItem(name, tone, verdict.validity[tone], help);
-      }
-      if (what === 'agreement' || what === 'decisions' || what === 'finals') {
-        return verdictItem(name, tone, verdict.agreement[tone], verdictHelp[what][tone]);
-      }
-      return verdictItem(name, tone, verdict[what](part, whole),
-        hideTraitors ? '' : verdictHelp[what]);
-    })}</ul>`;
+  const { verdict: text, verdictHelp: help, validityHelp } = strings.network;
+  const status = (/** @type {string} */ property) => run.index.verdict(t, property).status;
+  /** @param {string} property @param {Record<string, string>} helps */
+  const agreement = (property, helps) => (hideTraitors ? hiddenVerdict('agreement')
+    : propertyItem(run, t, property, text.agreement, helps, { name: 'agreement' }));
+  /** A count that is not complete is no failure: the run may end at any time.
+   * @param {'heads' | 'confirmed' | 'coverage'} name @param {string} property
+   * @param {number} part @param {number} whole */
+  const count = (name, property, part, whole) => verdictItem(name,
+    TONE[status(property)] === 'held' ? 'held' : 'undecided', text[name](part, whole),
+    hideTraitors ? '' : help[name]);
+  const made = madeBy(run, t).length;
+  if (run.index.network?.blocksOnly || (run.index.chain && settling(run, t))) {
+    const { same, peers } = headsAt(run, t);
+    const heads = count('heads', 'same_chain', same, peers);
+    if (run.trace.items.length === 0) return [heads];
+    return [agreement('agreement', help.finals), heads,
+      status('no_double_spend') === 'undecided' ? null
+        : propertyItem(run, t, 'no_double_spend', text.doubleSpend, help.doubleSpend),
+      status('finality') === 'violated'
+        ? propertyItem(run, t, 'finality', text.reversed, help.reversed) : null,
+      count('confirmed', 'termination', confirmedAt(run, t), made)];
+  }
+  if (settling(run, t) && made > 0) {
+    if (hideTraitors) return ['agreement', 'validity', 'termination'].map(hiddenVerdict);
+    const decided = text.decided(countItems(run, t, 'termination', 'reached'), made);
+    return [agreement('agreement', help.decisions),
+      propertyItem(run, t, 'validity', text.validity, validityHelp),
+      propertyItem(run, t, 'termination', decided, help.decided)];
+  }
+  const { cells, all } = heldAt(run, t);
+  return [agreement('convergence', help.agreement), count('coverage', 'delivery', cells, all)];
 }
 
 /** The condition of the theorem, or the number of loyal peers.

@@ -1,9 +1,11 @@
 //! A run of any protocol, for the code that advances it.
 
 use super::ProtocolReport;
+use crate::analysis::monitor;
 use crate::scenario::Scenario;
 use crate::simulation::engine::{Engine, Nodes};
 use crate::simulation::node::Node;
+use crate::trace::VerdictLog;
 use std::fmt;
 
 /// A run in progress.
@@ -14,6 +16,10 @@ pub(crate) trait ProtocolRun {
     fn advance(&mut self, budget: u32) -> bool;
     /// The report on the run. The faulty of `scenario` are those of the whole run.
     fn report(&self, scenario: &Scenario) -> ProtocolReport;
+    /// The verdicts along the run, with the same `scenario`.
+    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
+        monitor::verdicts(scenario, self.engine().trace())
+    }
 }
 
 /// Most protocols need one engine and nothing else.

@@ -13,6 +13,7 @@ mod cost;
 mod links;
 mod measures;
 mod message;
+mod monitor;
 mod params;
 mod peer;
 mod report;

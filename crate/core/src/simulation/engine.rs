@@ -300,6 +300,7 @@ impl Engine {
         instance.ended += 1;
         let round = instance.ended;
         self.enter(it);
+        self.world.trace.announce_round_end(self.world.now);
         for node in 0..self.instances[it].size {
             self.run_node(it, node, NONE, Input::RoundEnded(round));
         }

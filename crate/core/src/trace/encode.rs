@@ -8,7 +8,7 @@
 mod data;
 mod network;
 
-use super::{NONE, OUTCOME_NAMES, ROW_KIND_NAMES, RowKind, Trace};
+use super::{NONE, OUTCOME_NAMES, ROW_KIND_NAMES, RoundSpan, RowKind, Trace, VerdictEvent};
 use crate::protocol::RunTraits;
 use crate::scenario::{Graph, Scenario};
 use crate::simulation::network::topology::neighbours;
@@ -62,6 +62,10 @@ pub struct Header {
     pub ticks: Tick,
     /// How many rounds of messages.
     pub rounds: u32,
+    /// The period of each round; empty if the run has no rounds.
+    pub round_spans: Vec<RoundSpan>,
+    /// Each change of a verdict, by time; empty if a program failed.
+    pub verdicts: Vec<VerdictEvent>,
     /// The names of the values, by number.
     pub values: &'static [&'static str],
     /// The names of the kinds of row, by number.
@@ -144,7 +148,13 @@ pub struct Column {
 ///
 /// # Panics
 /// Never: a header is plain data.
-pub fn encode(scenario: &Scenario, trace: &Trace, out: &mut impl Sink) {
+pub fn encode(
+    scenario: &Scenario,
+    trace: &Trace,
+    round_spans: Vec<RoundSpan>,
+    verdicts: Vec<VerdictEvent>,
+    out: &mut impl Sink,
+) {
     let silent_rows: Vec<u32> = trace.silences().iter().map(|(row, _)| *row).collect();
     let (silent_paths, hops) = hops(trace);
     let wide = trace.ticks() >= Tick::from(NONE);
@@ -184,11 +194,17 @@ pub fn encode(scenario: &Scenario, trace: &Trace, out: &mut impl Sink) {
         columns.push(("signatures", "node", Data::Nodes(signers)));
     }
     let (tables, size) = layout(&columns);
-    let header = serde_json::to_vec(&header(scenario, trace, tables));
+    let header = serde_json::to_vec(&header(scenario, trace, round_spans, verdicts, tables));
     join(&header.expect("a header is plain data"), &columns, size, out);
 }
 
-fn header(scenario: &Scenario, trace: &Trace, tables: BTreeMap<&'static str, Table>) -> Header {
+fn header(
+    scenario: &Scenario,
+    trace: &Trace,
+    round_spans: Vec<RoundSpan>,
+    verdicts: Vec<VerdictEvent>,
+    tables: BTreeMap<&'static str, Table>,
+) -> Header {
     let command = scenario.protocol.command(scenario);
     Header {
         version: VERSION,
@@ -207,6 +223,8 @@ fn header(scenario: &Scenario, trace: &Trace, tables: BTreeMap<&'static str, Tab
         edges: edges(scenario),
         ticks: trace.ticks(),
         rounds: trace.tally().rounds.into(),
+        round_spans,
+        verdicts,
         values: &scenario.alphabet().names()[..usize::from(scenario.values)],
         kinds: &ROW_KIND_NAMES,
         outcomes: &OUTCOME_NAMES,

@@ -103,8 +103,7 @@ export function drawSayings(pen, scene, plan, ids) {
 export function drawSilence(pen, scene, plan) {
   if (scene.hideTraitors) return;
   if (!scene.votes) return;
-  const { rounds, bands } = scene.votes;
-  const span = Math.max(1, Math.round((bands[0]?.to ?? scene.trace.header.ticks / rounds) / 4));
+  const span = Math.max(1, Math.round(scene.votes.endOf(1) / 4));
   const ids = scene.index.withheld(scene.t, span).slice(-GHOSTS_MAX);
   for (const id of ids) along(pen, roadOf(scene, plan, id));
   if (ids.length > 0) pen.paint('silence');

@@ -10,7 +10,7 @@ use crate::analysis::report::{InstanceReport, Verdict, names};
 use crate::protocol::{Decision, ProtocolReport, ProtocolRun};
 use crate::protocols::lottery::Miner;
 use crate::scenario::Scenario;
-use crate::simulation::ledger::{ItemId, creator, sequence_of};
+use crate::simulation::ledger::{BlockId, ItemId, creator, sequence_of};
 use crate::terms::{NodeId, Round, Value};
 
 /// The report on a finished run.
@@ -32,16 +32,16 @@ pub(super) fn report(scenario: &Scenario, run: &NetworkRun) -> ProtocolReport {
 }
 
 /// A payment with the versions that the peers held and decided on.
-struct DecidedPayment {
-    id: ItemId,
-    held: Vec<Option<Value>>,
-    decided: Vec<Decision>,
+pub(super) struct DecidedPayment {
+    pub(super) id: ItemId,
+    pub(super) held: Vec<Option<Value>>,
+    pub(super) decided: Vec<Decision>,
     messages: u32,
 }
 
 /// The decisions about all contested payments; without a vote, those about all payments. Then a
 /// peer decides on the version that it holds, or with a lottery on the one in its chain.
-fn decided_payments(scenario: &Scenario, run: &NetworkRun) -> Vec<DecidedPayment> {
+pub(super) fn decided_payments(scenario: &Scenario, run: &NetworkRun) -> Vec<DecidedPayment> {
     if let Some(left) = run.left() {
         let payment = left.contested.iter().enumerate().map(|(place, payment)| DecidedPayment {
             id: payment.id,
@@ -90,7 +90,7 @@ fn instance(scenario: &Scenario, payment: &DecidedPayment) -> InstanceReport {
         payment: payment.id,
         inputs: names(scenario, &payment.held),
         decisions: names(scenario, &decisions),
-        verdict: Some(judge(scenario, payment, &decisions)),
+        verdict: Some(judge(scenario, &payment.held, &decisions)),
         rounds,
         messages: payment.messages,
     }
@@ -103,7 +103,11 @@ fn name(scenario: &Scenario, node: NodeId) -> String {
 }
 
 /// Whether the loyal agree on a version that one of them held.
-fn judge(scenario: &Scenario, payment: &DecidedPayment, decisions: &[Option<Value>]) -> Verdict {
+pub(super) fn judge(
+    scenario: &Scenario,
+    held: &[Option<Value>],
+    decisions: &[Option<Value>],
+) -> Verdict {
     let loyal = || (0..scenario.n).filter(|&id| scenario.loyal(id)).map(|id| id as usize);
     let first = loyal().find_map(|id| decisions[id]);
     let differs = |id: usize| decisions[id].is_some() && decisions[id] != first;
@@ -113,7 +117,7 @@ fn judge(scenario: &Scenario, payment: &DecidedPayment, decisions: &[Option<Valu
         (false, true) => Agreement::Undecided,
         (false, false) => Agreement::Held,
     };
-    let held = |value: Value| loyal().any(|id| payment.held[id] == Some(value));
+    let held = |value: Value| loyal().any(|id| held[id] == Some(value));
     let valid = |value: Value| value.0 < scenario.values && held(value);
     let validity = match (agreement, first) {
         (Agreement::Held, Some(value)) if valid(value) => Validity::Held,
@@ -143,7 +147,12 @@ fn verdict(scenario: &Scenario, run: &NetworkRun, instances: &[InstanceReport]) 
     if instances.is_empty() && run.engine().trace().items().is_empty() {
         return verdict_on_chains(scenario, run);
     }
-    let all = || instances.iter().filter_map(|instance| instance.verdict);
+    combine(&instances.iter().filter_map(|instance| instance.verdict).collect::<Vec<_>>())
+}
+
+/// The worst of some verdicts.
+pub(super) fn combine(verdicts: &[Verdict]) -> Verdict {
+    let all = || verdicts.iter();
     let agreement = if all().any(|one| one.agreement == Agreement::Violated) {
         Agreement::Violated
     } else if all().any(|one| one.agreement == Agreement::Undecided) {
@@ -164,12 +173,20 @@ fn verdict(scenario: &Scenario, run: &NetworkRun, instances: &[InstanceReport]) 
 }
 
 fn verdict_on_chains(scenario: &Scenario, run: &NetworkRun) -> Verdict {
-    let confirm = run.lottery().map_or(1, |lottery| lottery.confirm);
     let peers = run.peers().iter().zip(0..).filter(|&(_, id)| scenario.loyal(id));
     let chains: Vec<_> = peers.filter_map(|(peer, _)| peer.miner()).map(Miner::chain).collect();
-    let lowest = chains.iter().map(|chain| chain.height()).min().unwrap_or(0);
-    let final_height = (lowest + 1).saturating_sub(confirm);
-    let mut at = chains.iter().map(|chain| chain.at(final_height));
+    let height = final_height(run, chains.iter().map(|chain| chain.height()));
+    judge_final_blocks(chains.iter().map(|chain| chain.at(height)))
+}
+
+/// The greatest height that is final in all chains of these heights.
+pub(super) fn final_height(run: &NetworkRun, heights: impl IntoIterator<Item = u32>) -> u32 {
+    let confirm = run.lottery().map_or(1, |lottery| lottery.confirm);
+    (heights.into_iter().min().unwrap_or(0) + 1).saturating_sub(confirm)
+}
+
+/// Whether all chains have the same block at that height.
+pub(super) fn judge_final_blocks(mut at: impl Iterator<Item = Option<BlockId>>) -> Verdict {
     let first = at.next().flatten();
     let agreement = if first.is_none() {
         Agreement::Undecided

@@ -6,7 +6,7 @@
 use super::config::{GossipConfig, Then};
 use super::contested::contested;
 use super::peer::{Peer, peers};
-use super::report;
+use super::{monitor, report};
 use crate::analysis::report::Output;
 use crate::protocol::{
     ContestedPayment, ContestedPayments, Decision, PaymentVotes, ProtocolReport, ProtocolRun,
@@ -16,7 +16,7 @@ use crate::scenario::{AdversaryConfig, Scenario, Script};
 use crate::simulation::engine::{Engine, Instance, Nodes, World};
 use crate::simulation::ledger::ItemId;
 use crate::terms::Round;
-use crate::trace::{NONE, Record, RowKind};
+use crate::trace::{NONE, Record, RowKind, VerdictLog};
 
 /// A run of gossip, and of what follows it.
 pub(crate) struct NetworkRun {
@@ -205,6 +205,13 @@ impl ProtocolRun for NetworkRun {
         }
         let then = self.scenario.config::<GossipConfig>().then.clone();
         then.is_none_or(|then| self.follow(&then))
+    }
+
+    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
+        if self.output().is_some_and(|output| output.fault.is_some()) {
+            return VerdictLog::default();
+        }
+        monitor::verdicts(scenario, self)
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {

@@ -4,13 +4,14 @@ use super::node::{ProgramNode, nodes};
 use super::params::{End, KEY, ProgramConfig};
 use super::ring;
 use super::watch::Recorder;
+use crate::analysis::monitor;
 use crate::analysis::report::{Output, Printed, RunFault};
 use crate::protocol::{ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun};
 use crate::protocols::neighbours::slot;
 use crate::scenario::{InputError, Scenario};
 use crate::simulation::engine::{Engine, Instance, Nodes, Observer, World};
 use crate::terms::{NO_PROPOSAL, NodeId, Tick};
-use crate::trace::Record;
+use crate::trace::{Record, VerdictLog};
 use bivouac_program::{Budget, Fault, Problem};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -118,6 +119,13 @@ impl ProtocolRun for ProgramRun {
     fn advance(&mut self, budget: u32) -> bool {
         let engine: &mut Engine = &mut *self.engine;
         engine.advance(budget)
+    }
+
+    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
+        if output(self.engine()).fault.is_some() {
+            return VerdictLog::default();
+        }
+        monitor::verdicts(scenario, self.engine().trace())
     }
 
     fn report(&self, scenario: &Scenario) -> ProtocolReport {

@@ -1,0 +1,54 @@
+// Counts in a network at t: how far the items have spread, how many peers have the most common
+// chain, how many items are final, and how many have a certain verdict of the core.
+
+/** @import { Network } from '../trace/network.js' */
+/** @import { Run } from '../app/store.js' */
+/** @import { Item } from '../trace/items.js' */
+/** @import { Status } from '../pkg/types.js' */
+
+/** @param {Run} run @returns {Network} */
+const netOf = ({ index }) => /** @type {Network} */ (index.network);
+
+/** @param {Run} run @param {number} t @returns {Item[]} the items made up to t */
+export function madeBy({ index }, t) {
+  const { items } = index;
+  return items ? items.list.slice(0, items.madeBy(t)) : [];
+}
+
+/** @param {Run} run @param {number} t @returns {boolean} whether the second phase has begun */
+export function settling({ trace }, t) {
+  const phase = trace.header.network?.phase ?? null;
+  return phase !== null && t >= phase;
+}
+
+/** How many items the honest peers hold together, and how many they could hold.
+ * @param {Run} run @param {number} t */
+export function heldAt(run, t) {
+  const { loyal, holds } = netOf(run);
+  const cells = loyal.reduce((sum, node) => sum + holds(t, node).count, 0);
+  return { cells, all: madeBy(run, t).length * loyal.length };
+}
+
+/** How many items have this verdict on a property.
+ * @param {Run} run @param {number} t @param {string} property @param {Status} status */
+export const countItems = (run, t, property, status) =>
+  madeBy(run, t).filter(({ id }) => run.index.verdict(t, property, id).status === status).length;
+
+/**
+ * The state of the honest peers' chains.
+ * @param {Run} run
+ * @param {number} t
+ * @returns {{ same: number, peers: number, height: number }}
+ */
+export function headsAt(run, t) {
+  const { chain } = run.index;
+  const { loyal } = netOf(run);
+  if (!chain) return { same: loyal.length, peers: loyal.length, height: 0 };
+  const best = chain.best(t);
+  return { same: loyal.filter((node) => chain.head(t, node) === best).length,
+    peers: loyal.length, height: chain.heightOf(best) };
+}
+
+/** How many items every honest peer has confirmed. @param {Run} run @param {number} t */
+export const confirmedAt = (run, t) => madeBy(run, t).filter(({ place }) =>
+  netOf(run).loyal.every((node) => run.index.items?.settled(t, node, place))).length;
