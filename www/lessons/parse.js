@@ -156,7 +156,7 @@ function addToStep(step, node, note) {
   } else if (node.name === 'notes' && node.type === 'containerDirective') {
     step.notes.push(...node.children);
   } else {
-    note(node, words.unknown(node.name));
+    note(node, words.unknown((node.type === 'containerDirective' ? ':::' : '::') + node.name));
   }
 }
 

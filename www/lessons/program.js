@@ -10,6 +10,8 @@ import { aroundGap, MISSING_LINE, programIn } from './settings.js';
 /** @import { LessonState } from './state.js' */
 
 const words = strings.lessons;
+/** A longer program is folded, so that the task stays in sight. */
+const LINES_SHOWN = 25;
 
 /** @param {string} text */
 const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing);
@@ -19,7 +21,9 @@ export function programPart({ scenario, goal }, { name, step, tasks, settings },
   const program = programIn(scenario);
   if (!program) return nothing;
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
-    return html`<div class="lesson-program">${code(program)}</div>`;
+    const listing = html`<div class="lesson-program">${code(program)}</div>`;
+    return program.split('\n').length <= LINES_SHOWN ? listing
+      : html`<details><summary>${words.program}</summary>${listing}</details>`;
   }
   const [before, indent, after] = aroundGap(program);
   const task = tasks.find((one) => one.step === step)?.id ?? '';

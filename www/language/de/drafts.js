@@ -9,7 +9,9 @@ export const drafts = {
   saveFile: 'Als Datei speichern', remove: 'Löschen', undo: 'Rückgängig',
   removed: (/** @type {string} */ title) => `„${title}“ ist gelöscht.`,
   newLesson: 'Neue Lektion',
-  restored: 'Das ist dein Entwurf. Er wurde noch nicht ausgeführt.',
+  restored: 'Das ist dein Entwurf. Er wurde noch nicht ausgeführt. Der Lauf und seine Ergebnisse '
+    + 'gehören zum Programm vor deinen Änderungen.',
+  notShared: 'Deine letzten Änderungen am Programm sind nicht im Link. Führe es zuerst aus.',
   showOriginal: 'Das Programm dieses Laufs zeigen',
   unsaved: 'Deine Arbeit ist nicht gespeichert, weil der Speicher dieses Browsers gesperrt oder '
     + 'voll ist. Speichere sie als Datei:',

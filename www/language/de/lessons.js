@@ -20,6 +20,7 @@ export const lessons = Object.freeze({
   traitors: (/** @type {string} */ names) => `Verräter in diesem Lauf: ${names}.`,
   faulty: (/** @type {string} */ names) => `Fehlerhaft in diesem Lauf: ${names}.`,
   notYet: 'Noch nicht. Sieh dir an, was schiefgeht.',
+  program: 'Das Programm',
   missingLine: 'Die fehlende Zeile', tryLine: 'Diese Zeile versuchen',
   again: 'Noch einmal ansehen',
   back: 'Zurück', next: 'Weiter', skip: 'Überspringen', nextLesson: 'Nächste Lektion',

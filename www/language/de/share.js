@@ -9,13 +9,13 @@ export const shareDialog = {
   copy: 'Kopieren',
   /** @param {number} count */
   long: (count) => `Dieser Link hat ${number(count)} Zeichen. Manche Mail- und Chatprogramme `
-    + 'schneiden solche Links ab. Dort ist eine Datei sicherer.',
+    + 'schneiden solche Links ab.',
   code: 'Der Link als QR-Code',
   noCode: 'Dieser Link ist zu lang für einen QR-Code. Verwende den Link oder die Datei.',
   hideCode: 'QR-Code verbergen',
   showCode: 'QR-Code zeigen',
   file: 'Als Datei speichern',
-  fileNote: 'Ziehe die Datei auf die Seite, um sie wieder zu öffnen.',
+  fileNote: 'Eine Datei wird nie abgeschnitten. Ziehe sie auf die Seite, um sie zu öffnen.',
   left: 'Der Link enthält nicht, was du ausgewählt hast, den Zoom, das Tempo und die Ergebnisse '
     + 'vieler Läufe.',
   withView: 'Mit diesen Ansichten öffnen',

@@ -214,8 +214,8 @@ Antworten.
     noRun: 'Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie: '
       + '::run{scenario="v=1&alg=om&n=4&t=1"}',
     unknown: (/** @type {string} */ name) =>
-      `Es gibt keinen Teil namens „${name}“. Es gibt run, question, goal, lies, `
-        + 'accuse, notes und homework.',
+      `Es gibt keinen Teil namens „${name}“. Es gibt ::run, :::question, :::goal, :::lies, `
+        + ':::accuse, :::notes und ::homework.',
     both: 'Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen Schritt.',
     /** @param {string} part @param {string} name */
     attribute: (part, name) => `Zu ${part} gehört ${name}="…".`,

@@ -9,7 +9,9 @@ export const drafts = {
   saveFile: 'Save as a file', remove: 'Delete', undo: 'Undo',
   removed: (/** @type {string} */ title) => `“${title}” is deleted.`,
   newLesson: 'New lesson',
-  restored: 'This is your draft. It has not run yet.',
+  restored: 'This is your draft. It has not run yet. The run and its results belong to the '
+    + 'program before your changes.',
+  notShared: 'Your last changes to the program are not in the link. Run the program first.',
   showOriginal: 'Show the program of this run',
   unsaved: 'Your work is not saved, because the storage of this browser is blocked or full. '
     + 'Save it as a file:',

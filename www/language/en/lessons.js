@@ -20,6 +20,7 @@ export const lessons = Object.freeze({
   traitors: (/** @type {string} */ names) => `Traitors in this run: ${names}.`,
   faulty: (/** @type {string} */ names) => `Faulty in this run: ${names}.`,
   notYet: 'Not yet. Watch what goes wrong.',
+  program: 'The program',
   missingLine: 'The missing line', tryLine: 'Try this line',
   again: 'Watch again',
   back: 'Back', next: 'Next', skip: 'Skip', nextLesson: 'Next lesson',

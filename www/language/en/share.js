@@ -9,13 +9,13 @@ export const shareDialog = {
   copy: 'Copy',
   /** @param {number} count */
   long: (count) => `This link has ${number(count)} characters. Some mail and chat programs cut `
-    + 'such links. A file is safer there.',
+    + 'such links.',
   code: 'The link as a QR code',
   noCode: 'This link is too long for a QR code. Use the link or the file.',
   hideCode: 'Hide the QR code',
   showCode: 'Show a QR code',
   file: 'Save as a file',
-  fileNote: 'Drop the file onto the page to open it again.',
+  fileNote: 'A file is never cut. Drop it onto the page to open it again.',
   left: 'The link does not contain what you selected, the zoom, the speed, and the results of many '
     + 'runs.',
   withView: 'Open it with these views',

@@ -198,8 +198,8 @@ A traitor who happens to tell the truth looks like a loyal general. Then several
     manySteps: (/** @type {number} */ most) => `A lesson may have at most ${most} steps.`,
     noRun: 'This step has no run. Write a line such as: ::run{scenario="v=1&alg=om&n=4&t=1"}',
     unknown: (/** @type {string} */ name) =>
-      `There is no part called "${name}". There are run, question, goal, lies, `
-        + 'accuse, notes and homework.',
+      `There is no part called "${name}". There are ::run, :::question, :::goal, :::lies, `
+        + ':::accuse, :::notes and ::homework.',
     both: 'This step has a task already. Begin a new step for the next one.',
     /** @param {string} part @param {string} name */
     attribute: (part, name) => `The ${part} needs ${name}="…".`,

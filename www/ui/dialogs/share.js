@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { addressOf, LINK_MAX, linkText } from '../../address/link.js';
 import { viewOptionsOf } from '../../address/view-options.js';
-import { withParams } from '../../address/params.js';
+import { programOf, withParams } from '../../address/params.js';
 import { titleOf } from '../node-names.js';
 import { QR_MAX, qrPicture } from '../qr-code.js';
 import { fileName } from '../save-file.js';
@@ -12,6 +12,7 @@ import { shareText } from '../../address/share-link.js';
 import { hasPart } from '../../app/state.js';
 import { strings } from '../../language/strings.js';
 
+/** @import { State } from '../../app/state.js' */
 /** @import { Store } from '../../app/store.js' */
 /** @import { Save } from '../save-file.js' */
 
@@ -66,7 +67,7 @@ export function shareDialog(store, place, redraw) {
       const shown = link();
       const look = Object.keys(viewOptionsOf(store.state())).length > 0;
       return html`${shown === null ? html`<p>${words.tooLong(LINK_MAX)}</p>`
-        : html`${linkPart(shown, copied, copy)}
+        : html`${linkPart(shown, copied, copy)}${unsharedEdits(store.state())}
           ${look ? choice(
             words.withView, withViewOptions, (on) => { withViewOptions = on; copy(); }) : null}
           ${codePart(shown, code, () => { code = !code; redraw(); })}`}
@@ -82,6 +83,14 @@ export function shareDialog(store, place, redraw) {
           ${strings.embedDialog.fromShare}</button>` : null}`;
     },
   };
+}
+
+/** A link has the program of the run, which may not be the one in the editor.
+ * @param {State} state */
+function unsharedEdits(state) {
+  const program = programOf(state);
+  return program && !state.lesson && program !== state.program.text
+    ? html`<p role="alert"><b>${strings.drafts.notShared}</b></p>` : null;
 }
 
 /** @param {string} link @param {boolean} copied @param {() => void} again */

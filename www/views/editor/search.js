@@ -6,6 +6,7 @@ import { errorText } from '../../language/core.js';
 import { strings } from '../../language/strings.js';
 
 /** @import { State } from '../../app/state.js' */
+/** @import { Store } from '../../app/store.js' */
 /** @import { Commands } from '../../commands/index.js' */
 
 const words = strings.program.search;
@@ -22,18 +23,24 @@ function resultOf({ search: { text, report, message }, scenario }) {
     : words.found(report.tried, report.lies);
 }
 
-/** @param {State} state @param {Commands} commands */
-export function breakingRun(state, commands) {
+/** @param {Store} store @param {Commands} commands
+ * @param {boolean} isRun whether the run has the program that is in the editor */
+export function breakingRun(store, commands, isRun) {
+  async function begin() {
+    if (!isRun) await commands.runProgram();
+    if (isRun || !store.state().program.error) commands.search(TRIES);
+  }
+  const state = store.state();
   const { search, scenario } = state;
   const busy = search.phase !== 'idle';
-  const found = search.text === scenario ? search.report?.scenario ?? null : null;
+  const found = isRun && search.text === scenario ? search.report?.scenario ?? null : null;
   return html`<section class="program-search" aria-label=${words.begin}>
     <button data-action="search" ?disabled=${busy}
-      @click=${() => commands.search(TRIES)}>${words.begin}</button>
+      @click=${begin}>${words.begin}</button>
     ${busy ? html`<button data-action="search-stop"
       @click=${() => commands.search.abort()}>${words.stop}</button>` : nothing}
     ${found && !busy ? html`<button class="primary" data-action="open-found"
       @click=${() => commands.openRun(found, { play: true })}>${words.open}</button>` : nothing}
-    <span role="status">${busy ? words.progress(search.tried) : resultOf(state)}</span>
+    <span role="status">${busy ? words.progress(search.tried) : isRun ? resultOf(state) : ''}</span>
   </section>`;
 }

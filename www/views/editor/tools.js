@@ -91,16 +91,17 @@ export function tools(store, commands, { editor, run, isRun }) {
   const { n, bad = [], traits } = store.state().preview?.valid ?? {};
   const afterGossip = traits?.payments ?? false;
   const other = afterGossip ? `${PROGRAM}&n=${n}&t=${bad.length}` : PROGRAM_AFTER_GOSSIP;
+  const { isRestored, error } = store.state().program;
   return {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"
       @click=${() => run()}>${words.run}</button>${library(store, commands, afterGossip)}
       ${draftsButton(store)}<span class="quiet">${words.keys}</span></p>
-      ${store.state().program.isRestored && !isRun ? html`<p>${strings.drafts.restored}
+      ${(isRestored || error) && !isRun ? html`<p>${strings.drafts.restored}
         <button class="plain link" data-action="close-draft" @click=${commands.closeProgramDraft}>${
           strings.drafts.showOriginal}</button></p>` : nothing}`,
     below: html`${lineTools(editor, store, shown)}
       ${afterGossip ? html`<p class="small">${words.payments}</p>`
-        : [breakingRun(store.state(), commands), ring(store.state(), shown, commands)]}
+        : [breakingRun(store, commands, isRun), ring(store.state(), shown, commands)]}
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
         afterGossip ? words.withoutGossip : words.afterGossip}</button></p>${help()}`,
   };
