@@ -234,18 +234,13 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
     for seed in 1..=long::cases(100) {
         let settings = format!("n=5&adv=crash&inputs=a.a.a.a.a&seed={seed}");
         let run = Run::begin(&scenario(&program, &settings)).expect("a scenario").finish();
-        // Only a leader sends values. Before its first message leaves, the links are cut.
-        let (messages, rows) = (run.trace().messages(), run.trace().rows());
+        // Only a leader sends values. The partition begins when it sends the first one.
+        let messages = run.trace().messages();
         let first = messages.value.iter().position(|&value| value != NO_PROPOSAL.0);
         let first = first.expect("a leader");
-        let row = rows.message.iter().position(|&message| message == first as u32).expect("a row");
         let (leader, follower) = (messages.from[first], messages.to[first]);
         let most: Vec<u32> = (0..5).filter(|&id| id != leader && id != follower).collect();
-        let links = most.iter().flat_map(|&one| [(one, leader), (one, follower)]);
-        let cuts = links.enumerate().map(|(place, (one, other))| {
-            format!("{}-cut-{}-{}", row + place, one.min(other), one.max(other))
-        });
-        let cuts = cuts.collect::<Vec<_>>().join(".");
+        let cuts = format!("{}-partition-{leader}-{follower}", messages.queued.at(first));
         let inputs = [0, 1, 2, 3, 4].map(|id| if id == leader { "b" } else { "a" }).join(".");
         let settings = format!("n=5&adv=crash&inputs={inputs}&seed={seed}&do={cuts}");
         let decisions = report(&scenario(&program, &settings)).decisions;

@@ -75,7 +75,7 @@ fn every_module_begins_with_a_comment() {
 const LAYERS: [&[&str]; 9] = [
     &["terms"],
     &["simulation::path", "simulation::rng", "simulation::ledger"],
-    &["simulation::message_key"],
+    &["simulation::message_key", "simulation::schedule"],
     &["scenario"],
     &["simulation::node", "simulation::adversary", "simulation::queue", "simulation::network"],
     &["trace"],

@@ -61,6 +61,17 @@ async function share(page) {
   return page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
 }
 
+/** Lets node 0 crash at the start. @param {Page} page @param {string} scenario */
+async function crashNode(page, scenario) {
+  await page.keyboard.press('Home');
+  await page.locator('#stage canvas').focus();
+  await page.keyboard.press('ArrowRight');
+  await page.locator('[data-intervene=crash]').click();
+  await expect(page.locator('[data-intervene=restart]')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expectRun(page, command(`${scenario}&do=0-crash-0`).digest);
+}
+
 /** Runs in the browser: shows the widget as a notebook does, with a model in place of Python.
  * @param {string} scenario */
 async function renderWidget(scenario) {
@@ -108,6 +119,7 @@ for (const { name, program } of CASES) {
       await expectRun(page, digest);
       expect(command(link).digest).toBe(digest);
     });
+    await test.step('crash of a node', () => crashNode(page, scenario));
     await test.step('file and reload', async () => {
       await dropFile(page, file.name, file.bytes.toString());
       await expectRun(page, digest);

@@ -1,7 +1,10 @@
 // Interventions with the mouse and by keyboard alone, and undo. The verdict changes, the events
 // before stay, and every branch can be opened and compared.
 
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { built } from './site.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -79,23 +82,23 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
   await choose(page, 1);
   await page.locator('[data-under-way]').first().click();
   await expect(page.locator('[data-interventions="message"]')).toBeVisible();
-  await act(page, 'lie-r').click();
-  await expect.poll(() => address(page)).toMatch(/do=\d+-lie-r/);
+  await act(page, 'alter-r').click();
+  await expect.poll(() => address(page)).toMatch(/do=alter-0-1-1-r/);
   await expect(page.locator('[data-applied="alter"]')).toBeVisible();
   const ticks = page.getByLabel('Delay it by');
   await ticks.fill('');
   await ticks.fill('1234');
   await expect(ticks).toHaveValue('1234');
   await act(page, 'delay').click();
-  await expect.poll(() => address(page)).toMatch(/delay-1234/);
+  await expect.poll(() => address(page)).toMatch(/delay-0-1-1-1234/);
   await act(page, 'drop').click();
   await expect(page.locator('[data-applied="drop"]')).toBeVisible();
   await expect(branches(page)).toHaveCount(4);
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-intervention]')).toHaveCount(3);
   await page.locator('[data-take-back="1"]').click();
-  await expect(page.locator('[data-intervention]')).toHaveCount(1);
-  await expect.poll(() => address(page)).not.toContain('drop');
+  await expect(page.locator('[data-intervention]')).toHaveCount(2);
+  await expect.poll(() => address(page)).not.toContain('delay');
 });
 
 // Seed rows 8, 12.
@@ -133,7 +136,7 @@ test('branches can be opened and compared, and a copied link opens its branch',
     expect(await other.locator('[data-digest]').first().textContent())
       .toBe(await page.locator('[data-digest]').first().textContent());
     await expect(other.locator('[data-intervention]'))
-      .toContainText('General 2 crashes and does not come back');
+      .toContainText('General 2 crashes');
   });
 
 test('by keyboard alone a peer is made faulty, a link is cut, and both are undone',
@@ -158,6 +161,31 @@ test('by keyboard alone a peer is made faulty, a link is cut, and both are undon
   });
 
 test('the page says which interventions of a link had no effect', async ({ page }) => {
-  await open(page, `${SEVEN}&do=3-crash-2.9999-drop`);
-  await expect(page.locator('[data-missed="unreached"]')).toContainText('9999-drop');
+  await open(page, `${SEVEN}&do=3-crash-2.drop-0-1-9`);
+  await expect(page.locator('[data-missed="no_message"]')).toContainText('drop-0-1-9');
+});
+
+test('a crashed node restarts, and a partition heals', async ({ page }) => {
+  await open(page, `${VOTES}&at=6000`);
+  await choose(page, 2);
+  for (const [verb, sentence] of [['crash', 'crashes'], ['restart', 'restarts'],
+    ['partition', 'is separated'], ['heal', 'work again']]) {
+    await act(page, verb).click();
+    await expect(page.locator('#narration')).toContainText(sentence);
+  }
+  await expect.poll(() => address(page))
+    .toContain('do=6000-crash-2.6000-restart-2.6000-partition-2.6000-heal');
+});
+
+// tests/interventions.rs writes these links, after it has seen the effect of each entry.
+test('every kind of fault in every algorithm gives the run of the command', async ({ page }) => {
+  test.slow();
+  const links = readFileSync(new URL('../golden/faults.txt', import.meta.url), 'utf8');
+  for (const link of links.trim().split('\n')) {
+    const { digest, interventions } = JSON.parse(execFileSync(built('debug/bivouac'),
+      ['run', link, '--format', 'json'], { encoding: 'utf8' }));
+    await page.goto(`./#${link}`);
+    await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
+    await expect(page.locator('[data-intervention] .link')).toHaveCount(interventions.length);
+  }
 });

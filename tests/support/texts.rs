@@ -63,6 +63,11 @@ fn value(pick: &mut Pick, param: &Param, n: u32) -> String {
         ParamType::Steps => list(pick, |pick| format!("1-1-{}-{}-b", id(pick), id(pick))),
         ParamType::RoundTrips => list(pick, |pick| format!("0-1-{}", pick.between(1, 90_000))),
         ParamType::Downtimes => list(pick, |pick| format!("{}-5-{}", id(pick), small(pick))),
+        ParamType::Interventions => list(pick, |pick| {
+            let forms =
+                ["5-crash-#", "9-restart-#", "drop-0-#-1", "7-request-#('.', 1)", "7-fire-#(-.5)"];
+            pick.one_of(&forms).replace('#', &id(pick))
+        }),
         ParamType::Checksum => "9f3a".into(),
         ParamType::Digest => "0123456789abcdef".into(),
         ParamType::Labels { .. } => list(pick, |pick| pick.one_of(&WORDS).into()),

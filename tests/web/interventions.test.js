@@ -27,7 +27,8 @@ function at(text, t) {
 
 /** The events up to a moment, without interventions and row numbers. @param {Now} now */
 function past({ run: { trace: { rows, header } }, t }) {
-  const kinds = ['corrupt', 'restore', 'cut_link', 'crash_stop', 'drop', 'delay', 'alter'];
+  const kinds = ['corrupt', 'restore', 'cut_link', 'crash_stop', 'drop', 'delay', 'alter',
+    'restart', 'partition', 'heal', 'fire_early'];
   return Array.from({ length: upperBound(rows.time, t) }, (_, row) => row)
     .filter((row) => !kinds.includes(header.kinds[rows.kind[row]]))
     .map((row) => [rows.time[row], rows.kind[row], rows.node[row], rows.peer[row],
@@ -68,10 +69,10 @@ test('two interventions at one moment have the same result in either order', () 
   for (const [text, t] of /** @type {[string, number][]} */ ([[SEVEN, 25000], [VOTES, 4000]])) {
     const now = at(text, t);
     const [one, two] = now.run.index.inFlight(t).slice(-2);
-    const says = text === SEVEN ? 'r' : 'c';
+    const says = text === SEVEN ? 'r' : 'b';
     const first = branch(now, interventions.drop(now, one));
-    const both = branch(first, interventions.lie(first, two, says));
-    const other = branch(now, interventions.lie(now, two, says));
+    const both = branch(first, interventions.alter(first, two, says));
+    const other = branch(now, interventions.alter(now, two, says));
     const again = branch(other, interventions.drop(other, one));
     assert.equal(both.scenario, again.scenario);
     const { trace: { messages, header }, index } = both.run;
@@ -92,12 +93,12 @@ test('a message is delayed by the given time, also repeatedly', () => {
 
 test('a crash and a cut work in a network, and a fork drops later interventions', () => {
   const now = at(GOSSIP, 1200000);
-  const crashed = branch(now, interventions.crash(now, 2));
+  const crashed = branch(now, interventions.onNode(now, 'crash', 2));
   assert.equal(crashed.run.index.network?.offline(2000000, 2), true);
   const cut = branch(crashed, interventions.cut(crashed, 4, 1));
   assert.deepEqual(cut.run.index.interventions.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, t: 600000 };
-  const forked = branch(earlier, interventions.crash(earlier, 5));
+  const forked = branch(earlier, interventions.onNode(earlier, 'crash', 5));
   assert.equal(paramOf(forked.scenario, 'do')?.split('.').length, 1);
 });
 
@@ -131,11 +132,40 @@ test('the reader chooses lies by round, and their number is limited', () => {
   assert.equal(interventions.fits(interventions.say(now, 6, many).text), false);
 });
 
-test('removing an intervention removes those after it', () => {
+test('removing an intervention keeps the others', () => {
   const now = at(SEVEN, 25000);
   const once = branch(now, interventions.turn(now, 3));
-  const twice = branch(once, interventions.crash(once, 1));
-  assert.deepEqual(interventions.interventionsIn(twice.scenario).length, 2);
+  const twice = branch(once, interventions.onNode(once, 'crash', 1));
   assert.equal(at(interventions.takeBack(twice, 1).text, 0).scenario, once.scenario);
-  assert.equal(at(interventions.takeBack(twice, 0).text, 0).scenario, now.scenario);
+  assert.equal(paramOf(interventions.takeBack(twice, 0).text, 'do'), '25000-crash-1');
+});
+
+test('a crash lasts until the restart, and a partition until it heals', () => {
+  const { index, trace } = at(`${GOSSIP}&topo=complete&do=10-crash-2.10-partition-0-1`
+    + '.20-restart-2.20-heal', 0).run;
+  for (const t of [9, 10, 19, 20]) {
+    const { crashed, isCut, cutLinks } = index.interventions;
+    const now = [crashed(t, 2), index.network?.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
+    assert.deepEqual(now, Array(4).fill(t === 10 || t === 19), `tick ${t}`);
+    assert.equal(isCut(t, 0, 1), false);
+  }
+  assert.deepEqual(trace.header.bad, [7]);
+});
+
+test('duplicates and injected messages do not change the names of later messages', () => {
+  const now = at('v=1&alg=benor&n=4&do=duplicate-0-1-1-5.1-inject-9-1-0-1-a', 0);
+  const { from, to, phase, queued } = now.run.trace.messages;
+  const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
+  const { text } = interventions.drop({ ...now, t: queued[id] }, id);
+  assert.match(text, /drop-0-1-2/);
+  assert.equal(at(text, 0).run.index.interventions.to(id)[0].kind, 'drop');
+});
+
+test('a command reaches the program as it was typed, also after another change', () => {
+  const program = encodeURIComponent('def request(me, command):\n print(command)');
+  const command = `a.b) 'ü" \\ 5%&`;
+  const once = at(interventions.request(at(`v=1&alg=program&n=3&py=${program}`, 5), 1, command)
+    .text, 5);
+  const twice = at(interventions.request(once, 2, 'x').text, 5);
+  assert.deepEqual(twice.run.report.output?.printed.map(({ text }) => text), [command, 'x']);
 });

@@ -1,11 +1,10 @@
-// Writes interventions into the scenario's text: events in `do`, single lies in `say`, traitors
+// Writes interventions into the scenario's text: faults in `do`, single lies in `say`, traitors
 // from the start in `bad`. Each intervention starts a new branch at a moment and keeps what
 // happened before; later interventions remain only in the old branch.
 
 import { withoutList } from './many-runs.js';
 import { LINK_MAX } from './link.js';
 import { paramOf, withParams } from './params.js';
-import { upperBound } from '../trace/binary-search.js';
 
 /** @import { Run } from '../app/store.js' */
 /** @import { Valid } from '../pkg/types.js' */
@@ -13,14 +12,15 @@ import { upperBound } from '../trace/binary-search.js';
 /**
  * An intervention by name; `t` is its moment.
  * @typedef {{ op: 'turn', node: number, traitor: boolean, t: number }
- *   | { op: 'crash', node: number, t: number }
+ *   | { op: NodeVerb | 'request', node: number, t: number }
  *   | { op: 'cut', node: number, peer: number, t: number }
- *   | { op: 'drop', message: number, from: number, to: number, t: number }
+ *   | { op: 'drop' | 'duplicate', message: number, from: number, to: number, t: number }
  *   | { op: 'delay', message: number, from: number, to: number, ticks: number, t: number }
- *   | { op: 'lie', message: number, from: number, to: number, value: string, t: number }
+ *   | { op: 'alter', message: number, from: number, to: number, value: string, t: number }
  *   | { op: 'say', node: number, count: number, t: number }
- *   | { op: 'back', count: number, t: number }} Intervention
+ *   | { op: 'heal' | 'back', t: number }} Intervention
  */
+/** @typedef {'crash' | 'restart' | 'partition' | 'fire'} NodeVerb */
 /**
  * The scenario of a branch, and the intervention that made it.
  * @typedef {{ text: string, intervention: Intervention }} Branch
@@ -32,69 +32,39 @@ import { upperBound } from '../trace/binary-search.js';
  */
 
 /** The most interventions and lies that the core accepts. */
-const ENTRIES_MAX = { do: 256, say: 20_000 };
+const ENTRIES_MAX = { do: 4096, say: 20_000 };
 
 /** @param {string} text @param {string} key @returns {string[]} */
 const listOf = (text, key) => (paramOf(text, key) ?? '').split('.').filter(Boolean);
 
-/** @param {string} text @returns {string[]} its interventions as text */
-export const interventionsIn = (text) => listOf(text, 'do');
-
-/**
- * The number of rows before an intervention at this moment. At the very start it comes before all
- * other rows.
- * @param {RunMoment} now
- * @returns {number}
- */
-export function rowsBefore({ run: { trace, index }, t }) {
-  return t > 0 ? upperBound(trace.rows.time, t) : index.interventions.first;
+/** The entries that a branch keeps: those that have already happened. @param {RunMoment} now */
+function entriesSoFar({ run: { report }, t }) {
+  const all = report.interventions ?? [];
+  return all.filter(({ tick }) => tick !== null && tick <= t).map(({ text }) => text);
 }
 
-/**
- * The interventions that a branch keeps: those that have already happened.
- * @param {RunMoment} now
- * @param {number} rows
- * @returns {{ act: string, row: number }[]} with their rows
- */
-function keptInterventions({ run: { report } }, rows) {
-  const done = report.interventions ?? [];
-  return done.flatMap(({ text, row }) => (row !== null && row < rows ? [{ act: text, row }] : []));
+/** @param {RunMoment} now @param {string} entry */
+const withEntry = (now, entry) =>
+  withParams(now.scenario, { do: [...entriesSoFar(now), entry].join('.') });
+
+/** @param {RunMoment} now @param {string} action */
+const atTick = (now, action) => withEntry(now, `${Math.floor(now.t)}-${action}`);
+
+/** The name of a message in the fault schedule: sender, receiver and count.
+ * @param {Run} run @param {number} message */
+export function messageName({ trace: { messages: { from, to } }, index }, message) {
+  let count = 0;
+  for (let id = 0; id <= message; id++) {
+    const same = from[id] === from[message] && to[id] === to[message];
+    if (same && !index.interventions.isExtra(id)) count += 1;
+  }
+  return `${from[message]}-${to[message]}-${count}`;
 }
 
-/** @param {string} act @param {number} by */
-function moved(act, by) {
-  const [row, ...rest] = act.split('-');
-  return [Number(row) + by, ...rest].join('-');
-}
-
-/**
- * Adds an intervention to the text. The rows that come after it get higher numbers.
- * @param {RunMoment} now
- * @param {string} act without the row
- * @param {number} named the row that it refers to @param {number} own the row that it will get
- * @param {number} rows the number of rows so far
- */
-function withIntervention(now, act, named, own, rows) {
-  const kept =
-    keptInterventions(now, rows).map((one) => (one.row >= own ? moved(one.act, 1) : one.act));
-  const place = kept.findIndex((one) => Number(one.split('-', 1)[0]) > named);
-  kept.splice(place < 0 ? kept.length : place, 0, `${named}-${act}`);
-  return withParams(now.scenario, { do: kept.join('.') });
-}
-
-/** @param {RunMoment} now @param {string} act */
-function atNode(now, act) {
-  const rows = rowsBefore(now);
-  return withIntervention(now, act, rows, rows, rows);
-}
-
-/** @param {RunMoment} now @param {number} message @param {string} act */
-function atMessage(now, message, act) {
-  const { trace } = now.run;
-  const rows = upperBound(trace.rows.time, now.t);
-  const last = trace.rows.message.subarray(0, rows).lastIndexOf(message);
-  return withIntervention(now, act, last, last + 1, rows);
-}
+/** @param {RunMoment} now @param {number} message @param {string} verb
+ * @param {(string | number)[]} rest */
+const onMessage = (now, message, verb, ...rest) =>
+  withEntry(now, [verb, messageName(now.run, message), ...rest].join('-'));
 
 /**
  * Changes whether a general is a traitor from the start. The depth of OM(m) stays the same.
@@ -133,20 +103,31 @@ export function turn(now, node) {
   const { run, t } = now;
   const traitor = !run.index.interventions.traitor(t, node);
   const text = t > 0 || traitor === now.valid.bad.includes(node)
-    ? atNode(now, `turn-${node}`) : turnedFromStart(now, node);
+    ? atTick(now, `turn-${node}`) : turnedFromStart(now, node);
   return { text, intervention: { op: 'turn', node, traitor, t } };
 }
 
-/** @param {RunMoment} now @param {number} node @returns {Branch} */
-export function crash(now, node) {
-  return { text: atNode(now, `crash-${node}`), intervention: { op: 'crash', node, t: now.t } };
+/** @param {RunMoment} now @param {NodeVerb} op @param {number} node @returns {Branch} */
+export function onNode(now, op, node) {
+  return { text: atTick(now, `${op}-${node}`), intervention: { op, node, t: now.t } };
+}
+
+/** @param {RunMoment} now @param {number} node @param {string} command @returns {Branch} */
+export function request(now, node, command) {
+  return { text: atTick(now, `request-${node}(${JSON.stringify(command)})`),
+    intervention: { op: 'request', node, t: now.t } };
+}
+
+/** @param {RunMoment} now @returns {Branch} */
+export function heal(now) {
+  return { text: atTick(now, 'heal'), intervention: { op: 'heal', t: now.t } };
 }
 
 /** @param {RunMoment} now @param {number} node @param {number} peer @returns {Branch} */
 export function cut(now, node, peer) {
   const [one, two] = [Math.min(node, peer), Math.max(node, peer)];
   return {
-    text: atNode(now, `cut-${one}-${two}`), intervention: { op: 'cut', node, peer, t: now.t } };
+    text: atTick(now, `cut-${one}-${two}`), intervention: { op: 'cut', node, peer, t: now.t } };
 }
 
 /** @param {RunMoment} now @param {number} message */
@@ -157,24 +138,30 @@ function ends({ run: { trace: { messages } }, t }, message) {
 /** @param {RunMoment} now @param {number} message @returns {Branch} */
 export function drop(now, message) {
   return {
-    text: atMessage(now, message, 'drop'), intervention: { op: 'drop', ...ends(now, message) } };
+    text: onMessage(now, message, 'drop'), intervention: { op: 'drop', ...ends(now, message) } };
 }
 
 /** @param {RunMoment} now @param {number} message @param {number} ticks @returns {Branch} */
 export function delay(now, message, ticks) {
-  return { text: atMessage(now, message, `delay-${ticks}`),
+  return { text: onMessage(now, message, 'delay', ticks),
     intervention: { op: 'delay', ticks, ...ends(now, message) } };
+}
+
+/** @param {RunMoment} now @param {number} message @param {number} ticks @returns {Branch} */
+export function duplicate(now, message, ticks) {
+  return { text: onMessage(now, message, 'duplicate', ticks),
+    intervention: { op: 'duplicate', ...ends(now, message) } };
 }
 
 /**
  * @param {RunMoment} now
  * @param {number} message
- * @param {string} value its name, or x for silence
+ * @param {string} value its name
  * @returns {Branch}
  */
-export function lie(now, message, value) {
-  return { text: atMessage(now, message, `lie-${value}`),
-    intervention: { op: 'lie', value, ...ends(now, message) } };
+export function alter(now, message, value) {
+  return { text: onMessage(now, message, 'alter', value),
+    intervention: { op: 'alter', value, ...ends(now, message) } };
 }
 
 /**
@@ -190,22 +177,21 @@ export function say(now, node, lines) {
   const told = lines.flatMap(({ place, value }) => (value === null ? [] : [`${place}-${value}`]));
   const kept = listOf(now.scenario, 'say').filter((one) => !places.has(placeOf(one)));
   const all = [...kept, ...told];
-  const acts = keptInterventions(now, rowsBefore(now)).map(({ act }) => act);
   const text = withParams(now.scenario,
-    { say: all.join('.') || null, do: acts.join('.') || null });
+    { say: all.join('.') || null, do: entriesSoFar(now).join('.') || null });
   return { text, intervention: { op: 'say', node, count: lines.length, t: now.t } };
 }
 
 /**
- * Undoes an intervention and all that came after it.
+ * Removes one entry of the fault schedule.
  * @param {RunMoment} now
- * @param {number} place
+ * @param {number} index
  * @returns {Branch}
  */
-export function takeBack({ scenario, t }, place) {
-  const acts = interventionsIn(scenario);
-  return { text: withParams(scenario, { do: acts.slice(0, place).join('.') || null }),
-    intervention: { op: 'back', count: acts.length - place, t } };
+export function takeBack({ run: { report }, scenario, t }, index) {
+  const kept = (report.interventions ?? []).filter((_, other) => other !== index);
+  return { text: withParams(scenario, { do: kept.map(({ text }) => text).join('.') || null }),
+    intervention: { op: 'back', t } };
 }
 
 /** Whether the core accepts so many changes. @param {string} text */

@@ -104,7 +104,7 @@ function remarks(request, preview, { digest, interventions = [] }) {
     found.push({ type: 'differs', notice: { code: 'E_DIGEST', key: null, message } });
   }
   const vain = interventions.find(({ missed }) => missed !== null);
-  if (vain?.missed && request.from !== 'intervention') {
+  if (vain?.missed) {
     const notice = { code: 'E_MISSED', key: 'do', message: missedText(vain) };
     found.push({ type: 'notice', notice });
   }

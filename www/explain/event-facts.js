@@ -23,6 +23,8 @@ import { netFacts } from './network-facts.js';
  * @property {number} phase the phase of the round, 0 without a message
  * @property {number | null} about among peers, whose value the message passes on
  * @property {boolean} lie
+ * @property {number[]} [side] the nodes that a partition separates from all others
+ * @property {string} [payload] the fields, the timer or the command that an intervention names
  * @property {number[]} path the nodes that passed the value on, the sender last; empty without a
  *   message
  * @property {number[]} signers who signed the message, in the order of signing
@@ -62,6 +64,7 @@ function plainFacts(run, row, hideTraitors) {
     peer: present(rows.peer, row),
     message,
     value, held,
+    ...index.interventions.detail(row),
     letter: valueName(header, value),
     heldLetter: valueName(header, held),
     round: (kind === 'decide' && index.votes?.decidedIn(rows.node[row])) || rows.round[row],

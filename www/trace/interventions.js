@@ -11,17 +11,23 @@ import { absent } from './decode.js';
 /**
  * @typedef {Object} Interventions
  * @property {AppliedIntervention[]} all  in order
- * @property {number} first  the number of interventions before any other row
+ * @property {(row: number) => { side: number[], payload: string } | undefined} detail
  * @property {(t: number, node: number) => boolean} traitor  at a moment
  * @property {(node: number) => boolean} everTraitor
  * @property {(t: number) => number[]} traitors
- * @property {(t: number, node: number) => boolean} crashed  it has crashed and stays offline
- * @property {(t: number) => [number, number][]} cutLinks  the links that are cut
+ * @property {(t: number, node: number) => boolean} crashed  it has crashed and not restarted
+ * @property {(t: number) => [number, number][]} cutLinks  the cut links to draw
+ * @property {(t: number) => boolean} partitioned  whether a partition or a cut is in force
+ * @property {(t: number, one: number, two: number) => boolean} isCut
+ * @property {(message: number) => boolean} isExtra  it is a duplicate or injected
  * @property {(message: number) => AppliedIntervention[]} to  what happened to a message
  */
 
 /** @type {Kind[]} */
-const KINDS = ['corrupt', 'restore', 'cut_link', 'crash_stop', 'drop', 'delay', 'alter'];
+const KINDS = ['corrupt', 'restore', 'cut_link', 'crash_stop', 'drop', 'delay', 'alter',
+  'restart', 'partition', 'heal', 'duplicate', 'inject', 'fire_early', 'request'];
+/** How many links of a partition are drawn at most. */
+const LINKS_MAX = 300;
 
 /**
  * @param {Trace} trace
@@ -36,7 +42,9 @@ export function interventionsOf({ header, rows }, kinds) {
     peer: known(rows.peer, row), message: known(rows.message, row),
   }));
   const all = KINDS.flatMap(of).sort((one, other) => one.row - other.row);
-  const first = all.findIndex(({ row }, place) => row !== place);
+  const details = new Map(header.interventions.map(({ row, ...detail }) => [row, detail]));
+  const crashes = all.filter(({ kind }) => kind === 'crash_stop' || kind === 'restart');
+  const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
   const sides = all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore');
   const traitors = new Set(header.traitors);
   /** @type {Interventions['traitor']} */
@@ -48,16 +56,46 @@ export function interventionsOf({ header, rows }, kinds) {
   const ever = new Set([...header.traitors, ...sides.map(({ node }) => node)]);
   return {
     all,
-    first: first < 0 ? all.length : first,
+    detail: (row) => details.get(row),
     traitor,
     everTraitor: (node) => ever.has(node),
     traitors: (t) => [...ever].filter((node) => traitor(t, node)),
     crashed: (t, node) =>
-      all.some((intervention) =>
-        intervention.kind === 'crash_stop' && intervention.node === node && intervention.t <= t),
-    cutLinks: (t) => all.flatMap(({ kind, t: when, node, peer }) =>
-      (kind === 'cut_link' && when <= t && peer !== null
-        ? [/** @type {[number, number]} */ ([node, peer])] : [])),
+      crashes.findLast((one) => one.node === node && one.t <= t)?.kind === 'crash_stop',
+    ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),
+    isExtra: (message) => extra.has(message),
     to: (message) => all.filter((intervention) => intervention.message === message),
+  };
+}
+
+/**
+ * @param {Trace['header']} header
+ * @param {AppliedIntervention[]} all
+ * @param {(row: number) => number[]} sideOf
+ * @returns {Pick<Interventions, 'partitioned' | 'isCut' | 'cutLinks'>}
+ */
+function cutsOf({ n, edges }, all, sideOf) {
+  const heals = all.filter(({ kind }) => kind === 'heal');
+  const cuts = all.filter(({ kind }) => kind === 'cut_link' || kind === 'partition').map((cut) => {
+    const side = new Set(sideOf(cut.row));
+    /** @type {(one: number, two: number) => boolean} */
+    const separates = (one, two) => (cut.peer === null ? side.has(one) !== side.has(two)
+      : Math.min(one, two) === cut.node && Math.max(one, two) === cut.peer);
+    /** @type {[number, number][]} */
+    const links = cut.peer === null ? edges.filter((edge) => separates(...edge))
+      : [[cut.node, cut.peer]];
+    for (const one of edges.length === 0 ? side : []) {
+      for (let two = 0; two < n && links.length < LINKS_MAX; two++) {
+        if (!side.has(two)) links.push([one, two]);
+      }
+    }
+    const until = heals.find(({ row }) => row > cut.row)?.t ?? Infinity;
+    return { from: cut.t, until, separates, links: links.slice(0, LINKS_MAX) };
+  });
+  const at = (/** @type {number} */ t) => cuts.filter(({ from, until }) => from <= t && t < until);
+  return {
+    partitioned: (t) => at(t).length > 0,
+    isCut: (t, one, two) => at(t).some(({ separates }) => separates(one, two)),
+    cutLinks: (t) => at(t).flatMap(({ links }) => links),
   };
 }

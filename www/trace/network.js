@@ -82,22 +82,19 @@ export function network(trace, kinds, info, items) {
 function downtime({ header, rows }, kinds) {
   /** @type {OfflinePeriod[][]} */
   const all = Array.from({ length: header.n }, () => []);
-  for (const row of kinds.rows('crash')) {
-    all[rows.node[row]].push({ from: rows.time[row], to: Infinity });
-  }
-  const closed = new Array(header.n).fill(0);
-  for (const row of kinds.rows('return')) {
-    const node = rows.node[row];
-    const period = all[node][closed[node]++];
-    if (period) period.to = rows.time[row];
-  }
-  // When the second phase begins every node is online again, without a row for each.
-  const [phase] = kinds.rows('phase');
-  const back = phase === undefined ? Infinity : rows.time[phase];
-  for (const period of all.flat()) period.to = Math.min(period.to, back);
-  for (const row of kinds.rows('crash_stop')) {
-    const [node, from] = [rows.node[row], rows.time[row]];
-    all[node] = [...all[node].filter((period) => period.to <= from), { from, to: Infinity }];
+  const changes = /** @type {const} */ (['crash', 'return', 'crash_stop', 'restart', 'phase']);
+  const crashed = new Set();
+  for (const row of Uint32Array.from(changes.flatMap((kind) => [...kinds.rows(kind)])).sort()) {
+    const [kind, t] = [header.kinds[rows.kind[row]], rows.time[row]];
+    if (kind === 'crash_stop') crashed.add(rows.node[row]);
+    if (kind === 'restart') crashed.delete(rows.node[row]);
+    // When the second phase begins, all nodes that have not crashed are online again.
+    for (const node of kind === 'phase' ? all.keys() : [rows.node[row]]) {
+      const offline = kind === 'crash' || crashed.has(node);
+      const last = all[node].at(-1);
+      if (offline && last?.to !== Infinity) all[node].push({ from: t, to: Infinity });
+      if (!offline && last?.to === Infinity) last.to = t;
+    }
   }
   return {
     offlinePeriods: (node) => all[node],

@@ -6,7 +6,8 @@
  *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'crash'
  *   | 'return' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise'
  *   | 'confirm' | 'reverse' | 'ship' | 'phase' | 'part' | 'join' | 'corrupt' | 'restore'
- *   | 'cut_link' | 'crash_stop' | 'drop' | 'delay' | 'alter'} Kind */
+ *   | 'cut_link' | 'crash_stop' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
+ *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
 /**
  * @typedef {Object} Kinds
  * @property {(kind: Kind) => Uint32Array} rows  in order

@@ -42,8 +42,9 @@ function interventionText(facts, { trace: { header } }) {
   const { letter } = facts;
   const name =
     header.commander === null ? letter?.toUpperCase() : interventions.order(facts.value ?? -1);
-  const said = letter === null ? interventions.saysNothing
-    : interventions.saysNow(`{${letter}:${letter === 'u' ? interventions.noProposal : name}}`);
+  const word = letter === 'u' ? interventions.noProposal : name;
+  const value = facts.payload && facts.value === facts.held ? '' : `{${letter}:${word}}`;
+  const said = interventions.saysNow([value, facts.payload].filter(Boolean).join(', '));
   return interventions.event(facts, nodeNamesOf(header), said);
 }
 

@@ -23,12 +23,12 @@ mod settings;
 mod text;
 pub mod unicode;
 
+pub use crate::simulation::schedule::{Action, Intervention, MessageFault, MessageId};
 pub use allowed::Allowed;
 pub(crate) use choices::choice;
 pub use choices::{Location, Messengers, Offline, Pick, Strategy, Topology, Validation};
 pub use error::{InputError, Reason, SCENARIO};
 pub(crate) use interventions::text as intervention_text;
-pub use interventions::{Action, Intervention};
 pub use network_config::{
     Bandwidth, COURSE_PLACES, COURSE_TRIPS, Downtime, NetworkConfig, Normal, Partition, Places,
     RoundTrip,
@@ -344,7 +344,7 @@ impl Scenario {
 
     /// The participants that its interventions would make faulty.
     pub(crate) fn made_faulty(&self) -> Vec<NodeId> {
-        let made_faulty = self.interventions.iter().filter_map(|one| one.action.makes_faulty());
+        let made_faulty = self.interventions.iter().filter_map(Intervention::makes_faulty);
         made_faulty.filter(|&node| node < self.n).collect()
     }
 }

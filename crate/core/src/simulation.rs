@@ -12,3 +12,4 @@ pub(crate) mod node;
 pub(crate) mod path;
 pub(crate) mod queue;
 pub(crate) mod rng;
+pub(crate) mod schedule;

@@ -15,6 +15,7 @@ mod verdicts;
 mod write;
 
 pub use columns::{MessageDetails, Messages, Rows};
+pub use interventions::InterventionDetail;
 pub use rounds::RoundSpan;
 pub use row_kinds::{Missed, OUTCOME_NAMES, Outcome, ROW_KIND_NAMES, RowKind};
 pub use ticks::Ticks;
@@ -53,8 +54,7 @@ pub struct Trace {
     /// How many rows there are, and the tick of the last one.
     length: u32,
     ticks: Tick,
-    /// The kind of the last row, and its message or [`NONE`].
-    last: Option<(RowKind, u32)>,
+    interventions: Vec<InterventionDetail>,
     /// How many messages were sent, and how many with those that were withheld.
     sent: u32,
     numbered: u32,
@@ -93,7 +93,7 @@ impl Trace {
             record,
             length: 0,
             ticks: 0,
-            last: None,
+            interventions: Vec::new(),
             sent: 0,
             numbered: 0,
             tallies: vec![Tally::new(nodes)],

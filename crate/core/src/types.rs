@@ -63,6 +63,7 @@ fn results(text: &mut Vec<String>) {
         report::Generals,
         report::InstanceReport,
         report::InterventionReport,
+        trace::InterventionDetail,
         trace::Missed,
         trace::RoundSpan,
         trace::Status,

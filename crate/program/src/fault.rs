@@ -255,6 +255,11 @@ pub enum Problem {
     },
     /// A timer is set, but there is no handler for it.
     NoTimerHandler,
+    /// A field of the node must outlast the program, but cannot be copied.
+    NotStorable {
+        /// The field.
+        name: String,
+    },
     /// All nodes together take too many steps.
     RunSteps {
         /// The limit.

@@ -19,16 +19,23 @@ fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
 }
 
 impl Program {
-    /// Reads a program whose host calls these handlers.
+    /// Reads a program whose host calls these handlers. Few programs have the `rare` ones, so a
+    /// program may also use their names for functions that it calls itself.
     ///
     /// # Errors
     /// The first thing that is wrong with it.
-    pub fn with_handlers(text: &str, handlers: &[Handler]) -> Result<Self, Fault> {
+    pub fn with_handlers(
+        text: &str,
+        handlers: &[Handler],
+        rare: &[Handler],
+    ) -> Result<Self, Fault> {
         let program = Self::parse(text)?;
         for definition in &program.definitions {
-            let problem = match handlers.iter().find(|(name, _)| **name == *definition.name) {
+            let unused = rare.iter().filter(|_| !program.used.contains(&definition.name));
+            let mut known = handlers.iter().chain(unused);
+            let problem = match known.find(|(name, _)| **name == *definition.name) {
                 Some(handler) => program.wrong_form(definition, handler),
-                None => program.wrong_name(definition, handlers, text),
+                None => program.wrong_name(definition, handlers, rare, text),
             };
             if let Some(problem) = problem {
                 return Err(Fault { place: definition.place, problem });
@@ -52,14 +59,21 @@ impl Program {
 
     /// A function that nobody calls is a mistake if it looks like a handler that is missing. A call
     /// in a comment counts, because readers take out lines to see what they are for.
-    fn wrong_name(&self, found: &Definition, handlers: &[Handler], text: &str) -> Option<Problem> {
+    fn wrong_name(
+        &self,
+        found: &Definition,
+        handlers: &[Handler],
+        rare: &[Handler],
+        text: &str,
+    ) -> Option<Problem> {
         let (name, function) = (&found.name, &self.functions[found.function?]);
         let mut comments = text.lines().filter_map(|line| Some(line.split_once('#')?.1));
         if self.used.contains(name) || comments.any(|one| one.contains(&format!("{name}("))) {
             return None;
         }
         let mut missing = handlers.iter().filter(|(name, _)| !self.defines(name));
-        if let Some(nearest) = nearest(name, missing.clone().map(|(name, _)| *name)) {
+        let rare = rare.iter().filter(|(name, _)| !self.defines(name));
+        if let Some(nearest) = nearest(name, missing.clone().chain(rare).map(|(name, _)| *name)) {
             return Some(Problem::SimilarHandler { name: name.to_string(), nearest });
         }
         let first = &*function.parameters.first()?.name;

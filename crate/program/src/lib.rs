@@ -21,6 +21,7 @@ mod fault;
 mod handlers;
 mod heap;
 mod lexer;
+mod literal;
 mod machine;
 mod parser;
 mod resolver;

@@ -242,6 +242,20 @@ impl Machine {
         self.evaluator(&program, &mut nobody).data_of(value).ok()
     }
 
+    /// Stops the program and frees its memory. Returns the value of one field, if it has one.
+    ///
+    /// # Errors
+    /// The value cannot be copied: it is too large, or contains a function.
+    pub fn into_field(mut self, name: &str) -> Result<Option<Data>, Fault> {
+        self.budget.free(std::mem::take(&mut self.counted));
+        let Object::Record(_, fields) = self.heap.get(self.me) else { return Ok(None) };
+        if fields.iter().all(|(known, _)| **known != *name) {
+            return Ok(None);
+        }
+        let problem = Problem::NotStorable { name: name.into() };
+        self.field(name).map(Some).ok_or(Fault { place: Place { line: 1, column: 1 }, problem })
+    }
+
     /// Sets a field of the node.
     pub fn set_field(&mut self, name: &str, data: &Data) {
         let program = self.program.clone();

@@ -13,13 +13,26 @@ const way = (from, to, nodes) => `${who('von', from, nodes)} an ${who('den', to,
  * @param {boolean} traitor @param {NodeNames} nodes */
 const becomes = (traitor, nodes) => `wird ${nodes.commander === null
   ? traitor ? 'fehlerhaft' : 'ehrlich' : traitor ? 'zum Verräter' : 'loyal'}`;
+/** @param {string | undefined} payload */
+const detail = (payload) => (payload ? ` (${payload})` : '');
 
 /** What happened, as a sentence of the log. @type {Record<string, (facts: Facts, nodes: NodeNames,
  *   said: string) => string>} */
 const EVENTS = {
   corrupt: ({ node }, nodes) => `${nodes.name(node)} ${becomes(true, nodes)}.`,
   restore: ({ node }, nodes) => `${nodes.name(node)} ${becomes(false, nodes)}.`,
-  crash_stop: ({ node }, nodes) => `${nodes.name(node)} fällt aus und kommt nicht wieder.`,
+  crash_stop: ({ node }, nodes) => `${nodes.name(node)} fällt aus.`,
+  restart: ({ node }, nodes) => `${nodes.name(node)} startet neu.`,
+  partition: ({ side = [] }, nodes) =>
+    `Eine Partition trennt ${side.map((id) => who('den', id, nodes)).join(', ')} vom Rest.`,
+  heal: () => 'Die getrennten Verbindungen funktionieren wieder.',
+  fire_early: ({ node, payload }, nodes) =>
+    `Ein Timer ${who('von', node, nodes)} läuft vorzeitig ab${detail(payload)}.`,
+  request: ({ node, payload }, nodes) =>
+    `${nodes.name(node)} erhält eine Anfrage${detail(payload)}.`,
+  duplicate: ({ node, peer }, nodes) => `Die Nachricht ${way(node, peer, nodes)} wird dupliziert.`,
+  inject: ({ node, peer, payload }, nodes) =>
+    `Eine Nachricht ${way(node, peer, nodes)} wird eingeschleust${detail(payload)}.`,
   cut_link: ({ node, peer }, nodes) =>
     `${nodes.name(node)} und ${nodes.name(peer ?? 0)} verlieren ihre Verbindung.`,
   drop: ({ node, peer }, nodes) => `Die Nachricht ${way(node, peer, nodes)} wird verloren gehen.`,
@@ -37,13 +50,19 @@ function done(intervention, nodes, said) {
     case 'turn':
       return `${nodes.name(intervention.node)} ${becomes(intervention.traitor, nodes)}`;
     case 'crash': return `${nodes.name(intervention.node)} fällt aus`;
+    case 'restart': return `${nodes.name(intervention.node)} startet neu`;
+    case 'partition': return `${nodes.name(intervention.node)} wird von allen anderen getrennt`;
+    case 'heal': return 'Alle Verbindungen funktionieren wieder';
+    case 'fire': return `Ein Timer ${who('von', intervention.node, nodes)} läuft ab`;
+    case 'request': return `${nodes.name(intervention.node)} erhält eine Anfrage`;
+    case 'duplicate': return `${message()} dupliziert`;
     case 'cut': return `Keine Verbindung zwischen ${who('dem', intervention.node, nodes)} und ${
       who('dem', intervention.peer, nodes)}`;
     case 'drop': return `${message()} verloren`;
     case 'delay': return `${message()} um ${plural(intervention.ticks, 'Tick', 'Ticks')} verzögert`;
-    case 'lie': return `${message()} sagt ${said(intervention.value)}`;
+    case 'alter': return `${message()} sagt ${said(intervention.value)}`;
     case 'say': return `Neue Nachrichten ${who('von', intervention.node, nodes)}`;
-    default: return `${plural(intervention.count, 'Eingriff', 'Eingriffe')} rückgängig gemacht`;
+    default: return 'Ein Eingriff rückgängig gemacht';
   }
 }
 
@@ -55,7 +74,6 @@ export const interventions = Object.freeze({
   /** @param {Facts} facts @param {NodeNames} nodes @param {string} said */
   event: (facts, nodes, said) => capital(EVENTS[facts.kind]?.(facts, nodes, said) ?? ''),
   saysNow: (/** @type {string} */ value) => `Sie sagt jetzt ${value}`,
-  saysNothing: 'Sie sagt jetzt nichts',
   title: 'Diesen Lauf ändern', happened: 'Dein Eingriff',
   intro: 'Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.',
   full: 'Das sind zu viele Eingriffe für einen Lauf. Mache zuerst einige davon rückgängig.',
@@ -69,7 +87,10 @@ export const interventions = Object.freeze({
     traitorStart: 'Fehlerhaft machen', loyalStart: 'Ehrlich machen',
   },
   crash: 'Jetzt ausfallen lassen',
-  crashed: 'Er ist ausgefallen und kommt nicht wieder.',
+  crashed: 'Er ist ausgefallen.', restart: 'Jetzt neu starten',
+  partition: 'Von allen anderen trennen', heal: 'Alle Verbindungen wiederherstellen',
+  fire: 'Nächsten Timer auslösen', command: 'Anfrage eines Clients', request: 'Senden',
+  duplicate: 'Duplizieren',
   cutTo: 'Verbindung beenden zu', cut: 'Beenden',
   drop: 'Diese Nachricht verlieren',
   delayBy: 'Verzögern um', ticks: 'Ticks', delay: 'Verzögern',
@@ -82,6 +103,8 @@ export const interventions = Object.freeze({
   /** @type {Record<string, string>} */
   applied: {
     drop: 'Du hast diese Nachricht verloren gehen lassen.',
+    duplicate: 'Das ist eine Kopie. Der Absender hat die Nachricht nur einmal gesendet.',
+    inject: 'Diese Nachricht wurde eingeschleust. Der Algorithmus hat sie nicht gesendet.',
     delay: 'Du hast diese Nachricht verzögert.',
     alter: 'Du hast diese Nachricht geändert. Ihr Absender hat nicht gelogen.',
   },
@@ -121,7 +144,4 @@ export const interventions = Object.freeze({
   at: (what, t) => (t === 0 ? `${what}, von Anfang an` : `${what}, Tick ${number(t)}`),
   done: 'Eingriffe in diesen Lauf',
   takeBack: 'Rückgängig',
-  takeBackAll: (/** @type {number} */ later) => (later === 1
-    ? 'Diesen Eingriff und den danach rückgängig machen'
-    : `Diesen Eingriff und die ${number(later)} danach rückgängig machen`),
 });

@@ -12,7 +12,8 @@ export const stage = Object.freeze({
   traitor: 'Verräter', crashed: 'ausgefallen',
   shop: 'Händler',
   applied: /** @type {Record<string, string>} */ ({
-    drop: 'geht verloren', delay: 'verzögert', alter: 'geändert',
+    drop: 'geht verloren', delay: 'verzögert', alter: 'geändert', duplicate: 'eine Kopie',
+    inject: 'eingeschleust',
   }),
   values: /** @type {Record<string, string>} */ ({ a: 'Angriff', r: 'Rückzug' }),
   lie: 'eine Lüge: nicht das, was der General gehört hat',

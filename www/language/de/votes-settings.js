@@ -21,6 +21,7 @@ export const votesSettings = Object.freeze({
     pick: 'Fehlerhaft sind',
     promise: 'Gültige Entscheidung', end: 'Der Lauf endet', py: 'Programm',
     copies: 'Kopien jedes Peers',
+    disk: 'Festplatten am Anfang',
   }),
   option: /** @type {Record<string, Record<string, string>>} */ ({
     pick: { last: 'die letzten Peers', random: 'zufällige Peers' },

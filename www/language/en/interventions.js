@@ -15,13 +15,25 @@ const way = (from, to, nodes) => `from ${nodes.name(from)} to ${nodes.name(to ??
  * @param {boolean} traitor @param {NodeNames} nodes */
 const becomes = (traitor, nodes) => `becomes ${nodes.commander === null
   ? traitor ? 'faulty' : 'honest' : traitor ? 'a traitor' : 'loyal'}`;
+/** @param {string | undefined} payload */
+const detail = (payload) => (payload ? ` (${payload})` : '');
 
 /** What happened, as a sentence of the log. @type {Record<string, (facts: Facts, nodes: NodeNames,
  *   said: string) => string>} */
 const EVENTS = {
   corrupt: ({ node }, nodes) => `${nodes.name(node)} ${becomes(true, nodes)}.`,
   restore: ({ node }, nodes) => `${nodes.name(node)} ${becomes(false, nodes)}.`,
-  crash_stop: ({ node }, nodes) => `${nodes.name(node)} crashes and does not come back.`,
+  crash_stop: ({ node }, nodes) => `${nodes.name(node)} crashes.`,
+  restart: ({ node }, nodes) => `${nodes.name(node)} restarts.`,
+  partition: ({ side = [] }, nodes) =>
+    `A partition separates ${side.map(nodes.name).join(', ')} from all others.`,
+  heal: () => 'The connections that were cut work again.',
+  fire_early: ({ node, payload }, nodes) =>
+    `A timer of ${nodes.name(node)} fires early${detail(payload)}.`,
+  request: ({ node, payload }, nodes) => `${nodes.name(node)} gets a request${detail(payload)}.`,
+  duplicate: ({ node, peer }, nodes) => `The message ${way(node, peer, nodes)} is duplicated.`,
+  inject: ({ node, peer, payload }, nodes) =>
+    `A message ${way(node, peer, nodes)} is injected${detail(payload)}.`,
   cut_link: ({ node, peer }, nodes) =>
     `${nodes.name(node)} and ${nodes.name(peer ?? 0)} lose their connection.`,
   drop: ({ node, peer }, nodes) => `The message ${way(node, peer, nodes)} will be lost.`,
@@ -38,13 +50,19 @@ function done(intervention, nodes, said) {
     case 'turn':
       return `${nodes.name(intervention.node)} ${becomes(intervention.traitor, nodes)}`;
     case 'crash': return `${nodes.name(intervention.node)} crashes`;
+    case 'restart': return `${nodes.name(intervention.node)} restarts`;
+    case 'partition': return `${nodes.name(intervention.node)} is separated from all others`;
+    case 'heal': return 'all connections work again';
+    case 'fire': return `a timer of ${nodes.name(intervention.node)} fires`;
+    case 'request': return `${nodes.name(intervention.node)} gets a request`;
+    case 'duplicate': return `${message()} duplicated`;
     case 'cut': return `no connection between ${nodes.name(intervention.node)} and ${
       nodes.name(intervention.peer)}`;
     case 'drop': return `${message()} lost`;
     case 'delay': return `${message()} delayed by ${plural(intervention.ticks, 'tick')}`;
-    case 'lie': return `${message()} says ${said(intervention.value)}`;
+    case 'alter': return `${message()} says ${said(intervention.value)}`;
     case 'say': return `new messages of ${nodes.name(intervention.node)}`;
-    default: return `${plural(intervention.count, 'change')} undone`;
+    default: return 'one change undone';
   }
 }
 
@@ -56,7 +74,6 @@ export const interventions = Object.freeze({
   /** @param {Facts} facts @param {NodeNames} nodes @param {string} said */
   event: (facts, nodes, said) => capital(EVENTS[facts.kind]?.(facts, nodes, said) ?? ''),
   saysNow: (/** @type {string} */ value) => `it says ${value} now`,
-  saysNothing: 'it says nothing now',
   title: 'Change this run', happened: 'Your change',
   intro: 'The change begins at the moment shown. Earlier events do not change.',
   full: 'There are too many changes for one run. Undo some of them first.',
@@ -70,7 +87,10 @@ export const interventions = Object.freeze({
     traitorStart: 'Make it faulty', loyalStart: 'Make it honest',
   },
   crash: 'Let it crash now',
-  crashed: 'It has crashed and does not come back.',
+  crashed: 'It has crashed.', restart: 'Restart it now',
+  partition: 'Separate it from all others', heal: 'Restore all connections',
+  fire: 'Fire its next timer', command: 'Request of a client', request: 'Send',
+  duplicate: 'Duplicate it',
   cutTo: 'End its connection to', cut: 'End',
   drop: 'Lose this message',
   delayBy: 'Delay it by', ticks: 'ticks', delay: 'Delay',
@@ -83,6 +103,8 @@ export const interventions = Object.freeze({
   /** What was done to a message, in the words of its card. @type {Record<string, string>} */
   applied: {
     drop: 'You let this message be lost.',
+    duplicate: 'This is a copy. Its sender sent the message only once.',
+    inject: 'This message was injected. The algorithm did not send it.',
     delay: 'You delayed this message.',
     alter: 'You changed this message. Its sender did not lie.',
   },
@@ -120,6 +142,4 @@ export const interventions = Object.freeze({
   at: (what, t) => (t === 0 ? `${what}, from the start` : `${what}, tick ${number(t)}`),
   done: 'Changes in this run',
   takeBack: 'Undo',
-  takeBackAll: (/** @type {number} */ later) =>
-    `Undo this and the ${plural(later, 'change')} after it`,
 });

@@ -12,7 +12,8 @@ export const stage = Object.freeze({
   traitor: 'traitor', crashed: 'crashed',
   shop: 'merchant',
   applied: /** @type {Record<string, string>} */ ({
-    drop: 'will be lost', delay: 'delayed', alter: 'changed',
+    drop: 'will be lost', delay: 'delayed', alter: 'changed', duplicate: 'a copy',
+    inject: 'injected',
   }),
   values: /** @type {Record<string, string>} */ ({ a: 'attack', r: 'retreat' }),
   lie: 'a lie: not what the general heard',

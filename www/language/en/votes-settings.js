@@ -18,6 +18,7 @@ export const votesSettings = Object.freeze({
     t_pm: 'Share of faulty peers', jitter_pm: 'Jitter', loss_pm: 'Lost messages', seed: 'Seed',
     title: 'Title', names: 'Names', pick: 'Faulty are', promise: 'Valid decision',
     end: 'The run ends', py: 'Program', copies: 'Copies of each peer',
+    disk: 'Disks at the start',
   }),
   option: /** @type {Record<string, Record<string, string>>} */ ({
     pick: { last: 'the last peers', random: 'random peers' },

@@ -33,12 +33,12 @@ export function interventionList(state, store, run, { openBranch }) {
   const list = run.report.interventions ?? [];
   const now = momentOf(state, run);
   if (list.length === 0 || !now) return nothing;
+  const end = run.trace.rows.length;
+  const byRow = [...list.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
   return html`<section class="part interventions" data-interventions="list"><h3>${words.done}</h3>
-    <ol class="intervention-list">${list.map((done, place) => {
-      const later = list.length - place - 1;
-      const label = later === 0 ? words.takeBack : words.takeBackAll(later);
-      return html`<li data-intervention=${done.text}>${what(store, run, done)}
-        <button class="small" data-take-back=${place} title=${label} aria-label=${label}
-          @click=${() => openBranch(takeBack(now, place))}>${words.takeBack}</button></li>`;
-    })}</ol></section>`;
+    <ol class="intervention-list">${byRow.map(([index, done]) => html`<li
+      data-intervention=${done.text}>${what(store, run, done)}
+      <button class="small" data-take-back=${index}
+        @click=${() => openBranch(takeBack(now, index))}>${words.takeBack}</button></li>`)}
+    </ol></section>`;
 }

@@ -1,7 +1,7 @@
-// The interventions on a message that is on its way: lose it, delay it, or change what it says.
+// The interventions on a message that is on its way: drop, duplicate, delay or alter it.
 
 import { html, nothing } from 'lit';
-import { delay, drop, isUnderWay, lie } from '../../address/interventions.js';
+import { alter, delay, drop, duplicate, isUnderWay } from '../../address/interventions.js';
 import { canIntervene, momentOf } from './node.js';
 import { voteWord } from '../value.js';
 import { valueName } from '../../trace/votes.js';
@@ -13,8 +13,6 @@ import { strings } from '../../language/strings.js';
 /** @import { State } from '../../app/state.js' */
 
 const words = strings.interventions;
-/** The suggested delay, as a share of the time that the message needs. */
-const DELAY_SHARE = 1;
 
 /** The names of the other values that a message could have; empty if it carries no value.
  * @param {RunMoment} now @param {number} id @returns {string[]} */
@@ -23,17 +21,17 @@ function otherValues({ run: { trace }, valid }, id) {
   const says = valueName(header, messages.value[id]);
   if (says === null) return [];
   const unsure = valid.traits.proposals ? ['u'] : [];
-  return [...header.values, ...unsure, 'x'].filter((value) => value !== says);
+  return [...header.values, ...unsure].filter((value) => value !== says);
 }
 
-/** @param {string} value */
-const word = (value) => (value === 'x' ? words.silence : voteWord(value));
+/** How long a message takes. This is the suggested delay.
+ * @param {RunMoment} now @param {number} id */
+function transitTicks({ run: { trace: { messages } } }, id) {
+  return Math.max(1, messages.arrived[id] - Math.max(messages.departed[id], messages.queued[id]));
+}
 
 /** @param {RunMoment} now @param {Commands} commands @param {number} id */
 function delayForm(now, { openBranch }, id) {
-  const { messages } = now.run.trace;
-  const transit = messages.arrived[id] - Math.max(messages.departed[id], messages.queued[id]);
-  const usual = Math.max(1, Math.round(DELAY_SHARE * transit));
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const field = /** @type {HTMLInputElement} */ (
@@ -43,7 +41,7 @@ function delayForm(now, { openBranch }, id) {
   return html`<form class="intervention-form" @submit=${submit}>
     <label for="delay-ticks">${words.delayBy}</label>
     <input id="delay-ticks" name="ticks" class="field" type="number" inputmode="numeric" required
-      min="1" max="1000000000000" step="1" .value=${String(usual)}>
+      min="1" max="1000000000000" step="1" .value=${String(transitTicks(now, id))}>
     <span class="quiet">${words.ticks}</span>
     <button data-intervene="delay">${words.delay}</button></form>`;
 }
@@ -55,13 +53,15 @@ function acts(now, commands, id) {
   return html`<p class="small quiet">${words.intro}</p>
     <div class="intervention-row"><button data-intervene="drop" @click=${() =>
       openBranch(drop(now, id))}>${
-      words.drop}</button></div>
+      words.drop}</button>
+      <button data-intervene="duplicate" @click=${() =>
+        openBranch(duplicate(now, id, transitTicks(now, id)))}>${words.duplicate}</button></div>
     ${delayForm(now, commands, id)}
     ${others.length === 0 ? html`<p class="small quiet">${words.noValue}</p>`
       : html`<div class="intervention-row" role="group" aria-label=${words.sayInstead}>
         <span>${words.sayInstead}</span>${others.map((value) => html`<button
-          data-intervene="lie-${value}" @click=${() => openBranch(lie(now, id, value))}>${
-            word(value)}</button>`)}</div>`}`;
+          data-intervene="alter-${value}" @click=${() => openBranch(alter(now, id, value))}>${
+            voteWord(value)}</button>`)}</div>`}`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} id
@@ -72,6 +72,7 @@ export function messageInterventions(state, store, run, id, commands) {
   const { messages } = run.trace;
   const applied = [...new Set(run.index.interventions.to(id).map(({ kind }) => kind))];
   const body = () => {
+    if (run.index.interventions.isExtra(id)) return nothing;
     if (isUnderWay(run, id, state.t)) return acts(now, commands, id);
     if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>`;
     const sentAt = Math.max(messages.queued[id], messages.departed[id]);

@@ -1,9 +1,9 @@
-// The interventions on a general or a peer: make it faulty or loyal, let it crash, cut one of its
-// links. There is also a list of its messages that are on their way.
+// The interventions on a general or a peer: make it faulty or loyal, crash or restart it, cut its
+// links, fire its timer, send it a request. There is also a list of its messages in transit.
 
 import { html, nothing } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { crash, cut, turn } from '../../address/interventions.js';
+import { cut, heal, onNode, request, turn } from '../../address/interventions.js';
 import { nodeNamesOf } from '../node-names.js';
 import { lieForms } from './lies.js';
 import { voteWord } from '../value.js';
@@ -12,7 +12,7 @@ import { valueName } from '../../trace/votes.js';
 import { strings } from '../../language/strings.js';
 
 /** @import { Store, Run } from '../../app/store.js' */
-/** @import { RunMoment } from '../../address/interventions.js' */
+/** @import { NodeVerb, RunMoment } from '../../address/interventions.js' */
 /** @import { Commands } from '../../commands/index.js' */
 /** @import { State } from '../../app/state.js' */
 
@@ -47,9 +47,8 @@ function turnWord({ t }, traitor, general) {
 /** @param {RunMoment} now @param {Commands} commands @param {number} node */
 function cutForm(now, { openBranch }, node) {
   const nodeNames = nodeNamesOf(now.run.trace.header);
-  const cutLinks = now.run.index.interventions.cutLinks(now.t);
   const peers = neighboursOf(now.run, node).filter((peer) =>
-    !cutLinks.some((link) => link.includes(node) && link.includes(peer)));
+    !now.run.index.interventions.isCut(now.t, node, peer));
   if (peers.length === 0) return nothing;
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
@@ -62,6 +61,19 @@ function cutForm(now, { openBranch }, node) {
     <select id="cut-peer" name="peer" class="field">${repeat(peers, (peer) => peer,
       (peer) => html`<option value=${peer}>${nodeNames.name(peer)}</option>`)}</select>
     <button data-intervene="cut">${words.cut}</button></form>`;
+}
+
+/** @param {RunMoment} now @param {Commands} commands @param {number} node */
+function requestForm(now, { openBranch }, node) {
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
+    openBranch(request(now, node, String(form.get('command'))));
+  };
+  return html`<form class="intervention-form" @submit=${submit}>
+    <label for="request-command">${words.command}</label>
+    <input id="request-command" name="command" class="field" required maxlength="40" size="8">
+    <button data-intervene="request">${words.request}</button></form>`;
 }
 
 /** The value of a message, or its type if it has no value.
@@ -101,18 +113,27 @@ export function nodeInterventions(state, store, run, node, commands) {
   const { interventions } = run.index;
   const general = run.trace.header.commander !== null;
   const client = node >= now.valid.n;
+  const button = (/** @type {NodeVerb} */ verb) => html`<button data-intervene=${verb}
+    @click=${() => openBranch(onNode(now, verb, node))}>${words[verb]}</button>`;
+  const { requests, timers, payments } = run.trace.header.traits;
+  const form = requests ? requestForm(now, commands, node) : nothing;
   const body = () => {
-    if (interventions.crashed(state.t, node)) return html`<p class="small">${words.crashed}</p>`;
-    if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>`;
+    if (interventions.crashed(state.t, node)) {
+      return html`<p class="small">${words.crashed}</p>
+        <div class="intervention-row">${button('restart')}</div>`;
+    }
+    if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>${form}`;
     const traitor = interventions.traitor(state.t, node);
     return html`<p class="small quiet">${words.intro}</p>
       <div class="intervention-row">${client || state.hideTraitors ? nothing
         : html`<button data-intervene="turn"
         @click=${() => openBranch(turn(now, node))}>${turnWord(
           state, traitor, general)}</button>`}
-        <button data-intervene="crash" @click=${() => openBranch(crash(now, node))}>${
-          words.crash}</button></div>
-      ${cutForm(now, commands, node)}${messagesUnderWay(now, store, node)}
+        ${button('crash')}${timers || payments ? button('fire') : nothing}
+        ${button('partition')}
+        ${interventions.partitioned(state.t) ? html`<button data-intervene="heal"
+          @click=${() => openBranch(heal(now))}>${words.heal}</button>` : nothing}</div>
+      ${cutForm(now, commands, node)}${form}${messagesUnderWay(now, store, node)}
       ${traitor && !state.hideTraitors ? lieForms(now, node, openBranch) : nothing}`;
   };
   return html`<section class="part interventions" data-interventions="node">

@@ -10,7 +10,7 @@ import { withParams } from '../../address/params.js';
 export const differInRule = (one, other) => one?.traits.commander && other?.traits.commander
   && one.values.rule !== other.values.rule;
 
-/** The same with other chance. Interventions are left out: they name rows, which differ.
+/** The same with other chance. Interventions are left out: they fit only one run.
  * @param {string} scenario @param {string} seed */
 export const withSeed = (scenario, seed) => withParams(scenario, { title: null, seed, do: null });
 

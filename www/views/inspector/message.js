@@ -60,7 +60,8 @@ function saying({ hideTraitors }, { trace, index, report }, id) {
   const { messages, header } = trace;
   const [value, held] = [messages.value[id], messages.held[id]];
   const lie = index.isLie(id);
-  const forged = index.interventions.to(id).some(({ kind }) => kind === 'alter');
+  const forged = index.interventions.to(id).some(({ kind }) => kind === 'alter')
+    || index.interventions.isExtra(id);
   const words = index.votes ? strings.votes : strings;
   const word = (/** @type {number} */ one) =>
     (index.votes ? voteWord(valueName(header, one)) : valueWord(one));

@@ -83,7 +83,8 @@ function narratedTick({ t, playing, speed }, { trace }) {
 function newestIntervention({ history, t, ticks, playing, hideTraitors, speed }, run) {
   if (t >= ticks && t > 0) return null;
   const intervention = current(history)?.intervention;
-  if (intervention && intervention.t === t && !playing) {
+  const missed = run.report.interventions?.some((one) => one.missed !== null);
+  if (intervention && intervention.t === t && !playing && !missed) {
     return {
       kicker: strings.interventions.title,
       sentence: `${interventionName(intervention, run, hideTraitors)}.` };

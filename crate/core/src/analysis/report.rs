@@ -185,8 +185,8 @@ pub struct Verdict {
 pub struct NodeReport {
     /// Its id.
     pub id: NodeId,
-    /// Whether the verdicts count it as loyal: it was never a traitor, and no intervention made it
-    /// crash for good.
+    /// Whether the verdicts count it as loyal: it was never a traitor, and is not crashed at the
+    /// end.
     pub loyal: bool,
     /// What it decided.
     pub decision: Named,

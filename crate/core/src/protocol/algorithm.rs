@@ -57,6 +57,10 @@ pub struct RunTraits {
     pub observer: bool,
     /// A message may say `u`: its sender proposes no value.
     pub proposals: bool,
+    /// The nodes' program sets timers.
+    pub timers: bool,
+    /// The nodes' program takes requests of clients.
+    pub requests: bool,
     /// Which decisions are valid.
     pub valid: ValidDecision,
 }
@@ -148,6 +152,8 @@ impl RunTraits {
         relays: false,
         observer: false,
         proposals: false,
+        timers: false,
+        requests: false,
         valid: ValidDecision::MostCommon,
     };
 }

@@ -146,6 +146,12 @@ fn peers(scenario: &Scenario, rounds: Round) -> Vec<Peer> {
 impl Node for Peer {
     type Message = Vote;
 
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
+        let phases = if key.round() == 1 { 1 } else { self.heard.len() };
+        let exists = key.round() <= self.rounds && usize::from(key.phase()) <= phases;
+        Vote::forged(key, value, fields).filter(|_| exists)
+    }
+
     fn start(&mut self, cx: &mut Context<Vote>) {
         cx.hold(self.value, 0);
         self.reports[self.me as usize].add(self.value);

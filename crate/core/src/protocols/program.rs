@@ -25,7 +25,9 @@ use crate::protocol::{
 };
 use crate::scenario::cost::Cost;
 use crate::scenario::params::Param;
-use crate::scenario::{Allowed, Lie, ParamReader, Scenario, Strategy, escape, step_lie_error};
+use crate::scenario::{
+    Allowed, Intervention, Lie, ParamReader, Scenario, Strategy, escape, step_lie_error,
+};
 use crate::terms::{Alphabet, NodeId, Value};
 use crate::trace::{Record, RowKind};
 
@@ -78,6 +80,7 @@ fn nobody_lies(scenario: &Scenario) -> bool {
     let adversary = &scenario.adversary_config;
     matches!(adversary.strategy, Strategy::Honest | Strategy::Crash | Strategy::Scripted)
         && adversary.script.values().all(Option::is_none)
+        && !scenario.interventions.iter().any(Intervention::is_lie)
 }
 
 impl Protocol for OwnProgram {
@@ -139,7 +142,14 @@ impl Protocol for OwnProgram {
             Promise::Order => ValidDecision::Order,
             _ => ValidDecision::Unanimous,
         };
-        RunTraits { valid, observer: config.end == End::Agreed, ..ALGORITHM.traits }
+        let [timers, requests] = ["wake", "request"].map(|name| config.program.defines(name));
+        RunTraits {
+            valid,
+            timers,
+            requests,
+            observer: config.end == End::Agreed,
+            ..ALGORITHM.traits
+        }
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {

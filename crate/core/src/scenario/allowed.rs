@@ -85,6 +85,16 @@ pub enum Allowed {
         /// How many.
         count: u32,
     },
+    /// An entry of the fault schedule.
+    Form {
+        /// The forms of entries with its verb.
+        form: &'static str,
+    },
+    /// A dictionary from ids to literals of Python.
+    Disks {
+        /// The greatest id.
+        max: u32,
+    },
     /// A key, an equals sign and a value.
     Pair,
     /// The version of the grammar as the first pair.

@@ -3,7 +3,6 @@
 use super::allowed::Allowed;
 use super::error::{InputError, Reason};
 use super::intervals::{self, PlacePair};
-use super::interventions::{self, Intervention};
 use super::labels;
 use super::script::{self, Lie};
 use super::text::{escape, escape_item, unescape, with_safe_end};
@@ -49,11 +48,8 @@ pub enum ParamType {
     Paths,
     /// Lies in votes: the round, the phase, the sender, the receiver and the value.
     Steps,
-    /// Interventions, split by dots: a row and an action.
-    Interventions {
-        /// Whether values are named as orders, not by letters.
-        orders: bool,
-    },
+    /// A fault schedule. Its entries are read when the nodes and values are known.
+    Interventions,
     /// Pairs of ids, split by dots.
     Edges,
     /// Round trips between two places, split by dots.
@@ -103,7 +99,6 @@ pub(crate) enum ParamValue {
     Word(&'static str),
     Ids(Vec<NodeId>),
     Script(Vec<Lie>),
-    Interventions(Vec<Intervention>, Alphabet),
     Edges(Vec<(NodeId, NodeId)>),
     RoundTrips(Vec<PlacePair>),
     Downtimes(Vec<(NodeId, Tick, Tick)>),
@@ -142,7 +137,7 @@ impl ParamType {
             Self::Steps => {
                 items(whole).map(script::vote).collect::<Option<_>>().map(ParamValue::Script)
             }
-            Self::Interventions { orders } => interventions(whole, orders),
+            Self::Interventions => Some(ParamValue::Text(whole.into())),
             Self::Edges => items(whole).map(edge).collect::<Option<_>>().map(ParamValue::Edges),
             Self::RoundTrips => items(whole)
                 .map(intervals::round_trip)
@@ -181,7 +176,6 @@ impl ParamValue {
         match self {
             Self::Ids(ids) => ids.is_empty(),
             Self::Script(lies) => lies.is_empty(),
-            Self::Interventions(all, _) => all.is_empty(),
             Self::Edges(edges) => edges.is_empty(),
             Self::RoundTrips(trips) => trips.is_empty(),
             Self::Downtimes(downtimes) => downtimes.is_empty(),
@@ -200,9 +194,6 @@ impl ParamValue {
             Self::Word(word) => (*word).into(),
             Self::Ids(ids) => joined(ids.iter().map(ToString::to_string)),
             Self::Script(lies) => joined(lies.iter().map(script::text)),
-            Self::Interventions(all, alphabet) => {
-                joined(all.iter().map(|one| interventions::text(one, *alphabet)))
-            }
             Self::Edges(edges) => joined(edges.iter().map(|(one, two)| format!("{one}-{two}"))),
             Self::RoundTrips(trips) => joined(trips.iter().map(intervals::text)),
             Self::Downtimes(downtimes) => {
@@ -248,15 +239,6 @@ fn items(text: &str) -> impl Iterator<Item = &str> {
 
 pub(crate) fn id(text: &str) -> Option<NodeId> {
     number(text, 0, u64::from(NodeId::MAX)).map(|id| id as NodeId)
-}
-
-/// Interventions in the order of their rows. Those of one row keep their order.
-fn interventions(whole: &str, orders: bool) -> Option<ParamValue> {
-    let alphabet = if orders { Alphabet::Orders } else { Alphabet::Letters };
-    let read = items(whole).map(|text| interventions::read(text, alphabet));
-    let mut all = read.collect::<Option<Vec<_>>>()?;
-    all.sort_by_key(|one| one.row);
-    Some(ParamValue::Interventions(all, alphabet))
 }
 
 fn edge(text: &str) -> Option<(NodeId, NodeId)> {

@@ -78,16 +78,13 @@ const ORDER: &str = "
     bandwidth_sd downtime down_after down_after_sd up up_sd down down_sd down_list part part_from
     part_to
     until then then_adv then_m then_f then_rounds
-    seed do at title names d";
+    seed disk do at title names d";
 
 /// Every parameter, in the order of the canonical text.
 pub static PARAMS: LazyLock<Vec<Param>> = LazyLock::new(table);
 
 fn table() -> Vec<Param> {
-    let own = declared(|protocol| {
-        let interventions = shared::interventions(protocol.algorithm().alphabet);
-        [protocol.params(), vec![interventions]].concat()
-    });
+    let own = declared(|protocol| protocol.params());
     let own = own.into_iter().map(|(param, algorithms)| Param { algorithms, ..param });
     let names: Vec<&str> = PROTOCOLS.iter().map(|protocol| protocol.name()).collect();
     let shared = shared::PARAMS.iter().copied().chain([shared::algorithm(names.leak())]);

@@ -2,12 +2,12 @@
 
 mod graph;
 mod inputs;
-mod interventions;
 mod network_config;
 
 use super::allowed::Allowed;
 use super::choices::{Messengers, Pick, Strategy};
 use super::error::InputError;
+use super::interventions::Limits;
 use super::param_types::{ParamType, ParamValue};
 use super::params;
 use super::script::LIES_MAX;
@@ -29,7 +29,8 @@ pub(crate) fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> 
     let values = reader.optional_int("values").unwrap_or(2) as u8;
     let config = protocol.configure(&mut reader, &Participants { n, faulty: &bad, seed });
     let inputs = reader.inputs(n, clients, values, seed);
-    let interventions = reader.interventions(n, n + clients, values, protocol);
+    let interventions =
+        reader.interventions(&Limits { protocol, config: &config, n, nodes: n + clients, values });
     let script = reader.script((protocol, &config), n, (&bad, &interventions));
     let strategy = reader.optional_word("adv").map_or(Strategy::Honest, Strategy::named);
     let adversary_config = AdversaryConfig { strategy, script };
@@ -219,7 +220,9 @@ fn script_of(
     let mut script = Script::new();
     for lie in lies {
         let sender = lie.key.sender();
-        let changes_side = interventions.iter().any(|one| one.action == Action::Turn(sender));
+        let changes_side = interventions
+            .iter()
+            .any(|one| matches!(one, Intervention::At(_, Action::Turn(id)) if *id == sender));
         let loyal = bad.binary_search(&sender).is_err() && !changes_side;
         let error = lie_error(lie).or(loyal.then_some(Allowed::OfTheFaulty { sender }));
         error.map_or(Ok(()), |allowed| Err((script::text(lie), allowed)))?;

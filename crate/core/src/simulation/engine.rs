@@ -48,7 +48,7 @@ pub struct World {
     pub now: Tick,
     /// The most messages that may be sent.
     pub limit: u32,
-    /// What a reader does to the run.
+    /// The fault schedule.
     pub interventions: Interventions,
 }
 
@@ -149,11 +149,12 @@ impl Engine {
     /// nodes never stop.
     pub fn end_when_all_decided(&mut self, n: u32) {
         for instance in &mut self.instances {
-            instance.end_when_all_decided(n);
+            instance.end_when_all_decided(n, &self.world.interventions);
         }
     }
 
     fn start(&mut self) {
+        self.intervene_before_start();
         for it in 0..self.instances.len() {
             self.enter(it);
             if let Some(first) = self.instances[it].observer.as_ref().map(Observer::first) {
@@ -168,6 +169,11 @@ impl Engine {
     /// Handles at most `budget` events, and says whether the run is over.
     pub fn advance(&mut self, budget: u32) -> bool {
         for _ in 0..budget {
+            if self.action_is_due() {
+                self.apply_next_action();
+                (0..self.instances.len()).for_each(|it| self.end_what_is_over(it));
+                continue;
+            }
             if self.times_out() {
                 self.world.now = self.timeout.unwrap_or(self.world.now);
                 self.cut();
@@ -175,16 +181,12 @@ impl Engine {
             match self.queue.next_tick() {
                 Some(tick) => self.handle(tick),
                 None if self.end_rounds() => {}
-                None => return self.end(),
+                None => return true,
             }
         }
-        self.queue.is_empty() && self.instances.iter().all(Instance::rounds_are_over) && self.end()
-    }
-
-    /// Applies the interventions that come after the last row.
-    fn end(&mut self) -> bool {
-        self.apply_interventions();
-        true
+        self.queue.is_empty()
+            && self.instances.iter().all(Instance::rounds_are_over)
+            && !self.action_is_due()
     }
 
     /// The interventions and their effects.
@@ -236,13 +238,9 @@ impl Engine {
         self.queue.push(tick, (it as u32, event));
     }
 
-    /// Handles the next event. Interventions that are due come first, so that they find its message
-    /// in the queue.
+    /// Handles the next event.
     fn handle(&mut self, tick: Tick) {
         self.world.now = tick;
-        if let Some((_, Event::Message(..))) = self.queue.peek() {
-            self.apply_interventions();
-        }
         let Some((_, (it, event))) = self.queue.pop() else { return };
         let it = it as usize;
         self.instances[it].pending -= u32::from(event.counts());
@@ -254,7 +252,6 @@ impl Engine {
             Event::Observe => self.observe(it),
             Event::Online(id, recovered) => self.go_online(it, id, recovered),
             Event::Partition(begins) => {
-                self.apply_interventions();
                 let kind = if begins { RowKind::Part } else { RowKind::Join };
                 self.world.trace.happen(tick, kind, NONE);
             }
@@ -265,7 +262,6 @@ impl Engine {
 
     /// A node goes offline or comes back, unless an intervention made it crash.
     fn go_online(&mut self, it: usize, id: NodeId, recovered: bool) {
-        self.apply_interventions();
         if self.world.interventions.crashed(id) {
             return;
         }
@@ -313,10 +309,12 @@ impl Engine {
         if !self.open {
             return self.cut();
         }
+        if self.world.interventions.awaits_recovery() {
+            self.instances[it].forget_history();
+        }
         let held = self.nodes.held(it);
         let Some((look, round)) = self.instances[it].look(&held) else { return };
         if let Some((value, first)) = round {
-            self.apply_interventions();
             self.world.trace.note(self.world.now, RowKind::Unanimous, NONE, (value, first), NONE);
         }
         match look {
@@ -341,9 +339,6 @@ impl Engine {
     /// Cuts off all messages that are on their way. No more are sent.
     fn cut(&mut self) {
         self.open = false;
-        if self.queue.all().any(|(_, event)| event.delivery().is_some()) {
-            self.apply_interventions();
-        }
         let mut left = self.queue.drain();
         // Messages are cut off in the order in which they were sent.
         let sequence =
@@ -353,7 +348,6 @@ impl Engine {
             self.instances[it as usize].pending -= u32::from(event.counts());
             let Event::Message(delivery) = event else { continue };
             self.enter(it as usize);
-            self.apply_interventions();
             let (trace, now) = (&mut self.world.trace, self.world.now);
             let number = delivery.number(trace);
             match delivery.step {

@@ -22,6 +22,12 @@ pub trait Message: Clone {
     #[must_use]
     fn with_value(&self, value: Value) -> Self;
 
+    /// Sets named fields, such as `term=3`, and says whether that changes any. `None` if it has no
+    /// such field that can be altered.
+    fn alter_fields(&mut self, _fields: &str) -> Option<bool> {
+        None
+    }
+
     /// Its type, size and subject, where these matter.
     fn meta(&self) -> MessageMeta {
         MessageMeta::default()
@@ -161,7 +167,32 @@ pub trait Node {
     /// traitors that also act differently.
     fn set_traitor(&mut self, _traitor: bool) {}
 
-    /// The node is back online.
+    /// A message in the name of this node, for the fault schedule. `None` if the protocol has no
+    /// such message, or if nobody could make it up.
+    fn forge(&self, _key: MessageKey, _value: Value, _fields: &str) -> Option<Self::Message> {
+        None
+    }
+
+    /// Whether the fault schedule means this timer by `name`. An empty name stands for any timer.
+    fn has_timer(&self, _timer: Timer, name: &str) -> bool {
+        name.is_empty()
+    }
+
+    /// Whether clients can give it commands.
+    fn takes_requests(&self) -> bool {
+        false
+    }
+
+    /// A client gives it a command.
+    fn request(&mut self, _command: &str, _cx: &mut Context<Self::Message>) {}
+
+    /// The node crashes before these effects of its handler. Says whether it loses its state, and
+    /// with it these effects and its timers. Otherwise they wait for its restart.
+    fn crash(&mut self, _now: Tick, _unfinished: &[Effect]) -> bool {
+        false
+    }
+
+    /// The node has restarted, or is back online.
     fn recover(&mut self, _cx: &mut Context<Self::Message>) {}
 
     /// No message of `round` or an earlier one can arrive any more. Missing ones count as silence.

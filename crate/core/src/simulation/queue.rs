@@ -81,11 +81,14 @@ impl<E> Queue<E> {
         Some(())
     }
 
-    /// The next event.
-    #[inline]
-    pub(crate) fn peek(&mut self) -> Option<&E> {
-        self.next_tick()?;
-        self.due.front()
+    /// The tick of the next event. Earlier events may still be added.
+    pub(crate) fn earliest(&self) -> Option<Tick> {
+        if !self.due.is_empty() {
+            return Some(self.now);
+        }
+        let wheel = self.filled.iter().position(|&lists| lists != 0)?;
+        let list = wheel << BITS | self.filled[wheel].trailing_zeros() as usize;
+        self.later[list].iter().map(|&(tick, _)| tick).min()
     }
 
     /// Takes the next event.
@@ -100,9 +103,22 @@ impl<E> Queue<E> {
     }
 
     /// All events that have not been taken, in any order.
-    pub(crate) fn all(&mut self) -> impl Iterator<Item = &mut E> {
-        let later = self.later.iter_mut().flatten().map(|(_, event)| event);
-        self.due.iter_mut().chain(later)
+    pub(crate) fn all(&self) -> impl Iterator<Item = (Tick, &E)> {
+        let later = self.later.iter().flatten().map(|(tick, event)| (*tick, event));
+        self.due.iter().map(|event| (self.now, event)).chain(later)
+    }
+
+    /// Removes the events for which `unwanted` is true, and says how many.
+    pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) -> u32 {
+        let before = self.all().count();
+        self.due.retain(|event| !unwanted(self.now, event));
+        for (index, list) in self.later.iter_mut().enumerate() {
+            list.retain(|(tick, event)| !unwanted(*tick, event));
+            if list.is_empty() {
+                self.filled[index >> BITS] &= !(1 << (index % (1 << BITS)));
+            }
+        }
+        (before - self.all().count()) as u32
     }
 
     /// Takes all events, in order.

@@ -47,10 +47,12 @@ pub struct Header {
     /// The commander's id, among generals.
     pub commander: Option<NodeId>,
     /// The ids of the nodes that count as faulty, ascending: those that are traitors at any time,
-    /// and those that an intervention makes crash.
+    /// and those that are crashed at the end.
     pub bad: Vec<NodeId>,
     /// The traitors at the start.
     pub traitors: Vec<NodeId>,
+    /// Details of the rows of the fault schedule.
+    pub interventions: Vec<super::InterventionDetail>,
     /// The commander's order before any lie, by number, among generals.
     pub order: Option<u8>,
     /// What each node holds at the start, by number; empty among generals.
@@ -218,6 +220,7 @@ fn header(
         commander: command.map(|command| command.commander),
         bad: faulty(scenario, trace),
         traitors: scenario.bad.clone(),
+        interventions: trace.interventions.clone(),
         order: command.map(|command| command.order.0),
         inputs: scenario.inputs.iter().map(|value| value.0).collect(),
         edges: edges(scenario),
@@ -240,11 +243,17 @@ fn faulty(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
     if scenario.interventions.is_empty() {
         return scenario.bad.clone();
     }
-    let makes_faulty =
-        [RowKind::Corrupt, RowKind::Restore, RowKind::CrashStop].map(|kind| kind as u8);
-    let rows = trace.rows().kind.iter().zip(&trace.rows().node);
-    let more: Vec<NodeId> =
-        rows.filter(|(kind, _)| makes_faulty.contains(kind)).map(|(_, node)| *node).collect();
+    let mut more = Vec::new();
+    for (&kind, &node) in trace.rows().kind.iter().zip(&trace.rows().node) {
+        if [RowKind::Corrupt, RowKind::Restore, RowKind::CrashStop]
+            .iter()
+            .any(|&it| it as u8 == kind)
+        {
+            more.push(node);
+        } else if kind == RowKind::Restart as u8 {
+            more.remove(more.iter().rposition(|&id| id == node).expect("it has crashed"));
+        }
+    }
     scenario.with_faulty(&more).bad
 }
 

@@ -1,27 +1,38 @@
-//! How interventions change the trace. Each one adds a row, at the tick of the row before it, and
-//! may change a message that is on its way.
+//! How the fault schedule changes the trace. Each entry adds a row, and may change a message that
+//! has just been sent.
 
 use super::write::Event;
-use super::{Missed, NO_VALUE, NONE, RowKind, Trace};
+use super::{NO_VALUE, NONE, RowKind, Trace};
 use crate::terms::{NodeId, Tick, Value};
+use serde::Serialize;
+
+/// What the row of an intervention has no columns for.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct InterventionDetail {
+    /// The row.
+    pub row: u32,
+    /// One side of a partition.
+    pub side: Vec<NodeId>,
+    /// Fields of a message, the name of a timer, or a command.
+    pub payload: String,
+}
 
 impl Trace {
-    /// The message of a row, if this is the last row and the message is still on its way.
-    pub(crate) fn message_under_way(&self, row: u32) -> Result<u32, Missed> {
-        let last = self.last.filter(|_| row + 1 == self.length);
-        let (kind, message) = last.ok_or(Missed::NoMessage)?;
-        match kind {
-            _ if message == NONE => Err(Missed::NoMessage),
-            RowKind::Send | RowKind::Depart | RowKind::Drop | RowKind::Delay | RowKind::Alter => {
-                Ok(message)
-            }
-            _ => Err(Missed::Over),
+    /// Adds details to the row of an intervention.
+    pub(crate) fn detail(&mut self, row: u32, side: &[NodeId], payload: &str) {
+        if self.keeps_all() && !(side.is_empty() && payload.is_empty()) {
+            self.interventions.push(InterventionDetail {
+                row,
+                side: side.into(),
+                payload: payload.into(),
+            });
         }
     }
 
-    /// Changes the value of a message; `None` stands for silence.
-    pub(crate) fn say(&mut self, message: u32, value: Option<Value>) {
-        self.messages.value[message as usize] = value.map_or(NO_VALUE, |value| value.0);
+    /// Changes the value of a message.
+    pub(crate) fn say(&mut self, message: u32, value: Value) {
+        self.messages.value[message as usize] = value.0;
     }
 
     /// Lets a message arrive this many ticks later.
@@ -31,15 +42,20 @@ impl Trace {
     }
 
     /// Adds the row of an intervention on a message.
-    pub(crate) fn intervene_on_message(&mut self, kind: RowKind, message: u32, cause: u32) {
-        self.message_row(self.ticks, kind, message, cause);
+    pub(crate) fn intervene_on_message(&mut self, kind: RowKind, message: u32, cause: u32) -> u32 {
+        self.message_row(self.ticks, kind, message, cause)
     }
 
     /// Adds the row of an intervention on a node, or on its link with another node.
-    pub(crate) fn intervene_on_node(&mut self, kind: RowKind, node: NodeId, peer: Option<NodeId>) {
-        let to = peer.unwrap_or(NONE);
-        let (time, value, subject_id) = (self.ticks, NO_VALUE, NONE);
+    pub(crate) fn intervene_on_node(
+        &mut self,
+        time: Tick,
+        kind: RowKind,
+        node: NodeId,
+        to: NodeId,
+    ) -> u32 {
+        let (value, subject_id) = (NO_VALUE, NONE);
         let event = Event { time, kind, from: node, to, value, round: 0, subject_id };
-        self.row(&event, node, to, NONE, NONE);
+        self.row(&event, node, to, NONE, NONE)
     }
 }

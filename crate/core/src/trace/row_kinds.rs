@@ -72,16 +72,30 @@ pub enum RowKind {
     Corrupt = 31,
     /// A traitor becomes loyal.
     Restore = 32,
-    /// The link between two nodes is cut for the rest of the run.
+    /// The link between two nodes is cut.
     CutLink = 33,
-    /// A node crashes and does not come back.
+    /// A node crashes.
     CrashStop = 34,
     /// An intervention drops a message, so it will not arrive.
     Drop = 35,
     /// An intervention delays a message.
     Delay = 36,
-    /// An intervention changes the value of a message.
+    /// An intervention changes the value or fields of a message.
     Alter = 37,
+    /// A crashed node runs again.
+    Restart = 38,
+    /// An intervention separates some nodes from all others.
+    Partition = 39,
+    /// All such partitions and cut links end.
+    Heal = 40,
+    /// This message is a copy of another one.
+    Duplicate = 41,
+    /// This message is injected: its sender did not ask for it.
+    Inject = 42,
+    /// A timer expires before its time.
+    FireEarly = 43,
+    /// A client gives a node a command.
+    Request = 44,
 }
 
 impl Serialize for RowKind {
@@ -109,7 +123,7 @@ impl From<NodeEventKind> for RowKind {
 }
 
 /// The names of the kinds, by number.
-pub const ROW_KIND_NAMES: [&str; 38] = [
+pub const ROW_KIND_NAMES: [&str; 45] = [
     "send",
     "depart",
     "arrive",
@@ -148,6 +162,13 @@ pub const ROW_KIND_NAMES: [&str; 38] = [
     "drop",
     "delay",
     "alter",
+    "restart",
+    "partition",
+    "heal",
+    "duplicate",
+    "inject",
+    "fire_early",
+    "request",
 ];
 
 /// Why an intervention had no effect.
@@ -155,15 +176,23 @@ pub const ROW_KIND_NAMES: [&str; 38] = [
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum Missed {
-    /// The run has no such row.
+    /// The run ends before.
     Unreached,
-    /// The row is not about a message.
+    /// No such message is sent.
     NoMessage,
-    /// The message is not on its way any more, or was never sent.
-    Over,
+    /// The message has no such field that can be altered.
+    NoField,
+    /// The protocol has no such message that can be injected.
+    NotInjectable,
+    /// The node has no such timer.
+    NoTimer,
+    /// The node takes no requests.
+    NoRequests,
+    /// The node has not crashed.
+    Running,
     /// The message carries no value.
     NoValue,
-    /// The link is cut already, or the node has crashed already.
+    /// It is so already.
     Already,
     /// The node has crashed.
     Crashed,

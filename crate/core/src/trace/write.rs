@@ -57,10 +57,10 @@ impl Trace {
     }
 
     /// A faulty node does not send a message that the protocol asks for.
-    pub(crate) fn withhold(&mut self, sent: &Sent) {
+    pub(crate) fn withhold(&mut self, sent: &Sent) -> u32 {
         let never = Route { departs: sent.now, arrives: sent.now, lost: false };
         let message = self.message(sent, never, Outcome::Withheld);
-        self.message_row(sent.now, RowKind::Withhold, message, sent.cause);
+        self.message_row(sent.now, RowKind::Withhold, message, sent.cause)
     }
 
     /// A message departs.
@@ -260,7 +260,7 @@ impl Trace {
         cause: u32,
     ) -> u32 {
         if self.record == Record::SumsOnly {
-            return self.count_row(time, kind, message);
+            return self.count_row(time);
         }
         let place = message as usize;
         let (from, to) = (self.messages.from[place], self.messages.to[place]);
@@ -276,9 +276,8 @@ impl Trace {
         self.row(&event, node, peer, message, cause)
     }
 
-    fn count_row(&mut self, time: Tick, kind: RowKind, message: u32) -> u32 {
+    fn count_row(&mut self, time: Tick) -> u32 {
         self.ticks = time;
-        self.last = Some((kind, message));
         self.length += 1;
         self.length - 1
     }
@@ -291,7 +290,7 @@ impl Trace {
         message: u32,
         cause: u32,
     ) -> u32 {
-        let number = self.count_row(event.time, event.kind, message);
+        let number = self.count_row(event.time);
         if self.record == Record::SumsOnly {
             return number;
         }

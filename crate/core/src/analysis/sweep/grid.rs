@@ -300,7 +300,7 @@ mod tests {
             "v=1&alg=om&n=9&t=random&m=2",
             "v=1&alg=om&n=7&bad=1.3&seed=5&title=two",
             "v=1&alg=om&n=5&t=2&pick=random&say=0-3-1-r",
-            "v=1&alg=om&n=6&t_pm=400&pick=random&rule=flat&do=3-drop",
+            "v=1&alg=om&n=6&t_pm=400&pick=random&rule=flat&do=drop-0-1-1",
             "v=1&alg=neighbours&n=9&clients=2&t=2&pick=random&values=3&share_pm=1.2.3",
             "v=1&alg=benor&n=8&t=random",
             "v=1&alg=lottery&n=8&t=1&pick=random",

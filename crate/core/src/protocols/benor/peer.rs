@@ -7,7 +7,7 @@
 use super::params::{BenOrConfig, Coin, Mode};
 use crate::protocols::neighbours::{Vote, VoteCounts};
 use crate::scenario::Scenario;
-use crate::simulation::message_key::Step;
+use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::node::{Context, Message, Node};
 use crate::terms::{NO_PROPOSAL, NodeId, Round, Value};
 use std::collections::BTreeMap;
@@ -61,6 +61,10 @@ pub fn peers(scenario: &Scenario) -> Vec<Peer> {
 
 impl Node for Peer {
     type Message = Vote;
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
+        Vote::forged(key, value, fields)
+    }
 
     fn start(&mut self, cx: &mut Context<Vote>) {
         cx.hold(self.value, 0);

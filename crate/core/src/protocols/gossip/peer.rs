@@ -123,7 +123,7 @@ impl Node for Peer {
         match timer {
             PING => self.check_links(cx),
             PULL => self.pull(cx),
-            PAY => self.pay(cx),
+            PAY => self.pay(true, cx),
             ROUND => self.gossip_with_one(cx),
             _ => self.finish_mining(cx),
         }
@@ -133,6 +133,14 @@ impl Node for Peer {
         if let Some(miner) = &mut self.miner {
             miner.set_traitor(traitor);
         }
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.gossips && self.wallet.as_ref().is_some_and(Wallet::has_ids_left)
+    }
+
+    fn request(&mut self, _command: &str, cx: &mut Context<GossipMessage>) {
+        self.pay(false, cx);
     }
 
     fn recover(&mut self, cx: &mut Context<GossipMessage>) {
@@ -186,13 +194,12 @@ impl Peer {
     }
 
     /// A client makes its next payment and sends it to its neighbours, in the order of its links.
-    fn pay(&mut self, cx: &mut Context<GossipMessage>) {
+    fn pay(&mut self, periodic: bool, cx: &mut Context<GossipMessage>) {
         let Some(wallet) = &mut self.wallet else { return };
-        let every = wallet.config().every;
         let (kind, fanout) = (wallet.config().kind, wallet.config().fanout);
         let item = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
-        if wallet.goes_on() {
-            cx.wake_in(every, PAY);
+        if periodic && wallet.goes_on() {
+            cx.wake_in(wallet.config().every, PAY);
         }
         let Some(item) = item else { return cx.report(NodeEvent::new(NodeEventKind::Skip)) };
         cx.item(item);

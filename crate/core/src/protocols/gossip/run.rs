@@ -145,7 +145,7 @@ impl NetworkRun {
             unreachable!("only gossip is followed by another stage")
         };
         let (mut world, peers) = engine.into_parts();
-        self.scenario = self.scenario.with_faulty(&world.interventions.made_faulty());
+        self.scenario = self.scenario.with_faulty(&world.interventions.permanently_faulty());
         let mut scenario = following_scenario(&self.scenario);
         let contested = contested(&self.scenario, &peers, &world.trace);
         let messages = world.trace.sent();

@@ -46,6 +46,11 @@ impl Wallet {
         self.paid < self.config.count.min(NTH_MAX)
     }
 
+    /// Whether there are ids for an extra payment and for the next periodic one.
+    pub(crate) fn has_ids_left(&self) -> bool {
+        self.paid + 1 < NTH_MAX
+    }
+
     /// Makes the next payment, unless the account does not cover it. The payments of a plain client
     /// cost nothing. The two versions of a cheating client start from the same balance; the second
     /// one is recorded and paid.

@@ -23,6 +23,12 @@ impl Vote {
     pub fn new(step: Step, value: Value) -> Self {
         Self { step, value }
     }
+
+    /// See [`Node::forge`]. It has no other fields.
+    pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
+        let (MessageKey::Step(step), "") = (key, fields) else { return None };
+        Some(Self { step, value })
+    }
 }
 
 impl Message for Vote {
@@ -160,6 +166,10 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
 
 impl Node for Voter {
     type Message = Vote;
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
+        Vote::forged(key, value, fields)
+    }
 
     fn start(&mut self, cx: &mut Context<Vote>) {
         cx.hold(self.value, 0);

@@ -23,7 +23,9 @@ pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answer
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
         (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
-    for_each_report((om, trace), t, |node, path, report| trees[node as usize].note(path, report));
+    for_each_report((om, trace), t, |node, path, report| {
+        trees[node as usize].note(path, report);
+    });
     let answers =
         trees.iter().map(|tree| Answers { flat: tree.count(om.tie), recursive: tree.resolve() });
     answers.collect()

@@ -79,13 +79,16 @@ impl EigTree {
     }
 
     /// Notes the report of a path. The first one counts.
-    pub(crate) fn note(&mut self, path: &[u16], report: Received) {
+    /// Says whether it is the first one of this path.
+    pub(crate) fn note(&mut self, path: &[u16], report: Received) -> bool {
         let place = self.place(path);
         let slot = &mut self.levels[path.len() - 1][place];
-        if *slot == Received::Nothing {
+        let new = *slot == Received::Nothing;
+        if new {
             *slot = report;
             self.missing -= 1;
         }
+        new
     }
 
     /// The paths of a round whose reports are missing.

@@ -21,6 +21,12 @@ impl Report {
     pub fn new(path: Path, value: Value) -> Self {
         Self { path, value }
     }
+
+    /// See [`Node::forge`]. It has no other fields.
+    pub(crate) fn forged(key: MessageKey, value: Value, fields: &str) -> Option<Self> {
+        let (MessageKey::Path(path), "") = (key, fields) else { return None };
+        Some(Self { path, value })
+    }
 }
 
 impl Message for Report {
@@ -73,6 +79,10 @@ pub fn rounds(scenario: &Scenario) -> Round {
 impl Node for General {
     type Message = Report;
 
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Report> {
+        Report::forged(key, value, fields)
+    }
+
     fn start(&mut self, cx: &mut Context<Report>) {
         if self.me == COMMANDER {
             self.send_to_the_rest(Path::from_origin(COMMANDER), self.order, cx);
@@ -95,7 +105,9 @@ impl General {
     /// Notes the report of a path, relays it (step 2), and decides when no report is missing (step
     /// 3).
     fn note(&mut self, path: Path, report: Received, cx: &mut Context<Report>) {
-        self.tree.note(path.hops(), report);
+        if !self.tree.note(path.hops(), report) {
+            return;
+        }
         if u32::from(path.round()) <= self.m {
             self.send_to_the_rest(path.then(self.me), report.counts_as(), cx);
         }

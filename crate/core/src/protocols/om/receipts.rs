@@ -9,6 +9,7 @@
 use super::general::Report;
 use super::{COMMANDER, OmConfig};
 use crate::scenario::Scenario;
+use crate::simulation::message_key::MessageKey;
 use crate::simulation::node::{Context, Message, Node};
 use crate::simulation::path::{HOPS_MAX, Path};
 use crate::terms::{NodeId, RETREAT, Round, Value};
@@ -49,6 +50,10 @@ pub(super) fn generals(scenario: &Scenario) -> Vec<General> {
 impl Node for General {
     type Message = Report;
 
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Report> {
+        Report::forged(key, value, fields)
+    }
+
     fn start(&mut self, cx: &mut Context<Report>) {
         if self.me == COMMANDER {
             cx.send(1, Report::new(path_of(1), self.order));
@@ -60,7 +65,7 @@ impl Node for General {
         if u32::from(round) <= self.receipts {
             cx.send(from, Report::new(path_of(round + 1), report.value()));
         }
-        if round == last_awaited(self.receipts, self.me) {
+        if round == last_awaited(self.receipts, self.me) && !self.decided {
             self.decide(report.value(), cx);
         }
     }
@@ -97,8 +102,7 @@ mod tests {
         if lost == 0 {
             return whole;
         }
-        let row = whole.trace().rows().message.iter().position(|&message| message + 1 == lost);
-        let text = format!("{text}&do={}-drop", row.expect("a row of the message"));
+        let text = format!("{text}&do=drop-{}-{}-{}", 1 - lost % 2, lost % 2, lost.div_ceil(2));
         Run::begin(&text).expect("two generals").finish()
     }
 

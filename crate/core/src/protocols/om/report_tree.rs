@@ -78,7 +78,7 @@ fn messages(
         let arrives = rows.kind[row] == RowKind::Arrive as u8 && rows.node[row] == node;
         let path = arrives.then(|| trace.path(rows.message[row]));
         if let Some(path) = path.and_then(|path| counted_path(om, path)) {
-            found[path.len() - 1][tree.place(path)] = Some(rows.message[row]);
+            found[path.len() - 1][tree.place(path)].get_or_insert(rows.message[row]);
         }
     }
     found

@@ -7,7 +7,7 @@ use super::{ProgramConfig, Promise, SENDER};
 use crate::scenario::Scenario;
 use crate::simulation::message_key::Step;
 use crate::simulation::network::latency::ticks;
-use crate::simulation::node::Context;
+use crate::simulation::node::{Context, Effect};
 use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, Value};
 use bivouac_program::{Arguments, Budget, Data, Host, Problem};
 use std::cell::RefCell;
@@ -16,6 +16,8 @@ use std::rc::Rc;
 
 /// The functions of `me`. The error about an unknown function lists them.
 const METHODS: &[&str] = &["send", "broadcast", "decide", "toss", "wake_in", "silent", "sign"];
+/// The fields that every message has.
+pub(super) const OWN_FIELDS: [&str; 5] = ["sender", "value", "round", "phase", "signers"];
 /// The fields of `me` that a program cannot change.
 const READ_ONLY: &[&str] =
     &["id", "n", "f", "rounds", "input", "values", "neighbours", "now", "payment"];
@@ -53,7 +55,7 @@ pub(super) struct Outbox {
     pub(super) timers: Vec<Data>,
     /// The value that it holds.
     pub(super) held: Value,
-    decided: Option<Value>,
+    pub(super) decided: Option<Value>,
     /// Whether the nodes are a commander and his lieutenants. Their trace is that of generals: it
     /// has no inputs, and a decision belongs to no round.
     pub(super) generals: bool,
@@ -106,6 +108,15 @@ impl Outbox {
     /// The round to which the value that it holds now belongs.
     fn round_of_value(&self) -> Round {
         self.ending.unwrap_or(self.round)
+    }
+
+    /// The node crashes before these effects. A decision that it made earlier still binds it.
+    pub(super) fn crash(&mut self, unfinished: &[Effect]) {
+        self.heard.clear();
+        if unfinished.iter().any(|effect| matches!(effect, Effect::Decide(..))) {
+            self.decided = None;
+            self.progress.borrow_mut().undecided.push(self.me);
+        }
     }
 
     /// Notes that a message has come.
@@ -297,8 +308,7 @@ impl NodeHost<'_> {
         let (value, signers) = self.outbox.signed(&value)?;
         let fields = std::mem::take(&mut arguments.named);
         arguments.end(method)?;
-        let taken = ["sender", "value", "round", "phase", "signers"];
-        if let Some((name, _)) = fields.iter().find(|(name, _)| taken.contains(&&**name)) {
+        if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
         }
         let budget = self.budget();

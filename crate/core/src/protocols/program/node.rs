@@ -1,6 +1,6 @@
 //! A node that runs a program.
 
-use super::host::{NodeHost, Outbox, Progress, data_of, names_of};
+use super::host::{NodeHost, OWN_FIELDS, Outbox, Progress, data_of, names_of};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers};
 use super::{End, ProgramConfig};
@@ -10,9 +10,9 @@ use crate::scenario::Scenario;
 use crate::simulation::ledger::{ItemId, creator, sequence_of};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::network::topology;
-use crate::simulation::node::{Context, Message, MessageMeta, Node, Timer};
+use crate::simulation::node::{Context, Effect, Message, MessageMeta, Node, Timer};
 use crate::terms::{NO_PROPOSAL, NodeId, Round, Tick, Value};
-use bivouac_program::{Argument, Budget, Data, Machine, Problem};
+use bivouac_program::{Argument, Arguments, Budget, Data, Machine, Problem};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -53,7 +53,7 @@ impl Drop for Fields {
     }
 }
 
-/// A message of a program: a value, which a liar may change, and fields, which nobody can.
+/// A message of a program: a value, and named fields.
 #[derive(Clone, Debug)]
 pub(super) struct ProgramMessage {
     pub(super) step: Step,
@@ -79,6 +79,16 @@ impl Message for ProgramMessage {
         Self { value, forged, ..self.clone() }
     }
 
+    fn alter_fields(&mut self, fields: &str) -> Option<bool> {
+        let mut named = self.fields.named.clone();
+        for (name, data) in Arguments::parse(fields)?.named {
+            named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
+        }
+        let changed = named != self.fields.named;
+        self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
+        Some(changed)
+    }
+
     fn meta(&self) -> MessageMeta {
         MessageMeta { forged: self.forged, ..MessageMeta::default() }
     }
@@ -97,13 +107,16 @@ impl Message for ProgramMessage {
 /// A node: its copy of the program, and what the program cannot change.
 #[derive(Debug)]
 pub(super) struct ProgramNode {
-    /// Nothing before the start, and after a fault.
+    /// Nothing before the start, after a fault, and while it is crashed.
     machine: Option<Machine>,
+    crashed: bool,
+    /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
+    disk: Option<Data>,
     outbox: Outbox,
     config: Rc<ProgramConfig>,
     /// The payment that it decides about, after gossip.
     payment: Option<ItemId>,
-    /// When its program started. The program counts time from there.
+    /// When its instance started. The program counts time from there.
     started: Tick,
     /// How long a round takes, if an observer ends the run.
     round_ticks: Tick,
@@ -121,6 +134,8 @@ pub(super) fn nodes(
     let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0 }));
     let node = |(id, neighbours)| ProgramNode {
         machine: None,
+        crashed: false,
+        disk: shared.borrow().config.disks.get(&id).cloned(),
         outbox: Outbox::new(id, neighbours, scenario, &signatures, &progress),
         config: shared.borrow().config.clone(),
         payment,
@@ -140,23 +155,71 @@ impl Node for ProgramNode {
     type Message = ProgramMessage;
 
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
-        self.started = cx.now;
+        if self.payment.is_some() {
+            self.started = cx.now;
+        }
         if !self.outbox.generals {
             cx.hold(self.outbox.input, 0);
         }
         if self.config.end == End::Agreed && self.config.program.defines("end_round") {
-            cx.wake_in(self.round_ticks - 1, END_OF_ROUND);
+            cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
         }
-        if self.shared.borrow().has_failed() {
+        if !self.crashed {
+            self.boot(cx);
+        }
+    }
+
+    fn crash(&mut self, now: Tick, unfinished: &[Effect]) -> bool {
+        self.crashed = true;
+        self.outbox.crash(unfinished);
+        match self.machine.take().map(|machine| machine.into_field("disk")) {
+            Some(Ok(disk)) => self.disk = disk.or(Some(Data::None)),
+            Some(Err(fault)) if !self.shared.borrow().has_failed() => {
+                self.shared.borrow_mut().fail(self.outbox.me, now, fault);
+            }
+            _ => {}
+        }
+        true
+    }
+
+    fn recover(&mut self, cx: &mut Context<ProgramMessage>) {
+        if !std::mem::take(&mut self.crashed) {
             return;
         }
-        let fields = self.first_fields();
-        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
-        match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
-            Ok(machine) => self.machine = Some(machine),
-            Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
+        // The engine counts the rounds that it ends. Other rounds are state of the program.
+        self.outbox.round = self.outbox.progress.borrow().ended.saturating_add(1);
+        if self.outbox.decided.is_none() {
+            self.outbox.held = self.outbox.input;
+            if !self.outbox.generals {
+                cx.hold(self.outbox.input, self.outbox.round);
+            }
         }
-        self.call("start", Vec::new(), cx);
+        self.boot(cx);
+    }
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
+        let MessageKey::Step(step) = key else { return None };
+        let named = Arguments::parse(fields)?.named;
+        if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
+            return None;
+        }
+        let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
+        let (signers, signatures) = (Signers::default(), self.outbox.signatures.clone());
+        Some(ProgramMessage { step, value, fields, signers, signatures, forged: false })
+    }
+
+    fn has_timer(&self, timer: Timer, name: &str) -> bool {
+        let known = self.outbox.timers.get(timer as usize);
+        known.is_some_and(|known| name.is_empty() || known.to_string() == name)
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.config.program.defines("request")
+    }
+
+    fn request(&mut self, command: &str, cx: &mut Context<ProgramMessage>) {
+        let command = Arguments::parse(command).and_then(|mut given| given.values.pop());
+        self.call("request", vec![Argument::Data(command.unwrap_or(Data::None))], cx);
     }
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
@@ -177,8 +240,9 @@ impl Node for ProgramNode {
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
         if timer == END_OF_ROUND {
-            cx.wake_in(self.round_ticks, END_OF_ROUND);
-            return self.round_ended(cx.now.div_ceil(self.round_ticks) as Round, cx);
+            // After a restart this timer is late.
+            cx.wake_in(self.round_ticks - (cx.now + 1) % self.round_ticks, END_OF_ROUND);
+            return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
         }
         let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
         self.call("wake", vec![Argument::Data(name)], cx);
@@ -190,7 +254,7 @@ impl Node for ProgramNode {
         if progress.undecided.is_empty() && round > progress.ended {
             return;
         }
-        progress.ended = round;
+        progress.ended = progress.ended.max(round);
         drop(progress);
         self.outbox.ending = Some(self.outbox.round.max(round));
         self.outbox.round = self.outbox.round.max(round.saturating_add(1));
@@ -217,6 +281,25 @@ impl Node for ProgramNode {
 }
 
 impl ProgramNode {
+    /// Runs the program from its top, with nothing but its disk.
+    fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() {
+            return;
+        }
+        let recovers = self.disk.is_some() && self.config.program.defines("recover");
+        let mut fields = self.first_fields();
+        // Readers see all fields, so only a program that uses the disk gets one.
+        if self.config.text.contains("disk") {
+            fields.push(("disk", self.disk.take().unwrap_or(Data::None)));
+        }
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
+            Ok(machine) => self.machine = Some(machine),
+            Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
+        }
+        self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
+    }
+
     /// The fields that `me` has at the start.
     fn first_fields(&self) -> Vec<(&'static str, Data)> {
         let Outbox { me, ids, values, neighbours, .. } = &self.outbox;
@@ -232,7 +315,7 @@ impl ProgramNode {
             ("value", data_of(self.outbox.input)),
             ("values", Data::List((0..*values).map(known).collect())),
             ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
-            ("round", Data::Int(1)),
+            ("round", Data::from(u32::from(self.outbox.round))),
             ("now", milliseconds(0)),
         ];
         let name = |id| Data::Text(format!("{}_{}", creator(id), sequence_of(id)));

@@ -6,9 +6,10 @@ use crate::scenario::params::Fallback::{Derived, Nothing, Value};
 use crate::scenario::params::Group::{Algorithm, Generals, Network};
 use crate::scenario::params::groups::{ANY_GRAPH, INPUTS};
 use crate::scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
-use crate::scenario::{InputError, ParamReader, ParamType, Topology, choice};
-use crate::terms::Round;
-use bivouac_program::{Handler, Program};
+use crate::scenario::{Allowed, InputError, ParamReader, ParamType, Topology, choice};
+use crate::terms::{NodeId, Round};
+use bivouac_program::{Arguments, Data, Handler, Program};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The key of the program's text.
@@ -21,6 +22,7 @@ const HANDLERS: &[Handler] = &[
     ("wake", &["me", "name"]),
     ("end_round", &["me", "round"]),
 ];
+const RARE_HANDLERS: &[Handler] = &[("recover", &["me"]), ("request", &["me", "command"])];
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -39,6 +41,8 @@ pub struct ProgramConfig {
     pub end: End,
     /// How many nodes have the same id: 2 in the ring of Fischer, Lynch and Merritt.
     pub copies: u32,
+    /// What nodes have on their disks at the start, by id.
+    pub(super) disks: BTreeMap<NodeId, Data>,
     /// Which calls of the program are recorded. This does not change the run.
     pub(super) watched: Option<super::watch::Watched>,
 }
@@ -52,7 +56,7 @@ impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
         let key =
             |config: &Self| (config.f, config.rounds, config.promise, config.end, config.copies);
-        self.text == other.text && key(self) == key(other)
+        self.text == other.text && self.disks == other.disks && key(self) == key(other)
     }
 }
 
@@ -99,6 +103,7 @@ const PARAMS: &[Param] = &[
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
         .needs(&[("promise", &["order"])]),
     param("timeout", Network, SOME_TICKS, Nothing).unit("ticks"),
+    param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
     PROGRAM,
 ];
 
@@ -133,7 +138,25 @@ pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -
         promise,
         end,
         copies,
+        disks: disks(reader, participants.n),
         ..basic(reader, participants, "f", "rounds")
+    })
+}
+
+/// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.
+fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
+    let Some(text) = reader.text("disk") else { return BTreeMap::new() };
+    let disk = |(id, data): &(Data, Data)| {
+        let Data::Int(id) = id else { return None };
+        Some((u32::try_from(*id).ok().filter(|&id| id < n)?, data.clone()))
+    };
+    let disks = Arguments::parse(&text).and_then(|given| match (&*given.values, &*given.named) {
+        ([Data::Dict(pairs)], []) => pairs.iter().map(disk).collect(),
+        _ => None,
+    });
+    disks.unwrap_or_else(|| {
+        reader.refuse_value("disk", &text, Allowed::Disks { max: n - 1 });
+        BTreeMap::new()
     })
 }
 
@@ -158,13 +181,14 @@ pub(super) fn basic(
         promise: Promise::Unanimous,
         end: End::Decided,
         copies: 1,
+        disks: BTreeMap::new(),
     }
 }
 
 /// The text of the program, with what was read from it. What is wrong becomes an error, and the
 /// first program takes its place.
 fn program(reader: &mut ParamReader, text: String) -> (String, Arc<Program>) {
-    match Program::with_handlers(&text, HANDLERS) {
+    match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
         Ok(program) => (text, program.into()),
         Err(fault) => {
             reader.refuse_with(KEY, InputError::of_program(KEY, &text, fault));

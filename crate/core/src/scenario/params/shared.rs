@@ -5,7 +5,6 @@ use super::Group::{Algorithm, Generals, Network, Run, Text};
 use super::{PEERS_MAX, PER_MILLE, Param, SEED, choice, param};
 use crate::scenario::choices::Pick;
 use crate::scenario::param_types::ParamType;
-use crate::terms::Alphabet;
 
 /// The parameters that are the same for every protocol.
 #[rustfmt::skip]
@@ -27,16 +26,11 @@ pub(super) const PARAMS: &[Param] = &[
     param("at", Run, SEED, Nothing).unit("ticks"),
     param("title", Run, ParamType::Text { max: 80 }, Nothing),
     param("names", Run, ParamType::Labels { max: 24 }, Nothing),
+    param("do", Run, ParamType::Interventions, Nothing),
     param("d", Run, ParamType::Digest, Nothing),
 ];
 
 /// The protocol, by name.
 pub(super) fn algorithm(names: &'static [&'static str]) -> Param {
     param("alg", Algorithm, choice(names), Required)
-}
-
-/// The interventions. They name values as the protocol's messages do.
-pub(super) fn interventions(alphabet: Alphabet) -> Param {
-    let orders = alphabet == Alphabet::Orders;
-    param("do", Run, ParamType::Interventions { orders }, Nothing)
 }

@@ -2,7 +2,7 @@
 
 use super::event::{Delivery, Event, Step};
 use super::{Engine, Input};
-use crate::simulation::network::Transfer;
+use crate::simulation::network::{Route, Transfer};
 use crate::simulation::node::{Effect, MessageView, Randomness};
 use crate::terms::{NodeId, Tick, Value};
 use crate::trace::{Outcome, RowKind, Sent};
@@ -13,10 +13,6 @@ impl Engine {
         let number = delivery.number(&self.world.trace);
         match delivery.step {
             Step::Depart => self.depart(it, number, delivery),
-            // An intervention has delayed it.
-            Step::Arrive | Step::Lose if self.world.now < self.arrives(number) => {
-                self.schedule_arrival(it, number, delivery);
-            }
             Step::Arrive => self.arrive(it, number, delivery),
             Step::Lose => self.end_delivery(number, delivery, Outcome::Lost),
             Step::Handle | Step::Reject => self.handle_message(it, number, delivery, true),
@@ -25,7 +21,8 @@ impl Engine {
 
     /// A message departs, unless its sender has crashed.
     fn depart(&mut self, it: usize, number: u32, delivery: Delivery) {
-        if self.world.interventions.crashed(self.world.trace.messages().from[number as usize]) {
+        let from = self.world.trace.messages().from[number as usize];
+        if self.world.interventions.loses_waiting(from) {
             return self.end_delivery(number, delivery, Outcome::Lost);
         }
         let cause = self.world.trace.depart(self.world.now, number, delivery.cause);
@@ -47,7 +44,7 @@ impl Engine {
     fn arrive(&mut self, it: usize, number: u32, delivery: Delivery) {
         let now = self.world.now;
         self.settle_delay(number);
-        if delivery.lost || self.link_is_cut(number) {
+        if self.link_is_cut(number) {
             return self.end_delivery(number, delivery, Outcome::Lost);
         }
         let to = self.receiver(it, number);
@@ -107,31 +104,34 @@ impl Engine {
 
     /// Lets a node act, and does what it asks.
     pub(super) fn run_node(&mut self, it: usize, id: NodeId, row: u32, input: Input) {
-        let world_id = self.instances[it].world_id(id);
-        self.apply_interventions();
-        if self.world.interventions.crashed(world_id) {
-            if let Input::Receive(slot) = input {
-                self.nodes.discard(slot);
-            }
-            return;
+        if self.world.interventions.crashed(self.instances[it].world_id(id)) {
+            return self.defer(it, id, input);
         }
         let mut effects = std::mem::take(&mut self.effects);
         let chance = Randomness::Seed(self.instances[it].seed);
         self.nodes.handle((it, id), input, (self.world.now, chance), &mut effects);
         let mut cause = row;
-        for effect in effects.drain(..) {
-            self.apply_interventions();
-            if !self.world.interventions.crashed(world_id) {
+        let mut rest = effects.drain(..);
+        while let Some(effect) = rest.next() {
+            if let Some(entry) = self.crash_at(it, id, &effect) {
+                let rest = std::iter::once(effect).chain(&mut rest).collect();
+                self.crash_while_sending((it, id), entry, rest, cause);
+            } else {
                 cause = self.apply_effect(it, id, effect, cause);
-            } else if let Effect::Send(_, slot) = effect {
-                self.nodes.discard(slot);
             }
         }
+        drop(rest);
         self.effects = effects;
     }
 
     /// Does one thing that a node asks for. Returns the row that is the cause of what it asks next.
-    fn apply_effect(&mut self, it: usize, id: NodeId, effect: Effect, cause: u32) -> u32 {
+    pub(super) fn apply_effect(
+        &mut self,
+        it: usize,
+        id: NodeId,
+        effect: Effect,
+        cause: u32,
+    ) -> u32 {
         let (now, world_id) = (self.world.now, self.instances[it].world_id(id));
         let trace = &mut self.world.trace;
         match effect {
@@ -168,18 +168,18 @@ impl Engine {
 
     /// Whether a node may send. It may not if the trace is full, if it is offline, or if its
     /// instance has ended.
-    fn may_send(&mut self, it: usize, from: NodeId) -> bool {
+    pub(super) fn may_send(&mut self, it: usize, from: NodeId) -> bool {
         self.open &= self.world.trace.sent() < self.world.limit;
         let instance = &self.instances[it];
         self.open && instance.open && self.world.online(instance.world_id(from))
     }
 
-    /// Lets the adversary change a message, and puts it into the queue. Says whether it is on its
-    /// way.
+    /// Applies all faults to a message: those of the adversary, of the network and of the schedule.
+    /// Says whether it is on its way.
     fn dispatch(&mut self, it: usize, (id, to): (NodeId, NodeId), slot: u32, cause: u32) -> bool {
         let now = self.world.now;
         let view = self.nodes.view(slot);
-        let MessageView { key, value: held, meta } = &view;
+        let MessageView { key, value: held, .. } = &view;
         if to == id {
             let comes = !self.world.network.misses(key, to);
             if comes {
@@ -189,7 +189,49 @@ impl Engine {
         }
         let from = self.instances[it].world_id(id);
         let receiver = self.instances[it].world_id(to);
-        let value = self.value_sent(it, from, to, &view);
+        let entries = self.world.interventions.count(from, receiver);
+        let Some(value) = self.value_sent(it, from, to, &view) else {
+            self.record_send((from, receiver), (slot, &view), None, cause);
+            return false;
+        };
+        let mut route = self.route(it, (from, receiver), to, &view);
+        let mut delivery =
+            self.record_send((from, receiver), (slot, &view), Some((value, route)), cause);
+        if value != *held {
+            self.nodes.alter(slot, value);
+        }
+        for index in entries {
+            self.change_message(it, index, &mut delivery, &mut route);
+        }
+        self.launch(it, delivery, route);
+        true
+    }
+
+    /// The way of a message through the network. `local` is its receiver's id in the instance.
+    #[inline]
+    pub(super) fn route(
+        &mut self,
+        it: usize,
+        (from, to): (NodeId, NodeId),
+        local: NodeId,
+        view: &MessageView,
+    ) -> Route {
+        let instance = if self.instances.len() > 1 { it as u64 + 1 } else { 0 };
+        let transfer = Transfer { from, to, bytes: view.meta.bytes, instance };
+        let route = self.world.network.route_message(self.world.now, &view.key, local, &transfer);
+        Route { lost: route.lost || self.world.interventions.is_cut(from, to), ..route }
+    }
+
+    /// Adds a message to the trace, with its value and its way. Without them it is withheld.
+    #[inline]
+    pub(super) fn record_send(
+        &mut self,
+        (from, to): (NodeId, NodeId),
+        (slot, view): (u32, &MessageView),
+        way: Option<(Value, Route)>,
+        cause: u32,
+    ) -> Delivery {
+        let (now, value) = (self.world.now, way.map(|(value, _)| value));
         let trace = &mut self.world.trace;
         let (contents, signers) = if trace.keeps_all() {
             (self.nodes.contents(slot), self.nodes.signers(slot))
@@ -200,26 +242,22 @@ impl Engine {
         if trace.keeps_fields() {
             trace.fields_of(sequence, self.nodes.fields(slot));
         }
-        let sent =
-            Sent { now, from, to: receiver, view: &view, value, cause, contents, signers, slot };
-        let Some(value) = value else {
-            trace.withhold(&sent);
-            return false;
+        let sent = Sent { now, from, to, view, value, cause, contents, signers, slot };
+        let (cause, lost) = match way {
+            Some((_, route)) => (trace.send(&sent, route), route.lost),
+            None => (trace.withhold(&sent), true),
         };
-        let instance = if self.instances.len() > 1 { it as u64 + 1 } else { 0 };
-        let transfer = Transfer { from, to: receiver, bytes: meta.bytes, instance };
-        let route = self.world.network.route_message(now, key, to, &transfer);
-        let cause = trace.send(&sent, route);
-        if value != *held {
-            self.nodes.alter(slot, value);
-        }
-        let delivery = Delivery { slot, sequence, cause, step: Step::Depart, lost: route.lost };
+        Delivery { slot, sequence, cause, step: Step::Depart, lost }
+    }
+
+    /// Puts the first step of a message into the queue.
+    #[inline]
+    pub(super) fn launch(&mut self, it: usize, delivery: Delivery, route: Route) {
         if self.world.network.has_inboxes() {
             self.schedule_arrival(it, delivery.number(&self.world.trace), delivery);
         } else {
             self.push(route.departs, it, Event::Message(delivery));
         }
-        true
     }
 
     /// The value that a node really sends; `None` stands for silence.

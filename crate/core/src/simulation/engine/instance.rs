@@ -1,11 +1,13 @@
 //! One instance of a protocol: its adversary, its observer and its progress. The nodes are stored
 //! elsewhere.
 
-use super::Observer;
+use super::interventions::Deferred;
+use super::{Interventions, Observer};
 use crate::scenario::Scenario;
 use crate::simulation::adversary::Adversary;
 use crate::terms::{NodeId, Round, SubjectId, Tick, Value};
 use crate::trace::NONE;
+use std::collections::BTreeMap;
 
 /// One instance of a protocol.
 #[derive(Debug)]
@@ -25,9 +27,11 @@ pub struct Instance {
     pub(super) ended: Round,
     /// The ids of the nodes in the network, if they have other ids here.
     pub(super) world_ids: Vec<NodeId>,
-    /// How many loyal nodes have decided, and how many must decide to end the run.
+    /// How many loyal nodes have decided, and which must decide to end the run.
     pub(super) decided: u32,
-    pub(super) enough_decided: Option<u32>,
+    awaited: Option<Vec<NodeId>>,
+    /// What crashed nodes catch up on when they restart.
+    pub(super) deferred: BTreeMap<NodeId, Vec<Deferred>>,
     /// How many of its events are in the queue.
     pub(super) pending: u32,
     /// Whether it has not ended.
@@ -50,7 +54,8 @@ impl Instance {
             ended: 0,
             world_ids: Vec::new(),
             decided: 0,
-            enough_decided: None,
+            awaited: None,
+            deferred: BTreeMap::new(),
             pending: 0,
             open: true,
         }
@@ -76,14 +81,17 @@ impl Instance {
     }
 
     /// Ends when all loyal ones of the first `n` nodes have decided.
-    pub(super) fn end_when_all_decided(&mut self, n: u32) {
-        let loyal = (0..n).filter(|&node| self.adversary.loyal(node)).count();
-        self.enough_decided = Some(loyal as u32);
+    pub(super) fn end_when_all_decided(&mut self, n: u32, schedule: &Interventions) {
+        let loyal =
+            |&id: &NodeId| self.adversary.loyal(id) && schedule.counts_as_loyal(self.world_id(id));
+        self.awaited = Some((0..n).filter(loyal).collect());
     }
 
-    /// One node fewer has to decide before the run may end.
-    pub(super) fn wait_for_one_less(&mut self) {
-        self.enough_decided = self.enough_decided.map(|enough| enough - 1);
+    /// The run may end without the decision of this node.
+    pub(super) fn stop_waiting_for(&mut self, id: NodeId) {
+        if let Some(awaited) = &mut self.awaited {
+            awaited.retain(|&other| other != id);
+        }
     }
 
     /// After an intervention, what the observer saw says nothing about the future.
@@ -111,7 +119,7 @@ impl Instance {
     }
 
     pub(super) fn all_decided(&self) -> bool {
-        self.enough_decided == Some(self.decided)
+        self.awaited.as_ref().is_some_and(|awaited| awaited.len() == self.decided as usize)
     }
 
     /// Lets the observer look at the values of all nodes.

@@ -1,36 +1,59 @@
-//! Interventions: when each is due, and what it does.
+//! Applies the fault schedule to nodes, links and messages.
 //!
-//! They change messages, links and nodes. Protocols do not know about them. A change to a message
-//! comes after the row that it names, a change to a node or a link comes before that row. Each one
-//! adds a row of its own. The rows before it are the same as without it.
+//! Each entry adds a row to the trace, or has a reason why it changed nothing.
 
-use super::{Engine, Event, Instance};
-use crate::scenario::{Action, Intervention, Scenario};
-use crate::terms::{NOTHING, NodeId, Tick};
-use crate::trace::{Missed, RowKind};
+use super::event::{Delivery, Event};
+use super::{Engine, Input, Instance};
+use crate::scenario::Scenario;
+use crate::simulation::message_key::MessageKey;
+use crate::simulation::network::Route;
+use crate::simulation::node::{Effect, Timer};
+use crate::simulation::schedule::{Action, Intervention, MessageFault, MessageId};
+use crate::terms::{NOTHING, NodeId, Tick, Value};
+use crate::trace::{Missed, NONE, RowKind};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// The effect of an intervention: its row and tick, or why it did nothing.
 pub(super) type Outcome = Result<(u32, Tick), Missed>;
 
-/// The interventions of a run and their effects so far.
+/// The fault schedule of a run and its effects so far.
 #[derive(Debug, Default)]
 pub struct Interventions {
+    /// Sorted by [`Intervention::order`].
     all: Vec<Intervention>,
-    /// The effects of those that were due.
     outcomes: Vec<Outcome>,
-    /// After how many rows the next one is due.
-    due: Option<u32>,
-    /// The row and the message of the last change to a message.
-    last_target: Option<(u32, u32)>,
+    /// The index of the next entry with a tick.
+    next: usize,
+    /// How many messages there were from a sender to a receiver, if an entry names these two.
+    counts: BTreeMap<(NodeId, NodeId), u32>,
     /// Delayed messages that have not arrived yet.
     delayed: Vec<u32>,
     /// The traitors at the start, and the nodes that changed sides, with whether they are traitors
     /// now.
     initial_traitors: Vec<NodeId>,
     changed_sides: BTreeMap<NodeId, bool>,
-    crashed: Vec<NodeId>,
+    crashed: BTreeMap<NodeId, Crash>,
     cut_links: Vec<(NodeId, NodeId)>,
+    /// One side of each partition.
+    partitions: Vec<Vec<NodeId>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Crash {
+    /// Whether the schedule has no restart after it.
+    permanent: bool,
+    /// Whether it happened at a message. Then all messages before that one still depart.
+    while_sending: bool,
+}
+
+/// What a crashed node catches up on when it restarts.
+#[derive(Debug)]
+pub(super) enum Deferred {
+    /// Its start, a timer or the end of a round.
+    Input(Input),
+    /// The rest of the handler in which it crashed, without the messages.
+    Effect(Effect),
 }
 
 /// These nodes by id, each once.
@@ -41,34 +64,83 @@ fn in_order(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
     nodes
 }
 
+fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
+    condition.then_some(()).ok_or(otherwise)
+}
+
 impl Interventions {
     /// The interventions of a scenario before the run.
     pub(crate) fn new(scenario: &Scenario) -> Self {
-        let all = scenario.interventions.clone();
-        let mut interventions =
-            Self { all, initial_traitors: scenario.bad.clone(), ..Self::default() };
-        interventions.look_ahead();
-        interventions
+        let (all, initial_traitors) = (scenario.interventions.clone(), scenario.bad.clone());
+        let mut new = Self { all, initial_traitors, ..Self::default() };
+        for entry in &new.all {
+            if let Intervention::On(message, _) = entry {
+                new.counts.insert((message.from, message.to), 0);
+                new.outcomes.push(Err(Missed::NoMessage));
+            } else {
+                new.outcomes.push(Err(Missed::Unreached));
+            }
+        }
+        new
     }
 
-    fn look_ahead(&mut self) {
-        let next = self.all.get(self.outcomes.len());
-        self.due = next.map(|one| one.row + u32::from(one.action.is_about_message()));
+    /// The next entry with a tick.
+    #[inline]
+    fn next_action(&self) -> Option<(Tick, &Action)> {
+        let Intervention::At(tick, action) = self.all.get(self.next)? else { return None };
+        Some((*tick, action))
     }
 
-    /// Whether one is due after this many rows.
-    pub(super) fn is_due(&self, rows: u32) -> bool {
-        self.due.is_some_and(|due| due <= rows)
+    /// The indices of the entries on the next message from one node to another.
+    #[inline]
+    fn on_next(&self, from: NodeId, to: NodeId) -> Range<usize> {
+        let Some(sent) = self.counts.get(&(from, to)) else { return 0..0 };
+        let message = Some(MessageId { from, to, count: sent + 1 });
+        let start = self.all.partition_point(|entry| entry.order().0 < message);
+        start..self.all.partition_point(|entry| entry.order().0 <= message)
     }
 
-    /// Whether a node has crashed.
+    /// Counts a message. Returns the indices of the entries on it.
+    #[inline]
+    pub(super) fn count(&mut self, from: NodeId, to: NodeId) -> Range<usize> {
+        let entries = self.on_next(from, to);
+        if let Some(sent) = self.counts.get_mut(&(from, to)) {
+            *sent += 1;
+        }
+        entries
+    }
+
+    /// Whether a node has crashed and not restarted.
+    #[inline]
     pub(super) fn crashed(&self, node: NodeId) -> bool {
-        self.crashed.contains(&node)
+        self.crashed.contains_key(&node)
     }
 
-    /// Whether nothing arrives between two nodes.
+    /// Whether the messages that still wait at their sender are lost.
+    #[inline]
+    pub(super) fn loses_waiting(&self, sender: NodeId) -> bool {
+        self.crashed.get(&sender).is_some_and(|crash| !crash.while_sending)
+    }
+
+    /// Whether a crashed node is still to restart, or a partition to heal.
+    pub(super) fn awaits_recovery(&self) -> bool {
+        let heals = |entry: &Intervention| matches!(entry, Intervention::At(_, Action::Heal));
+        self.crashed.values().any(|crash| !crash.permanent)
+            || (self.is_partitioned() && self.all[self.next..].iter().any(heals))
+    }
+
+    fn is_partitioned(&self) -> bool {
+        !self.partitions.is_empty() || !self.cut_links.is_empty()
+    }
+
+    /// Whether nothing passes between two nodes.
+    #[inline]
     pub(super) fn is_cut(&self, one: NodeId, two: NodeId) -> bool {
+        let separates = |side: &Vec<NodeId>| {
+            side.binary_search(&one).is_ok() != side.binary_search(&two).is_ok()
+        };
         self.cut_links.contains(&(one.min(two), one.max(two)))
+            || self.partitions.iter().any(separates)
     }
 
     /// Whether a node that changed sides is a traitor now.
@@ -76,9 +148,14 @@ impl Interventions {
         self.changed_sides.get(&node).copied()
     }
 
-    /// The nodes that count as faulty because of interventions: they changed sides or crashed.
+    /// The nodes that count as faulty if the run ends now: they changed sides or are crashed.
     pub fn made_faulty(&self) -> Vec<NodeId> {
-        in_order(self.changed_sides.keys().chain(&self.crashed).copied())
+        in_order(self.changed_sides.keys().chain(self.crashed.keys()).copied())
+    }
+
+    /// The same without those that are still to restart.
+    pub fn permanently_faulty(&self) -> Vec<NodeId> {
+        self.made_faulty().into_iter().filter(|&node| !self.counts_as_loyal(node)).collect()
     }
 
     /// The traitors now.
@@ -91,84 +168,384 @@ impl Interventions {
 
     /// Each intervention with its effect.
     pub fn outcomes(&self) -> impl Iterator<Item = (&Intervention, Outcome)> {
-        let outcome = |(place, one)| {
-            (one, self.outcomes.get(place).copied().unwrap_or(Err(Missed::Unreached)))
-        };
-        self.all.iter().enumerate().map(outcome)
+        self.all.iter().zip(self.outcomes.iter().copied())
     }
 
-    /// Whether the verdicts count a node as loyal.
+    /// Whether the run waits for the decision of a node.
     pub(super) fn counts_as_loyal(&self, node: NodeId) -> bool {
-        let made_faulty = self.changed_sides.contains_key(&node) || self.crashed(node);
-        !made_faulty && self.initial_traitors.binary_search(&node).is_err()
+        !self.changed_sides.contains_key(&node)
+            && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
+            && self.initial_traitors.binary_search(&node).is_err()
     }
 }
 
+/// Entries with a tick.
 impl Engine {
-    /// Applies the interventions that are due before the next row. It must be called before a row
-    /// is written.
+    /// Applies the entries that come before the nodes start.
+    pub(super) fn intervene_before_start(&mut self) {
+        for node in in_order(self.world.interventions.crashed.keys().copied()) {
+            for (it, id) in self.copies_of(node) {
+                self.stop(it, id, Vec::new());
+            }
+        }
+        let early = |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
+        while self.world.interventions.next_action().is_some_and(early) {
+            self.apply_next_action();
+        }
+    }
+
+    /// Whether an entry comes before the next event.
     #[inline]
-    pub(super) fn apply_interventions(&mut self) {
-        while self.world.interventions.is_due(self.world.trace.length()) {
-            self.apply_next_intervention();
-        }
+    pub(super) fn action_is_due(&self) -> bool {
+        let Some((tick, _)) = self.world.interventions.next_action() else { return false };
+        let first = match self.queue.earliest() {
+            Some(next) => tick < next,
+            None => tick <= self.world.now || self.instances.iter().all(Instance::rounds_are_over),
+        };
+        first && self.open && self.timeout.is_none_or(|timeout| tick < timeout)
     }
 
-    fn apply_next_intervention(&mut self) {
-        let place = self.world.interventions.outcomes.len();
-        let Intervention { row, action } = self.world.interventions.all[place];
-        let outcome = match action {
-            Action::Drop | Action::Delay(_) | Action::Alter(_) => self.change_message(row, action),
+    pub(super) fn apply_next_action(&mut self) {
+        let schedule = &mut self.world.interventions;
+        let index = schedule.next;
+        let Intervention::At(tick, action) = schedule.all[index].clone() else { return };
+        schedule.next += 1;
+        let before = self.world.now;
+        self.world.now = tick.max(before);
+        let row = match action {
+            Action::Crash(node) => self.crash(node, None),
+            Action::Restart(node) => self.restart(node),
             Action::Turn(node) => self.change_side(node),
-            Action::Crash(node) => self.crash(node),
+            Action::Partition(side) => self.partition(side),
             Action::Cut(one, two) => self.cut_link(one, two),
+            Action::Heal => self.heal(),
+            Action::Inject(key, to, value, fields) => self.inject(key, to, value, &fields),
+            Action::Fire(node, name) => self.fire(node, &name),
+            Action::Request(node, command) => self.request(node, &command),
         };
-        let trace = &self.world.trace;
-        let outcome = outcome.map(|()| (trace.length() - 1, trace.ticks()));
-        self.world.interventions.outcomes.push(outcome);
-        self.world.interventions.look_ahead();
-        self.instances.iter_mut().for_each(Instance::forget_history);
+        self.record_outcome(index, row);
+        if row.is_err() {
+            self.world.now = before;
+        }
     }
 
-    /// Changes the message of a row: of the last row, or of the one that the last intervention
-    /// named.
-    fn change_message(&mut self, row: u32, action: Action) -> Result<(), Missed> {
-        let message = match self.world.interventions.last_target {
-            Some((last_target, message)) if last_target == row => message,
-            _ => self.world.trace.message_under_way(row)?,
-        };
-        let (trace, cause) = (&mut self.world.trace, row);
-        let delivery = self.queue.all().find_map(|(_, event)| match event {
-            Event::Message(delivery) if delivery.number(trace) == message => Some(delivery),
-            _ => None,
-        });
-        let delivery = delivery.ok_or(Missed::Over)?;
-        match action {
-            Action::Alter(Some(_)) if self.nodes.view(delivery.slot).value == NOTHING => {
-                return Err(Missed::NoValue);
-            }
-            Action::Alter(Some(value)) => {
-                self.nodes.alter(delivery.slot, value);
-                trace.say(message, Some(value));
-            }
-            Action::Alter(None) => {
-                delivery.lost = true;
-                trace.say(message, None);
-            }
-            Action::Delay(ticks) => {
-                trace.delay(message, ticks);
-                self.world.interventions.delayed.push(message);
-            }
-            _ => delivery.lost = true,
+    fn record_outcome(&mut self, index: usize, row: Result<u32, Missed>) {
+        self.world.interventions.outcomes[index] = row.map(|row| (row, self.world.now));
+        if row.is_ok() {
+            self.instances.iter_mut().for_each(Instance::forget_history);
         }
-        let kind = match action {
-            Action::Alter(_) => RowKind::Alter,
-            Action::Delay(_) => RowKind::Delay,
-            _ => RowKind::Drop,
+    }
+
+    fn node_row(&mut self, kind: RowKind, node: NodeId) -> u32 {
+        self.world.trace.intervene_on_node(self.world.now, kind, node, NONE)
+    }
+
+    /// The instances in which a node takes part, with its id there.
+    fn copies_of(&self, node: NodeId) -> Vec<(usize, NodeId)> {
+        let instances = self.instances.iter().enumerate();
+        instances.filter_map(|(it, instance)| Some((it, instance.local_id(node)?))).collect()
+    }
+
+    /// `unfinished` is an instance, and the rest of the handler that the node runs there.
+    fn crash(
+        &mut self,
+        node: NodeId,
+        mut unfinished: Option<(usize, Vec<Effect>)>,
+    ) -> Result<u32, Missed> {
+        let schedule = &mut self.world.interventions;
+        require(!schedule.crashed(node), Missed::Already)?;
+        let counted = schedule.counts_as_loyal(node);
+        let restarts = |entry: &Intervention| match entry {
+            Intervention::At(_, action) => *action == Action::Restart(node),
+            Intervention::On(..) => false,
         };
-        trace.intervene_on_message(kind, message, cause);
-        self.world.interventions.last_target = Some((row, message));
-        Ok(())
+        let permanent = !schedule.all[schedule.next..].iter().any(restarts);
+        schedule.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
+        let row = self.node_row(RowKind::CrashStop, node);
+        for (it, id) in self.copies_of(node) {
+            let rest = unfinished.take_if(|(running, _)| *running == it);
+            self.stop(it, id, rest.unwrap_or_default().1);
+            if permanent {
+                self.mark_faulty(it, (node, id), counted);
+            }
+        }
+        Ok(row)
+    }
+
+    /// Tells a node that it has crashed. If it loses its state, it loses its timers, too.
+    fn stop(&mut self, it: usize, id: NodeId, unfinished: Vec<Effect>) {
+        if self.nodes.crash((it, id), self.world.now, &unfinished) {
+            let nodes = &self.nodes;
+            self.instances[it].pending -= self.queue.remove(|_, &(of, event)| {
+                matches!(event, Event::Wake(node, timer)
+                    if (of as usize, node) == (it, id) && nodes.has_timer((it, id), timer, ""))
+            });
+        } else {
+            let deferred = self.instances[it].deferred.entry(id).or_default();
+            deferred.extend(unfinished.into_iter().map(Deferred::Effect));
+        }
+    }
+
+    /// A crashed node gets an event. It misses messages, and catches up on the rest at a restart.
+    pub(super) fn defer(&mut self, it: usize, id: NodeId, input: Input) {
+        let node = self.instances[it].world_id(id);
+        if let Input::Receive(slot) = input {
+            self.nodes.discard(slot);
+        } else if !self.world.interventions.crashed[&node].permanent {
+            self.instances[it].deferred.entry(id).or_default().push(Deferred::Input(input));
+        }
+    }
+
+    fn restart(&mut self, node: NodeId) -> Result<u32, Missed> {
+        self.world.interventions.crashed.remove(&node).ok_or(Missed::Running)?;
+        let row = self.node_row(RowKind::Restart, node);
+        if !self.world.online(node) {
+            self.world.trace.happen(self.world.now, RowKind::Crash, node);
+        }
+        for (it, id) in self.copies_of(node) {
+            self.enter(it);
+            for deferred in self.instances[it].deferred.remove(&id).unwrap_or_default() {
+                match deferred {
+                    Deferred::Input(input) => self.run_node(it, id, row, input),
+                    Deferred::Effect(effect) => _ = self.apply_effect(it, id, effect, row),
+                }
+            }
+            self.run_node(it, id, row, Input::Recover);
+        }
+        Ok(row)
+    }
+
+    fn change_side(&mut self, node: NodeId) -> Result<u32, Missed> {
+        let interventions = &mut self.world.interventions;
+        require(!interventions.crashed(node), Missed::Crashed)?;
+        let traitor = !interventions
+            .is_traitor_now(node)
+            .unwrap_or(interventions.initial_traitors.binary_search(&node).is_ok());
+        let counted = interventions.counts_as_loyal(node);
+        interventions.changed_sides.insert(node, traitor);
+        let row = self.node_row(if traitor { RowKind::Corrupt } else { RowKind::Restore }, node);
+        for (it, id) in self.copies_of(node) {
+            self.nodes.set_traitor((it, id), traitor);
+            self.mark_faulty(it, (node, id), counted);
+        }
+        Ok(row)
+    }
+
+    /// From now on a node counts as faulty: nobody waits for it, and the observer ignores it.
+    fn mark_faulty(&mut self, it: usize, (node, local): (NodeId, NodeId), counted: bool) {
+        let tally = if self.stands_apart(it) { it + 1 } else { 0 };
+        let tally = self.world.trace.tallies().get(tally);
+        let decided = tally.is_some_and(|tally| tally.decided[node as usize].is_some());
+        let instance = &mut self.instances[it];
+        if let Some(observer) = &mut instance.observer {
+            observer.loyal.retain(|&id| id != local);
+            observer.repeats &= observer.constant_lies
+                || self.world.interventions.is_traitor_now(node) != Some(true);
+        }
+        if counted {
+            instance.decided -= u32::from(decided);
+            instance.stop_waiting_for(local);
+        }
+    }
+
+    fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, Missed> {
+        require(!self.world.interventions.partitions.contains(&side), Missed::Already)?;
+        let row = self.node_row(RowKind::Partition, side[0]);
+        self.world.trace.detail(row, &side, "");
+        self.world.interventions.partitions.push(side);
+        Ok(row)
+    }
+
+    fn cut_link(&mut self, one: NodeId, two: NodeId) -> Result<u32, Missed> {
+        require(!self.world.interventions.is_cut(one, two), Missed::Already)?;
+        self.world.interventions.cut_links.push((one, two));
+        Ok(self.world.trace.intervene_on_node(self.world.now, RowKind::CutLink, one, two))
+    }
+
+    fn heal(&mut self) -> Result<u32, Missed> {
+        require(self.world.interventions.is_partitioned(), Missed::Already)?;
+        self.world.interventions.partitions.clear();
+        self.world.interventions.cut_links.clear();
+        Ok(self.node_row(RowKind::Heal, NONE))
+    }
+
+    /// The message bypasses the adversary. It cannot say to which of several instances it belongs.
+    fn inject(
+        &mut self,
+        key: MessageKey,
+        to: NodeId,
+        value: Value,
+        fields: &str,
+    ) -> Result<u32, Missed> {
+        let from = key.sender();
+        require(self.instances.len() == 1 && !self.stands_apart(0), Missed::NotInjectable)?;
+        require(self.world.online(from), Missed::Crashed)?;
+        require(self.may_send(0, from), Missed::Unreached)?;
+        let slot = self.nodes.forge((0, from), key, value, fields).ok_or(Missed::NotInjectable)?;
+        let view = self.nodes.view(slot);
+        let route = self.route(0, (from, to), to, &view);
+        let delivery = self.record_send((from, to), (slot, &view), Some((value, route)), NONE);
+        self.launch(0, delivery, route);
+        Ok(self.message_row(RowKind::Inject, delivery, fields))
+    }
+
+    fn fire(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
+        require(!self.world.interventions.crashed(node), Missed::Crashed)?;
+        let (nodes, instances) = (&self.nodes, &self.instances);
+        let timer_of =
+            |tick, &(it, event): &(u32, Event)| -> Option<(Tick, usize, NodeId, Timer)> {
+                let (it, Event::Wake(id, timer)) = (it as usize, event) else { return None };
+                let named =
+                    instances[it].world_id(id) == node && nodes.has_timer((it, id), timer, name);
+                named.then_some((tick, it, id, timer))
+            };
+        let mut next = self.queue.all().filter_map(|(tick, event)| timer_of(tick, event)).min();
+        let (_, it, id, timer) = next.ok_or(Missed::NoTimer)?;
+        self.queue.remove(|tick, event| {
+            next.take_if(|next| Some(*next) == timer_of(tick, event)).is_some()
+        });
+        self.instances[it].pending -= 1;
+        let row = self.node_row(RowKind::FireEarly, node);
+        self.world.trace.detail(row, &[], name);
+        self.enter(it);
+        self.run_node(it, id, row, Input::Wake(timer));
+        Ok(row)
+    }
+
+    fn request(&mut self, node: NodeId, command: &str) -> Result<u32, Missed> {
+        require(self.world.online(node), Missed::Crashed)?;
+        let mut copies = self.copies_of(node);
+        copies.retain(|&whom| self.nodes.takes_requests(whom));
+        require(!copies.is_empty(), Missed::NoRequests)?;
+        let row = self.node_row(RowKind::Request, node);
+        self.world.trace.detail(row, &[], command);
+        for (it, id) in copies {
+            if !self.world.interventions.crashed(node) {
+                self.enter(it);
+                self.run_node(it, id, row, Input::Request(command.into()));
+            }
+        }
+        Ok(row)
+    }
+}
+
+/// Entries on messages.
+impl Engine {
+    /// The index of the entry by which a node crashes when it asks for this effect.
+    #[inline]
+    pub(super) fn crash_at(&self, it: usize, id: NodeId, effect: &Effect) -> Option<usize> {
+        let (schedule, instance) = (&self.world.interventions, &self.instances[it]);
+        let (Effect::Send(to, _), false) = (effect, schedule.counts.is_empty()) else {
+            return None;
+        };
+        let from = instance.world_id(id);
+        // A message that was not sent does not count, so after a restart another one has its name.
+        let crashes = |&index: &usize| {
+            matches!(schedule.all[index], Intervention::On(_, MessageFault::Crash(_)))
+                && schedule.outcomes[index].is_err()
+        };
+        let found = schedule.on_next(from, instance.world_id(*to)).find(crashes);
+        found.filter(|_| self.open && instance.open && self.world.online(from))
+    }
+
+    /// A node crashes by the entry at `index`, with these effects of its handler left.
+    pub(super) fn crash_while_sending(
+        &mut self,
+        (it, id): (usize, NodeId),
+        index: usize,
+        effects: Vec<Effect>,
+        cause: u32,
+    ) {
+        let entry = self.world.interventions.all[index].clone();
+        let Intervention::On(message, MessageFault::Crash(mut reached)) = entry else { return };
+        let mut unfinished = Vec::new();
+        for effect in effects {
+            let Effect::Send(to, slot) = effect else {
+                unfinished.push(effect);
+                continue;
+            };
+            let to = self.instances[it].world_id(to);
+            if unfinished.is_empty() && reached.contains(&to) {
+                reached.retain(|&other| other != to);
+                self.apply_effect(it, id, effect, cause);
+            } else {
+                self.nodes.discard(slot);
+            }
+        }
+        let row = self.crash(message.from, Some((it, unfinished)));
+        self.record_outcome(index, row);
+    }
+
+    /// Applies the entry at `index` to a message that has just been sent.
+    pub(super) fn change_message(
+        &mut self,
+        it: usize,
+        index: usize,
+        delivery: &mut Delivery,
+        route: &mut Route,
+    ) {
+        let Intervention::On(id, fault) = self.world.interventions.all[index].clone() else {
+            return;
+        };
+        let row = match fault {
+            MessageFault::Crash(_) => return,
+            MessageFault::Alter(value, fields) => self.alter(*delivery, value, &fields),
+            MessageFault::Duplicate(_) if self.world.trace.sent() >= self.world.limit => {
+                Err(Missed::Unreached)
+            }
+            MessageFault::Duplicate(ticks) => {
+                let slot = self.nodes.duplicate(delivery.slot);
+                let (view, route) =
+                    (self.nodes.view(slot), Route { arrives: route.arrives + ticks, ..*route });
+                let sent = Some((view.value, route));
+                let copy = self.record_send((id.from, id.to), (slot, &view), sent, delivery.cause);
+                self.world.interventions.delayed.push(copy.number(&self.world.trace));
+                self.launch(it, copy, route);
+                Ok(self.message_row(RowKind::Duplicate, copy, ""))
+            }
+            MessageFault::Delay(ticks) => {
+                let number = delivery.number(&self.world.trace);
+                route.arrives += ticks;
+                self.world.trace.delay(number, ticks);
+                self.world.interventions.delayed.push(number);
+                Ok(self.message_row(RowKind::Delay, *delivery, ""))
+            }
+            MessageFault::Drop if delivery.lost => Err(Missed::Already),
+            MessageFault::Drop => {
+                delivery.lost = true;
+                Ok(self.message_row(RowKind::Drop, *delivery, ""))
+            }
+        };
+        self.record_outcome(index, row);
+    }
+
+    fn alter(
+        &mut self,
+        delivery: Delivery,
+        value: Option<Value>,
+        fields: &str,
+    ) -> Result<u32, Missed> {
+        let before = self.nodes.view(delivery.slot).value;
+        require(value.is_none() || before != NOTHING, Missed::NoValue)?;
+        let value = value.filter(|&value| value != before);
+        let changed = !fields.is_empty()
+            && self.nodes.alter_fields(delivery.slot, fields).ok_or(Missed::NoField)?;
+        require(changed || value.is_some(), Missed::Already)?;
+        if let Some(value) = value {
+            self.nodes.alter(delivery.slot, value);
+            self.world.trace.say(delivery.number(&self.world.trace), value);
+        }
+        if changed && self.world.trace.keeps_fields() {
+            self.world.trace.fields_of(delivery.sequence, self.nodes.fields(delivery.slot));
+        }
+        Ok(self.message_row(RowKind::Alter, delivery, fields))
+    }
+
+    fn message_row(&mut self, kind: RowKind, delivery: Delivery, fields: &str) -> u32 {
+        let trace = &mut self.world.trace;
+        let row = trace.intervene_on_message(kind, delivery.number(trace), delivery.cause);
+        trace.detail(row, &[], fields);
+        row
     }
 
     /// A message has arrived. If it was delayed, the next rounds may still differ from the past.
@@ -185,65 +562,5 @@ impl Engine {
         let before = delayed.len();
         delayed.retain(|&other| other != message);
         delayed.len() < before
-    }
-
-    fn change_side(&mut self, node: NodeId) -> Result<(), Missed> {
-        let interventions = &mut self.world.interventions;
-        if interventions.crashed(node) {
-            return Err(Missed::Crashed);
-        }
-        let traitor = !interventions
-            .is_traitor_now(node)
-            .unwrap_or(interventions.initial_traitors.binary_search(&node).is_ok());
-        let counted = interventions.counts_as_loyal(node);
-        interventions.changed_sides.insert(node, traitor);
-        let kind = if traitor { RowKind::Corrupt } else { RowKind::Restore };
-        self.world.trace.intervene_on_node(kind, node, None);
-        for it in 0..self.instances.len() {
-            let Some(local) = self.instances[it].local_id(node) else { continue };
-            self.nodes.set_traitor((it, local), traitor);
-            self.mark_faulty(it, (node, local), counted);
-        }
-        Ok(())
-    }
-
-    fn crash(&mut self, node: NodeId) -> Result<(), Missed> {
-        let counted = self.world.interventions.counts_as_loyal(node);
-        if self.world.interventions.crashed(node) {
-            return Err(Missed::Already);
-        }
-        self.world.interventions.crashed.push(node);
-        self.world.trace.intervene_on_node(RowKind::CrashStop, node, None);
-        for it in 0..self.instances.len() {
-            let Some(local) = self.instances[it].local_id(node) else { continue };
-            self.mark_faulty(it, (node, local), counted);
-        }
-        Ok(())
-    }
-
-    fn cut_link(&mut self, one: NodeId, two: NodeId) -> Result<(), Missed> {
-        if self.world.interventions.cut_links.contains(&(one, two)) {
-            return Err(Missed::Already);
-        }
-        self.world.interventions.cut_links.push((one, two));
-        self.world.trace.intervene_on_node(RowKind::CutLink, one, Some(two));
-        Ok(())
-    }
-
-    /// From now on a node counts as faulty: nobody waits for it, and the observer ignores it.
-    fn mark_faulty(&mut self, it: usize, (node, local): (NodeId, NodeId), counted: bool) {
-        let tally = if self.stands_apart(it) { it + 1 } else { 0 };
-        let tally = self.world.trace.tallies().get(tally);
-        let decided = tally.is_some_and(|tally| tally.decided[node as usize].is_some());
-        let instance = &mut self.instances[it];
-        if let Some(observer) = &mut instance.observer {
-            observer.loyal.retain(|&id| id != local);
-            observer.repeats &= observer.constant_lies
-                || self.world.interventions.is_traitor_now(node) != Some(true);
-        }
-        if counted {
-            instance.decided -= u32::from(decided);
-            instance.wait_for_one_less();
-        }
     }
 }

@@ -3,13 +3,14 @@
 //! Their types depend on the protocol. The engine sees them as [`AnyNodes`], so its code is the
 //! same for every protocol.
 
+use crate::simulation::message_key::MessageKey;
 use crate::simulation::node::{Context, Effect, Message, MessageView, Node, Randomness, Timer};
 use crate::terms::{NodeId, Round, SubjectId, Tick, Value};
 use std::any::Any;
 use std::fmt;
 
 /// An event for a node.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub enum Input {
     /// The run begins.
     Start,
@@ -17,8 +18,10 @@ pub enum Input {
     Receive(u32),
     /// One of its timers has expired.
     Wake(Timer),
-    /// It is back online.
+    /// It has restarted, or is back online.
     Recover,
+    /// A client gives it this command.
+    Request(Box<str>),
     /// No message of this round or an earlier one can arrive any more.
     RoundEnded(Round),
 }
@@ -53,6 +56,18 @@ pub trait AnyNodes: Any {
     fn fields(&self, slot: u32) -> String;
     /// Changes the value of a message.
     fn alter(&mut self, slot: u32, value: Value);
+    /// See [`Message::alter_fields`].
+    fn alter_fields(&mut self, slot: u32, fields: &str) -> Option<bool>;
+    /// Copies a message, and returns the slot of the copy.
+    fn duplicate(&mut self, slot: u32) -> u32;
+    /// See [`Node::forge`]. Returns the slot of the message.
+    fn forge(&mut self, whom: Whom, key: MessageKey, value: Value, fields: &str) -> Option<u32>;
+    /// See [`Node::crash`].
+    fn crash(&mut self, whom: Whom, now: Tick, unfinished: &[Effect]) -> bool;
+    /// See [`Node::has_timer`].
+    fn has_timer(&self, whom: Whom, timer: Timer, name: &str) -> bool;
+    /// See [`Node::takes_requests`].
+    fn takes_requests(&self, whom: Whom) -> bool;
     /// Removes a message that nobody will read.
     fn discard(&mut self, slot: u32);
 }
@@ -104,6 +119,7 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
                 }
             }
             Input::Wake(timer) => node.wake(timer, cx),
+            Input::Request(command) => node.request(&command, cx),
             Input::Recover => node.recover(cx),
             Input::RoundEnded(round) => node.round_ended(round, cx),
         }
@@ -143,6 +159,37 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
         if let Some(message) = self.context.messages.get_mut(slot as usize) {
             *message = message.with_value(value);
         }
+    }
+
+    fn alter_fields(&mut self, slot: u32, fields: &str) -> Option<bool> {
+        self.context.messages.get_mut(slot as usize)?.alter_fields(fields)
+    }
+
+    fn duplicate(&mut self, slot: u32) -> u32 {
+        self.context.messages.insert(self.slot(slot).clone()) as u32
+    }
+
+    fn forge(
+        &mut self,
+        (it, id): Whom,
+        key: MessageKey,
+        value: Value,
+        fields: &str,
+    ) -> Option<u32> {
+        let message = self.nodes[it][id as usize].forge(key, value, fields)?;
+        Some(self.context.messages.insert(message) as u32)
+    }
+
+    fn crash(&mut self, (it, id): Whom, now: Tick, unfinished: &[Effect]) -> bool {
+        self.nodes[it][id as usize].crash(now, unfinished)
+    }
+
+    fn has_timer(&self, (it, id): Whom, timer: Timer, name: &str) -> bool {
+        self.nodes[it][id as usize].has_timer(timer, name)
+    }
+
+    fn takes_requests(&self, (it, id): Whom) -> bool {
+        self.nodes[it][id as usize].takes_requests()
     }
 
     fn discard(&mut self, slot: u32) {

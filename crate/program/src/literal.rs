@@ -1,0 +1,78 @@
+//! Reads and writes arguments that consist only of literals, such as `'x', log=[(1, None)]`. No
+//! code runs for them.
+
+use crate::data::Data;
+use crate::machine::Arguments;
+use crate::syntax::{Constant, Expression, Kind, Program, StatementKind};
+use crate::value::Value;
+use std::fmt;
+
+impl Arguments {
+    /// Reads what stands between the parentheses of a call; `None` unless all are literals.
+    pub fn parse(text: &str) -> Option<Self> {
+        let program = Program::parse(&format!("print({text})\n")).ok()?;
+        let [statement] = program.functions[0].body.as_slice() else { return None };
+        let StatementKind::Expression(whole) = &statement.kind else { return None };
+        let Kind::Call(call) = &whole.kind else { return None };
+        let Kind::Name(..) = call.function.kind else { return None };
+        let named = call.named.iter();
+        let named = named.map(|(name, value)| Some((name.to_string(), program.literal(value)?)));
+        Some(Self {
+            values: program.literals(&call.arguments)?,
+            named: named.collect::<Option<_>>()?,
+        })
+    }
+}
+
+impl fmt::Display for Arguments {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        let named = self.named.iter().map(|(name, data)| format!("{name}={data}"));
+        let all: Vec<String> = self.values.iter().map(Data::to_string).chain(named).collect();
+        f.write_str(&all.join(", "))
+    }
+}
+
+impl Program {
+    fn literals(&self, items: &[Expression]) -> Option<Vec<Data>> {
+        items.iter().map(|item| self.literal(item)).collect()
+    }
+
+    fn literal(&self, expression: &Expression) -> Option<Data> {
+        Some(match &expression.kind {
+            Kind::Value(Value::None) => Data::None,
+            Kind::Value(Value::Bool(truth)) => Data::Bool(*truth),
+            Kind::Value(Value::Int(whole)) => Data::Int(*whole),
+            Kind::Value(Value::Float(number)) if number.is_finite() => Data::Float(*number),
+            Kind::Constant(index) => match &self.constants[*index] {
+                Constant::Text(text) => Data::Text(text.clone()),
+                Constant::Big(_) => return None,
+            },
+            Kind::Negative(inner) => match self.literal(inner)? {
+                Data::Int(whole) => Data::Int(whole.checked_neg()?),
+                Data::Float(number) => Data::Float(-number),
+                _ => return None,
+            },
+            Kind::List(items) => Data::List(self.literals(items)?),
+            Kind::Tuple(items) => Data::Tuple(self.literals(items)?),
+            Kind::Set(items) => Data::Set(self.literals(items).filter(|it| it.iter().all(is_key))?),
+            Kind::Dict(items) => {
+                let pair = |two: &[Expression]| {
+                    Some((self.literal(&two[0]).filter(is_key)?, self.literal(&two[1])?))
+                };
+                Data::Dict(items.chunks(2).map(pair).collect::<Option<_>>()?)
+            }
+            Kind::Call(call) if call.arguments.is_empty() && call.named.is_empty() => {
+                let is_set = matches!(&call.function.kind, Kind::Name(name, _) if **name == *"set");
+                is_set.then_some(Data::Set(Vec::new()))?
+            }
+            _ => return None,
+        })
+    }
+}
+
+fn is_key(data: &Data) -> bool {
+    match data {
+        Data::Tuple(items) => items.iter().all(is_key),
+        _ => !matches!(data, Data::List(_) | Data::Dict(_) | Data::Set(_)),
+    }
+}
