@@ -56,6 +56,16 @@ fn the_decision_of_a_byzantine_node_does_not_count() {
 }
 
 #[test]
+fn a_crashed_node_has_to_decide_only_if_it_restarts() {
+    let crashed = program(IN_TURN, "n=4&inputs=a.a.a.a&do=500-crash-2");
+    assert_eq!(changes(&crashed, "termination"), [(4000, Status::Reached, vec![])]);
+    assert_eq!(changes(&crashed, "agreement"), [(4000, Status::Held, vec![])]);
+    let restarted = program(IN_TURN, "n=4&inputs=a.a.a.a&do=500-crash-2.6000-restart-2");
+    assert_eq!(changes(&restarted, "termination"), [(9000, Status::Reached, vec![])]);
+    assert_eq!(changes(&restarted, "agreement"), [(9000, Status::Violated, vec![0, 2])]);
+}
+
+#[test]
 fn a_failed_program_has_no_verdicts() {
     assert_eq!(program(&IN_TURN.replace("aaba", "aab"), "n=4").verdicts(), []);
 }
@@ -104,13 +114,22 @@ fn the_last_verdicts_are_those_of_the_report() {
         "alg=lottery&n=5&t=1&mine_mean=200000&confirm=2&blocks=12",
     ];
     for settings in votes.iter().map(String::as_str).chain(others) {
-        for seed in 1..=20 {
-            let run = finish(&format!("{settings}&seed={seed}"));
+        for seed in 0..30 {
+            let t = seed * seed * seed * 70;
+            let faults = [
+                String::new(),
+                format!("&do={t}-crash-1"),
+                format!("&do={t}-crash-1.{}-restart-1", 2 * t),
+                format!("&do=crash-1-2-2.{t}-restart-1"),
+                format!("&do={t}-turn-1"),
+            ];
+            let text = format!("{settings}&seed={seed}{}", faults[seed % faults.len()]);
+            let run = finish(&text);
             let reported = json!(run.report().verdict);
             for property in ["agreement", "validity", "termination"] {
                 let found = changes(&run, property);
                 let last = found.last().map_or(Status::Undecided, |last| last.1);
-                assert_eq!(json!(last), reported[property], "{settings}&seed={seed}");
+                assert_eq!(json!(last), reported[property], "{text}");
                 assert!(found.windows(2).all(|two| two[0].0 < two[1].0 && two[0].1 != two[1].1));
             }
         }
