@@ -286,9 +286,21 @@ fn a_run_with_a_random_seed_can_be_repeated() {
 }
 
 #[test]
+fn fields_states_and_timers_come_as_csv() {
+    let scenario = "alg=program&n=2&t=0&py=def%20start(me):me.term=-1;me.wake_in(2,'x');\
+        me.broadcast(kind='=A',to=(1,2))%0Adef%20wake(me,name):me.term=2";
+    let rows = call(&["run", scenario, "--format", "csv"], "").out;
+    assert!(rows.contains(r#",'=A,"{""kind"":""=A"",""to"":{""tuple"":[1,2]}}""#), "{rows}");
+    let states = call(&["run", scenario, "--format", "states"], "").out;
+    assert!(states.contains("0,1,0,field,term,-1\n0,1,0,timer_set,x,2000\n"), "{states}");
+    assert!(states.ends_with("2000,1,0,timer_fired,x,\n2000,1,0,field,term,2\n"), "{states}");
+}
+
+#[test]
 fn the_trace_comes_as_csv_and_as_its_buffer() {
     let csv = call(&["run", "alg=om&n=4&t=1", "--format", "csv"], "").out;
-    assert!(csv.starts_with("row,time,kind,node,peer,message,cause,value,round\n0,0,send,0,1,"));
+    let heading = "row,time,kind,node,peer,message,cause,value,round,message_kind,fields";
+    assert!(csv.starts_with(&format!("{heading}\n0,0,send,0,1,")));
     assert_eq!(csv.lines().filter(|line| line.contains(",arrive,")).count(), 9);
     let file = std::env::temp_dir().join(format!("bivouac-{}.trace", std::process::id()));
     let path = file.to_str().expect("a plain path");

@@ -224,7 +224,7 @@ fn nothing_passes_a_partition() {
 /// Seed row 33.
 #[test]
 fn the_earliest_half_of_the_links_hears_the_first_version() {
-    use bivouac::{MessageType, NodeEventKind, Run, trace::RowKind};
+    use bivouac::{NodeEventKind, Run, trace::RowKind};
     for seed in 0..20 {
         let text = format!("v=1&alg=gossip&n=12&loc=course&produce_count=1&seed={seed}");
         let run = Run::begin(&text).expect("a valid scenario").finish();
@@ -234,8 +234,7 @@ fn the_earliest_half_of_the_links_hears_the_first_version() {
             (0..rows.kind.len()).filter(|&row| rows.kind[row] == link && rows.node[row] == 12);
         let links: Vec<u32> = made.map(|row| rows.peer[row]).collect();
         let item = |&place: &usize| {
-            messages.from[place] == 12
-                && messages.details.message_type[place] == MessageType::Item as u8
+            messages.from[place] == 12 && run.trace().descriptions().kind(place) == "item"
         };
         let sent = (0..messages.from.len()).filter(item);
         let sent: Vec<(u32, u8)> =

@@ -74,7 +74,7 @@ fn every_module_begins_with_a_comment() {
 /// not listed is the highest.
 const LAYERS: [&[&str]; 9] = [
     &["terms"],
-    &["simulation::path", "simulation::rng", "simulation::ledger"],
+    &["simulation::path", "simulation::rng", "simulation::ledger", "simulation::fields"],
     &["simulation::message_key", "simulation::schedule"],
     &["scenario"],
     &["simulation::node", "simulation::adversary", "simulation::queue", "simulation::network"],

@@ -67,7 +67,7 @@ function readsAsData(name, text, scenario, bytes) {
     expect(lines).toHaveLength(decode(buffer).rows.length);
   } else {
     expect(lines.length, name).toBeGreaterThan(1);
-    const widths = new Set(lines.map((line) => line.split(',').length));
+    const widths = new Set(lines.map((line) => line.replace(/"[^"]*"/g, '').split(',').length));
     expect([...widths], name).toHaveLength(1);
   }
 }

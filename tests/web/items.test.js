@@ -32,11 +32,11 @@ const SMALL = {
     store(30, 0, 71, VERSION.a)],
   messages: [
     { from: 3, to: 0, round: 1, queued: 10, departed: 10, arrived: 12, path: 0, outcome: 0,
-      type: messageType('item'), about: 70, bytes: 250, handled: 12, contents: 0, count: 1 },
+      kind: messageType('item'), about: 70, bytes: 250, handled: 12, contents: 0, count: 1 },
     { from: 3, to: 1, round: 1, queued: 10, departed: 10, arrived: 14, path: 0, outcome: 0,
-      type: messageType('item'), about: 70, bytes: 260, handled: 14, contents: 1, count: 1 },
+      kind: messageType('item'), about: 70, bytes: 260, handled: 14, contents: 1, count: 1 },
     { from: 0, to: 2, round: 2, queued: 21, departed: 21, arrived: 22, path: 0, outcome: 0,
-      type: messageType('ping'), about: undefined, bytes: 20, handled: 22, contents: 2, count: 0 }],
+      kind: messageType('ping'), about: undefined, bytes: 20, handled: 22, contents: 2, count: 0 }],
   carried: {
     contents: [{ item: 70, value: 0 }, { item: 70, value: 1 }],
     items: [

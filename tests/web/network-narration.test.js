@@ -123,7 +123,8 @@ test('events that only long runs have also have sentences', () => {
 
 test('every type and every outcome of a message has a sentence', () => {
   const { trace } = realIndex(CRASHES);
-  for (const type of trace.header.message_types ?? []) {
+  for (const type of ['vote', 'hello', 'ping', 'pong', 'bye', 'item', 'known', 'news', 'request',
+    'response', 'block', 'block_request', ...trace.header.message_kinds.map(({ name }) => name)]) {
     assert.ok(strings.network.messageTypes[type], type);
     assert.notEqual(strings.network.messageType(type), type);
   }

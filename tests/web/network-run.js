@@ -23,9 +23,9 @@ const MESSAGES = [
     round: 2 },
   { from: 2, to: 3, value: 1, held: 1, queued: 4500, arrived: 5500, handled: 5500, about: ITEM,
     round: 3, outcome: outcome('missed') },
-  { from: 0, to: 2, type: messageType('ping'), value: 255, held: 255, queued: 2100, arrived: 4200,
+  { from: 0, to: 2, kind: messageType('ping'), value: 255, held: 255, queued: 2100, arrived: 4200,
     handled: 4600 },
-].map((message) => ({ round: 1, phase: 1, outcome: outcome('delivered'), type: messageType('item'),
+].map((message) => ({ round: 1, phase: 1, outcome: outcome('delivered'), kind: messageType('item'),
   path: 0, bytes: 100, contents: 0, count: 0, departed: message.queued, ...message }));
 
 const ROWS = [
@@ -51,8 +51,6 @@ export function smallNetwork(more = {}) {
     header: {
       n: 5, clients: 1, algorithm: 'gossip', commander: null, ticks: 10_000, values: ['a', 'b'],
       edges: [[0, 4], [1, 4], [1, 2], [2, 3], [0, 2]], bad: [], rounds: 1,
-      message_types: ['vote', 'hello', 'ping', 'pong', 'bye', 'item', 'known', 'news', 'request',
-        'response', 'block', 'block_request'],
       network: { places: ['Here', 'There'], place: [0, 0, 1, 1, 0], trips: [10, 200, 200, 10],
         until: 10_000, phase: null, then: null, shop: null, ship: 0, confirm: 0, balance: 100,
         part: [], partFrom: 0, partTo: 0, ...more },

@@ -77,7 +77,7 @@ test('every type of message belongs to a class, and its contents are known', () 
   assert.deepEqual(carriedBy(trace, 2), [{ item: ITEM, value: 1 }]);
   assert.deepEqual([carriedBy(trace, 4), itemsIn(trace, 4)], [[], []]);
   assert.equal(messageTypeOf(trace, 4), 'ping');
-  assert.deepEqual(['item', 'request', 'ping', 'block'].map(messageClassOf),
+  assert.deepEqual(['item', 'request', 'ping', 'block'].map((type) => messageClassOf(trace, type)),
     ['carry', 'ask', 'upkeep', 'carry']);
 });
 

@@ -14,7 +14,6 @@ import { errorText } from '../../www/language/core.js';
 import { eventText } from '../../www/ui/events.js';
 import { voteEnding } from '../../www/ui/vote-sentences.js';
 import { how } from '../../www/views/algorithm/view.js';
-import { messageCard } from '../../www/views/inspector/message.js';
 import { peerCard } from '../../www/views/inspector/voter.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { picture } from '../../www/views/stage/view.js';
@@ -84,15 +83,6 @@ test('an error of a program names its line, and ends like a sentence', () => {
   assert.match(errorText(error), /^Program, line \d+, column \d+: .*[^?.]\.$/);
   const { report } = /** @type {Run} */ (storeAt(scenario('while True: pass', 'n=4')).run());
   assert.match(errorText(/** @type {any} */ (report.output?.fault).error), /[^?.]\.$/);
-});
-
-test('what a program sends with a value is in the log, and in the details of the message', () => {
-  const store = storeAt(scenario("me.broadcast('a', about=2, why={1: 'x'})", 'n=4&t=1'), 1);
-  const run = /** @type {Run} */ (store.run());
-  const fields = "about=2, why={1: 'x'}";
-  assert.ok(log(run).some((text) => text.endsWith(`Also in the message: ${fields}.`)));
-  const card = messageCard(store.state(), store, run, 1, /** @type {any} */ ({}));
-  assert.ok(markupOf(card).includes(`<code>${fields}</code>`));
 });
 
 test('a faulty peer can become honest, not loyal', () => {

@@ -126,10 +126,10 @@ test('two peers in five are linked for every random seed', () => {
 function inboxTimes(keys) {
   const { messages, header } = traceOf(
     `v=1&alg=gossip&n=12&gossip=push&bandwidth=free&until=2500000&overdraft=original&${keys}`);
-  const item = header.message_types.indexOf('item');
+  const item = header.message_kinds.findIndex(({ name }) => name === 'item');
   const delivered = header.outcomes.indexOf('delivered');
   const read = Array.from({ length: messages.length }, (_, id) => id).filter((id) =>
-    messages.type[id] === item && messages.outcome[id] === delivered);
+    messages.kind[id] === item && messages.outcome[id] === delivered);
   return read.map((id) => ({ to: messages.to[id], handled: messages.handled[id],
     waited: messages.handled[id] - messages.arrived[id] }));
 }

@@ -12,8 +12,8 @@ const KINDS = ['send', 'depart', 'arrive', 'lose', 'withhold', 'cut', 'silence',
   'produce', 'store', 'mine', 'head', 'reorganise', 'confirm', 'reverse', 'ship', 'phase', 'part',
   'join'];
 const OUTCOMES = ['delivered', 'lost', 'withheld', 'cut', 'refused', 'missed', 'rejected'];
-const MESSAGE_TYPES = ['vote', 'hello', 'ping', 'pong', 'bye', 'item', 'known', 'news', 'request',
-  'response', 'block', 'block_request'];
+const MESSAGE_KINDS = [{ name: 'ping', class: 'upkeep' }, { name: 'item', class: 'carry' },
+  { name: 'request', class: 'ask' }, { name: 'block', class: 'carry' }];
 /** @type {Record<string, Record<string, Width>>} */
 const TABLES = {
   rows: { time: 'u32', kind: 'u8', node: 'u16', peer: 'u16', message: 'u32', cause: 'u32',
@@ -26,7 +26,7 @@ const TABLES = {
 /** Tables that are written only if the run has them. @type {typeof TABLES} */
 const CARRIED = {
   rows: { about: 'u32' },
-  messages: { type: 'u8', about: 'u32', bytes: 'u32', handled: 'u32', contents: 'u32',
+  messages: { kind: 'u8', about: 'u32', bytes: 'u32', handled: 'u32', contents: 'u32',
     count: 'u16' },
   contents: { item: 'u32', value: 'u8' },
   items: { tick: 'u32', id: 'u32', client: 'u16', counter: 'u32', versions: 'u8', diff_a: 'u32',
@@ -42,7 +42,7 @@ export const kind = (name) => KINDS.indexOf(name);
 /** @param {string} name @returns {number} */
 export const outcome = (name) => OUTCOMES.indexOf(name);
 /** @param {string} name @returns {number} */
-export const messageType = (name) => MESSAGE_TYPES.indexOf(name);
+export const messageType = (name) => MESSAGE_KINDS.findIndex((one) => one.name === name);
 
 /**
  * The additional columns of a network that relays items.
@@ -75,7 +75,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
     digest: '00', n: 4, algorithm: 'om', clients: 0, commander: 0, edges: [], bad: [], ticks: 0,
     traitors: /** @type {{ bad?: number[] }} */ (header).bad ?? [],
     rounds: 1, round_spans: [], verdicts: [], values: ['r', 'a'], traits: {},
-    kinds: KINDS, outcomes: OUTCOMES, ...(carried ? { message_types: MESSAGE_TYPES } : {}),
+    kinds: KINDS, outcomes: OUTCOMES, message_kinds: carried ? MESSAGE_KINDS : [],
     ...header, tables }));
   const start = Math.ceil((12 + text.length) / 8) * 8;
   const buffer = new ArrayBuffer(start + end);

@@ -9,7 +9,6 @@ import { START } from '../../www/app/state.js';
 import { de } from '../../www/language/de/index.js';
 import { en } from '../../www/language/en/index.js';
 import { isTab, tabsOf, VIEWS } from '../../www/views/index.js';
-import { entriesOf } from '../../www/views/logs/entries.js';
 import { parse } from './core.js';
 
 const RUNS = ['v=1&alg=om&n=4', 'v=1&alg=majority&n=5', 'v=1&alg=benor&n=6&t=1',
@@ -59,10 +58,4 @@ test('if a run does not have the open view, the first one that it has opens', ()
   assert.equal(tabs(program, 'editor', generals), 'inspector');
   assert.equal(tabs(generals, 'graph', votes), 'votes');
   assert.equal(tabs(generals, 'log', votes), 'log');
-});
-
-test('a log is split into its entries', () => {
-  assert.deepEqual(entriesOf('[]'), []);
-  assert.deepEqual(entriesOf('[(1, \'a\'), [2, {3: 4}], "x, [y", \'it\\\'s, so\']'),
-    ['(1, \'a\')', '[2, {3: 4}]', '"x, [y"', '\'it\\\'s, so\'']);
 });

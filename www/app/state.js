@@ -123,7 +123,6 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  * @property {Reply | null} answers how the selected general would vote now
  * @property {EditedProgram} program what the editor for programs holds
  * @property {ProgramCall | null} programCall what a peer's program did last
- * @property {(ProgramCall | null)[] | null} logs the last call of each peer's program
  * @property {LineMoments | null} lineMoments when a line of the program ran
  * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
@@ -155,8 +154,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   | { type: 'draftPreview', text: string, preview: Preview }
  *   | { type: 'answered',
  *     change: { answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
- *       programCall?: ProgramCall | null, lineMoments?: LineMoments,
- *       logs?: (ProgramCall | null)[] } }
+ *       programCall?: ProgramCall | null, lineMoments?: LineMoments } }
  *   | { type: 'tick', t: number } | { type: 'seek', t: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', pick: Pick | null } | { type: 'hover', pick: Pick | null }
@@ -212,7 +210,7 @@ const DEFAULT_VIEW_SETTINGS = Object.freeze({ by: 'events', zoom: 0, folded: nul
 export const NO_RUN = Object.freeze({
   t: 0, ticks: 0, n: 0, bad: [], playing: false, notStarted: true,
   selection: null, hover: null, followedItem: null, why: null, answers: null, reportTree: null,
-  programCall: null, lineMoments: null, logs: null,
+  programCall: null, lineMoments: null,
   explainedAlgorithm: null, progress: null, compare: NO_COMPARISON,
   pathMessages: null,
 });

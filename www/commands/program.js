@@ -24,25 +24,7 @@ export function createProgramCommands(store, engine, pause) {
     if (store.run() !== run) return;
     store.dispatch({ type: 'answered', change: { lineMoments: { line, moments } } });
   });
-  /** @type {{ run: Run, t: number } | null} */
-  let askedLogs = null;
-  const loadLogs = latest(async (_, /** @type {Run} */ run, /** @type {number} */ t) => {
-    const logs = [];
-    for (let node = 0; node < store.state().n; node += 1) {
-      logs.push(await engine.programCall(t, node).catch(() => null));
-    }
-    if (store.run() !== run) return;
-    store.dispatch({ type: 'answered', change: { logs } });
-    await pause(PAUSE_MS);
-  });
   return {
-    /** Asks for what each peer's program keeps at the moment shown. */
-    loadLogs() {
-      const [{ phase, t }, run] = [store.state(), store.run()];
-      if (!run || phase !== 'ready' || (askedLogs?.run === run && askedLogs.t === t)) return;
-      askedLogs = { run, t };
-      loadLogs(run, t);
-    },
     /** Asks for the moments at which a line of the run's program ran. @param {number} line */
     loadLineMoments(line) {
       const run = store.run();

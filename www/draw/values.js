@@ -2,6 +2,9 @@
 // tell colours apart. Generals choose attack or retreat; votes are about a to h, and a proposal can
 // be empty.
 
+import { clipped, programKindOf } from '../trace/fields.js';
+import { valueName } from '../trace/votes.js';
+
 /** @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar'
  *   | 'ring' | 'cross'} Shape */
 /** @typedef {{letter: string, token: string, shape: Shape}} ValueStyle */
@@ -57,6 +60,18 @@ const KNOWN = {
 export function valueStyle(value) {
   return KNOWN[value]
     ?? { letter: value.slice(0, 1).toUpperCase(), token: 'ink-2', shape: 'square' };
+}
+
+/** The most characters of a kind in a picture. */
+const KIND_MAX = 20;
+
+/**
+ * @param {import('../trace/decode.js').Trace} trace @param {number} id a message
+ * @returns {string} the kind that a program gave it, the letter of its value, or both
+ */
+export function messageLabel(trace, id, value = trace.messages.value[id]) {
+  const [kind, name] = [programKindOf(trace, id), valueName(trace.header, value) ?? 'u'];
+  return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 
 /** Attack always comes before retreat, whatever their numbers are. */

@@ -2,6 +2,7 @@
 
 import { printedByRow } from './printed.js';
 import { absent } from '../trace/decode.js';
+import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js';
 import { valueName } from '../trace/votes.js';
 import { netFacts } from './network-facts.js';
 
@@ -28,9 +29,13 @@ import { netFacts } from './network-facts.js';
  * @property {number[]} path the nodes that passed the value on, the sender last; empty without a
  *   message
  * @property {number[]} signers who signed the message, in the order of signing
- * @property {string} fields what a program sends with the value, such as about=2
+ * @property {string} messageKind the kind that a program gave to the message
+ * @property {string} fields the fields of the message, such as about=2
  * @property {import('../pkg/types.js').Printed[]} [printed] what programs printed with this event
  */
+
+/** The most characters of fields in a sentence. */
+const FIELDS_MAX = 200;
 
 /** @param {any} column @param {number} at @returns {number | null} */
 function present(column, at) {
@@ -51,7 +56,7 @@ export function factsOf(run, row, hideTraitors = false) {
 
 /** @param {Run} run @param {number} row @param {boolean} hideTraitors @returns {Facts} */
 function plainFacts(run, row, hideTraitors) {
-  const { trace, index, report } = run;
+  const { trace, index } = run;
   const { header, rows } = trace;
   const message = present(rows.message, row);
   const value = present(rows.value, row);
@@ -74,7 +79,8 @@ function plainFacts(run, row, hideTraitors) {
     lie: !hideTraitors && message !== null && index.isLie(message),
     path: message === null ? [] : index.path(message),
     signers: message === null ? [] : index.signers(message),
-    fields: report.output?.fields?.[message ?? -1] ?? '',
+    messageKind: message === null ? '' : programKindOf(trace, message),
+    fields: message === null ? '' : clipped(fieldsText(fieldsOf(trace, message)), FIELDS_MAX),
     printed: hideTraitors ? undefined : printedByRow(run).get(row),
   };
 }

@@ -19,7 +19,7 @@ def propose(me):
     me.number = (max(me.number, me.promised) // me.n + 1) * me.n + me.id
     me.promises = {}
     me.tries += 1
-    me.broadcast(None, kind='prepare', number=me.number)
+    me.broadcast(kind='prepare', number=me.number)
     me.wake_in(60 + 45 * me.id + 5 * me.tries, 'again')
 
 def wake(me, name):

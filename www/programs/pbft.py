@@ -26,7 +26,7 @@ def wake(me, view):
     # The view takes too long. All tell the next primary what could have been decided.
     if view == me.view and view < VIEWS:
         enter(me, view + 1)
-        me.broadcast(None, kind='view-change', view=view + 1, proof=me.proof)
+        me.broadcast(kind='view-change', view=view + 1, proof=me.proof)
 
 def receive(me, message):
     if message.view < me.view:

@@ -37,7 +37,7 @@ def ask_for_votes(me):
     enter_term(me, me.term + 1)
     me.role, me.votes, me.heard = 'candidate', set(), me.now
     draw_patience(me)
-    me.broadcast(None, kind='ask', term=me.term, last=last_entry(me))
+    me.broadcast(kind='ask', term=me.term, last=last_entry(me))
 
 def receive(me, message):
     if message.term > me.term:
@@ -59,7 +59,7 @@ def vote(me, message):
     free = message.term == me.term and me.voted in (None, message.sender)
     if free and message.last >= last_entry(me):
         me.voted, me.heard = message.sender, me.now
-        me.send(message.sender, None, kind='vote', term=me.term)
+        me.send(message.sender, kind='vote', term=me.term)
 
 def lead(me):
     me.role = 'leader'
@@ -87,7 +87,7 @@ def keep(me, message):
             if me.log[place:length] != entries:
                 me.log = me.log[:place] + entries
             commit(me, min(message.committed, length))
-    me.send(message.sender, None, kind='kept', term=me.term, length=length)
+    me.send(message.sender, kind='kept', term=me.term, length=length)
 
 def count(me, message):
     other = message.sender

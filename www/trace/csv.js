@@ -1,7 +1,8 @@
 // Writes a trace as comma-separated values: one line for each row or message, with names instead of
 // numbers. It returns the text in pieces, because a run can have millions of lines.
 
-import { absent } from './decode.js';
+import { absent, textAt } from './decode.js';
+import { kindOf } from './fields.js';
 import { valueName } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
@@ -17,7 +18,8 @@ const LINES = 4000;
  */
 export function* csvOf(trace, name) {
   const table = trace[name];
-  const names = Object.keys(table).filter((key) => key !== 'length');
+  const names = Object.keys(table).filter((key) => key !== 'length')
+    .concat(name === 'rows' ? ['message_kind', 'fields'] : ['fields']);
   const columns = /** @type {Record<string, Column>} */ (/** @type {unknown} */ (table));
   const writers = names.map((key) => writerOf(trace, name, key, columns[key]));
   yield `${[name === 'rows' ? 'row' : 'message', ...names].join(',')}\n`;
@@ -36,7 +38,13 @@ export function* csvOf(trace, name) {
  * @param {Column} column
  * @returns {Writer}
  */
-function writerOf({ header, messages, hops }, table, key, column) {
+function writerOf(trace, table, key, column) {
+  const { header, rows, messages, hops, fields, fields_utf8: bytes } = trace;
+  const message = (/** @type {number} */ place) => (table === 'rows' ? rows.message[place] : place);
+  if (key === 'fields') return (place) => written(textAt(fields, bytes, message(place)));
+  if (key === 'message_kind' || column === messages.kind) {
+    return (place) => written(kindOf(trace, message(place)));
+  }
   const none = absent(column);
   if (key === 'path' && table === 'messages') {
     if (header.commander === null) return () => '';

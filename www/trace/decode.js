@@ -14,11 +14,11 @@
  *   message: Column, cause: Column, value: Column, round: Column, about: Column}} Rows
  */
 /**
- * One entry for each message. `held` is the value that an honest sender would have sent. `type` and
- * the columns after it are empty if all messages are votes.
+ * One entry for each message. `held` is the value that an honest sender would have sent. `about`
+ * and the columns after it are empty if all messages are votes.
  * @typedef {{length: number, from: Column, to: Column, value: Column, held: Column,
  *   round: Column, phase: Column, queued: Column, departed: Column, arrived: Column,
- *   outcome: Column, cause: Column, path: Column, type: Column, about: Column, bytes: Column,
+ *   outcome: Column, cause: Column, path: Column, kind: Column, about: Column, bytes: Column,
  *   handled: Column, contents: Column, count: Column}} Messages
  */
 /** @typedef {{length: number, node: Column}} Hops */
@@ -42,8 +42,20 @@
  * The signatures, by message, in the order of signing.
  * @typedef {{length: number, message: Column, node: Column}} Signatures
  */
+/**
+ * The changes of the states and timers of nodes, in the order of the run.
+ * @typedef {{length: number, time: Column, node: Column, instance: Column, about: Column,
+ *   kind: Column}} Changes
+ */
+/**
+ * Where texts start and end in a table of UTF-8 bytes.
+ * @typedef {{length: number, start: Column, end: Column}} Texts
+ * @typedef {{length: number, byte: Column}} Bytes
+ */
 /** @typedef {{header: Header, rows: Rows, messages: Messages, hops: Hops, contents: Versions,
  *   items: Items, blocks: Blocks, payments: Versions, hashes: Hashes,
+ *   fields: Texts, fields_utf8: Bytes, changes: Changes, change_names: Texts,
+ *   change_names_utf8: Bytes, change_values: Texts, change_values_utf8: Bytes,
  *   signatures: Signatures}} Trace */
 
 const MAGIC = 'BIVOUAC1';
@@ -65,8 +77,15 @@ const NEEDED = {
  */
 const OPTIONAL = {
   rows: ['about'],
-  messages: ['type', 'about', 'bytes', 'handled', 'contents', 'count'],
+  messages: ['kind', 'about', 'bytes', 'handled', 'contents', 'count'],
   hops: [],
+  fields: ['start', 'end'],
+  fields_utf8: ['byte'],
+  changes: ['time', 'node', 'instance', 'about', 'kind'],
+  change_names: ['start', 'end'],
+  change_names_utf8: ['byte'],
+  change_values: ['start', 'end'],
+  change_values_utf8: ['byte'],
   contents: ['item', 'value'],
   items: ['tick', 'id', 'client', 'counter', 'versions', 'diff_a', 'balance_a', 'diff_b',
     'balance_b'],
@@ -92,6 +111,13 @@ export class TraceError extends Error {
  */
 export function absent(column) {
   return 2 ** (8 * column.BYTES_PER_ELEMENT) - 1;
+}
+
+const UTF8 = new TextDecoder();
+
+/** @param {Texts} texts @param {Bytes} bytes @param {number} at @returns {string} empty if none */
+export function textAt({ length, start, end }, { byte }, at) {
+  return at < length ? UTF8.decode(byte.subarray(start[at], end[at])) : '';
 }
 
 /**

@@ -1,28 +1,28 @@
 // The types of messages in a network: those that carry items, those that ask for items or announce
 // them, and those that keep the connections alive. Also the contents of a message.
 
+/** @import { MessageKind } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
 
 /** @typedef {'carry' | 'ask' | 'upkeep'} Group */
 /** @typedef {{item: number, value: number}} Version */
 
-/** @type {Record<string, Group>} */
-const GROUPS = {
-  vote: 'carry', item: 'carry', response: 'carry', block: 'carry',
-  known: 'ask', news: 'ask', request: 'ask', block_request: 'ask',
-  hello: 'upkeep', ping: 'upkeep', pong: 'upkeep', bye: 'upkeep',
-};
 /** @type {Group[]} */
 export const MESSAGE_CLASSES = ['carry', 'ask', 'upkeep'];
 
-/** @param {string} type @returns {Group} */
-export function messageClassOf(type) {
-  return GROUPS[type] ?? 'upkeep';
+/** In a network, all kinds without a class count as one type: they belong to a vote after gossip.
+ * @param {MessageKind | undefined} kind @returns {string} */
+export const typeOfKind = (kind) => (kind?.class ? kind.name : 'vote');
+
+/** @param {Trace} trace @param {string} type @returns {Group} */
+export function messageClassOf({ header }, type) {
+  const kind = header.message_kinds.find((one) => typeOfKind(one) === type);
+  return /** @type {Group} */ (kind?.class ?? 'carry');
 }
 
 /** @param {Trace} trace @param {number} id  a message @returns {string} */
 export function messageTypeOf({ header, messages }, id) {
-  return header.message_types?.[messages.type[id]] ?? 'vote';
+  return typeOfKind(header.message_kinds[messages.kind[id]]);
 }
 
 /** @param {import('./decode.js').Column} column @param {number} id @returns {number | null} */

@@ -2,6 +2,7 @@
 // traffic of any period is the difference of two sums.
 
 import { upperBoundBy, groupItems } from './binary-search.js';
+import { messageClassOf, typeOfKind } from './message-types.js';
 
 /** @import { Trace } from './decode.js' */
 
@@ -9,6 +10,7 @@ import { upperBoundBy, groupItems } from './binary-search.js';
 /**
  * @typedef {Object} Traffic
  * @property {string[]} types  the types that occur, the most frequent first
+ * @property {(type: string) => import('./message-types.js').Group} classOf
  * @property {(t: number, type?: string) => Load} sent  up to t; of all types if none is given
  * @property {(t: number, span: number, type?: string) => Load} rate  per second, over the last
  *   `span` ticks
@@ -21,11 +23,13 @@ const SECOND = 1_000_000;
  * @param {Trace} trace
  * @returns {Traffic | null}  null if all messages have the same type and no size
  */
-export function trafficOf({ header, messages }) {
-  const names = header.message_types ?? [];
-  if (messages.type.length === 0 || names.length === 0) return null;
+export function trafficOf(trace) {
+  const { header, messages } = trace;
+  if (messages.bytes.length === 0) return null;
+  const names = header.message_kinds.map(typeOfKind);
+  const firstOfType = names.map((name) => names.indexOf(name));
   const all = inOrder(messages.queued, messages.length);
-  const groups = groupItems(all, messages.type, 256);
+  const groups = groupItems(all, messages.kind.map((kind) => firstOfType[kind] ?? kind), 256);
   const sums = running(groups.items, messages.bytes);
   const total = running(all, messages.bytes);
   const count = (/** @type {number} */ type) => groups.start[type + 1] - groups.start[type];
@@ -44,6 +48,7 @@ export function trafficOf({ header, messages }) {
   return {
     types: names.map((name, type) => ({ name, count: count(type) }))
       .filter((one) => one.count > 0).sort((a, b) => b.count - a.count).map(({ name }) => name),
+    classOf: (type) => messageClassOf(trace, type),
     sent,
     rate: (t, span, name) => {
       const [now, before] = [sent(t, name), sent(t - span, name)];

@@ -15,8 +15,8 @@ use std::process::ExitCode;
 pub(crate) struct Arguments {
     #[command(flatten)]
     input: Input,
-    /// What to print: a table for people, a JSON object, or the trace as CSV or in the page's
-    /// format.
+    /// What to print: a table for people, a JSON object, the events as CSV, the changes of states
+    /// and timers as CSV, or the trace in the page's format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
     /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
@@ -33,6 +33,7 @@ enum Format {
     Text,
     Json,
     Csv,
+    States,
     Trace,
 }
 
@@ -183,6 +184,7 @@ fn write_run(
             serde_json::to_writer(&mut *out, report)?;
             writeln!(out)
         }
+        Format::States => csv::changes(run.trace().changes(), out),
         Format::Csv => csv::rows(run.trace(), run.scenario().alphabet(), out),
         Format::Trace => out.write_all(&run.take()),
     }

@@ -45,12 +45,13 @@ pub use simulation::adversary::Adversary;
 pub use simulation::engine::{
     AnyNodes, Engine, Input, Instance, Interventions, Nodes, Observation, Observer, World,
 };
+pub use simulation::fields::{Fields, MessageKind};
 pub use simulation::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
 pub use simulation::message_key::{MessageKey, SequenceKey, Step};
 pub use simulation::network::{Network, Route, Transfer, topology};
 pub use simulation::node::{
-    Context, Effect, MESSAGE_TYPE_NAMES, Message, MessageMeta, MessageType, MessageView, Node,
-    NodeEvent, NodeEventKind, Randomness, Timer, Validated,
+    Context, Effect, Message, MessageMeta, MessageView, Node, NodeEvent, NodeEventKind, Randomness,
+    Timer, Validated,
 };
 pub use simulation::path::Path;
 pub use simulation::rng::{Draws, Purpose, Stream, below, draw};

@@ -63,6 +63,16 @@ pub(crate) trait Protocol: Sync {
         &[]
     }
 
+    /// Changes the parameters of the protocol that decides: its own, or those of one that follows
+    /// it. `None` if `change` does not apply to them.
+    fn map_config(
+        &self,
+        config: &Config,
+        change: &dyn Fn(&Config) -> Option<Config>,
+    ) -> Option<Config> {
+        change(config)
+    }
+
     /// The report on a run with one engine. If a protocol has its own type of [`ProtocolRun`], that
     /// type writes the report.
     fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {

@@ -5,6 +5,7 @@
 
 pub(crate) mod adversary;
 pub(crate) mod engine;
+pub(crate) mod fields;
 pub(crate) mod ledger;
 pub(crate) mod message_key;
 pub(crate) mod network;

@@ -3,7 +3,9 @@
 //! It is the only record of a run. Verdicts, answers and all pictures are read from it. If only
 //! sums are asked for, it keeps the digest, the sums, and the messages that are on their way.
 
+mod changes;
 mod columns;
+mod descriptions;
 mod digest;
 pub mod encode;
 mod interventions;
@@ -14,7 +16,10 @@ mod totals;
 mod verdicts;
 mod write;
 
-pub use columns::{MessageDetails, Messages, Rows};
+pub use changes::{CHANGE_NAMES, Changes};
+pub(crate) use changes::{Change, Owner};
+pub use columns::{MessageDetails, Messages, Rows, Texts};
+pub use descriptions::Descriptions;
 pub use interventions::InterventionDetail;
 pub use rounds::RoundSpan;
 pub use row_kinds::{Missed, OUTCOME_NAMES, Outcome, ROW_KIND_NAMES, RowKind};
@@ -39,8 +44,10 @@ pub const NO_VALUE: u8 = u8::MAX;
 /// How much of a run is kept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Record {
-    /// Every row and every message.
+    /// Every row and every message, and all that only describes the run to a reader.
     Everything,
+    /// Every row and every message.
+    Rows,
     /// The digest and the sums.
     Sums,
     /// The sums. This is the fastest, for sweeps.
@@ -77,8 +84,8 @@ pub struct Trace {
     contents: Vec<(SubjectId, Value)>,
     /// The messages that are signed, and who signed them, in the order of signing.
     signatures: (Vec<u32>, Vec<NodeId>),
-    /// By message, what it contains beside its value, as text.
-    fields: Vec<String>,
+    descriptions: Descriptions,
+    changes: Changes,
     items: Vec<Item>,
     blocks: Vec<(Tick, Rc<Block>)>,
     /// When the nodes were told that each round is over.
@@ -107,7 +114,8 @@ impl Trace {
             silences: Vec::new(),
             contents: Vec::new(),
             signatures: Default::default(),
-            fields: Vec::new(),
+            descriptions: Descriptions::default(),
+            changes: Changes::default(),
             items: Vec::new(),
             blocks: Vec::new(),
             announced_ends: Vec::new(),
@@ -135,7 +143,7 @@ impl Trace {
     /// The same, with memory for this many messages. Without that, a table that doubles its size
     /// would for a moment need three times as much.
     pub(crate) fn with_room(mut self, messages: usize) -> Self {
-        if self.record == Record::Everything {
+        if self.keeps_all() {
             self.rows.reserve(3 * messages + self.tallies[0].decided.len());
             self.messages.reserve(messages);
         }
@@ -200,11 +208,6 @@ impl Trace {
         (&self.signatures.0, &self.signatures.1)
     }
 
-    /// By message, what it contains beside its value, as text; up to the last one with anything.
-    pub fn fields(&self) -> &[String] {
-        &self.fields
-    }
-
     /// The payments that clients made.
     pub fn items(&self) -> &[Item] {
         &self.items
@@ -222,6 +225,11 @@ impl Trace {
 
     /// Whether every row and message is kept.
     pub(crate) fn keeps_all(&self) -> bool {
+        matches!(self.record, Record::Everything | Record::Rows)
+    }
+
+    /// Whether it also keeps what only describes the run to a reader.
+    pub(crate) fn observes(&self) -> bool {
         self.record == Record::Everything
     }
 

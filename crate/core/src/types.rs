@@ -98,6 +98,7 @@ fn results(text: &mut Vec<String>) {
         search::SearchProgress,
         search::SearchReport,
         search::Goal,
+        crate::MessageKind,
         trace::encode::Header,
         trace::encode::Table,
         trace::encode::Column,

@@ -2,6 +2,7 @@
 //! of the host's functions.
 
 use crate::evaluator::{float_text, quoted};
+use serde::{Serialize, Serializer};
 use std::fmt;
 
 /// A value that does not refer to the memory of a program. Messages contain such values, so nodes
@@ -31,6 +32,11 @@ pub enum Data {
 }
 
 impl Data {
+    /// As Python's `str` writes it: a text has no quotes.
+    pub fn to_text(&self) -> String {
+        if let Self::Text(text) = self { text.clone() } else { self.to_string() }
+    }
+
     /// About how much memory it takes. The number is the same on every machine.
     pub fn bytes(&self) -> u64 {
         48 + match self {
@@ -71,6 +77,26 @@ impl fmt::Display for Data {
                 let pairs = pairs.iter().map(|(key, value)| format!("{key}: {value}"));
                 write!(f, "{{{}}}", pairs.collect::<Vec<_>>().join(", "))
             }
+        }
+    }
+}
+
+impl Serialize for Data {
+    /// As JSON. A type that JSON lacks is an object with one key, such as `{"tuple":[1,2]}`. A
+    /// number that JavaScript cannot hold is a text under the key `repr`.
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::None => to.serialize_none(),
+            Self::Bool(truth) => truth.serialize(to),
+            Self::Int(whole) if whole.unsigned_abs() < 1 << 53 => whole.serialize(to),
+            Self::Float(number) if number.is_finite() => number.serialize(to),
+            Self::Int(_) | Self::Float(_) => to.collect_map([("repr", self.to_string())]),
+            Self::Text(text) => text.serialize(to),
+            Self::List(items) => items.serialize(to),
+            Self::Tuple(items) => to.collect_map([("tuple", items)]),
+            Self::Set(items) => to.collect_map([("set", items)]),
+            Self::Dict(pairs) => to.collect_map([("dict", pairs)]),
+            Self::Record(_, fields) => to.collect_map([("record", fields)]),
         }
     }
 }

@@ -253,6 +253,16 @@ pub enum Problem {
         /// The handlers.
         known: String,
     },
+    /// The function `show` calls a method of the node.
+    ShowActs {
+        /// The method.
+        name: String,
+    },
+    /// The function `show` returns no dictionary.
+    ShowResult {
+        /// The type of what it returns.
+        found: &'static str,
+    },
     /// A timer is set, but there is no handler for it.
     NoTimerHandler,
     /// A field of the node must outlast the program, but cannot be copied.

@@ -33,5 +33,5 @@ pub use data::Data;
 pub use fault::{Fault, Place, Problem};
 pub use handlers::Handler;
 pub use lexer::source_text;
-pub use machine::{Argument, Arguments, Host, Machine};
+pub use machine::{Argument, Arguments, Host, Machine, Shown};
 pub use syntax::Program;

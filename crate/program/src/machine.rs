@@ -116,6 +116,14 @@ pub struct Machine {
     pub lines: Option<Vec<u32>>,
 }
 
+/// The function with which a program says what readers see of its node.
+const SHOW: &str = "show";
+
+/// Named values for readers. One that cannot leave the program is a text, as Python writes it.
+pub type Shown = Vec<(String, Result<Data, String>)>;
+
+/// The most fields that are shown.
+const SHOWN_MAX: usize = 100;
 /// The most steps of one call. Copying a value is a step, too.
 const STEPS_MAX: u64 = 100_000;
 /// The most bytes that a node may keep between two calls.
@@ -194,10 +202,7 @@ impl Machine {
         host: &mut dyn Host,
     ) -> Outcome<Data> {
         let program = self.program.clone();
-        let unknown = || Problem::UnknownName { name: name.into() };
-        let slot = program.globals.iter().position(|known| **known == *name).ok_or_else(unknown)?;
-        let Object::Frame(slots, _) = self.heap.get(self.globals) else { return Ok(Data::None) };
-        let function = slots[slot].ok_or_else(unknown)?;
+        let function = self.global(name)?;
         if let Some(lines) = &mut self.lines {
             lines.clear();
         }
@@ -213,6 +218,68 @@ impl Machine {
         let steps = STEPS_MAX - evaluator.steps;
         self.count(steps)?;
         Ok(result)
+    }
+
+    fn global(&self, name: &str) -> Outcome<Value> {
+        let slot = self.program.globals.iter().position(|known| **known == *name);
+        let value = match self.heap.get(self.globals) {
+            Object::Frame(slots, _) => slot.and_then(|slot| slots[slot]),
+            _ => None,
+        };
+        Ok(value.ok_or_else(|| Problem::UnknownName { name: name.into() })?)
+    }
+
+    /// The dictionary that `show(me)` returns, or else the fields of the node with these names; and
+    /// the steps that this took. It works on a copy with its own budget, so it changes nothing.
+    pub fn show(&self, names: &[&str], host: &mut dyn Host) -> (Result<Shown, Fault>, u64) {
+        let mut steps = 0;
+        if self.program.defines(SHOW) {
+            let shown = self.on_copy(host, &mut steps, |evaluator| {
+                let me = vec![Value::Object(self.me)];
+                let result = evaluator.call(self.global(SHOW)?, me, Vec::new())?;
+                let Some(Object::Dict(dict)) = evaluator.object(result) else {
+                    return Err(Problem::ShowResult { found: evaluator.kind(result) }.into());
+                };
+                let entries: Vec<_> = dict.entries().take(SHOWN_MAX).collect();
+                let field = |(name, value)| Ok((evaluator.text_of(name)?, value));
+                entries.into_iter().map(field).collect()
+            });
+            // A function that the program calls itself may have this name for another purpose.
+            if shown.is_ok() || !self.program.used.iter().any(|name| **name == *SHOW) {
+                return (shown, steps);
+            }
+        }
+        let shown = self.on_copy(host, &mut steps, |_| {
+            let Object::Record(_, fields) = self.heap.get(self.me) else { return Ok(Vec::new()) };
+            let field = |name: &&str| fields.iter().find(|(known, _)| **known == **name);
+            let fields = names.iter().filter_map(field);
+            Ok(fields.map(|(name, value)| (name.to_string(), *value)).collect())
+        });
+        (shown, steps)
+    }
+
+    /// Selects values in a copy of the memory, and adds the steps to `steps`.
+    fn on_copy(
+        &self,
+        host: &mut dyn Host,
+        steps: &mut u64,
+        select: impl FnOnce(&mut Evaluator) -> Outcome<Vec<(String, Value)>>,
+    ) -> Result<Shown, Fault> {
+        let mut copy = Self {
+            program: self.program.clone(),
+            heap: self.heap.clone(),
+            constants: self.constants.clone(),
+            budget: Budget::default(),
+            lines: None,
+            ..*self
+        };
+        let mut evaluator = copy.evaluator(&self.program, host);
+        let shown = select(&mut evaluator).map(|fields| {
+            let mut data = |value| evaluator.data_of(value).map_err(|_| evaluator.shown(value));
+            fields.into_iter().map(|(name, value)| (name, data(value))).collect()
+        });
+        *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / BYTES_A_STEP;
+        shown.at(self.place_of(SHOW)).map_err(|fault| *fault)
     }
 
     /// Removes unused values after a call, and counts its steps and what is left.

@@ -27,6 +27,7 @@ export const exportDialog = {
     settled: 'Die Entscheidung über jede Zahlung', blocks: 'Alle Blöcke',
     book: 'Die Zahlungen des Händlers', map: 'Die Karte', sweep: 'Die Ergebnisse vieler Läufe',
     methods: 'Der Vergleich von Wegen zu einer Entscheidung',
+    states: 'Alle Änderungen von Zuständen und Timern',
     rows: 'Alle Ereignisse', messages: 'Alle Nachrichten', log: 'Das Protokoll',
     trace: 'Der aufgezeichnete Lauf (binär)', scenario: 'Das Szenario',
     python: 'Das Programm im Editor (.py)',

@@ -17,6 +17,9 @@ const version = ({ letter }) => (letter === null || letter === 'u' ? 'keine Vers
 const payment = ({ item }) => (item === null ? 'einer Zahlung' : `der Zahlung ${item}`);
 /** @param {NetFacts} facts */
 const versionOf = (facts) => `${version(facts)} ${payment(facts)}`;
+/** A message to which a program gave a kind. @param {NetFacts} facts */
+const named = (facts) => `„${facts.messageKind}“ zu ${
+  (facts.letter === 'u' ? payment : versionOf)(facts)}${facts.fields ? ` (${facts.fields})` : ''}`;
 /** @param {number} count */
 const payments = (count) => plural(count, 'Zahlung', 'Zahlungen');
 /** @param {NetFacts} facts @param {Who} who */
@@ -31,7 +34,7 @@ const WAITED = 100;
 /** What a message contains. It stands in brackets, where its grammatical case does not show.
  * @type {Record<string, (facts: NetFacts, who: Who) => string>} */
 const MESSAGES = {
-  vote: (facts) => `Stimme für ${versionOf(facts)}`,
+  vote: (facts) => (facts.messageKind ? named(facts) : `Stimme für ${versionOf(facts)}`),
   hello: () => 'Hello', ping: () => 'Ping', pong: () => 'Pong', bye: () => 'Abschied',
   item: versionOf,
   known: ({ count }) => `Liste mit ${payments(count)}`,
@@ -47,7 +50,8 @@ const message = (facts, who) => `die Nachricht (${
 
 /** @type {Record<string, (facts: NetFacts, to: string, who: Who) => string>} */
 const SENDS = {
-  vote: (facts, to) => `stimmt für ${versionOf(facts)} und sagt es ${to}`,
+  vote: (facts, to) => (facts.messageKind ? `sendet ${named(facts)} an ${to}`
+    : `stimmt für ${versionOf(facts)} und sagt es ${to}`),
   hello: (_, to) => `sendet ein Hello an ${to}`,
   ping: (_, to) => `sendet einen Ping an ${to}`,
   pong: (_, to) => `antwortet auf den Ping von ${to}`,

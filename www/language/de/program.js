@@ -21,7 +21,7 @@ export const program = {
     plural(f, 'fehlerhaften Peer', 'fehlerhaften Peers')} fertigwerden (f). In diesem Lauf ${
     byCount(faulty, 'ist', 'sind')} ${plural(faulty, 'Peer', 'Peers')} fehlerhaft.`,
   uncalled: (/** @type {string} */ name) => `Niemand ruft ${name}() auf. Peers rufen nur `
-    + 'start, receive, end_round und wake auf.',
+    + 'start, receive, end_round, wake, recover, request und show auf.',
   line: (/** @type {number} */ line) => `Zeile ${number(line)}`,
   strike: 'Streichen', putBack: 'Wieder einsetzen',
   struck: 'Diese Zeile und ihr Block laufen nicht. Wozu ist die Zeile da? Suche einen Lauf, '

@@ -31,6 +31,10 @@ const lieNote = ({ lie, heldLetter }) =>
 const notes = (facts, nodes) => `${lieNote(facts)}${facts.signers.length > 0
   ? ` Die Nachricht ist ${signedBy(facts.signers.map(nodes.name))}.` : ''}${
   facts.fields ? ` Auch in der Nachricht: ${facts.fields}.` : ''}`;
+/** The kind of a message, its value, or both.
+ * @param {Pick<Facts, 'messageKind' | 'letter'>} facts */
+const content = (facts, letter = facts.letter) => (facts.messageKind
+  ? `„${facts.messageKind}“${letter === 'u' ? '' : ` ${said(letter)}`}` : said(letter));
 /** What it says that another peer said. @param {Facts} facts @param {NodeNames} nodes */
 const claim = ({ letter, about }, nodes) =>
   `„${capital(nodes.name(about ?? 0))} hat ${said(letter)} gesagt“`;
@@ -38,6 +42,7 @@ const claim = ({ letter, about }, nodes) =>
 const message = (facts, who, nodes) => {
   const { letter, phase, about } = facts;
   if (about !== null) return `sagt ${who}: ${claim(facts, nodes)}`;
+  if (facts.messageKind) return `sendet ${content(facts)} an ${who}`;
   if (phase !== 2) return `sagt ${who}: ${said(letter)}`;
   return letter === 'u' ? `schlägt ${who} nichts vor (${said('u')})`
     : `schlägt ${who} ${said(letter)} vor`;
@@ -49,19 +54,19 @@ const peers = (count) => plural(count, 'Peer', 'Peers');
 const EVENTS = {
   send: (facts, nodes) => `${nodes.name(facts.node)} ${
     message(facts, other(facts.node, facts.peer, nodes), nodes)}.${notes(facts, nodes)}`,
-  depart: ({ node, peer, letter }, nodes) => `Die Nachricht ${said(letter)} von ${
+  depart: ({ node, peer, ...facts }, nodes) => `Die Nachricht ${content(facts)} von ${
     nodes.name(node)} ist unterwegs zu ${other(node, peer, nodes)}.`,
   arrive: (facts, nodes) => `${nodes.name(facts.node)} hört von ${
-    other(facts.node, facts.peer, nodes)}${facts.about === null ? ` ${said(facts.letter)}`
+    other(facts.node, facts.peer, nodes)}${facts.about === null ? ` ${content(facts)}`
     : `: ${claim(facts, nodes)}`}.${notes(facts, nodes)}`,
-  lose: ({ node, peer, letter }, nodes) => `Die Nachricht ${said(letter)} von ${
+  lose: ({ node, peer, ...facts }, nodes) => `Die Nachricht ${content(facts)} von ${
     nodes.name(node)} an ${other(node, peer, nodes)} geht verloren.`,
-  reject: ({ node, peer, letter }, nodes) => `${nodes.name(node)} verwirft die Nachricht ${
-    said(letter)} von ${other(node, peer, nodes)}: Eine Signatur ist nicht echt.`,
-  withhold: ({ node, peer, heldLetter }, nodes) => `${nodes.name(node)} müsste ${
-    other(node, peer, nodes)} ${said(heldLetter)} sagen, sendet aber nichts.`,
-  cut: ({ node, peer, letter }, nodes) =>
-    `Der Lauf endet, bevor die Nachricht ${said(letter)} von ${
+  reject: ({ node, peer, ...facts }, nodes) => `${nodes.name(node)} verwirft die Nachricht ${
+    content(facts)} von ${other(node, peer, nodes)}: Eine Signatur ist nicht echt.`,
+  withhold: ({ node, peer, ...facts }, nodes) => `${nodes.name(node)} müsste ${
+    other(node, peer, nodes)} ${content(facts, facts.heldLetter)} sagen, sendet aber nichts.`,
+  cut: ({ node, peer, ...facts }, nodes) =>
+    `Der Lauf endet, bevor die Nachricht ${content(facts)} von ${
     nodes.name(node)} bei ${other(node, peer, nodes)} ankommt.`,
   silence: ({ node, peer }, nodes) =>
     `${nodes.name(node)} bemerkt, dass von ${nodes.name(peer ?? 0)} keine Nachricht kam.`,
@@ -222,7 +227,12 @@ export const votes = Object.freeze({
     `Nachricht in Runde ${number(round)}${phase === null ? '' : `, Phase ${phase}: ${
       phase === 1 ? 'Werte' : 'Vorschläge'}`}`,
   nobody: 'niemand', timesHeading: 'Ihre Zeiten',
-  honest: 'Keine Lüge', heldTrue: 'Müsste sagen', says: 'Sagt', fields: 'Außerdem',
+  honest: 'Keine Lüge', heldTrue: 'Müsste sagen', says: 'Sagt', kind: 'Art',
+  variables: 'Zustand und Timer',
+  timer: (/** @type {string} */ name) => `Timer „${name}“`,
+  firesIn: (/** @type {number} */ ms) => `läuft ab in ${number(ms)} ms`,
+  statesTruncated: 'Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.',
+  fieldsTruncated: 'Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.',
   withheldOutcome: 'Sie wurde nie gesendet: Der fehlerhafte Peer schweigt.',
   cutOutcome: 'Sie war noch unterwegs, als der Lauf endete.',
   lieText: (/** @type {string | null} */ held, /** @type {string | null} */ value) =>

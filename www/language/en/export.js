@@ -25,6 +25,7 @@ export const exportDialog = {
     settled: 'The decision about each payment', blocks: 'All blocks',
     book: 'The merchant’s payments', map: 'The map', sweep: 'The results of many runs',
     methods: 'The comparison of ways to decide',
+    states: 'All changes of states and timers',
     rows: 'All events', messages: 'All messages', log: 'The log',
     trace: 'The recorded run (binary)', scenario: 'The scenario',
     python: 'The program in the editor (.py)',

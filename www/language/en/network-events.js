@@ -15,6 +15,9 @@ const version = ({ letter }) => (letter === null || letter === 'u' ? 'no version
 const payment = ({ item }) => (item === null ? 'a payment' : `payment ${item}`);
 /** @param {NetFacts} facts */
 const versionOf = (facts) => `${version(facts)} of ${payment(facts)}`;
+/** A message to which a program gave a kind. @param {NetFacts} facts */
+const named = (facts) => `“${facts.messageKind}” about ${
+  (facts.letter === 'u' ? payment : versionOf)(facts)}${facts.fields ? ` (${facts.fields})` : ''}`;
 /** @param {number} count */
 const payments = (count) => plural(count, 'payment');
 /** @param {NetFacts} facts @param {Who} who */
@@ -29,7 +32,7 @@ const WAITED = 100;
 /** What a message is, as a part of a sentence.
  * @type {Record<string, (facts: NetFacts, who: Who) => string>} */
 const MESSAGES = {
-  vote: (facts) => `the vote for ${versionOf(facts)}`,
+  vote: (facts) => (facts.messageKind ? named(facts) : `the vote for ${versionOf(facts)}`),
   hello: () => 'a hello', ping: () => 'a ping', pong: () => 'a pong', bye: () => 'a goodbye',
   item: versionOf,
   known: ({ count }) => `a list of ${payments(count)}`,
@@ -44,7 +47,8 @@ const message = (facts, who) => (MESSAGES[facts.type] ?? (() => 'a message'))(fa
 
 /** @type {Record<string, (facts: NetFacts, to: string, who: Who) => string>} */
 const SENDS = {
-  vote: (facts, to) => `votes for ${versionOf(facts)} and tells ${to}`,
+  vote: (facts, to) => (facts.messageKind ? `sends ${named(facts)} to ${to}`
+    : `votes for ${versionOf(facts)} and tells ${to}`),
   hello: (_, to) => `sends a hello to ${to}`,
   ping: (_, to) => `sends a ping to ${to}`,
   pong: (_, to) => `answers the ping of ${to}`,

@@ -19,7 +19,7 @@ export const program = {
   aim: (/** @type {number} */ f, /** @type {number} */ faulty) => `The program should cope with ${
     plural(f, 'faulty peer')} (f). In this run ${plural(faulty, 'peer is', 'peers are')} faulty.`,
   uncalled: (/** @type {string} */ name) => `Nobody calls ${name}(). Peers call only `
-    + 'start, receive, end_round and wake.',
+    + 'start, receive, end_round, wake, recover, request and show.',
   line: (/** @type {number} */ line) => `Line ${number(line)}`,
   strike: 'Strike out', putBack: 'Put back',
   struck: 'This line and its block do not run. What is the line for? Find a run that breaks the '

@@ -37,6 +37,10 @@ const lieNote = ({ lie, heldLetter }) =>
 const notes = (facts, nodes) => `${lieNote(facts)}${facts.signers.length > 0
   ? ` The message is ${signedBy(facts.signers.map(nodes.name))}.` : ''}${
   facts.fields ? ` Also in the message: ${facts.fields}.` : ''}`;
+/** The kind of a message, its value, or both.
+ * @param {Pick<Facts, 'messageKind' | 'letter'>} facts */
+const content = (facts, letter = facts.letter) => (facts.messageKind
+  ? `“${facts.messageKind}”${letter === 'u' ? '' : ` ${said(letter)}`}` : said(letter));
 /** What it says that another peer said. @param {Facts} facts @param {NodeNames} nodes */
 const claim = ({ letter, about }, nodes) =>
   `“${capital(nodes.name(about ?? 0))} said ${said(letter)}”`;
@@ -44,6 +48,7 @@ const claim = ({ letter, about }, nodes) =>
 const message = (facts, who, nodes) => {
   const { letter, phase, about } = facts;
   if (about !== null) return `tells ${who}: ${claim(facts, nodes)}`;
+  if (facts.messageKind) return `sends ${content(facts)} to ${who}`;
   if (phase !== 2) return `tells ${who}: ${said(letter)}`;
   return letter === 'u' ? `proposes nothing (${said('u')}) to ${who}`
     : `proposes ${said(letter)} to ${who}`;
@@ -53,21 +58,22 @@ const message = (facts, who, nodes) => {
 const EVENTS = {
   send: (facts, nodes) => `${nodes.name(facts.node)} ${
     message(facts, other(facts.node, facts.peer, nodes), nodes)}.${notes(facts, nodes)}`,
-  depart: ({ node, peer, letter }, nodes) => `The message ${said(letter)} from ${
+  depart: ({ node, peer, ...facts }, nodes) => `The message ${content(facts)} from ${
     nodes.name(node)} is on its way to ${other(node, peer, nodes)}.`,
   arrive: (facts, nodes) => {
     const from = other(facts.node, facts.peer, nodes);
     return `${nodes.name(facts.node)} hears ${facts.about === null
-      ? `${said(facts.letter)} from ${from}` : `from ${from}: ${claim(facts, nodes)}`}.${
+      ? `${content(facts)} from ${from}` : `from ${from}: ${claim(facts, nodes)}`}.${
       notes(facts, nodes)}`;
   },
-  lose: ({ node, peer, letter }, nodes) => `The message ${said(letter)} from ${
+  lose: ({ node, peer, ...facts }, nodes) => `The message ${content(facts)} from ${
     nodes.name(node)} to ${other(node, peer, nodes)} is lost.`,
-  reject: ({ node, peer, letter }, nodes) => `${nodes.name(node)} rejects the message ${
-    said(letter)} from ${other(node, peer, nodes)}: a signature is not genuine.`,
-  withhold: ({ node, peer, heldLetter }, nodes) => `${nodes.name(node)} should tell ${
-    other(node, peer, nodes)} ${said(heldLetter)}, but sends nothing.`,
-  cut: ({ node, peer, letter }, nodes) => `The run ends before the message ${said(letter)} from ${
+  reject: ({ node, peer, ...facts }, nodes) => `${nodes.name(node)} rejects the message ${
+    content(facts)} from ${other(node, peer, nodes)}: a signature is not genuine.`,
+  withhold: ({ node, peer, ...facts }, nodes) => `${nodes.name(node)} should tell ${
+    other(node, peer, nodes)} ${content(facts, facts.heldLetter)}, but sends nothing.`,
+  cut: ({ node, peer, ...facts }, nodes) =>
+    `The run ends before the message ${content(facts)} from ${
     nodes.name(node)} arrives at ${other(node, peer, nodes)}.`,
   silence: ({ node, peer }, nodes) =>
     `${nodes.name(node)} notices that no message came from ${nodes.name(peer ?? 0)}.`,
@@ -223,7 +229,12 @@ export const votes = Object.freeze({
     `Message in round ${number(round)}${phase === null ? '' : `, phase ${phase}: ${
       phase === 1 ? 'values' : 'proposals'}`}`,
   nobody: 'nobody', timesHeading: 'Its times',
-  honest: 'No lie', heldTrue: 'Should say', says: 'Says', fields: 'Also',
+  honest: 'No lie', heldTrue: 'Should say', says: 'Says', kind: 'Kind',
+  variables: 'State and timers',
+  timer: (/** @type {string} */ name) => `Timer “${name}”`,
+  firesIn: (/** @type {number} */ ms) => `fires in ${number(ms)} ms`,
+  statesTruncated: 'This run is too long to record the states up to this moment.',
+  fieldsTruncated: 'This run is too long to record the fields of all messages.',
   withheldOutcome: 'It was never sent: the faulty peer is silent.',
   cutOutcome: 'It was still on its way when the run ended.',
   lieText: (/** @type {string | null} */ held, /** @type {string | null} */ value) =>

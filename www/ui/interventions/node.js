@@ -7,6 +7,7 @@ import { cut, heal, onNode, request, turn } from '../../address/interventions.js
 import { nodeNamesOf } from '../node-names.js';
 import { lieForms } from './lies.js';
 import { voteWord } from '../value.js';
+import { programKindOf } from '../../trace/fields.js';
 import { messageTypeOf } from '../../trace/message-types.js';
 import { valueName } from '../../trace/votes.js';
 import { strings } from '../../language/strings.js';
@@ -80,6 +81,8 @@ function requestForm(now, { openBranch }, node) {
  * @param {Run} run @param {number} id */
 function says({ trace, index }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
+  const kind = programKindOf(trace, id);
+  if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : voteWord(value)}`;
   if (value !== null) return voteWord(value);
   return index.network ? strings.network.messageType(messageTypeOf(trace, id)) : nothing;
 }

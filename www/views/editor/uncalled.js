@@ -1,11 +1,11 @@
-// Functions of a program that nobody calls, for example because the name of one of the four that
+// Functions of a program that nobody calls, for example because the name of one that
 // peers call is misspelt.
 
 import { html } from 'lit';
 import { strings } from '../../language/strings.js';
 
 /** The functions that peers call. */
-const CALLED = ['start', 'receive', 'end_round', 'wake'];
+const CALLED = ['start', 'receive', 'end_round', 'wake', 'recover', 'request', 'show'];
 
 /** @param {string} program @returns {string[]} the functions that no peer and no other one calls */
 export function uncalledIn(program) {

@@ -4,6 +4,7 @@
 import { html, svg } from 'lit';
 import { COMMANDER, fullName } from '../../ui/node-names.js';
 import { nodeInterventions } from '../../ui/interventions/node.js';
+import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { whyPart } from '../../ui/why.js';
@@ -86,6 +87,7 @@ export function generalCard(state, store, run, node, commands) {
     ${answers && !isCommander ? votes(state, answers) : null}
     ${nodeInterventions(state, store, run, node, commands)}
     ${whyPart(state, store, run, node)}
+    ${nodeState(state, run, node)}
     ${isCommander ? null : nodeLog(state, store, run, node)}
   </article>`;
 }

@@ -7,6 +7,8 @@ import { messageInterventions } from '../../ui/interventions/message.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { valueWord, voteWord } from '../../ui/value.js';
 import { absent } from '../../trace/decode.js';
+import { programKindOf } from '../../trace/fields.js';
+import { messageFields } from './fields.js';
 import { valueName } from '../../trace/votes.js';
 import { strings } from '../../language/strings.js';
 
@@ -56,7 +58,7 @@ function times(store, { trace, index }, id) {
 
 /** The value of the message, and whether it is a lie.
  * @param {State} state @param {Run} run @param {number} id */
-function saying({ hideTraitors }, { trace, index, report }, id) {
+function saying({ hideTraitors }, { trace, index }, id) {
   const { messages, header } = trace;
   const [value, held] = [messages.value[id], messages.held[id]];
   const lie = index.isLie(id);
@@ -69,11 +71,10 @@ function saying({ hideTraitors }, { trace, index, report }, id) {
   const lieText = index.votes ? strings.votes.lieText(letter(held), letter(value))
     : strings.lieText(held, value);
   const signers = index.signers(id).map(nodeNamesOf(header).name);
-  const fields = report.output?.fields?.[id];
-  return html`<dl class="facts">${fact(words.says, word(value))}
-      ${hideTraitors ? null : fact(words.heldTrue, word(held))}
-      ${fields ? html`<div class="fact"><dt>${strings.votes.fields}</dt>
-        <dd class="wraps"><code>${fields}</code></dd></div>` : null}</dl>
+  const hasValue = (lie && !hideTraitors) || letter(value) !== 'u' || !programKindOf(trace, id);
+  return html`${hasValue ? html`<dl class="facts">${fact(words.says, word(value))}
+      ${hideTraitors ? null : fact(words.heldTrue, word(held))}</dl>` : null}
+    ${messageFields(trace, id)}
     ${signers.length > 0 ? html`<p class="small">${strings.votes.signed(signers)}</p>` : null}
     ${hideTraitors || forged ? null : html`<p class=${lie ? 'lie' : 'quiet'}>${lie
       ? html`<b>${strings.isLie}:</b> ${coloredText(lieText)}.` : `${words.honest}.`}</p>`}`;

@@ -5,6 +5,7 @@ import { html } from 'lit';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { messageInterventions } from '../../ui/interventions/message.js';
 import { itemName, versionWord } from '../../ui/item-names.js';
+import { messageFields } from './fields.js';
 import { fact } from './vote-run.js';
 import { carriedBy, itemsIn, present, messageTypeOf } from '../../trace/message-types.js';
 import { TAMPERED } from '../../trace/votes.js';
@@ -99,6 +100,7 @@ export function networkMessageCard(state, store, run, id, commands) {
     <dl class="facts">${content(state, store, run, id)}
       ${passes ? fact(words.hop, words.hopOf(hop)) : null}
       ${messages.bytes[id] > 0 ? fact(words.bytes, words.size(messages.bytes[id])) : null}</dl>
+    ${messageFields(run.trace, id)}
     ${tampered(state, run, id)}
     ${messageInterventions(state, store, run, id, commands)}
     <section class="part"><h3>${words.timesHeading}</h3><dl class="facts">

@@ -5,6 +5,7 @@ import { html } from 'lit';
 import { nodeNamesOf, fullName } from '../../ui/node-names.js';
 import { nodeName, itemName, versionWord } from '../../ui/item-names.js';
 import { nodeInterventions } from '../../ui/interventions/node.js';
+import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { fact } from './vote-run.js';
 import { strings } from '../../language/strings.js';
@@ -96,6 +97,7 @@ export function networkPeerCard(state, store, run, node, commands) {
     ${info.part.includes(node) && info.partFrom !== null ? html`<p class="small quiet note">${
       words.partNote(info.partFrom, info.partTo ?? state.ticks)}</p>` : null}
     ${nodeInterventions(state, store, run, node, commands)}
+    ${nodeState(state, run, node)}
     ${nodeLog(state, store, run, node)}
   </article>`;
 }

@@ -1,6 +1,7 @@
 // The nodes of a run as a table for the export: one line for each node, at the moment shown. Its
 // words are those of the trace, in every language.
 
+import { changeCells } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/item-names.js';
 
@@ -51,4 +52,7 @@ function nodes(state, run) {
 }
 
 /** @type {Record<string, ExportTable>} */
-export const tables = { nodes: { has: () => true, cells: nodes } };
+export const tables = {
+  nodes: { has: () => true, cells: nodes },
+  states: { has: () => true, cells: (_, { trace }) => changeCells(trace) },
+};

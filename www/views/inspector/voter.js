@@ -3,6 +3,7 @@
 
 import { html } from 'lit';
 import { nodeInterventions } from '../../ui/interventions/node.js';
+import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { fullName } from '../../ui/node-names.js';
 import { voteWord } from '../../ui/value.js';
@@ -107,6 +108,7 @@ export function peerCard(state, store, run, node, commands) {
     <p class="role">${role}</p>
     ${facts(state, run, node)}
     ${faulty ? html`<p class="small quiet note">${words.faultyNote}</p>` : null}
+    ${nodeState(state, run, node)}
     ${nodeInterventions(state, store, run, node, commands)}${whyPart(state, store, run, node)}
     ${(run.trace.header.traits.relays ? reports : heard)(state, run, node)}
     ${nodeLog(state, store, run, node)}

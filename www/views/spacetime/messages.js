@@ -3,7 +3,7 @@
 
 import { glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { valueStyle } from '../../draw/values.js';
+import { messageLabel, valueStyle } from '../../draw/values.js';
 import { valueName } from '../../trace/votes.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -159,9 +159,8 @@ export function drawSpoken(pen, scene, plan, ids) {
 
 /** @param {SpacetimeScene} scene @param {number} id @param {boolean} whole @returns {string} */
 function labelOf(scene, id, whole) {
-  const { trace: { header, messages }, index, words } = scene;
-  const letter =
-    (/** @type {number} */ value) => valueStyle(valueName(header, value) ?? 'u').letter;
+  const { trace: { messages }, index, words } = scene;
+  const letter = (/** @type {number} */ value) => messageLabel(scene.trace, id, value);
   const value = letter(messages.value[id]);
   if (!whole) return value;
   const way = [...index.path(id), messages.to[id]].join(' › ');

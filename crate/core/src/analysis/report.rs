@@ -108,7 +108,7 @@ pub struct Output {
     pub printed: Vec<Printed>,
     /// Why it broke off, if it did. Nodes do nothing after that.
     pub fault: Option<RunFault>,
-    /// The extra fields of each message, such as `about=2`. The list ends at the last message that
+    /// The fields of each message as JSON: `{"about":2}`. The list ends at the last message that
     /// has fields.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]

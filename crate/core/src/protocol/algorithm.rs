@@ -1,7 +1,6 @@
 //! What a protocol declares about itself as data, for the editor and for the views.
 
 use super::Analyses;
-use crate::simulation::node::MessageType;
 use crate::terms::{Alphabet, Round};
 use crate::trace::RowKind;
 use serde::Serialize;
@@ -102,9 +101,8 @@ pub struct AlgorithmStep {
     /// The kinds of row that belong to it; empty for all.
     #[cfg_attr(feature = "types", ts(as = "Vec<&'static str>"))]
     pub kinds: &'static [RowKind],
-    /// The types of message that belong to it; empty for all, and for rows without a message.
-    #[cfg_attr(feature = "types", ts(as = "Vec<&'static str>"))]
-    pub messages: &'static [MessageType],
+    /// The kinds of message that belong to it; empty for all, and for rows without a message.
+    pub messages: &'static [&'static str],
     /// The first and the last round whose rows belong to it.
     pub rounds: (Round, Round),
     /// The phase whose messages belong to it; 0 for all.

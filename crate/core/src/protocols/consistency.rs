@@ -20,6 +20,7 @@ use crate::scenario::params::groups::{COMPLETE_GRAPH, INPUTS};
 use crate::scenario::params::{Fallback, Param, choice, param};
 use crate::scenario::{Allowed, Lie, ParamReader, ParamType, Scenario, step_lie_error};
 use crate::simulation::engine::{Engine, Instance};
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::node::{Context, Message, Node};
 use crate::terms::{Alphabet, NodeId, Round, Value};
@@ -150,6 +151,15 @@ impl Node for Peer {
         let phases = if key.round() == 1 { 1 } else { self.heard.len() };
         let exists = key.round() <= self.rounds && usize::from(key.phase()) <= phases;
         Vote::forged(key, value, fields).filter(|_| exists)
+    }
+
+    fn kind_of(vote: &Vote) -> MessageKind {
+        MessageKind::new(if vote.key().round() == 1 { "vote" } else { "relay" })
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let name = |heard: &Option<Value>| heard.map(|value| Alphabet::Letters.name(value));
+        Some(Fields::of("heard", self.heard.iter().map(name).collect::<Vec<_>>()))
     }
 
     fn start(&mut self, cx: &mut Context<Vote>) {

@@ -41,7 +41,6 @@ use crate::protocol::{
 use crate::scenario::cost::Cost;
 use crate::scenario::params::Param;
 use crate::scenario::{Notice, ParamReader, Scenario};
-use crate::simulation::node::MessageType;
 use crate::terms::Alphabet;
 use crate::trace::{Record, RowKind};
 
@@ -50,27 +49,10 @@ pub struct Gossip;
 
 /// The steps that belong to types of message.
 pub(super) const MESSAGE_STEPS: [AlgorithmStep; 4] = [
-    AlgorithmStep { name: "pass", messages: &[MessageType::Item], ..STEP },
-    AlgorithmStep {
-        name: "ask",
-        messages: &[
-            MessageType::KnownIds,
-            MessageType::News,
-            MessageType::Request,
-            MessageType::Response,
-        ],
-        ..STEP
-    },
-    AlgorithmStep {
-        name: "link",
-        messages: &[MessageType::Hello, MessageType::Ping, MessageType::Pong, MessageType::Bye],
-        ..STEP
-    },
-    AlgorithmStep {
-        name: "spread",
-        messages: &[MessageType::Block, MessageType::BlockRequest],
-        ..STEP
-    },
+    AlgorithmStep { name: "pass", messages: &["item"], ..STEP },
+    AlgorithmStep { name: "ask", messages: &["known", "news", "request", "response"], ..STEP },
+    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..STEP },
+    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..STEP },
 ];
 
 const STEPS: &[AlgorithmStep] = &[
@@ -109,6 +91,17 @@ impl Protocol for Gossip {
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
         Config::new(configure(reader, participants))
+    }
+
+    fn map_config(
+        &self,
+        config: &Config,
+        change: &dyn Fn(&Config) -> Option<Config>,
+    ) -> Option<Config> {
+        let gossip = config.get::<GossipConfig>()?;
+        let Some(Then::Votes(protocol, then)) = &gossip.then else { return None };
+        let then = Some(Then::Votes(*protocol, change(then)?));
+        Some(Config::new(GossipConfig { then, ..gossip.clone() }))
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {

@@ -30,7 +30,6 @@ use crate::scenario::cost::Cost;
 use crate::scenario::params::Param;
 use crate::scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
 use crate::scenario::{Notice, ParamReader, Scenario};
-use crate::simulation::node::MessageType;
 use crate::terms::Alphabet;
 use crate::trace::{Record, RowKind};
 
@@ -52,7 +51,7 @@ const STEPS: &[AlgorithmStep] = &[
         ..STEP
     },
     AlgorithmStep { name: "pay", kinds: &[RowKind::Produce, RowKind::Store], ..STEP },
-    AlgorithmStep { name: "pay", messages: &[MessageType::Item], ..STEP },
+    AlgorithmStep { name: "pay", messages: &["item"], ..STEP },
     MESSAGE_STEPS[1],
     MESSAGE_STEPS[2],
     MESSAGE_STEPS[3],

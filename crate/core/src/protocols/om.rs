@@ -118,13 +118,14 @@ impl Protocol for OralMessages {
     }
 
     /// Every row is recorded, whatever was asked for: the answers by both rules are read from them.
-    fn start(&self, scenario: &Scenario, _record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let record = if record == Record::Everything { record } else { Record::Rows };
         let instance = Instance::new(scenario).with_rounds(rounds(scenario));
         if scenario.config::<OmConfig>().receipts > 0 {
             let generals = receipts::generals(scenario);
-            return Engine::new(scenario, instance, generals, Record::Everything);
+            return Engine::new(scenario, instance, generals, record);
         }
-        Engine::new(scenario, instance, generals(scenario), Record::Everything)
+        Engine::new(scenario, instance, generals(scenario), record)
     }
 
     fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {

@@ -12,6 +12,7 @@ mod payment_votes;
 mod ring;
 mod run;
 mod search;
+mod show;
 mod signatures;
 mod watch;
 

@@ -9,6 +9,7 @@
 //! (Lamport's assumption A3). With a time-out, all messages that are still on their way at that
 //! tick are cut off. Some protocols need an [`Observer`] that ends the run.
 
+mod changes;
 mod delivery;
 mod event;
 mod instance;
@@ -28,7 +29,7 @@ use crate::simulation::network::Network;
 use crate::simulation::node::{Effect, Node};
 use crate::simulation::queue::Queue;
 use crate::terms::{NodeId, Tick, Value};
-use crate::trace::{NONE, Outcome, Record, RowKind, Trace};
+use crate::trace::{Change, NONE, Outcome, Record, RowKind, Trace};
 use std::any::Any;
 
 /// How many messages to reserve memory for: only where their number is exact.
@@ -346,6 +347,9 @@ impl Engine {
         left.sort_by_key(|(_, (_, event))| sequence(event));
         for (_, (it, event)) in left {
             self.instances[it as usize].pending -= u32::from(event.counts());
+            if let Event::Wake(id, timer) = event {
+                self.record_timer((it as usize, id), timer, Change::TimerCancelled, "");
+            }
             let Event::Message(delivery) = event else { continue };
             self.enter(it as usize);
             let (trace, now) = (&mut self.world.trace, self.world.now);

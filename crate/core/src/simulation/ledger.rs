@@ -32,6 +32,11 @@ pub(crate) fn sequence_of(subject_id: SubjectId) -> u32 {
     subject_id & NTH_MAX
 }
 
+/// Its name for readers: its creator and its number, such as `12_1`.
+pub(crate) fn name_of(subject_id: SubjectId) -> String {
+    format!("{}_{}", creator(subject_id), sequence_of(subject_id))
+}
+
 /// One version of a payment.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Payment {

@@ -3,12 +3,12 @@
 //! A node asks to send a message, to be woken, or to decide, and the engine acts. A node does not
 //! see the network or the adversary, and it has no clock but the time of the simulation.
 
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::ledger::{Block, Item};
 use crate::simulation::message_key::MessageKey;
 use crate::simulation::path::Path;
 use crate::simulation::rng::{Draws, Purpose, draw};
 use crate::terms::{NodeId, Round, SubjectId, Tick, Value};
-use serde::{Serialize, Serializer};
 use slab::Slab;
 use std::rc::Rc;
 
@@ -28,7 +28,7 @@ pub trait Message: Clone {
         None
     }
 
-    /// Its type, size and subject, where these matter.
+    /// Its size and subject, where these matter.
     fn meta(&self) -> MessageMeta {
         MessageMeta::default()
     }
@@ -43,63 +43,11 @@ pub trait Message: Clone {
         Vec::new()
     }
 
-    /// What else it contains, as text.
-    fn fields(&self) -> String {
-        String::new()
+    /// What else it contains, beside its key and its value.
+    fn fields(&self) -> Fields {
+        Fields::default()
     }
 }
-
-/// The types of message. The numbers are part of the format of the trace.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub enum MessageType {
-    /// A report or a vote.
-    #[default]
-    Vote = 0,
-    /// "I am here." The receiver makes a link.
-    Hello = 1,
-    /// "Are you there?"
-    Ping = 2,
-    /// "I am."
-    Pong = 3,
-    /// "I have removed the link to you."
-    Bye = 4,
-    /// A payment.
-    Item = 5,
-    /// The list of payments that the sender has.
-    KnownIds = 6,
-    /// The payments that the sender has and the receiver does not.
-    News = 7,
-    /// A request for payments.
-    Request = 8,
-    /// The payments that were requested.
-    Response = 9,
-    /// A block.
-    Block = 10,
-    /// A request for a block.
-    BlockRequest = 11,
-}
-
-impl Serialize for MessageType {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(MESSAGE_TYPE_NAMES[*self as usize])
-    }
-}
-
-/// The names of the types, by number.
-pub const MESSAGE_TYPE_NAMES: [&str; 12] = [
-    "vote",
-    "hello",
-    "ping",
-    "pong",
-    "bye",
-    "item",
-    "known",
-    "news",
-    "request",
-    "response",
-    "block",
-    "block_request",
-];
 
 /// What a receiver checks before it handles a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -113,11 +61,9 @@ pub enum Validated {
     Data,
 }
 
-/// The type, size and subject of a message.
+/// The size and subject of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageMeta {
-    /// Its type.
-    pub message_type: MessageType,
     /// The item or block that it is about, if it is about one.
     pub subject_id: Option<SubjectId>,
     /// Its size in bytes.
@@ -139,7 +85,7 @@ pub struct MessageView {
     pub key: MessageKey,
     /// Its value.
     pub value: Value,
-    /// Its type, size and subject.
+    /// Its size and subject.
     pub meta: MessageMeta,
 }
 
@@ -148,6 +94,9 @@ pub struct MessageView {
 pub trait Node {
     /// The messages between these nodes.
     type Message: Message;
+
+    /// The kind of a message. Protocols that share a type of message name its kinds differently.
+    fn kind_of(message: &Self::Message) -> MessageKind;
 
     /// The run begins.
     fn start(&mut self, cx: &mut Context<Self::Message>);
@@ -197,6 +146,16 @@ pub trait Node {
 
     /// No message of `round` or an earlier one can arrive any more. Missing ones count as silence.
     fn round_ended(&mut self, _round: Round, _cx: &mut Context<Self::Message>) {}
+
+    /// The fields of its state that readers see; `None` if there is nothing new to see.
+    fn state(&self) -> Option<Fields> {
+        None
+    }
+
+    /// The name of a timer; `None` if readers do not see it.
+    fn timer_name(&self, _timer: Timer) -> Option<String> {
+        None
+    }
 
     /// The value that the node holds, for the observer.
     fn held(&self) -> Option<Value> {
@@ -287,6 +246,8 @@ pub enum Effect {
     Send(NodeId, u32),
     /// Wake the node after this many ticks.
     Wake(Tick, Timer),
+    /// Do not wake the node for this timer, however often it was set.
+    Cancel(Timer),
     /// Record that the report of a path is missing.
     Silence(Path),
     /// Record that the node holds a value from this round on.
@@ -366,6 +327,11 @@ impl<M> Context<M> {
     /// Asks to be woken after this many ticks.
     pub fn wake_in(&mut self, ticks: Tick, timer: Timer) {
         self.effects.push(Effect::Wake(ticks, timer));
+    }
+
+    /// Cancels a timer.
+    pub fn cancel(&mut self, timer: Timer) {
+        self.effects.push(Effect::Cancel(timer));
     }
 
     /// Records a payment that the node made.

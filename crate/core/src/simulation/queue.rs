@@ -110,15 +110,20 @@ impl<E> Queue<E> {
 
     /// Removes the events for which `unwanted` is true, and says how many.
     pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) -> u32 {
-        let before = self.all().count();
-        self.due.retain(|event| !unwanted(self.now, event));
-        for (index, list) in self.later.iter_mut().enumerate() {
-            list.retain(|(tick, event)| !unwanted(*tick, event));
+        let mut removed = 0;
+        let mut keep = |tick, event: &E| {
+            let goes = unwanted(tick, event);
+            removed += u32::from(goes);
+            !goes
+        };
+        self.due.retain(|event| keep(self.now, event));
+        for (index, list) in self.later.iter_mut().enumerate().filter(|(_, it)| !it.is_empty()) {
+            list.retain(|(tick, event)| keep(*tick, event));
             if list.is_empty() {
                 self.filled[index >> BITS] &= !(1 << (index % (1 << BITS)));
             }
         }
-        (before - self.all().count()) as u32
+        removed
     }
 
     /// Takes all events, in order.

@@ -61,8 +61,6 @@ pub struct Messages {
 /// Details of the messages of a network between peers, column by column.
 #[derive(Debug, Default)]
 pub struct MessageDetails {
-    /// The type, see [`crate::MessageType`].
-    pub message_type: Vec<u8>,
     /// The payment or block that it is about, or [`NONE`].
     pub subject_id: Vec<u32>,
     /// Its size in bytes.
@@ -73,6 +71,37 @@ pub struct MessageDetails {
     pub contents: Vec<u32>,
     /// How many payments it contains.
     pub count: Vec<u16>,
+}
+
+/// A column of texts: where each one starts and ends in one string.
+#[derive(Debug, Default)]
+pub struct Texts {
+    pub(super) start: Vec<u32>,
+    pub(super) end: Vec<u32>,
+    pub(super) joined: String,
+}
+
+impl Texts {
+    /// How many there are.
+    pub fn count(&self) -> usize {
+        self.start.len()
+    }
+
+    /// The text at an index; empty if there is none.
+    pub fn at(&self, index: usize) -> &str {
+        let text = |&start: &u32| &self.joined[start as usize..self.end[index] as usize];
+        self.start.get(index).map_or("", text)
+    }
+
+    pub(super) fn set(&mut self, index: usize, text: &str) {
+        while self.count() <= index {
+            append(&mut self.start, 0);
+            append(&mut self.end, 0);
+        }
+        self.start[index] = self.joined.len() as u32;
+        self.joined.push_str(text);
+        self.end[index] = self.joined.len() as u32;
+    }
 }
 
 /// Appends a value, and reserves only a little more memory. A column that doubles its size would
@@ -86,7 +115,6 @@ pub(super) fn append<T>(column: &mut Vec<T>, value: T) {
 
 impl MessageDetails {
     fn lengthen(&mut self) {
-        append(&mut self.message_type, 0);
         append(&mut self.subject_id, 0);
         append(&mut self.bytes, 0);
         self.handled.push(0);

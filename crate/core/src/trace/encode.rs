@@ -8,14 +8,17 @@
 mod data;
 mod network;
 
-use super::{NONE, OUTCOME_NAMES, ROW_KIND_NAMES, RoundSpan, RowKind, Trace, VerdictEvent};
+use super::{
+    CHANGE_NAMES, Changes, NONE, OUTCOME_NAMES, ROW_KIND_NAMES, RoundSpan, RowKind, Trace,
+    VerdictEvent,
+};
 use crate::protocol::RunTraits;
 use crate::scenario::{Graph, Scenario};
+use crate::simulation::fields::MessageKind;
 use crate::simulation::network::topology::neighbours;
-use crate::simulation::node::MESSAGE_TYPE_NAMES;
 use crate::terms::{NodeId, Tick};
 pub use data::Sink;
-use data::{Data, join, layout};
+use data::{Data, Named, join, layout, texts};
 use network::PaymentColumns;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -74,8 +77,15 @@ pub struct Header {
     pub kinds: &'static [&'static str],
     /// The names of the outcomes of a message, by number.
     pub outcomes: &'static [&'static str],
-    /// The names of the types of message, by number.
-    pub message_types: &'static [&'static str],
+    /// The kinds of message, by number.
+    pub message_kinds: Vec<MessageKind>,
+    /// The first message whose fields were not recorded, if the run has too many.
+    pub fields_truncated: Option<u32>,
+    /// The names of the kinds of change, by number.
+    pub change_kinds: &'static [&'static str],
+    /// The tick from which states and timers were not recorded, if the run has too many.
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    pub changes_truncated: Option<Tick>,
     /// Facts about the network between peers, if there is one.
     pub network: Option<Network>,
     /// Rows, messages, hops of their paths, and noticed silences.
@@ -183,10 +193,13 @@ pub fn encode(
         ("messages", "outcome", Data::Bytes(&messages.outcome)),
         ("messages", "cause", Data::Numbers(&messages.cause)),
         ("messages", "path", Data::Numbers(&messages.path)),
+        ("messages", "kind", Data::Bytes(&trace.descriptions.kind)),
         ("silences", "row", Data::Numbers(&silent_rows)),
         ("silences", "path", Data::Numbers(&silent_paths)),
         ("hops", "node", Data::Shorts(&hops)),
     ];
+    columns.extend(texts("fields", "fields_utf8", &trace.descriptions.fields));
+    columns.extend(changes(&trace.changes));
     if trace.has_network_columns() {
         columns.extend(payments.columns(trace, wide));
     }
@@ -198,6 +211,20 @@ pub fn encode(
     let (tables, size) = layout(&columns);
     let header = serde_json::to_vec(&header(scenario, trace, round_spans, verdicts, tables));
     join(&header.expect("a header is plain data"), &columns, size, out);
+}
+
+/// The columns of the changes. Their ticks are always wide: timers may fire after the last row.
+fn changes(changes: &Changes) -> Vec<Named<'_>> {
+    let mut columns = vec![
+        ("changes", "time", Data::Ticks(&changes.time, true)),
+        ("changes", "node", Data::Nodes(&changes.node)),
+        ("changes", "instance", Data::Numbers(&changes.instance)),
+        ("changes", "about", Data::Numbers(&changes.subject_id)),
+        ("changes", "kind", Data::Bytes(&changes.kind)),
+    ];
+    columns.extend(texts("change_names", "change_names_utf8", &changes.name));
+    columns.extend(texts("change_values", "change_values_utf8", &changes.value));
+    columns
 }
 
 fn header(
@@ -231,7 +258,10 @@ fn header(
         values: &scenario.alphabet().names()[..usize::from(scenario.values)],
         kinds: &ROW_KIND_NAMES,
         outcomes: &OUTCOME_NAMES,
-        message_types: &MESSAGE_TYPE_NAMES,
+        message_kinds: trace.descriptions.kinds.clone(),
+        fields_truncated: trace.descriptions.truncated,
+        change_kinds: &CHANGE_NAMES,
+        changes_truncated: trace.changes.truncated,
         network: network::network(scenario, trace),
         tables,
     }

@@ -9,9 +9,6 @@ use crate::simulation::path::Path;
 use crate::terms::{NOTHING, NodeId, Round, SubjectId, Tick, Value};
 use std::rc::Rc;
 
-/// Of how many messages the fields are kept.
-const FIELDS_MAX: u32 = 10_000;
-
 /// An event with all that the digest depends on.
 pub(crate) struct Event {
     pub(crate) time: Tick,
@@ -121,7 +118,7 @@ impl Trace {
         let (kind, subject_id) = (RowKind::Silence, self.subject_id);
         let event = Event { time: now, kind, from, to: node, value: NO_VALUE, round, subject_id };
         let row = self.row(&event, node, from, NONE, NONE);
-        if self.record == Record::Everything {
+        if self.keeps_all() {
             self.silences.push((row, *path));
         }
         row
@@ -200,19 +197,6 @@ impl Trace {
         number
     }
 
-    /// Whether the fields of the next message are kept.
-    pub(crate) fn keeps_fields(&self) -> bool {
-        self.keeps_all() && self.numbered < FIELDS_MAX
-    }
-
-    /// Notes what the message with this number contains beside its value.
-    pub(crate) fn fields_of(&mut self, number: u32, fields: String) {
-        if !fields.is_empty() {
-            self.fields.resize(number as usize, String::new());
-            self.fields.push(fields);
-        }
-    }
-
     /// Writes the columns of a message that are needed only if the whole trace is kept.
     fn write_down(&mut self, place: usize, sent: &Sent, route: Route, outcome: Outcome) {
         let path = self.intern(sent.view.key.hops());
@@ -232,7 +216,6 @@ impl Trace {
             return;
         }
         let details = &mut messages.details;
-        details.message_type[place] = sent.view.meta.message_type as u8;
         details.handled.set(place, Tick::MAX);
         details.contents[place] = self.contents.len() as u32;
         details.count[place] = sent.contents.len() as u16;

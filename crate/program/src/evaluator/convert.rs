@@ -176,8 +176,11 @@ impl Evaluator<'_> {
     }
 
     fn all_data(&mut self, values: Vec<Value>) -> Outcome<Vec<Data>> {
+        // The step of each value is reserved before its memory: a long list may contain itself.
+        self.spend(values.len())?;
         let mut all = Vec::with_capacity(values.len());
         for value in values {
+            self.steps += 1;
             all.push(self.nested(|inner| inner.data_of(value))?);
         }
         Ok(all)

@@ -120,7 +120,7 @@ impl Evaluator<'_> {
     }
 
     /// The object that a value refers to.
-    pub(super) fn object(&self, value: Value) -> Option<&Object> {
+    pub(crate) fn object(&self, value: Value) -> Option<&Object> {
         if let Value::Object(handle) = value { Some(self.heap.get(handle)) } else { None }
     }
 

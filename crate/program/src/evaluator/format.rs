@@ -23,7 +23,7 @@ struct Format {
 
 impl Evaluator<'_> {
     /// A value as `str` writes it.
-    pub(super) fn text_of(&mut self, value: Value) -> Outcome<String> {
+    pub(crate) fn text_of(&mut self, value: Value) -> Outcome<String> {
         match self.as_text(value) {
             Some(text) => self.spend(text.len() / 16).map(|()| text.to_string()),
             None => self.repr(value),

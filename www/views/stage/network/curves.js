@@ -1,7 +1,7 @@
 // The numbers for the charts under a network: how far items have spread, and how much is sent, in
 // equal steps of time. They are counted once for a run and a width.
 
-import { MESSAGE_CLASSES, messageClassOf } from '../../../trace/message-types.js';
+import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
 import { TAMPERED } from '../../../trace/votes.js';
 import { tallyWave } from '../../../trace/waves.js';
 import { followed } from './scene.js';
@@ -78,7 +78,7 @@ export function flowSteps({ net, index: { traffic }, trace: { header } }, parts)
   const edge = (/** @type {number} */ i) => Math.round((header.ticks * i) / parts);
   const bins = Array.from({ length: parts }, () => MESSAGE_CLASSES.map(() => 0));
   for (const type of traffic?.types ?? []) {
-    const place = MESSAGE_CLASSES.indexOf(messageClassOf(type));
+    const place = MESSAGE_CLASSES.indexOf(traffic?.classOf(type) ?? 'carry');
     let before = 0;
     for (let i = 0; i < parts; i++) {
       const sent = traffic?.sent(edge(i + 1), type).messages ?? 0;

@@ -10,7 +10,7 @@ import {
   byForm, drawUndelivered, drawPacksAndBlocks, drawQuiet, drawSigns,
 } from './messages.js';
 import { drawMeters } from './gossip-footer.js';
-import { flagsMax, messageSpot } from './message-places.js';
+import { flagBoxes, flagsMax, messageSpot } from './message-places.js';
 import { drawFlags, drawPaths, drawSayings, drawSilence } from './vote-messages.js';
 import { drawEdges, drawNodes, drawCutLinks, edgesHidden } from './nodes.js';
 import { drawLinks, drawWave } from './peers.js';
@@ -108,6 +108,11 @@ export function networkAt(scene, plan, x, y) {
   if (form === 'none' || form === 'matrix') return null;
   const flags = passesOn(scene) ? byForm(scene, ids).flag : form === 'flags' ? ids : [];
   const flying = new Set(flags.length > flagsMax(plan) ? [] : flags);
+  for (const [id, box] of flagBoxes(scene, plan, [...flying])) {
+    if (x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height) {
+      return { kind: 'message', id };
+    }
+  }
   const spots = ids.map((id) => {
     const spot = messageSpot(scene, plan, id);
     const flies = flying.has(id);

@@ -7,7 +7,7 @@ import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { itemName } from '../../../ui/item-names.js';
 import { SECOND } from '../../../trace/network-header.js';
-import { MESSAGE_CLASSES, messageClassOf } from '../../../trace/message-types.js';
+import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
 import { TAMPERED, valueName } from '../../../trace/votes.js';
 import { strings } from '../../../language/strings.js';
 import { coverageSteps, flowSteps, headSteps } from './curves.js';
@@ -204,7 +204,7 @@ function drawFlow(pen, scene, { x, y, width, height }, narrow) {
  * @param {Pen} pen @param {GossipScene} scene @param {Box} box @param {number} taken */
 function drawFlowKey(pen, { words, index: { traffic } }, { x, y, width }, taken) {
   const groups = MESSAGE_CLASSES.filter((group) =>
-    traffic?.types.some((type) => messageClassOf(type) === group));
+    traffic?.types.some((type) => traffic.classOf(type) === group));
   const wide = (/** @type {string} */ group) => 26 + textWidth(words.flow[group], 12) * 0.92;
   let at = x + width - groups.reduce((sum, group) => sum + wide(group), -10);
   if (groups.length < 2 || at < x + taken) return;
@@ -263,7 +263,7 @@ function keyOf(pen, { trace: { header }, index, net, hideTraitors, words, t, ite
     ...when(item != null && (net.info.phase !== null || index.chain !== null), { ...plain,
       text: index.chain ? words.final : words.decidedLegend,
       draw: (x, y) => pen.group({ x: x - 14, y: y - 14 }, () => badge(pen, 18)) }),
-    ...when(index.traffic?.types.some((type) => messageClassOf(type) !== 'carry') ?? false,
+    ...when(index.traffic?.types.some((type) => index.traffic?.classOf(type) !== 'carry') ?? false,
       { ...plain, text: words.asks,
         draw: (x, y) => pen.ellipse(x, y, 2.6).paint('letter-quiet') }),
   ];

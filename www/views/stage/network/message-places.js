@@ -2,6 +2,8 @@
 
 import { textWidth } from '../../../draw/pen.js';
 import { overlap } from '../../../draw/text-layout.js';
+import { messageLabel } from '../../../draw/values.js';
+import { programKindOf } from '../../../trace/fields.js';
 import { attention, progress } from '../scene.js';
 import { roadOf } from '../messages.js';
 
@@ -15,6 +17,8 @@ const FLAGS_MAX = 100;
 const FLAG_ROOM = 3300;
 /** A flag at scale 1, from the foot of its pole. */
 const FLAG = { x: -2, y: -27, width: 35, height: 20 };
+/** The size of a label's text, and its height, in px. */
+export const LABEL = { size: 11, height: 17 };
 /** The size of the signatures, in px. */
 const SIGNATURE = 11;
 /** More messages between the same nodes do not travel side by side. */
@@ -54,6 +58,15 @@ export function messageSpot(scene, plan, id) {
   return { x: x + right * aside, y: y + down * aside };
 }
 
+/** A message with a kind is a label instead of a flag.
+ * @param {NetworkScene} scene @param {Plan} plan @param {number} id @returns {Box} */
+function labelBox(scene, plan, id) {
+  const { x, y } = messageSpot(scene, plan, id);
+  const width = textWidth(messageLabel(scene.trace, id), LABEL.size, 700) + 10;
+  const left = Math.max(0, Math.min(x - width / 2, plan.size.width - width));
+  return { x: left, y: y - LABEL.height + 3, width, height: LABEL.height };
+}
+
 /**
  * Where the flags are that cover neither a node nor another flag. The other messages are drawn as
  * small signs.
@@ -68,8 +81,9 @@ export function flagBoxes(scene, plan, ids) {
   const looked = (/** @type {number} */ id) => attention(scene, 'message', id) !== null;
   for (const id of [...ids.filter(looked), ...ids.filter((one) => !looked(one))]) {
     const { x, y } = messageSpot(scene, plan, id);
-    const box = { x: x + FLAG.x * size, y: y + FLAG.y * size, width: FLAG.width * size,
-      height: FLAG.height * size };
+    const box = programKindOf(scene.trace, id) ? labelBox(scene, plan, id)
+      : { x: x + FLAG.x * size, y: y + FLAG.y * size, width: FLAG.width * size,
+        height: FLAG.height * size };
     if (!looked(id) && taken.some((other) => overlap(box, other))) continue;
     taken.push(box);
     flags.set(id, box);

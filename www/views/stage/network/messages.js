@@ -35,7 +35,7 @@ export function messageForm({ trace, item }, id) {
   const type = messageTypeOf(trace, id);
   if (type === 'vote') return item == null || trace.messages.about[id] === item ? 'flag' : 'quiet';
   if (type === 'block') return item == null ? 'block' : 'quiet';
-  if (messageClassOf(type) !== 'carry') return 'quiet';
+  if (messageClassOf(trace, type) !== 'carry') return 'quiet';
   const near = item == null || itemsIn(trace, id).includes(item);
   if (!near) return 'quiet';
   if (type === 'item') return 'flag';

@@ -3,16 +3,17 @@
 
 import { flag, glyph } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { valueStyle } from '../../../draw/values.js';
+import { messageLabel, valueStyle } from '../../../draw/values.js';
+import { programKindOf } from '../../../trace/fields.js';
 import { valueName } from '../../../trace/votes.js';
 import { attention, litMessage, seenLie } from '../scene.js';
 import { along, arrow, roadOf } from '../messages.js';
-import { flagBoxes, flagSize, messageSpot, signaturesBeside } from './message-places.js';
+import { LABEL, flagBoxes, flagSize, messageSpot, signaturesBeside } from './message-places.js';
 import { pennantOf } from './messages.js';
 import { isNear, passesOn } from './scene.js';
 
 /** @import { Plan } from '../../../draw/node-layout.js' */
-/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { NetworkScene } from './scene.js' */
 
 const GHOSTS_MAX = 120;
@@ -49,9 +50,11 @@ export function drawFlags(pen, scene, plan, ids) {
     const { x, y } = messageSpot(scene, plan, id);
     const value = passesOn(scene) ? pennantOf(scene, id)
       : valueName(scene.trace.header, scene.trace.messages.value[id]) ?? 'u';
-    const scale = flags.has(id) ? flagSize(plan) : 1;
+    const label = programKindOf(scene.trace, id) ? flags.get(id) : undefined;
+    const scale = flags.has(id) && !label ? flagSize(plan) : 1;
     pen.group({ x, y, scale, opacity: litMessage(scene, id), data: { message: id } }, () => {
-      if (flags.has(id)) drawFlag(pen, scene, id, value);
+      if (label) drawLabel(pen, scene, id, value, { ...label, x: label.x - x, y: label.y - y });
+      else if (flags.has(id)) drawFlag(pen, scene, id, value);
       else {
         glyph(pen, valueStyle(value).shape, 0, 0, SIGN);
         pen.paint(`${seenLie(scene, id) ? 'dot-lie' : 'dot'}.${value}`, { width: 1.2 });
@@ -75,6 +78,19 @@ function drawFlag(pen, scene, id, value) {
   });
 }
 
+/** @param {Pen} pen @param {NetworkScene} scene @param {number} id @param {string} value
+ * @param {Box} box */
+function drawLabel(pen, scene, id, value, { x, y, width, height }) {
+  const [middle, outline] = [x + width / 2, () => pen.rect(x, y, width, height)];
+  if (attention(scene, 'message', id)) {
+    pen.ellipse(middle, y + height / 2, width / 2 + 10, height).paint('halo');
+  }
+  outline().paint('flag-rim');
+  outline().paint(`flag.${value}`);
+  if (seenLie(scene, id)) outline().paint('flag-lie');
+  pen.text(messageLabel(scene.trace, id), middle, y + 12.5, 'flag-text', { size: LABEL.size });
+}
+
 /** Writes the value beside the selected messages, and who signed them. @param {Pen} pen
  * @param {NetworkScene} scene @param {Plan} plan @param {number[]} ids */
 export function drawSayings(pen, scene, plan, ids) {
@@ -85,8 +101,7 @@ export function drawSayings(pen, scene, plan, ids) {
     const lie = seenLie(scene, id);
     const looked = attention(scene, 'message', id) !== null;
     if (!lie && !looked) continue;
-    const letter = (/** @type {number} */ value) =>
-      valueStyle(valueName(scene.trace.header, value) ?? 'u').letter;
+    const letter = (/** @type {number} */ value) => messageLabel(scene.trace, id, value);
     const [held, value] = [letter(messages.held[id]), letter(messages.value[id])];
     const said = lie ? words.lieText(held, value)
       : `${name(messages.from[id])} › ${name(messages.to[id])}`;

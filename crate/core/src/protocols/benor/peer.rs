@@ -7,9 +7,10 @@
 use super::params::{BenOrConfig, Coin, Mode};
 use crate::protocols::neighbours::{Vote, VoteCounts};
 use crate::scenario::Scenario;
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::node::{Context, Message, Node};
-use crate::terms::{NO_PROPOSAL, NodeId, Round, Value};
+use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, Value};
 use std::collections::BTreeMap;
 
 /// The messages of one phase of one round, in the order of their arrival.
@@ -64,6 +65,15 @@ impl Node for Peer {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
         Vote::forged(key, value, fields)
+    }
+
+    fn kind_of(vote: &Vote) -> MessageKind {
+        MessageKind::new(if vote.key().phase() == 1 { "report" } else { "proposal" })
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state = Fields::of("value", Alphabet::Letters.name(self.value));
+        Some(state.with("round", self.round).with("phase", self.phase))
     }
 
     fn start(&mut self, cx: &mut Context<Vote>) {

@@ -1,9 +1,12 @@
 //! The messages of gossip and lotteries, and their sizes.
 
 use super::store::SharedIds;
-use crate::simulation::ledger::{Block, BlockId, ItemId, Payment, creator, sequence_of};
+use crate::simulation::fields::{Fields, MessageKind};
+use crate::simulation::ledger::{
+    Block, BlockId, GENESIS, ItemId, Payment, creator, name_of, sequence_of,
+};
 use crate::simulation::message_key::{MessageKey, SequenceKey};
-use crate::simulation::node::{Message, MessageMeta, MessageType, Validated};
+use crate::simulation::node::{Message, MessageMeta, Validated};
 use crate::terms::{NOTHING, SubjectId, Value};
 use std::rc::Rc;
 
@@ -83,6 +86,24 @@ impl GossipMessage {
         self.content
     }
 
+    /// Its kind. It carries payments or blocks, asks for them, or keeps links up.
+    pub(crate) fn kind(&self) -> MessageKind {
+        let (name, class) = match self.content {
+            Content::Hello => ("hello", "upkeep"),
+            Content::Ping => ("ping", "upkeep"),
+            Content::Pong => ("pong", "upkeep"),
+            Content::Bye => ("bye", "upkeep"),
+            Content::Item(..) => ("item", "carry"),
+            Content::KnownIds(_) => ("known", "ask"),
+            Content::News(_) => ("news", "ask"),
+            Content::Request(_) => ("request", "ask"),
+            Content::Response(_) => ("response", "carry"),
+            Content::Block(..) => ("block", "carry"),
+            Content::BlockRequest(_) => ("block_request", "ask"),
+        };
+        MessageKind { name: name.into(), class: Some(class) }
+    }
+
     /// How many times its content has been sent on.
     pub(crate) fn hop(&self) -> u16 {
         self.key.hop
@@ -109,21 +130,13 @@ impl Message for GossipMessage {
     }
 
     fn meta(&self) -> MessageMeta {
-        let (message_type, subject_id) = match &self.content {
-            Content::Hello => (MessageType::Hello, None),
-            Content::Ping => (MessageType::Ping, None),
-            Content::Pong => (MessageType::Pong, None),
-            Content::Bye => (MessageType::Bye, None),
-            Content::Item(payment, _) => (MessageType::Item, Some(payment.id)),
-            Content::KnownIds(_) => (MessageType::KnownIds, None),
-            Content::News(_) => (MessageType::News, None),
-            Content::Request(_) => (MessageType::Request, None),
-            Content::Response(_) => (MessageType::Response, None),
-            Content::Block(block, _) => (MessageType::Block, Some(block.id)),
-            Content::BlockRequest(id) => (MessageType::BlockRequest, Some(*id)),
+        let subject_id = match &self.content {
+            Content::Item(payment, _) => Some(payment.id),
+            Content::Block(block, _) => Some(block.id),
+            Content::BlockRequest(id) => Some(*id),
+            _ => None,
         };
         MessageMeta {
-            message_type,
             subject_id,
             bytes: match self.content {
                 // The list may have grown on the way.
@@ -138,6 +151,27 @@ impl Message for GossipMessage {
             invalid: matches!(&self.content, Content::Item(payment, _) if payment.balance < 0),
             forged: false,
             skips_links: matches!(self.content, Content::Hello),
+        }
+    }
+
+    fn fields(&self) -> Fields {
+        let names = |all: &[Payment]| all.iter().map(|one| name_of(one.id)).collect::<Vec<_>>();
+        let ids = |all: &[ItemId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
+        match &self.content {
+            Content::Hello | Content::Ping | Content::Pong | Content::Bye => Fields::default(),
+            Content::Item(payment, ttl) => Fields::of("payment", name_of(payment.id))
+                .with("amount", payment.diff)
+                .with("balance", payment.balance)
+                .with("ttl", ttl),
+            Content::KnownIds(known) => Fields::of("payments", ids(&known.ids())),
+            Content::News(all) | Content::Request(all) => Fields::of("payments", ids(all)),
+            Content::Response(payments) => Fields::of("payments", names(payments)),
+            Content::Block(block, ttl) => Fields::of("block", name_of(block.id))
+                .with("parent", (block.parent != GENESIS).then(|| name_of(block.parent)))
+                .with("height", block.height)
+                .with("payments", names(&block.payments))
+                .with("ttl", ttl),
+            Content::BlockRequest(id) => Fields::of("block", name_of(*id)),
         }
     }
 

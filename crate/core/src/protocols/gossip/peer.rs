@@ -9,6 +9,7 @@ use super::store::Store;
 use super::wallet::Wallet;
 use crate::protocols::lottery::{Miner, SharedLottery};
 use crate::scenario::Scenario;
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::ledger::{ItemId, Payment, creator};
 use crate::simulation::message_key::SequenceKey;
 use crate::simulation::network::latency::normal_ticks;
@@ -71,6 +72,30 @@ pub(super) fn peers(scenario: &Scenario) -> Vec<Peer> {
 
 impl Node for Peer {
     type Message = GossipMessage;
+
+    fn kind_of(message: &GossipMessage) -> MessageKind {
+        message.kind()
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state =
+            Fields::of("links", self.links.peers().len()).with("payments", self.store.ids().len());
+        Some(match &self.miner {
+            Some(miner) => state.with("height", miner.chain().height()),
+            None => state,
+        })
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        let name = match timer {
+            PING => "ping",
+            PULL => "pull",
+            PAY => "pay",
+            ROUND => "round",
+            _ => "mine",
+        };
+        Some(name.into())
+    }
 
     fn start(&mut self, cx: &mut Context<GossipMessage>) {
         if self.gossips {

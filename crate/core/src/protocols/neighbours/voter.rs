@@ -4,12 +4,13 @@ use super::params::{NeighbourTie, Stop, Update, VotingConfig};
 use super::vote_counts::VoteCounts;
 use crate::scenario::{Scenario, Strategy};
 use crate::simulation::engine::Observer;
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::network::latency::longest;
 use crate::simulation::network::topology::neighbours;
 use crate::simulation::node::{Context, Message, Node, Timer};
 use crate::simulation::rng::{Purpose, Stream};
-use crate::terms::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, Tick, Value};
 
 /// The value that its sender holds in a round.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -169,6 +170,19 @@ impl Node for Voter {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Vote> {
         Vote::forged(key, value, fields)
+    }
+
+    fn kind_of(_vote: &Vote) -> MessageKind {
+        MessageKind::new("vote")
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state = Fields::of("value", Alphabet::Letters.name(self.value));
+        Some(state.with("round", self.round).with("stable_rounds", self.stable))
+    }
+
+    fn timer_name(&self, _timer: Timer) -> Option<String> {
+        Some("round".into())
     }
 
     fn start(&mut self, cx: &mut Context<Vote>) {

@@ -51,7 +51,8 @@ pub(crate) struct EigTree {
     n: u32,
     me: NodeId,
     levels: Vec<Vec<Received>>,
-    missing: u32,
+    /// How many reports are still to come.
+    pub(super) missing: u32,
 }
 
 impl EigTree {

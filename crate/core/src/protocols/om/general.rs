@@ -4,10 +4,11 @@ use super::COMMANDER;
 use super::eig_tree::{EigTree, Received};
 use super::params::{OmConfig, Rule, Tie};
 use crate::scenario::Scenario;
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::message_key::MessageKey;
 use crate::simulation::node::{Context, Message, Node};
 use crate::simulation::path::Path;
-use crate::terms::{NodeId, RETREAT, Round, Value};
+use crate::terms::{Alphabet, NodeId, RETREAT, Round, Value};
 
 /// "The generals along `path` said `value`."
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -81,6 +82,18 @@ impl Node for General {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Report> {
         Report::forged(key, value, fields)
+    }
+
+    fn kind_of(report: &Report) -> MessageKind {
+        MessageKind::new(if report.path.round() == 1 { "order" } else { "relay" })
+    }
+
+    fn state(&self) -> Option<Fields> {
+        Some(if self.me == COMMANDER {
+            Fields::of("order", Alphabet::Orders.name(self.order))
+        } else {
+            Fields::of("missing_reports", self.tree.missing)
+        })
     }
 
     fn start(&mut self, cx: &mut Context<Report>) {

@@ -9,6 +9,7 @@
 use super::general::Report;
 use super::{COMMANDER, OmConfig};
 use crate::scenario::Scenario;
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::message_key::MessageKey;
 use crate::simulation::node::{Context, Message, Node};
 use crate::simulation::path::{HOPS_MAX, Path};
@@ -52,6 +53,14 @@ impl Node for General {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<Report> {
         Report::forged(key, value, fields)
+    }
+
+    fn kind_of(report: &Report) -> MessageKind {
+        MessageKind::new(if report.key().round() == 1 { "order" } else { "receipt" })
+    }
+
+    fn state(&self) -> Option<Fields> {
+        Some(Fields::of("decided", self.decided))
     }
 
     fn start(&mut self, cx: &mut Context<Report>) {

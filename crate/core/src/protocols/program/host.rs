@@ -15,7 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The functions of `me`. The error about an unknown function lists them.
-const METHODS: &[&str] = &["send", "broadcast", "decide", "toss", "wake_in", "silent", "sign"];
+pub(super) const METHODS: &[&str] =
+    &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign"];
 /// The fields that every message has.
 pub(super) const OWN_FIELDS: [&str; 5] = ["sender", "value", "round", "phase", "signers"];
 /// The fields of `me` that a program cannot change.
@@ -27,6 +28,8 @@ const MESSAGE_BYTES: u64 = 160;
 const ROW_BYTES: u64 = 64;
 /// The steps of a timer, and of a message of a node to itself. The trace does not limit these.
 const OWN_EVENT_STEPS: u64 = 100;
+/// It is a step to search this many events of the queue.
+const EVENTS_A_STEP: u64 = 32;
 /// The longest time after which a node can wake, in milliseconds.
 const WAIT_MAX: u32 = 1_000_000_000;
 /// The most timers of a node.
@@ -247,6 +250,11 @@ impl Host for NodeHost<'_> {
                 arguments.end(method)?;
                 self.wake_in(&delay, name)?;
             }
+            "cancel" => {
+                let name = arguments.take(method, "name").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.cancel(&name)?;
+            }
             _ => unreachable!("only the listed methods are called"),
         }
         Ok(Data::None)
@@ -383,6 +391,22 @@ impl NodeHost<'_> {
         data_of(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
     }
 
+    /// The number of the timer with a name, if it was ever set.
+    fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
+        let timers = &self.outbox.timers;
+        self.budget().spend(OWN_EVENT_STEPS + timers.len() as u64 * name.bytes() / 1_000)?;
+        Ok(timers.iter().position(|other| other == name))
+    }
+
+    fn cancel(&mut self, name: &Data) -> Result<(), Problem> {
+        let Some(timer) = self.find_timer(name)? else { return Ok(()) };
+        // The engine searches its queue, which has at most this many events.
+        let queued = self.shared.borrow().timers_set + self.cx.messages.len() as u64;
+        self.budget().spend(queued / EVENTS_A_STEP)?;
+        self.cx.cancel(timer as u32);
+        Ok(())
+    }
+
     fn wake_in(&mut self, delay: &Data, name: Data) -> Result<(), Problem> {
         let milliseconds = match delay {
             Data::Int(whole) => *whole as f64,
@@ -396,10 +420,9 @@ impl NodeHost<'_> {
             return Err(Problem::NoTimerHandler);
         }
         let budget = self.budget();
+        let known = self.find_timer(&name)?;
         let timers = &mut self.outbox.timers;
-        // The name is compared with those of all other timers.
-        budget.spend(OWN_EVENT_STEPS + timers.len() as u64 * name.bytes() / 1_000)?;
-        let known = timers.iter().position(|other| *other == name);
+        self.shared.borrow_mut().timers_set += 1;
         if known.is_none() && timers.len() >= TIMERS_MAX {
             return Err(Problem::TooMuchMemory);
         }

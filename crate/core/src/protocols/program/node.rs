@@ -7,17 +7,18 @@ use super::{End, ProgramConfig};
 use crate::analysis::checks::deciders;
 use crate::protocols::neighbours::slot;
 use crate::scenario::Scenario;
-use crate::simulation::ledger::{ItemId, creator, sequence_of};
+use crate::simulation::fields::{self, MessageKind};
+use crate::simulation::ledger::{ItemId, name_of};
 use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::network::topology;
 use crate::simulation::node::{Context, Effect, Message, MessageMeta, Node, Timer};
 use crate::terms::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use bivouac_program::{Argument, Arguments, Budget, Data, Machine, Problem};
-use std::cell::{OnceCell, RefCell};
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// How many characters of a message's fields are shown.
-const FIELDS_MAX: usize = 200;
+/// The most bytes of the name of a kind. A longer one is a field like any other.
+const KIND_MAX: usize = 40;
 /// About how much memory an event takes while it waits in the queue.
 pub(super) const QUEUED_BYTES: u64 = 96;
 
@@ -29,7 +30,6 @@ const END_OF_ROUND: Timer = Timer::MAX;
 #[derive(Debug)]
 pub(super) struct Fields {
     named: Vec<(String, Data)>,
-    shown: OnceCell<String>,
     budget: Budget,
     bytes: u64,
 }
@@ -43,7 +43,7 @@ impl Fields {
         named.shrink_to_fit();
         let bytes = Data::bytes_of_fields(&named) + QUEUED_BYTES * (1 + receivers as u64);
         budget.allocate(bytes)?;
-        Ok(Rc::new(Self { named, shown: OnceCell::new(), budget, bytes }))
+        Ok(Rc::new(Self { named, budget, bytes }))
     }
 }
 
@@ -97,10 +97,9 @@ impl Message for ProgramMessage {
         self.signers.to_vec()
     }
 
-    fn fields(&self) -> String {
-        let fields = self.fields.named.iter().map(|(name, data)| format!("{name}={data}"));
-        let shown = || fields.collect::<Vec<_>>().join(", ").chars().take(FIELDS_MAX).collect();
-        self.fields.shown.get_or_init(shown).clone()
+    fn fields(&self) -> fields::Fields {
+        let named = self.fields.named.iter();
+        named.fold(fields::Fields::default(), |all, (name, data)| all.with(name.clone(), data))
     }
 }
 
@@ -120,6 +119,8 @@ pub(super) struct ProgramNode {
     started: Tick,
     /// How long a round takes, if an observer ends the run.
     round_ticks: Tick,
+    /// Whether the program has run since its state was described.
+    has_run: Cell<bool>,
     pub(super) shared: Rc<RefCell<Shared>>,
 }
 
@@ -141,6 +142,7 @@ pub(super) fn nodes(
         payment,
         started: 0,
         round_ticks: slot(scenario),
+        has_run: Cell::new(true),
         shared: shared.clone(),
     };
     (0..scenario.n).zip(topology::neighbours(scenario)).map(node).collect()
@@ -153,6 +155,22 @@ pub(super) fn milliseconds(ticks: Tick) -> Data {
 
 impl Node for ProgramNode {
     type Message = ProgramMessage;
+
+    fn kind_of(message: &ProgramMessage) -> MessageKind {
+        match message.fields.named.iter().find(|(name, _)| name == "kind") {
+            Some((_, Data::Text(kind))) if kind.len() <= KIND_MAX => MessageKind::new(kind.clone()),
+            _ => MessageKind::new(""),
+        }
+    }
+
+    fn state(&self) -> Option<fields::Fields> {
+        let machine = self.machine.as_ref().filter(|_| !self.shared.borrow().has_failed())?;
+        self.has_run.take().then(|| super::show::state(machine, &self.config))
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        self.outbox.timers.get(timer as usize).map(Data::to_text)
+    }
 
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
         if self.payment.is_some() {
@@ -318,7 +336,7 @@ impl ProgramNode {
             ("round", Data::from(u32::from(self.outbox.round))),
             ("now", milliseconds(0)),
         ];
-        let name = |id| Data::Text(format!("{}_{}", creator(id), sequence_of(id)));
+        let name = |id| Data::Text(name_of(id));
         self.payment.map(|id| ("payment", name(id))).into_iter().chain(fields).collect()
     }
 
@@ -332,6 +350,7 @@ impl ProgramNode {
         let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
         machine.lines = watched.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
+        self.has_run.set(true);
         arguments.insert(0, Argument::Me);
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         let result = machine.call(name, arguments, &mut host);

@@ -22,7 +22,8 @@ const HANDLERS: &[Handler] = &[
     ("wake", &["me", "name"]),
     ("end_round", &["me", "round"]),
 ];
-const RARE_HANDLERS: &[Handler] = &[("recover", &["me"]), ("request", &["me", "command"])];
+const RARE_HANDLERS: &[Handler] =
+    &[("recover", &["me"]), ("request", &["me", "command"]), ("show", &["me"])];
 
 /// The parameters.
 #[derive(Clone, Debug)]

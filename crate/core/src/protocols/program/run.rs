@@ -19,6 +19,9 @@ use std::rc::Rc;
 /// The most lines of output that are kept. One more line, `…`, stands for the rest.
 const PRINTED_MAX: usize = 1_000;
 
+/// Of how many messages the report has the fields.
+const REPORTED_MAX: usize = 10_000;
+
 /// How many bytes a byte of output counts. The report copies it several times, and may escape it.
 const PRINTED_BYTES: u64 = 32;
 
@@ -28,6 +31,8 @@ pub(super) struct Shared {
     pub(super) config: Rc<ProgramConfig>,
     output: Output,
     pub(super) budget: Budget,
+    /// How many timers all nodes have set so far.
+    pub(super) timers_set: u64,
     pub(super) recorder: Recorder,
 }
 
@@ -37,6 +42,7 @@ impl Shared {
             config: Rc::new(config.clone()),
             output: Output::default(),
             budget: Budget::default(),
+            timers_set: 0,
             recorder: Recorder::new(config.watched),
         }))
     }
@@ -91,7 +97,9 @@ pub(super) fn about_payments(contested: &ContestedPayments, world: World) -> Box
 /// What the program has printed, and the error that ended it, if any.
 pub(super) fn output(engine: &Engine) -> Output {
     let output = engine.first_node::<ProgramNode>().map(|node| node.shared.borrow().output.clone());
-    Output { fields: engine.trace().fields().to_vec(), ..output.unwrap_or_default() }
+    let fields = &engine.trace().descriptions().fields;
+    let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
+    Output { fields, ..output.unwrap_or_default() }
 }
 
 /// A run of a program.

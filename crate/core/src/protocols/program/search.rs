@@ -85,7 +85,7 @@ impl Search {
         let strategy = self.strategies[self.tried as usize % self.strategies.len()];
         self.tried += 1;
         let Some(scenario) = self.variant(seed, strategy, &[]) else { return };
-        let mut run = ProgramRun::begin(&scenario, Record::Everything);
+        let mut run = ProgramRun::begin(&scenario, Record::Rows);
         while !run.advance(u32::MAX) {}
         let report = report(&scenario, &run);
         self.failed = report.fault().map(|fault| (scenario.text(), fault.clone()));
@@ -106,7 +106,7 @@ impl Search {
     fn without(&self, found: &Found, from: usize, to: usize) -> Option<(String, u32)> {
         let rest = [&found.lies[..from], &found.lies[to..]].concat();
         let scenario = self.variant(found.seed, "scripted", &rest)?;
-        let mut run = ProgramRun::begin(&scenario, Record::Everything);
+        let mut run = ProgramRun::begin(&scenario, Record::Rows);
         let report = run.advance(EVENTS_MAX).then(|| report(&scenario, &run))?;
         harm(&scenario, &report, self.goal).map(|harm| (report.scenario, harm))
     }

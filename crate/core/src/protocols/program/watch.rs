@@ -4,7 +4,6 @@ use super::ProgramConfig;
 use super::node::ProgramNode;
 use crate::analysis::moment::{LineMoment, ProgramCall, Variable};
 use crate::protocol::{Config, ProtocolRun};
-use crate::protocols::gossip::{GossipConfig, Then};
 use crate::scenario::Scenario;
 use crate::terms::{NodeId, Tick};
 use crate::trace::Record;
@@ -80,21 +79,13 @@ impl Recorder {
     }
 }
 
-/// The same parameters, with these calls recorded. `None` if no program runs, alone or after
-/// gossip.
-fn watching(config: &Config, watched: Watched) -> Option<Config> {
-    if let Some(program) = config.get::<ProgramConfig>() {
-        return Some(Config::new(ProgramConfig { watched: Some(watched), ..program.clone() }));
-    }
-    let gossip = config.get::<GossipConfig>()?;
-    let Some(Then::Votes(protocol, then)) = &gossip.then else { return None };
-    let then = Some(Then::Votes(*protocol, watching(then, watched)?));
-    Some(Config::new(GossipConfig { then, ..gossip.clone() }))
-}
-
+/// The same run, with these calls recorded. `None` if no program runs, alone or after gossip.
 fn begin(scenario: &Scenario, watched: Watched) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
-    scenario.config = watching(&scenario.config, watched)?;
+    scenario.config = scenario.protocol.map_config(&scenario.config, &|config| {
+        let program = config.get::<ProgramConfig>()?;
+        Some(Config::new(ProgramConfig { watched: Some(watched), ..program.clone() }))
+    })?;
     Some(scenario.protocol.start(&scenario, Record::Sums))
 }
 

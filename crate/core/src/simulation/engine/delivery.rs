@@ -109,7 +109,11 @@ impl Engine {
         }
         let mut effects = std::mem::take(&mut self.effects);
         let chance = Randomness::Seed(self.instances[it].seed);
+        let fired = if let Input::Wake(timer) = input { Some(timer) } else { None };
         self.nodes.handle((it, id), input, (self.world.now, chance), &mut effects);
+        if self.world.trace.keeps_changes() {
+            self.record_changes((it, id), fired);
+        }
         let mut cause = row;
         let mut rest = effects.drain(..);
         while let Some(effect) = rest.next() {
@@ -136,10 +140,9 @@ impl Engine {
         let trace = &mut self.world.trace;
         match effect {
             Effect::Send(to, slot) => self.send(it, (id, to), slot, cause),
-            Effect::Wake(ticks, timer) if self.open => {
-                self.push(now + ticks, it, Event::Wake(id, timer));
-            }
+            Effect::Wake(ticks, timer) if self.open => self.set_timer((it, id), timer, now + ticks),
             Effect::Wake(..) => {}
+            Effect::Cancel(timer) => self.cancel_timers((it, id), |_, other| other == timer),
             Effect::Silence(path) => return trace.silence(now, world_id, &path),
             Effect::Hold(value, round) => {
                 trace.note(now, RowKind::Hold, world_id, (value, round), cause);
@@ -239,8 +242,8 @@ impl Engine {
             Default::default()
         };
         let sequence = trace.numbered();
-        if trace.keeps_fields() {
-            trace.fields_of(sequence, self.nodes.fields(slot));
+        if trace.observes() {
+            trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
         let sent = Sent { now, from, to, view, value, cause, contents, signers, slot };
         let (cause, lost) = match way {

@@ -275,11 +275,7 @@ impl Engine {
     /// Tells a node that it has crashed. If it loses its state, it loses its timers, too.
     fn stop(&mut self, it: usize, id: NodeId, unfinished: Vec<Effect>) {
         if self.nodes.crash((it, id), self.world.now, &unfinished) {
-            let nodes = &self.nodes;
-            self.instances[it].pending -= self.queue.remove(|_, &(of, event)| {
-                matches!(event, Event::Wake(node, timer)
-                    if (of as usize, node) == (it, id) && nodes.has_timer((it, id), timer, ""))
-            });
+            self.cancel_timers((it, id), |nodes, timer| nodes.has_timer((it, id), timer, ""));
         } else {
             let deferred = self.instances[it].deferred.entry(id).or_default();
             deferred.extend(unfinished.into_iter().map(Deferred::Effect));
@@ -535,8 +531,9 @@ impl Engine {
             self.nodes.alter(delivery.slot, value);
             self.world.trace.say(delivery.number(&self.world.trace), value);
         }
-        if changed && self.world.trace.keeps_fields() {
-            self.world.trace.fields_of(delivery.sequence, self.nodes.fields(delivery.slot));
+        if changed && self.world.trace.observes() {
+            let Delivery { sequence, slot, .. } = delivery;
+            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
         Ok(self.message_row(RowKind::Alter, delivery, fields))
     }

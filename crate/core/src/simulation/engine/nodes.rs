@@ -3,6 +3,7 @@
 //! Their types depend on the protocol. The engine sees them as [`AnyNodes`], so its code is the
 //! same for every protocol.
 
+use crate::simulation::fields::{Fields, MessageKind};
 use crate::simulation::message_key::MessageKey;
 use crate::simulation::node::{Context, Effect, Message, MessageView, Node, Randomness, Timer};
 use crate::terms::{NodeId, Round, SubjectId, Tick, Value};
@@ -46,14 +47,20 @@ pub trait AnyNodes: Any {
     fn listens(&self, whom: Whom, from: NodeId) -> bool;
     /// The values that the nodes of an instance hold.
     fn held(&self, instance: usize) -> Vec<Option<Value>>;
+    /// The fields of a node's state that readers see.
+    fn state(&self, whom: Whom) -> Option<Fields>;
+    /// The name of a node's timer, if readers see it.
+    fn timer_name(&self, whom: Whom, timer: Timer) -> Option<String>;
     /// What the engine and the adversary may see of a message.
     fn view(&self, slot: u32) -> MessageView;
     /// The items and versions in a message.
     fn contents(&self, slot: u32) -> Vec<(SubjectId, Value)>;
     /// The nodes that signed a message, in the order of signing.
     fn signers(&self, slot: u32) -> Vec<NodeId>;
-    /// What else a message contains, as text.
-    fn fields(&self, slot: u32) -> String;
+    /// The kind of a message.
+    fn kind(&self, slot: u32) -> MessageKind;
+    /// The fields of a message.
+    fn fields(&self, slot: u32) -> Fields;
     /// Changes the value of a message.
     fn alter(&mut self, slot: u32, value: Value);
     /// See [`Message::alter_fields`].
@@ -138,6 +145,14 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
         self.nodes[instance].iter().map(Node::held).collect()
     }
 
+    fn state(&self, (it, id): Whom) -> Option<Fields> {
+        self.nodes[it][id as usize].state()
+    }
+
+    fn timer_name(&self, (it, id): Whom, timer: Timer) -> Option<String> {
+        self.nodes[it][id as usize].timer_name(timer)
+    }
+
     fn view(&self, slot: u32) -> MessageView {
         let message = self.slot(slot);
         MessageView { key: message.key(), value: message.value(), meta: message.meta() }
@@ -151,7 +166,11 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
         self.slot(slot).signers()
     }
 
-    fn fields(&self, slot: u32) -> String {
+    fn kind(&self, slot: u32) -> MessageKind {
+        N::kind_of(self.slot(slot))
+    }
+
+    fn fields(&self, slot: u32) -> Fields {
         self.slot(slot).fields()
     }
 

@@ -2,7 +2,7 @@
 
 use super::{Column, MAGIC, Table};
 use crate::terms::NodeId;
-use crate::trace::Ticks;
+use crate::trace::{Texts, Ticks};
 use std::collections::BTreeMap;
 
 /// The most bytes that are written at a time.
@@ -99,6 +99,15 @@ fn numbers<T, const N: usize>(
 
 /// A column by table and name.
 pub(super) type Named<'a> = (&'static str, &'static str, Data<'a>);
+
+/// A column of texts as two tables: where each text starts and ends, and the bytes of all.
+pub(super) fn texts<'a>(table: &'static str, utf8: &'static str, of: &'a Texts) -> [Named<'a>; 3] {
+    [
+        (table, "start", Data::Numbers(&of.start)),
+        (table, "end", Data::Numbers(&of.end)),
+        (utf8, "byte", Data::Bytes(of.joined.as_bytes())),
+    ]
+}
 
 /// The place of each column, and the size of all columns in bytes.
 pub(super) fn layout(columns: &[Named]) -> (BTreeMap<&'static str, Table>, usize) {

@@ -83,7 +83,6 @@ impl PaymentColumns {
         let (details, blocks) = (&trace.messages().details, &self.blocks);
         vec![
             ("rows", "about", Data::Numbers(&trace.rows().subject_id)),
-            ("messages", "type", Data::Bytes(&details.message_type)),
             ("messages", "about", Data::Numbers(&details.subject_id)),
             ("messages", "bytes", Data::Numbers(&details.bytes)),
             ("messages", "handled", Data::Ticks(&details.handled, wide)),

@@ -1,0 +1,57 @@
+// The kind and the named fields of a message, and the value of a field as text.
+
+import { textAt } from './decode.js';
+
+/** @import { Trace } from './decode.js' */
+
+/**
+ * The value of a field. A type that JSON lacks is an object with one key.
+ * @typedef {null | boolean | number | string | any[] | Tagged} Data
+ * @typedef {{tuple?: Data[], set?: Data[], dict?: [Data, Data][], record?: Field[],
+ *   repr?: string, error?: import('../pkg/types.js').InputError}} Tagged
+ * @typedef {[string, Data]} Field
+ */
+
+/** @param {Trace} trace @param {number} id a message @returns {string} empty if it has none */
+export function kindOf({ header, messages }, id) {
+  return header.message_kinds[messages.kind[id]]?.name ?? '';
+}
+
+/** The kind that a program gave to a message. Other kinds have their own sentences and signs.
+ * @param {Trace} trace @param {number} id @returns {string} empty if there is none */
+export function programKindOf({ header, messages }, id) {
+  const kind = header.traits.editable ? header.message_kinds[messages.kind[id]] : null;
+  return kind && !kind.class ? kind.name : '';
+}
+
+/** @param {Trace} trace @param {number} id a message @returns {Field[]} all but its kind */
+export function fieldsOf(trace, id) {
+  const fields = Object.entries(JSON.parse(textAt(trace.fields, trace.fields_utf8, id) || '{}'));
+  return fields.filter(([name, data]) => name !== 'kind' || data !== kindOf(trace, id));
+}
+
+/** @param {Field[]} fields @returns {string} such as `term=2, last=(1, 3)` */
+export function fieldsText(fields) {
+  return fields.map(([name, data]) => `${name}=${dataText(data)}`).join(', ');
+}
+
+/** @param {Data} data @returns {string} in the notation of Python */
+export function dataText(data) {
+  const list = (/** @type {Data[]} */ items) => items.map(dataText).join(', ');
+  if (data === null) return 'None';
+  if (typeof data === 'boolean') return data ? 'True' : 'False';
+  if (typeof data === 'number') return String(data);
+  if (typeof data === 'string') {
+    return /['\\\p{Cc}]/u.test(data) ? JSON.stringify(data) : `'${data}'`;
+  }
+  if (Array.isArray(data)) return `[${list(data)}]`;
+  const { tuple, set, dict, record, repr = '' } = data;
+  if (tuple) return `(${list(tuple)}${tuple.length === 1 ? ',' : ''})`;
+  if (set) return set.length > 0 ? `{${list(set)}}` : 'set()';
+  if (dict) return `{${dict.map((pair) => pair.map(dataText).join(': ')).join(', ')}}`;
+  return record ? `(${fieldsText(record)})` : repr;
+}
+
+/** @param {string} text @param {number} most @returns {string} at most so many characters */
+export const clipped = (text, most) =>
+  (text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text);

@@ -1,0 +1,84 @@
+// The state and the timers of a node at a moment, from the changes that the core recorded.
+
+import { groupItems, upperBound, upperBoundBy } from './binary-search.js';
+import { absent, textAt } from './decode.js';
+import { oncePer } from './memoize.js';
+
+/** @import { Cells } from './csv.js' */
+/** @import { Trace } from './decode.js' */
+/** @import { Data } from './fields.js' */
+
+/**
+ * @typedef {object} NodeState
+ * @property {number | null} about the subject of its instance
+ * @property {Map<string, Data>} fields
+ * @property {{name: string, due: number}[]} timers those that are set, the next one first
+ */
+
+const indexOf = oncePer((/** @type {Trace} */ trace) => {
+  const all = Array.from(trace.changes.kind.keys());
+  return {
+    ...groupItems(all, trace.changes.node, trace.header.n),
+    names: all.map((at) => textAt(trace.change_names, trace.change_names_utf8, at)),
+    values: all.map((at) => textAt(trace.change_values, trace.change_values_utf8, at)),
+  };
+});
+
+/** The last moment of a run includes the timers that fire after its last row.
+ * @param {Trace} trace @param {number} t */
+const until = ({ header }, t) => (t >= header.ticks ? Number.MAX_VALUE : t);
+
+/** @param {Trace} trace @param {number} t @returns {boolean} whether states are known then */
+export const hasStates = (trace, t) =>
+  until(trace, t) < (trace.header.changes_truncated ?? Infinity);
+
+/**
+ * @param {Trace} trace @param {number} t @param {number} node
+ * @returns {NodeState[]} one for each instance in which the node has acted
+ */
+export function statesAt(trace, t, node) {
+  if (!hasStates(trace, t)) return [];
+  const [{ start, items }, { time, instance }] = [indexOf(trace), trace.changes];
+  const end = upperBoundBy(items, time, until(trace, t), start[node], start[node + 1]);
+  /** @type {Record<number, number[]>} */
+  const byInstance = {};
+  for (const at of items.subarray(start[node], end)) (byInstance[instance[at]] ??= []).push(at);
+  return Object.values(byInstance).map((changes) => stateAfter(trace, changes));
+}
+
+/** @param {Trace} trace @param {number[]} past changes of one node in one instance
+ * @returns {NodeState} */
+function stateAfter(trace, past) {
+  const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
+  /** @type {Map<string, string>} */
+  const fields = new Map();
+  /** The ticks for which each timer is set, ascending. @type {Map<string, number[]>} */
+  const timers = new Map();
+  for (const at of past) {
+    const [kind, name, value] = [header.change_kinds[changes.kind[at]], names[at], values[at]];
+    if (kind === 'field') fields.set(name, value);
+    else if (kind === 'timer_set') {
+      const [ticks, due] = [timers.get(name) ?? [], Number(value)];
+      ticks.splice(upperBound(ticks, due), 0, due);
+      timers.set(name, ticks);
+    } else timers.get(name)?.shift();
+  }
+  const about = changes.about[past[0]];
+  return {
+    about: about === absent(changes.about) ? null : about,
+    fields: new Map([...fields].filter(([, json]) => json)
+      .map(([name, json]) => [name, JSON.parse(json)])),
+    timers: [...timers].flatMap(([name, ticks]) => ticks.map((due) => ({ name, due })))
+      .sort((one, two) => one.due - two.due),
+  };
+}
+
+/** @param {Trace} trace @returns {Cells} all changes; a last line says if more are missing */
+export function changeCells(trace) {
+  const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
+  const truncated = header.changes_truncated;
+  return [['time', 'node', 'instance', 'kind', 'name', 'value'],
+    ...names.map((name, at) => [changes.time[at], changes.node[at], changes.instance[at],
+      header.change_kinds[changes.kind[at]], name, values[at]]),
+    ...(truncated === null ? [] : [[truncated, null, null, 'truncated', null, null]])];
+}
