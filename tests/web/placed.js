@@ -39,13 +39,15 @@ function partsOf(picture) {
   let radius = 0;
   /** Whether what follows is a message between peers. */
   let flies = false;
+  /** The rectangle of a message that shows its kind. @type {Box | null} */
+  let label = null;
   /** @param {Kind} kind @param {string} what @param {Box} box */
   const add = (kind, what, box) => parts.push({ kind, what, x: now.x + box.x * now.scale,
     y: now.y + box.y * now.scale, width: box.width * now.scale, height: box.height * now.scale });
   /** @type {Partial<Pen>} */
   const own = {
     text(text, x, y, name, ink) {
-      if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, FLAG);
+      if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, label ?? FLAG);
       if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
       const style = styleOf(name);
       const size = ink?.size ?? style.size ?? 12;
@@ -53,6 +55,10 @@ function partsOf(picture) {
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
       add(KINDS[name] ?? 'text', text,
         { x: x - left, y: y - HIGH * size, width, height: HIGH * size });
+    },
+    rect(x, y, width, height) {
+      label = { x, y, width, height };
+      return pen;
     },
     ellipse(_x, _y, rx) {
       radius ||= rx;
@@ -62,7 +68,7 @@ function partsOf(picture) {
       const [before, flew] = [now, flies];
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
-      radius = 0;
+      [radius, label] = [0, null];
       body();
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`,

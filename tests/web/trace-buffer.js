@@ -74,7 +74,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
   const text = new TextEncoder().encode(JSON.stringify({ version: 1, scenario: 'v=1',
     digest: '00', n: 4, algorithm: 'om', clients: 0, commander: 0, edges: [], bad: [], ticks: 0,
     traitors: /** @type {{ bad?: number[] }} */ (header).bad ?? [],
-    rounds: 1, round_spans: [], verdicts: [], values: ['r', 'a'], traits: {},
+    rounds: 1, round_spans: [], verdicts: [], interventions: [], values: ['r', 'a'], traits: {},
     kinds: KINDS, outcomes: OUTCOMES, message_kinds: carried ? MESSAGE_KINDS : [],
     ...header, tables }));
   const start = Math.ceil((12 + text.length) / 8) * 8;
