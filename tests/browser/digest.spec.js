@@ -3,7 +3,7 @@
 // same.
 
 import { expect, test } from '@playwright/test';
-import { goldenLinks, walk } from './hostile-links.js';
+import { goldenLinks, otherDigests, programGroups, walk } from './hostile-links.js';
 
 // Seed rows 25, 64.
 test('every shipped scenario and program has the same digest as natively', async ({ page }) => {
@@ -12,4 +12,10 @@ test('every shipped scenario and program has the same digest as natively', async
   await page.goto('./#v=1&alg=om&n=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   expect(await page.evaluate(walk, links)).toEqual([]);
+});
+
+test('programs have the same digests as natively in random scenarios', async ({ page }) => {
+  test.slow();
+  await page.goto('./hosts/empty.html');
+  for (const runs of programGroups()) expect(await page.evaluate(otherDigests, runs)).toEqual([]);
 });

@@ -32,8 +32,9 @@ export function steps() {
   });
 }
 
-/** The scenarios that the page ships, and programs. @returns {Step[]} */
-export const goldenLinks = () => [...goldens(), ...sampleOf(programs(), 307)].map(
+/** The scenarios that the page ships, and some programs. @returns {Step[]} */
+export const goldenLinks = () => [...goldens(),
+  ...programs().filter((_, i) => i % 307 === 0)].map(
   ({ name, digest, scenario }) => {
     /** @type {{ code: string }[]} */
     const notices = parse(scenario).notices;
@@ -78,4 +79,21 @@ export async function walk(links) {
   }
   const requested = requests().filter((name) => !before.includes(name));
   return [...wrong, ...requested.map((name) => `${name} was requested`)];
+}
+
+/** Programs with their native digests, in groups that one call of a driver can carry. */
+export function programGroups() {
+  const all = sampleOf(programs(), 31);
+  return Array.from({ length: Math.ceil(all.length / 100) },
+    (_, group) => all.slice(100 * group, 100 * (group + 1)));
+}
+
+/** Runs in hosts/empty.html. It calls the core directly: drawing thousands of runs takes long.
+ * @param {{ scenario: string, digest: string }[]} runs
+ * @returns {Promise<string[]>} the scenarios that have another digest in this browser */
+export async function otherDigests(runs) {
+  const core = await import(new URL('bivouac_wasm.js', location.href).href);
+  await core.default({ module_or_path: 'bivouac_wasm_bg.wasm' });
+  return runs.filter(({ scenario: text, digest }) =>
+    core.call({ run: { text } }).report.digest !== digest).map(({ scenario }) => scenario);
 }

@@ -11,9 +11,11 @@ import { preview } from 'vite';
 const root = new URL('../../www', import.meta.url).pathname;
 const BASE = '/under/a/path/';
 const HOSTS = new URL('hosts/', import.meta.url);
-const TYPES = /** @type {Record<string, string>} */ ({ html: 'text/html', js: 'text/javascript' });
+const CORE = new URL('../../www/pkg/', import.meta.url);
+/** @type {Record<string, string>} */
+const TYPES = { html: 'text/html', js: 'text/javascript', wasm: 'application/wasm' };
 
-/** Adds pages that only tests need. @returns {Plugin} */
+/** Adds pages that only tests need, and the core for them. @returns {Plugin} */
 function hosts() {
   return {
     name: 'bivouac-test-hosts',
@@ -21,7 +23,8 @@ function hosts() {
       middlewares.use(`${BASE}hosts/`, (request, response) => {
         const name = (request.url ?? '').split('?', 1)[0].slice(1);
         response.setHeader('content-type', TYPES[name.split('.').at(-1) ?? ''] ?? 'text/plain');
-        response.end(/^[a-z]+\.[a-z]+$/.test(name) ? readFileSync(new URL(name, HOSTS)) : '');
+        const folder = name.startsWith('bivouac_wasm') ? CORE : HOSTS;
+        response.end(/^[a-z_]+\.[a-z]+$/.test(name) ? readFileSync(new URL(name, folder)) : '');
       });
     },
   };

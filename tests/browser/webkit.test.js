@@ -6,7 +6,7 @@ import { pack } from '../../www/address/packed-text.js';
 import { run } from '../web/core.js';
 import { longestProgram } from '../web/longest-program.js';
 import { sabotaged, serve } from './site.js';
-import { goldenLinks, steps, walk } from './hostile-links.js';
+import { goldenLinks, otherDigests, programGroups, steps, walk } from './hostile-links.js';
 import { launch } from './webkit.js';
 import { interventionTests } from './webkit-interventions.js';
 import { embedTests } from './webkit-embed.js';
@@ -42,6 +42,14 @@ async function walkAll(links) {
 
 // Seed rows 25, 64.
 test('every shipped scenario has the same digest as natively', () => walkAll(goldenLinks()));
+
+test('programs have the same digests as natively in random scenarios', async () => {
+  await browser.open(`${site.url}hosts/empty.html`);
+  for (const runs of programGroups()) {
+    const script = `return (${otherDigests})(${JSON.stringify(runs)})`;
+    assert.deepEqual(await browser.evaluate(script), []);
+  }
+});
 
 test('every hostile link is explained, and the next valid one runs', () => walkAll(steps()));
 
