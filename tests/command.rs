@@ -47,10 +47,20 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
     }
 }
 
-const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/programs/leader.py");
+const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/programs/leader/program.py");
 /// The subcommands that take a scenario, each with an option that makes it quick.
 const VERBS: [[&str; 2]; 3] =
     [["run", "--format=text"], ["sweep", "--seeds=5"], ["search", "--budget=20"]];
+
+#[test]
+fn all_subcommands_run_an_algorithm_of_the_library_by_its_name() {
+    for verb in VERBS {
+        for words in [&["alg=two-phase-commit", "n=4"][..], &[LEADER, "alg=raft"]] {
+            let answer = call(&[&verb, words, &["t=1"]].concat(), "");
+            assert_eq!((answer.code, answer.err.as_str()), (0, ""), "{verb:?} {words:?}");
+        }
+    }
+}
 
 #[test]
 fn all_subcommands_take_the_same_arguments() {
@@ -82,7 +92,7 @@ fn output_for_people_names_a_program_and_json_contains_it() {
     };
     for verb in ["run", "search"] {
         let out = call(&[verb, LEADER, "bad=0"], "").out;
-        let (_, settings) = out.lines().next().unwrap().split_once("leader.py").expect(&out);
+        let (_, settings) = out.lines().next().unwrap().split_once("program.py").expect(&out);
         let words: Vec<&str> =
             ["run", LEADER].into_iter().chain(settings.split(' ').skip(1)).collect();
         let report = json(&[verb, LEADER, "bad=0"]);
@@ -104,10 +114,13 @@ fn a_scenario_for_a_newer_version_is_refused() {
 /// The error lists the known names and suggests the most similar one.
 #[test]
 fn a_misspelt_algorithm_is_unknown_and_not_of_a_newer_version() {
-    let known = "Known: om, majority, neighbours, consistency, benor, program, gossip, lottery; \
-                 the most similar is";
+    let library = bivouac::describe().library.into_keys().collect::<Vec<_>>().join(", ");
+    let known = format!(
+        "Known: om, majority, neighbours, consistency, benor, program, gossip, lottery, \
+         {library}; the most similar is"
+    );
     for (text, got, nearest) in
-        [("alg=paxos&n=5", "paxos", "om"), ("alg=lotery&n=5", "lotery", "lottery")]
+        [("alg=paxo&n=5", "paxo", "paxos"), ("alg=lotery&n=5", "lotery", "lottery")]
     {
         let sentence = format!("bivouac: alg: “{got}” is unknown. {known} {nearest}.\n");
         assert_eq!(refused(text, 2), sentence);

@@ -152,7 +152,8 @@ def wake(me, name):\n me.broadcast('b')\ndef request(me, command):\n me.broadcas
 #[test]
 fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_link() {
     let mut links = String::new();
-    for algorithm in bivouac::describe().algorithms {
+    let bivouac::Description { algorithms, library, .. } = bivouac::describe();
+    for algorithm in algorithms.iter().filter(|it| !library.contains_key(it.name)) {
         let (alg, payments) = (algorithm.name, algorithm.traits.payments);
         let base = match alg {
             "program" => program(BUSY),
@@ -193,6 +194,36 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         std::fs::write(path, &links).unwrap();
     }
     assert_eq!(std::fs::read_to_string(path).unwrap(), links);
+}
+
+/// A program may send only one message to a node, so each fault gets a run of its own.
+#[test]
+fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
+    for alg in bivouac::describe().library.keys() {
+        let base = format!("alg={alg}&n=5");
+        let plain = finish(&base);
+        let messages = plain.trace().messages();
+        let id = messages.value.iter().position(|&value| value < 8).expect("a value");
+        let (message, from, to) = (name(plain.trace(), id), messages.from[id], messages.to[id]);
+        let other = if messages.value[id] == 0 { "b" } else { "a" };
+        for entries in [
+            vec![("1-crash-2".into(), "crash_stop"), ("2-restart-2".into(), "restart")],
+            vec![("1-partition-2".into(), "partition"), ("2-heal".into(), "heal")],
+            vec![(format!("crash-{message}"), "crash_stop")],
+            vec![(format!("drop-{message}"), "drop")],
+            vec![(format!("delay-{message}-7"), "delay")],
+            vec![(format!("duplicate-{message}-5"), "duplicate")],
+            vec![(format!("alter-{message}-{other}"), "alter")],
+            vec![(format!("5-inject-1-1-{from}-{to}-b"), "inject")],
+        ] {
+            let (run, base) = (finish(&base), base.clone());
+            let mut schedule = Schedule { run, base, entries: Vec::new() };
+            for (entry, kind) in entries {
+                schedule.add(&entry, kind).unwrap_or_else(|why| panic!("{alg} {entry}: {why:?}"));
+            }
+            assert_eq!(finish(&schedule.run.scenario().text()).take(), schedule.run.take());
+        }
+    }
 }
 
 /// One or two random entries, whether or not they have an effect.

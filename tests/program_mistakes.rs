@@ -88,11 +88,8 @@ fn the_votes_after_gossip_share_one_budget() {
 
 #[test]
 fn the_programs_of_the_library_run_with_fifty_peers() {
-    let library = read("www/programs/library.json");
-    for entry in serde_json::from_str::<Vec<Value>>(&library).expect("a list") {
-        let file = entry["file"].as_str().expect("a name");
-        let program = read(&format!("www/programs/{file}.py"));
-        assert_eq!(printed(&scenario(&program, "n=50&t=3&adv=crash")), Ok(Vec::new()), "{file}");
+    for name in bivouac::describe().library.keys() {
+        assert_eq!(printed(&format!("alg={name}&n=50&t=3&adv=crash")), Ok(Vec::new()), "{name}");
     }
 }
 
@@ -100,7 +97,7 @@ fn the_programs_of_the_library_run_with_fifty_peers() {
 /// three of five servers, and must not commit it. In (e) they also have its own entry.
 #[test]
 fn raft_commits_an_older_entry_only_with_one_of_the_leaders_term() {
-    let raft = read("www/programs/raft.py").replace("def start(", "def begin(");
+    let raft = read("www/programs/raft/program.py").replace("def start(", "def begin(");
     assert!(raft.contains("An entry of the leader's own term"), "the comment must say so, too");
     let start = "
 def start(me):
@@ -116,7 +113,7 @@ def start(me):
 
 #[test]
 fn a_single_raft_server_is_a_majority() {
-    let text = scenario(&read("www/programs/raft.py"), "n=1&inputs=b");
+    let text = scenario(&read("www/programs/raft/program.py"), "n=1&inputs=b");
     assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b")]);
 }
 

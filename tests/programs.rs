@@ -8,8 +8,10 @@ mod program;
 
 use bivouac::checks::{Agreement, Termination, Validity};
 use bivouac::search::{Goal, Search};
-use bivouac::{NO_PROPOSAL, Pair, Report, Run, Scenario, Source, preview};
-use program::{read, scenario};
+use bivouac::{NO_PROPOSAL, Pair, Report, Run, Scenario, Source, describe, preview};
+use program::{path, read, scenario};
+use serde_json::Value;
+use std::collections::BTreeMap;
 
 fn report(text: &str) -> Report {
     Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
@@ -24,13 +26,23 @@ fn of_start(lines: &str, settings: &str) -> Report {
 const LIES: [&str; 6] = ["equivocate", "split", "random", "flip", "crash", "silent"];
 const CRASHES: [&str; 2] = ["crash", "silent"];
 
-/// The settings with a seed, and with another fault of the same kind for each seed.
-fn with_faults(settings: &str, seed: u32) -> String {
-    let strategy = settings.split('&').find_map(|pair| pair.strip_prefix("adv="));
-    let strategy = strategy.expect("a fault");
+/// The scenario with a seed, and with another fault of the same kind for each seed.
+fn with_faults(text: &str, seed: u32) -> String {
+    let strategy = &Scenario::parse(text).expect("a scenario").values_by_key()["adv"];
     let faults: &[&str] = if strategy == "crash" { &CRASHES } else { &LIES };
     let fault = faults[seed as usize % faults.len()];
-    settings.replace(&format!("adv={strategy}"), &format!("adv={fault}")) + &format!("&seed={seed}")
+    let kept = text.split('&').filter(|it| !it.starts_with("adv=") && !it.starts_with("seed="));
+    format!("{}&adv={fault}&seed={seed}", kept.collect::<Vec<_>>().join("&"))
+}
+
+/// The scenarios of an algorithm of the library: the text of each, and its entry in the file.
+fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
+    let file = read(&format!("www/programs/{name}/algorithm.json"));
+    let json: Value = serde_json::from_str(&file).expect("JSON");
+    let text =
+        |entry: &Value| format!("v=1&alg={name}&{}", entry["settings"].as_str().expect("settings"));
+    let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
+    scenarios.map(|(key, entry)| (key.clone(), (text(entry), entry.clone()))).collect()
 }
 
 /// A run that breaks a program, as the page finds it.
@@ -41,36 +53,80 @@ fn breaking_run(text: &str, goal: Goal) -> Option<String> {
     search.report().scenario
 }
 
+/// `BLESS=1` stores the digests, and the settings in their canonical order.
+#[test]
+fn scenarios_of_the_library_have_their_stored_digests() {
+    for name in describe().library.keys() {
+        let file = format!("www/programs/{name}/algorithm.json");
+        let mut json = read(&file);
+        for (key, (text, entry)) in scenarios_of(name) {
+            let Report { digest, scenario, .. } = report(&text);
+            let settings = scenario.splitn(3, '&').last().expect("settings");
+            let mut rest = json.split_off(json.find(&format!("\"{key}\": {{")).expect("its key"));
+            for (field, value) in [("settings", settings), ("digest", &digest)] {
+                let stored = format!("\"{field}\": {}", entry[field]);
+                assert!(rest.contains(&stored), "{file}: {key} needs \"{field}\": \"\"");
+                rest = rest.replacen(&stored, &format!("\"{field}\": \"{value}\""), 1);
+            }
+            json += &rest;
+        }
+        if std::env::var_os("BLESS").is_some() && json != read(&file) {
+            // Other tests read the file at the same time.
+            let new = path(&format!("{file}.new"));
+            std::fs::write(&new, &json).and_then(|()| std::fs::rename(new, path(&file))).unwrap();
+        }
+        assert_eq!(read(&file), json, "run with BLESS=1 if the change is intended");
+    }
+}
+
+#[test]
+fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
+    for name in describe().library.keys() {
+        let program = bivouac::scenario::escape(&read(&format!("www/programs/{name}/program.py")));
+        for (text, _) in scenarios_of(name).values() {
+            let named = report(&format!("{text}&py={program}"));
+            assert_eq!(named.scenario, report(text).scenario);
+            let edited = Scenario::parse(&format!("{text}&py={program}%23")).unwrap().text();
+            assert!(edited.starts_with("v=1&alg=program&"), "{edited}");
+            let own = report(&edited);
+            assert_eq!((own.digest, own.verdict), (named.digest, named.verdict), "{text}");
+        }
+    }
+    let edited = Scenario::parse("alg=two-phase-commit&n=3&adv=random&py=pass").unwrap();
+    assert_eq!(edited.text(), "v=1&alg=program&n=3&promise=commit&py=pass");
+}
+
 #[test]
 fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
-    let library: serde_json::Value =
-        serde_json::from_str(&read("www/programs/library.json")).expect("a list");
-    for entry in library.as_array().expect("a list") {
-        let text = |key: &str| entry[key].as_str().expect("a text").to_owned();
-        let program = read(&format!("www/programs/{}.py", text("file")));
+    for name in describe().library.keys() {
+        let scenarios = scenarios_of(name);
+        let get = |key| scenarios.get(key).unwrap_or_else(|| panic!("{name} needs {key}"));
+        let ((holds, _), (fails, entry)) = (get("holds"), get("fails"));
         for seed in 1..=long::cases(2_000) {
-            let settings = with_faults(&text("holds"), seed);
-            let Report { verdict, output, .. } = report(&scenario(&program, &settings));
+            let settings = with_faults(holds, seed);
+            let Report { verdict, output, .. } = report(&settings);
             let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
             let fault = output.and_then(|output| output.fault);
             let kept = fault.is_none()
                 && verdict.agreement == Agreement::Held
                 && verdict.validity != Validity::Violated
                 && verdict.termination == Termination::Reached;
-            assert!(kept, "{} {settings}: {verdict:?} {fault:?}", text("file"));
+            assert!(kept, "{settings}: {verdict:?} {fault:?}");
         }
-        let broken = text("broken");
+        let broken = entry["violates"].as_str().expect("the property that fails");
         let goal = if broken == "agreement" { Goal::Agreement } else { Goal::Most };
-        let found = breaking_run(&scenario(&program, &text("breaks")), goal);
-        let found = found.unwrap_or_else(|| panic!("{} copes with all", text("file")));
+        let found = breaking_run(fails, goal);
+        let found = found.unwrap_or_else(|| panic!("{name} has no counterexample"));
         // The page opens these settings as they are, so their own seed must break the program, too.
-        for found in [found, scenario(&program, &text("breaks"))] {
+        for found in [found, fails.clone()] {
             let verdict = report(&found).verdict.unwrap();
-            let as_named = match &*broken {
+            let as_named = match broken {
                 "agreement" => verdict.agreement == Agreement::Violated,
-                _ => verdict.termination == Termination::Capped,
+                "validity" => verdict.validity == Validity::Violated,
+                "termination" => verdict.termination == Termination::Capped,
+                _ => panic!("{name}: {broken} is not agreement, validity or termination"),
             };
-            assert!(as_named, "{} keeps its {broken}: {verdict:?} {found}", text("file"));
+            assert!(as_named, "{name} keeps its {broken}: {verdict:?} {found}");
         }
     }
 }
@@ -98,7 +154,7 @@ fn the_search_breaks_programs_with_a_mistake() {
 /// messages. Here each traitor in turn tries everything that it can send. Seed row 17.
 #[test]
 fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
-    let program = read("www/programs/signed-messages.py");
+    let program = read("www/programs/signed-messages/program.py");
     for (traitor, input) in [(0, "a"), (0, "b"), (1, "a"), (1, "b"), (2, "a"), (2, "b")] {
         let others: Vec<u32> = (0..3).filter(|&node| node != traitor).collect();
         for table in 0..9 {
@@ -230,7 +286,7 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
 /// another one. Here the first leader keeps one follower, and has another value than all others.
 #[test]
 fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
-    let program = read("www/programs/raft.py");
+    let program = read("www/programs/raft/program.py");
     for seed in 1..=long::cases(100) {
         let settings = format!("n=5&adv=crash&inputs=a.a.a.a.a&seed={seed}");
         let run = Run::begin(&scenario(&program, &settings)).expect("a scenario").finish();
@@ -254,7 +310,7 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
 /// Castro and Liskov: the primary of view 0 lies or is silent, so others have to take its place.
 #[test]
 fn pbft_replaces_a_faulty_primary() {
-    let program = read("www/programs/pbft.py");
+    let program = read("www/programs/pbft/program.py");
     for (n, bad) in [(4, "0"), (7, "0.1")] {
         for seed in 1..=long::cases(300) {
             let settings = format!("n={n}&bad={bad}&adv=equivocate&promise=sender");
@@ -290,8 +346,8 @@ fn the_moments_of_a_line_are_those_at_which_it_ran() {
 /// ring of six disagree, or do not decide what they must.
 #[test]
 fn in_a_ring_of_six_every_program_for_three_breaks_a_guarantee() {
-    for file in ["leader", "phase-king", "reliable-broadcast", "random-agreement", "pbft"] {
-        let program = read(&format!("www/programs/{file}.py"));
+    for file in ["leader", "phase-king", "reliable-broadcast", "randomized-consensus", "pbft"] {
+        let program = read(&format!("www/programs/{file}/program.py"));
         for promise in ["unanimous", "sender"] {
             let settings = "n=6&t=0&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b&rounds=50";
             let text = scenario(&program, &format!("{settings}&promise={promise}"));
@@ -324,7 +380,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
         let fails = |seed: &u32| report(&text(*seed)).verdict.unwrap().agreement != Agreement::Held;
         (0..100).filter(fails).collect::<Vec<_>>()
     };
-    assert_eq!(failures("www/programs/phase-king.py"), [0_u32; 0]);
+    assert_eq!(failures("www/programs/phase-king/program.py"), [0_u32; 0]);
     assert!(!failures("crate/core/src/protocols/program/first.py").is_empty());
 }
 

@@ -1,8 +1,9 @@
-// Every algorithm and every program, by every way to use it. Each way takes what the one before
-// gave to the reader, and must show the run that the native command computed.
+// Every algorithm, built in or of the library, and the longest program, by every way to use it.
+// Each way takes what the one before gave to the reader, and must show the run that the native
+// command computed.
 
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { describe } from '../web/core.js';
 import { LONG } from '../web/long.js';
@@ -12,7 +13,6 @@ import { built } from './site.js';
 
 /** @import { FrameLocator, Page } from '@playwright/test' */
 
-const PROGRAMS = new URL('../../www/programs/', import.meta.url);
 const OTHER = 'v=1&alg=om&n=2';
 const TICK = 1234;
 /** Without `--long`, Firefox runs only these. */
@@ -21,8 +21,6 @@ const SAMPLE = ['om', 'longest.py'];
 /** @type {{ name: string, program?: string }[]} */
 const CASES = [
   ...describe().algorithms.map(({ name }) => ({ name })),
-  ...readdirSync(PROGRAMS).filter((name) => name.endsWith('.py'))
-    .map((name) => ({ name, program: readFileSync(new URL(name, PROGRAMS), 'utf8') })),
   { name: 'longest.py', program: longestProgram() },
 ];
 
@@ -107,6 +105,7 @@ for (const { name, program } of CASES) {
       await page.goto(`./#${scenario}`);
       await expectRun(page, digest);
       const link = await share(page);
+      if (!program) expect(link).toMatch(new RegExp(`&alg=${name}&.{0,40}$`));
       await expect(page.locator('[data-share-long]')).toHaveCount(link.length > 2000 ? 1 : 0);
       const file = await saved(page, () => page.locator('[data-action=save-file]').click());
       await page.locator('[data-action=embed-from-share]').click();

@@ -124,10 +124,26 @@ test('a program decides about a double spend, and the log shows what it prints',
   await expect(page.locator('#tab-editor')).toHaveCount(0);
 });
 
+test('gallery and settings offer the library, and an edit makes a program your own', async ({
+  page }) => {
+  await page.goto('./#v=1&alg=om&n=4');
+  await page.locator('[data-action=gallery]').first().click();
+  await page.locator('[data-scenario=raft-holds] img').click();
+  await expect(page).toHaveURL(/alg=raft&n=5/);
+  await page.locator('#tab-editor').click();
+  await expect(page.locator('.cm-content')).toContainText('# Raft');
+  await write(page, TRUSTING);
+  await expect(page).toHaveURL(/alg=program&n=5.*adv=crash.*py=def/);
+  await page.locator('[data-action=settings]').click();
+  await page.locator('#field-alg').selectOption({ label: 'Two-phase commit' });
+  await expect(page).toHaveURL(/#v=1&alg=two-phase-commit&n=5&t=2&pick=random$/);
+  await expect(page.locator('#field-promise')).toHaveValue('commit');
+});
+
 test('the library opens a program with settings that break it', async ({ page }) => {
   await page.goto('./?view=editor#v=1&alg=program&n=4');
   await page.locator('[data-action=program-library]').selectOption('leader fails');
-  await expect(page).toHaveURL(/adv=split/);
+  await expect(page).toHaveURL(/#v=1&alg=leader&n=5&bad=0&adv=split$/);
   await page.locator('[data-digest]').first().waitFor();
   await page.locator('[data-action=run-program]').focus();
   await page.keyboard.press('End');

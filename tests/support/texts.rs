@@ -12,7 +12,9 @@ const WORDS: [&str; 8] =
 
 /// A text with few or many of the keys of its algorithm.
 pub(crate) fn random_text(pick: &mut Pick) -> String {
-    let algorithms = describe().algorithms;
+    let bivouac::Description { mut algorithms, library, .. } = describe();
+    // One stands for the library, so that a new folder does not change the texts.
+    algorithms.retain(|it| it.name == "two-phase-commit" || !library.contains_key(it.name));
     let algorithm = algorithms[pick.between(0, algorithms.len() as u32 - 1) as usize].name;
     let n = pick.between(1, 12);
     let mut pairs = vec![format!("alg={algorithm}"), format!("n={n}")];

@@ -59,16 +59,17 @@ test('after gossip the algorithm that then decides is the one whose steps are li
 test('each step of each page is lit in some shipped run, and no other', () => {
   /** @type {Set<string>} */
   const lit = new Set();
+  const pageOf = (/** @type {string} */ name) => (name in en.library ? 'program' : name);
   for (const { scenario, digest } of goldens()) {
     if (digest === REFUSED) continue;
     const run = runOf(scenario);
     const { time, length } = run.trace.rows;
     for (let row = 0; row < length; row += Math.max(1, Math.floor(length / 400))) {
       const at = algorithmStepAt(run, time[row]);
-      if (at) lit.add(`${at.algorithm} ${at.step}`);
+      if (at) lit.add(`${pageOf(at.algorithm)} ${at.step}`);
     }
     const end = algorithmStepAt(run, time[length - 1]);
-    if (end) lit.add(`${end.algorithm} ${end.step}`);
+    if (end) lit.add(`${pageOf(end.algorithm)} ${end.step}`);
   }
   const told = Object.entries(en.algorithms.pages).flatMap(([algorithm, { steps }]) =>
     Object.keys(steps).map((step) => `${algorithm} ${step}`));

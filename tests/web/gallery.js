@@ -2,6 +2,7 @@
 
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
+import { CARDS } from '../../www/programs/index.js';
 
 const scenarios = new URL('../../www/scenarios/', import.meta.url);
 const ENDING = '.bivouac';
@@ -16,14 +17,17 @@ const read = (file) => readFileSync(file, 'utf8').trim();
 /** @returns {Map<string, string>} the text of each shipped scenario by its name */
 export function gallery() {
   const files = readdirSync(scenarios).filter((file) => file.endsWith(ENDING)).sort();
-  return new Map(files.map((file) => [basename(file, ENDING), read(new URL(file, scenarios))]));
+  const all =
+    new Map(files.map((file) => [basename(file, ENDING), read(new URL(file, scenarios))]));
+  for (const { name, scenario } of CARDS) all.set(name, scenario);
+  return all;
 }
 
 /** @typedef {{ name: string, digest: string, scenario: string }} Golden */
 
 /** @returns {Golden[]} the shipped scenarios */
 export const goldens = () => rowsOf('digests')
-  .map(([name = '', digest = '', scenario = '']) => ({ name, digest, scenario }));
+  .map(([name = '', digest = '', scenario = '']) => ({ name, digest, scenario })).concat(CARDS);
 
 /** @returns {Golden[]} programs that do the same as the built-in algorithms, a thousand of each */
 export const programs = () => ['ben-or', 'majority', 'oral-messages'].flatMap((name) => {

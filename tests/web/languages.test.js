@@ -140,7 +140,8 @@ const CODES = {
   notices: codesOf('Notice'),
   missed: wordsOf('Missed', 'InterventionReport'),
   allowed: [...codesOf('Allowed'), ...codesOf('ParamType'), ...codesOf('Problem')],
-  algorithms: plain(description.algorithms.map(({ name }) => name)),
+  algorithms: plain(description.algorithms.map(({ name }) => name)
+    .filter((name) => !description.library[name])),
   units: plain([...description.params, ...description.measures].map(({ unit }) => unit)),
   measures: plain(description.measures.map(({ name }) => name)),
 };

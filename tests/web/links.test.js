@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { programIn } from '../../www/programs/index.js';
 import { deflateRawSync } from 'node:zlib';
 import { LINK_MAX } from '../../www/address/link.js';
 import { withParams } from '../../www/address/params.js';
@@ -76,8 +77,8 @@ test('a long link is packed, and opens as the same run', () => {
 });
 
 test('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {
-  const king = new URL('../../www/scenarios/program-king.bivouac', import.meta.url);
-  const text = readFileSync(king, 'utf8').trim();
+  const text = withParams('v=1&alg=program&n=5&t=1&adv=equivocate',
+    { py: programIn('alg=phase-king'), title: 'Your own algorithm: Phase King' });
   for (let seed = 1; seed <= 1000; seed += 1) {
     const link = shareText(shown(withParams(text, { seed: String(seed) }), 0));
     const { errors, notices } = parse(link);

@@ -1,15 +1,14 @@
-// Compares every view, and the gallery's picture of every scenario, with the approved picture in
-// the repository, so that a change of a drawing shows in the difference. BLESS=1 writes the
-// pictures again. Numbers may differ slightly, because engines compute sines differently; words may
-// not.
+// Compares every view with the approved picture in the repository, so that a change of a drawing
+// shows in the difference. BLESS=1 writes the pictures again. Numbers may differ slightly, because
+// engines compute sines differently; words may not.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { gallery } from './gallery.js';
-import { KEPT, pictures, thumbnails, UNSENT } from './pictures.js';
+import { KEPT, pictures, UNSENT } from './pictures.js';
 
-const THUMBNAILS = new URL('../../www/scenarios/pictures/', import.meta.url);
+const THUMBNAILS = new URL('../../www/pkg/thumbnails/', import.meta.url);
 const VIEWS = new URL('../golden/pictures/', import.meta.url);
 const HAIR = 0.021;
 const BYTES_MAX = 3_500_000;
@@ -42,9 +41,13 @@ function keep(folder, { name, svg }) {
 const namesIn = (folder) => readdirSync(folder).map((file) => file.replace(/\.svg$/, '')).sort();
 
 test('the gallery has a picture of every scenario whose messages are sent', () => {
-  for (const picture of thumbnails()) keep(THUMBNAILS, picture);
   const sent = [...gallery().keys()].filter((name) => !UNSENT.includes(name));
   assert.deepEqual(namesIn(THUMBNAILS), sent.sort());
+  for (const name of sent) {
+    const svg = readFileSync(new URL(`${name}.svg`, THUMBNAILS), 'utf8');
+    assert.doesNotMatch(svg, /NaN|undefined|Infinity|null/, name);
+    assert.ok(svg.split('<path').length > 3, `${name} is empty`);
+  }
 });
 
 test('every view is drawn as in its approved picture', async () => {
@@ -53,7 +56,7 @@ test('every view is drawn as in its approved picture', async () => {
 });
 
 test('the pictures are small enough to be kept as text', () => {
-  const bytes = [THUMBNAILS, VIEWS].flatMap((folder) => readdirSync(folder).map((file) =>
-    readFileSync(new URL(file, folder)).length)).reduce((sum, one) => sum + one, 0);
+  const bytes = readdirSync(VIEWS).map((file) => readFileSync(new URL(file, VIEWS)).length)
+    .reduce((sum, one) => sum + one, 0);
   assert.ok(bytes < BYTES_MAX, `${bytes} bytes`);
 });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { LIBRARY } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
@@ -72,10 +73,7 @@ test('a decision that is not valid stands beside what the peers started with', (
 test('a function that nobody calls is named, and every one of the library is called', () => {
   assert.deepEqual(uncalledIn('def start(me):\n    go()\ndef go():\n    pass\n'
     + 'def recieve(me, message):\n    pass'), ['recieve']);
-  const library = new URL('../../www/programs/', import.meta.url);
-  for (const file of readdirSync(library)) {
-    assert.deepEqual(uncalledIn(readFileSync(new URL(file, library), 'utf8')), [], file);
-  }
+  for (const { name, program } of LIBRARY) assert.deepEqual(uncalledIn(program), [], name);
 });
 
 test('an error of a program names its line, and ends like a sentence', () => {

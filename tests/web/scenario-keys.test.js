@@ -30,8 +30,20 @@ const row = (param) => [`\`${param.key}\``,
   param.algorithms.map((name) => `\`${name}\``).join(', '), allowed(param), otherwise(param),
   helpOf(param.algorithms[0], param.key)];
 
+/** @returns {Param[]} without the algorithms of the library, which have the keys of a program */
+function builtInParams() {
+  const { params, library } = describe();
+  const builtIn = (/** @type {string[]} */ names) => names.filter((name) => !library[name]);
+  return params.filter(({ algorithms }) => !library[algorithms[0]]).map(({ kind, ...param }) => ({
+    ...param,
+    algorithms: builtIn(param.algorithms),
+    kind: param.key === 'alg' && 'values' in kind
+      ? { ...kind, values: builtIn(kind.values) } : kind,
+  }));
+}
+
 test('the documentation lists every key of a scenario', () => {
-  const { params } = describe();
+  const params = builtInParams();
   const tables = Object.entries(GROUPS).map(([group, title]) => `\n## ${title}\n\n${
     table(['key', 'for', 'may be', 'without it', 'what it does'],
       params.filter((/** @type {Param} */ param) => param.group === group).map(row))}`);

@@ -2,8 +2,8 @@
 // and in German.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { programIn } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
@@ -16,8 +16,7 @@ import { storeAt } from './store.js';
 
 /** @import { Store } from '../../www/app/store.js' */
 
-const PROGRAM = readFileSync(new URL('../../www/programs/signed-messages.py', import.meta.url),
-  'utf8');
+const PROGRAM = programIn('alg=signed-messages');
 const SIGNED = `v=1&alg=program&n=4&t=0&f=1&promise=sender&py=${encodeURIComponent(PROGRAM)}`;
 
 /** @param {Store} store @returns {string} the animation */
@@ -54,7 +53,7 @@ test('the signatures stand beside the flag, and in words where a message is sele
 });
 
 test('a run without signatures does not speak of them', () => {
-  const store = storeAt(gallery().get('program-king') ?? '', 0.5);
+  const store = storeAt(gallery().get('phase-king-holds') ?? '', 0.5);
   assert.equal(store.run()?.trace.signatures.length, 0);
   assert.ok(!drawn(store).includes(strings.networkStage.signatures));
 });

@@ -2,8 +2,8 @@
 // and the line can be restored.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { LIBRARY } from '../../www/programs/index.js';
 import { python } from '@codemirror/lang-python';
 import { EditorState } from '@codemirror/state';
 import { encodeValue } from '../../www/address/params.js';
@@ -55,11 +55,8 @@ test('a line without a statement changes nothing', () => {
   for (const line of [2, 4, 11]) assert.equal(struck(PROGRAM, line), PROGRAM);
 });
 
-const FOLDER = new URL('../../www/programs/', import.meta.url);
-
 test('every program is valid without any one of its lines, and each line can be restored', () => {
-  for (const file of readdirSync(FOLDER).filter((name) => name.endsWith('.py'))) {
-    const program = readFileSync(new URL(file, FOLDER), 'utf8');
+  for (const { name, program } of LIBRARY) {
     for (const [place, line] of program.split('\n').entries()) {
       const without = struck(program, place + 1);
       if (without === program) assert.match(line, /^\s*(#|$)/);
@@ -68,7 +65,7 @@ test('every program is valid without any one of its lines, and each line can be 
       // Without the line that gives a variable its value, nobody knows the variable.
       const other = errors.filter(({ allowed }) =>
         !(allowed.type === 'fault' && /_name$/.test(allowed.problem.type)));
-      assert.deepEqual(other, [], `${file}, ${line}`);
+      assert.deepEqual(other, [], `${name}, ${line}`);
       for (const [at, now] of without.split('\n').entries()) {
         if (/#~/.test(now)) assert.equal(struck(without, at + 1), program);
       }

@@ -2,8 +2,8 @@
 // definitions in the papers, applied here to the inputs, decisions and messages of the run.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { programIn } from '../../www/programs/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { storeAt } from './store.js';
@@ -86,7 +86,7 @@ test('in a vote the heading and the timeline name the round of the slowest node'
 });
 
 test('Raft has terms, so the page names no round', () => {
-  const source = readFileSync(new URL('../../www/programs/raft.py', import.meta.url), 'utf8');
+  const source = programIn('alg=raft');
   const { moments, narration, index } = open(program(source, 'n=5'));
   for (const t of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(t)), /round/i);
   assert.deepEqual(index.roundBands(), []);

@@ -2,6 +2,7 @@
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
 import { paramOf, programOf, withParams } from '../address/params.js';
+import { CARDS, programIn } from '../programs/index.js';
 import { PROGRAM } from '../scenarios/built-in.js';
 
 /** @import { InputError } from '../pkg/types.js' */
@@ -20,6 +21,15 @@ import { PROGRAM } from '../scenarios/built-in.js';
 
 /** The program that a visitor begins with: the first one, among four peers. */
 const FIRST = `${PROGRAM}&n=4&bad=0`;
+
+/** The title of a card of the library does not fit another program.
+ * @param {string} scenario @param {string} py */
+function withProgramText(scenario, py) {
+  const title = paramOf(scenario, 'title');
+  const losesTitle = py !== programIn(scenario)
+    && CARDS.some((card) => paramOf(card.scenario, 'title') === title);
+  return withParams(scenario, losesTitle ? { py, title: null } : { py });
+}
 
 /** @param {Store} store @param {DraftEditor} drafts @param {OpenRun} openRun */
 function followRuns(store, drafts, openRun) {
@@ -43,7 +53,7 @@ function followRuns(store, drafts, openRun) {
       || state.opened === openedByEditor;
     [scenario, program] = [state.scenario, programOf(state)];
     if (keepsText) drafts.rebase(scenario);
-    else show(drafts.find(({ base }) => paramOf(base, 'py') === paramOf(scenario, 'py')));
+    else show(drafts.find(({ base }) => programIn(base) === programIn(scenario)));
   }
   store.subscribe(follow);
 
@@ -103,7 +113,7 @@ export function createEditProgram(store, engine, openRun, drafts) {
     /** Opens a program as a new document, and runs it unless it has an error.
      * @param {string} text */
     async openProgramText(text, scenario = runs.scenario()) {
-      const withProgram = withParams(scenario, { py: text });
+      const withProgram = withProgramText(scenario, text);
       const error = await errorIn(withProgram);
       runs.show(null, text);
       update({ error });
@@ -121,7 +131,7 @@ export function createEditProgram(store, engine, openRun, drafts) {
     },
     /** Runs a scenario with the text of the editor. */
     async runProgram(scenario = store.state().scenario) {
-      const withProgram = withParams(scenario, { py: store.state().program.text });
+      const withProgram = withProgramText(scenario, store.state().program.text);
       const error = await errorIn(withProgram);
       update({ error, isRestored: false });
       if (!error) await runs.open(withProgram, 'settings');

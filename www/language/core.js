@@ -50,5 +50,12 @@ export const missedText = (intervention) =>
 export const searchText = (report) =>
   report.says.map((code) => filled(core.search[code], report)).join(' ');
 
+/** The library shares the help texts of a reader's program. @param {string} algorithm */
+export const builtInName = (algorithm) => (algorithm in strings.library ? 'program' : algorithm);
+
 /** @param {string} algorithm @param {string} key @returns {string} what the parameter means */
-export const helpOf = (algorithm, key) => core.help[`${algorithm}.${key}`] ?? core.help[key];
+export const helpOf = (algorithm, key) =>
+  core.help[`${builtInName(algorithm)}.${key}`] ?? core.help[key];
+
+/** @param {string} name of an algorithm in links @returns {string} its name for readers */
+export const algorithmTitle = (name) => strings.library[name]?.title ?? core.algorithms[name];

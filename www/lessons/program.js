@@ -3,7 +3,8 @@
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { strings } from '../language/strings.js';
-import { aroundGap, MISSING_LINE, programIn } from './settings.js';
+import { programIn } from '../programs/index.js';
+import { aroundGap, MISSING_LINE } from './settings.js';
 
 /** @import { Step } from './parse.js' */
 /** @import { LessonControl } from './control.js' */

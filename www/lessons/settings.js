@@ -2,7 +2,8 @@
 // them. The setting `line` is not a parameter of a scenario. It replaces the first `pass` in the
 // program of the run.
 
-import { paramOf, withParams } from '../address/params.js';
+import { withParams } from '../address/params.js';
+import { programIn } from '../programs/index.js';
 
 /** @import { Goal } from './parse.js' */
 
@@ -19,9 +20,6 @@ export const settingsIn = (solution) => Object.fromEntries(solution.split('&').m
   const [key, value = ''] = pair.split(/=(.*)/s);
   return [key, key === MISSING_LINE ? decodeURIComponent(value) : value];
 }));
-
-/** @param {string} scenario @returns {string} the program of its run, or nothing */
-export const programIn = (scenario) => decodeURIComponent(paramOf(scenario, 'py') ?? '');
 
 /** @param {string} program @returns {[string, string, string]} what stands before the missing line,
  *   its indentation, and what stands after it */

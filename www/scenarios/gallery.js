@@ -1,8 +1,10 @@
 // The gallery: small scenarios in groups, each of which shows one idea. Their texts are files
-// beside this one, which the golden tests run, too. The language files say what to look for.
+// beside this one, which the golden tests run, too. The language files say what to look for. The
+// algorithms of the library bring their own cards.
 
 import { paramOf } from '../address/params.js';
 import { strings } from '../language/strings.js';
+import { CARDS } from '../programs/index.js';
 
 /**
  * @typedef {object} GalleryEntry
@@ -22,7 +24,7 @@ const GROUPS = [
     + 'three-m-plus-one notebook-4-2 notebook-9-3 seven-five fifteen-ten'],
   ['votes', 'majority-same majority-equivocate neighbours-cell neighbours-sync own-plans'],
   ['random', 'benor-cell benor-b'],
-  ['program', 'program-king program-king-fails program-broadcast program-commit'],
+  ['program', ['own-program', ...CARDS.map(({ name }) => name)].join(' ')],
   ['network', 'crash-gossip push-waves two-places partition tampering-relays then-majority '
     + 'then-neighbours then-benor then-om then-lottery'],
   ['lottery', 'lottery lottery-forks slots double-spend no-rule'],
@@ -33,7 +35,8 @@ const titleIn = (text) => strings.titled(decodeURIComponent(paramOf(text, 'title
 
 /** @param {GalleryEntry['group']} group @param {string} file @returns {GalleryEntry[]} */
 function galleryEntry(group, file) {
-  const text = TEXTS[`./${file}.bivouac`]?.trim();
+  const text = TEXTS[`./${file}.bivouac`]?.trim()
+    ?? CARDS.find(({ name }) => name === file)?.scenario;
   const sentence = strings.galleryTexts[file] ?? '';
   return text ? [{ file, title: titleIn(text), sentence, text, group }] : [];
 }

@@ -1,8 +1,8 @@
-// Small pictures of the scenarios in the gallery. tests/web/pictures.js draws them from the runs.
+// Small pictures of the scenarios in the gallery. The build draws them from the runs.
 // The site has them as files, so embed.html has none.
 
 /** @type {Record<string, string>} */
-const FILES = import.meta.glob('./pictures/*.svg',
+const FILES = import.meta.glob('../pkg/thumbnails/*.svg',
   { query: '?url', import: 'default', eager: true });
 
 /** Their addresses by the scenario's file. @type {Record<string, string>} */

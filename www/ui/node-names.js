@@ -1,7 +1,7 @@
 // The names of generals and peers in sentences and headings.
 
 import { namesIn } from '../explain/network-facts.js';
-import { core } from '../language/core.js';
+import { algorithmTitle } from '../language/core.js';
 import { strings } from '../language/strings.js';
 
 /** @import { State } from '../app/state.js' */
@@ -46,5 +46,5 @@ export function titleOf({ preview, hideTraitors }) {
   // A title may tell who lies.
   if (title && !hideTraitors) return strings.titled(title);
   if (traits.commander) return strings.untitled(n, bad.length);
-  return strings.votes.untitled(core.algorithms[algorithm], n, bad.length);
+  return strings.votes.untitled(algorithmTitle(algorithm), n, bad.length);
 }

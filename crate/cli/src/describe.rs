@@ -77,7 +77,9 @@ pub(crate) fn describe() -> ExitCode {
     let described = bivouac::describe();
     let mut json = json!(described);
     for (place, algorithm) in described.algorithms.iter().enumerate() {
-        json["algorithms"][place]["title"] = sentences::text("algorithms", algorithm.name).into();
+        let title = described.library.get(algorithm.name).copied();
+        json["algorithms"][place]["title"] =
+            title.unwrap_or_else(|| sentences::text("algorithms", algorithm.name)).into();
     }
     for (place, param) in described.params.iter().enumerate() {
         explain(&mut json["params"][place], sentences::help(param), param.unit);

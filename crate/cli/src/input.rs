@@ -83,8 +83,10 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     let named = |error: io::Error| io::Error::new(error.kind(), format!("{file}: {error}"));
     let program = fs::read_to_string(file).map_err(named)?;
     let mut text = with_settings(text, &format!("py={}", escape(&program)));
-    // If the settings name another algorithm, the program runs after it.
-    let follows = text.split('&').any(|pair| key(pair) == "alg" && pair != "alg=program");
+    // If the settings name an algorithm that is not in Python, the program runs after it.
+    let named = text.split('&').find_map(|pair| pair.strip_prefix("alg="));
+    let mut algorithms = bivouac::describe().algorithms.into_iter();
+    let follows = algorithms.any(|it| Some(it.name) == named && !it.traits.editable);
     for default in [if follows { "then=program" } else { "alg=program" }, "n=4"] {
         if !has(&text, key(default)) {
             text = format!("{text}&{default}");

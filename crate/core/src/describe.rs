@@ -8,6 +8,7 @@ use crate::scenario::params::{PARAMS, Param};
 use crate::terms::Alphabet;
 use crate::trace::{OUTCOME_NAMES, ROW_KIND_NAMES};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// Everything that a scenario can contain.
 #[derive(Clone, Debug, Serialize)]
@@ -19,6 +20,8 @@ pub struct Description {
     pub engine: u32,
     /// The algorithms.
     pub algorithms: Vec<&'static Algorithm>,
+    /// The English title of each algorithm of the library, by its name.
+    pub library: BTreeMap<&'static str, &'static str>,
     /// The parameters, in the order of the canonical text.
     pub params: &'static [Param],
     /// The names of the generals' orders, by number.
@@ -39,6 +42,7 @@ pub fn describe() -> Description {
         grammar: 1,
         engine: crate::MAJOR_VERSION,
         algorithms: PROTOCOLS.iter().map(|protocol| protocol.algorithm()).collect(),
+        library: PROTOCOLS.iter().filter_map(|it| Some((it.name(), it.library_title()?))).collect(),
         params: &PARAMS,
         orders: Alphabet::Orders.names(),
         values: Alphabet::Letters.names(),

@@ -58,6 +58,15 @@ pub(crate) trait Protocol: Sync {
         self.algorithm().name
     }
 
+    /// Its English title, if it is an algorithm of the library.
+    fn library_title(&self) -> Option<&'static str> {
+        None
+    }
+
+    /// Brings the settings into their canonical form, before they are read. That form may name
+    /// another algorithm.
+    fn normalize(&self, _reader: &mut ParamReader) {}
+
     /// What its reports may measure beside rounds and messages.
     fn measures(&self) -> &'static [Measure] {
         &[]

@@ -223,7 +223,11 @@ impl Scenario {
         if settings.as_ref().is_some_and(|settings| !settings.checksum_fits(rules)) {
             notices.push(Notice::Cut);
         }
-        let scenario = settings.map(|settings| rules::scenario(settings, &mut errors));
+        let scenario = settings.map(|mut settings| {
+            let errors = &mut errors;
+            settings.protocol().normalize(&mut ParamReader { settings: &mut settings, errors });
+            rules::scenario(settings, errors)
+        });
         Reading { scenario, errors, notices }
     }
 

@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { writeExamples } from './examples.js';
 import { writeGuides } from './guides.js';
+import { writeLibrary } from './library.js';
 import { writePackage } from './lms.js';
 import { writeMessages } from './messages.js';
 import { writeOffline } from './offline.js';
@@ -22,6 +23,9 @@ async function bundle(config, folder, empty = false) {
 }
 
 writeMessages();
+writeLibrary();
+// The code that draws needs the file of the library, so it is loaded only now.
+(await import('./thumbnails.js')).writeThumbnails();
 await bundle(script('engine/worker.js', 'worker.iife.js', 'bivouac'), new URL('pkg/', WWW));
 await bundle(page, SITE, true);
 await bundle(embed, SITE);

@@ -22,7 +22,7 @@ const preloadPage = {
   transformIndexHtml: {
     order: 'post',
     handler: (_, { bundle }) => Object.values(bundle ?? {}).filter((chunk) =>
-      chunk.type === 'chunk' && chunk.name === 'site')
+      chunk.type === 'chunk' && ['site', 'library'].includes(chunk.name))
       .map(({ fileName }) => ({ tag: 'link', injectTo: 'head',
         attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` } })),
   },
@@ -48,6 +48,8 @@ export const page = {
     // groups there would be forty, because views that load later share parts with the start.
     rollupOptions: { output: { codeSplitting: { groups: [
       { name: 'main', test: /\/www\/main\.js$/, priority: 1 },
+      // The sentences import the library, so it must not be in the file that needs them.
+      { name: 'library', test: /\/www\/programs\/index\.js$/, priority: 1 },
       { name: 'site', test: /\/www\/app\/site\.js$/ },
     ] } } },
   },

@@ -1,5 +1,7 @@
 // What to look for in each scenario of the gallery, in German, and what they are called.
 
+import { CARDS, cardTexts } from '../../programs/index.js';
+
 /** By the title that the scenario gives itself. */
 export const TITLES = new Map([
   ['Ben-Or: two faulty peers', 'Ben-Or: zwei fehlerhafte Peers'],
@@ -36,10 +38,8 @@ export const TITLES = new Map([
   ['Interactive consistency', 'Interaktive Konsistenz'],
   ['Three generals, one traitor', 'Drei Generäle, ein Verräter'],
   ['Gossip between two continents', 'Gossip zwischen zwei Kontinenten'],
-  ['Your own algorithm: Phase King', 'Dein eigener Algorithmus: Phase King'],
-  ['Your own algorithm: one peer too few', 'Dein eigener Algorithmus: ein Peer zu wenig'],
-  ['Your own algorithm: reliable broadcast', 'Dein eigener Algorithmus: zuverlässiger Broadcast'],
-  ['Your own algorithm: two-phase commit', 'Dein eigener Algorithmus: Zwei-Phasen-Commit'],
+  ['Your own algorithm', 'Dein eigener Algorithmus'],
+  ...CARDS.map(({ textsIn }) => /** @type {const} */ ([textsIn('en').title, textsIn('de').title])),
 ]);
 
 /** @type {Record<string, string>} by the scenario's file */
@@ -83,14 +83,9 @@ export const galleryTexts = {
     + 'eine Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.',
   'benor-b': 'Zwei von elf Peers lügen. In jeder Runde schlagen mehr ehrliche Peers B vor: einer, '
     + 'zwei, vier, neun. Dann entscheiden sich alle für B.',
-  'program-king': 'Ein Programm in Python: Phase King. Fünf Peers werden mit einem fertig, der '
-    + 'lügt. Öffne das Programm, ändere eine Zeile, und führe es wieder aus.',
-  'program-king-fails': 'Phase King mit vier Peers. Gegen einen, der lügt, braucht er fünf. Hier '
-    + 'entscheiden sich zwei ehrliche Peers verschieden.',
-  'program-broadcast': 'Peer 0 lügt: Er sendet verschiedene Werte. Die anderen sagen einander, '
-    + 'was sie gehört haben. Darum nehmen nie zwei ehrliche Peers verschiedene Werte an.',
-  'program-commit': 'Zwei-Phasen-Commit. Peer 0 koordiniert und fällt aus. Die anderen warten für '
-    + 'immer.',
+  'own-program': 'Jeder Peer führt ein kurzes Programm in Python aus: Mehrheit in einer Runde. '
+    + 'Öffne das Programm, ändere eine Zeile, und führe es wieder aus.',
+  ...cardTexts('de'),
   'crash-gossip': 'Ein Client gibt sein Geld doppelt aus. Die Hälfte seiner Nachbarn bekommt '
     + 'Version A, die anderen bekommen Version B. Jeder Peer behält die Version, die zuerst '
     + 'ankommt.',

@@ -2,6 +2,7 @@
 // their colours; {a:den Angriff} gives them another wording in the same colour.
 
 import { chain } from './chain.js';
+import { libraryTexts } from '../../programs/index.js';
 import core from './core.json' with { type: 'json' };
 import { comparison } from './compare.js';
 import { drafts } from './drafts.js';
@@ -57,6 +58,7 @@ const army = (count, traitors) => `${plural(count, 'General', 'Generäle')}, ${
 /** @type {Strings} */
 export const de = Object.freeze({
   core,
+  library: libraryTexts('de'),
   number, shortPerCent, capital,
   chain, comparison, interventions, embedFrame, embedDialog, exportDialog,
     pathMessages,
@@ -285,7 +287,7 @@ export const de = Object.freeze({
   galleryIntro: 'Jedes Szenario zeigt eine Idee.',
   galleryGroup: {
     generals: 'Generäle', votes: 'Abstimmungen', random: 'Ben-Or-Algorithmus',
-    program: 'Dein eigener Algorithmus',
+    program: 'Algorithmen in Python',
     network: 'Gossip', lottery: 'Blockchain',
   },
   shareTitle: 'Diesen Zeitpunkt teilen',

@@ -8,15 +8,6 @@ export const program = {
   run: 'Ausführen', editor: 'Programm in Python',
   keys: 'Strg+Eingabe. Escape und Tab verlassen den Editor.',
   library: 'Programm öffnen',
-  /** By their files. @type {Record<string, string>} */
-  names: {
-    leader: 'Ein Anführer, der nie fehlerhaft ist', neighbours: 'Mehrheit unter Nachbarn',
-    'random-agreement': 'Einigung durch Zufall', 'missing-line': 'Übung: Eine Zeile fehlt',
-    'phase-king': 'Phase King', 'ben-or': 'Ben-Or', 'two-phase-commit': 'Zwei-Phasen-Commit',
-    'reliable-broadcast': 'Zuverlässiger Broadcast', paxos: 'Paxos',
-    'signed-messages': 'Signierte Nachrichten SM(m)', 'dolev-strong': 'Dolev-Strong',
-    pbft: 'PBFT', raft: 'Raft',
-  },
   aim: (/** @type {number} */ f, /** @type {number} */ faulty) => `Das Programm soll mit ${
     plural(f, 'fehlerhaften Peer', 'fehlerhaften Peers')} fertigwerden (f). In diesem Lauf ${
     byCount(faulty, 'ist', 'sind')} ${plural(faulty, 'Peer', 'Peers')} fehlerhaft.`,

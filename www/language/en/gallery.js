@@ -1,5 +1,7 @@
 // What to look for in each scenario of the gallery, in English. Their titles are their own.
 
+import { cardTexts } from '../../programs/index.js';
+
 /** @type {Record<string, string>} by the scenario's file */
 export const galleryTexts = {
   'seven-two': 'The commander is loyal and orders attack. Every message counts as a vote, also '
@@ -38,13 +40,9 @@ export const galleryTexts = {
     + 'coin. This repeats until enough coins show the same value.',
   'benor-b': 'Two of eleven peers lie. In each round more honest peers propose B: one, two, four, '
     + 'nine. Then all decide B.',
-  'program-king': 'A program in Python: Phase King. Five peers cope with one that lies. Open the '
+  'own-program': 'Every peer runs a short program in Python: a majority in one round. Open the '
     + 'program, change a line, and run it again.',
-  'program-king-fails': 'Phase King with four peers. It needs five to cope with one that lies. '
-    + 'Here two honest peers decide differently.',
-  'program-broadcast': 'Peer 0 lies: it sends different values. The others tell each other what '
-    + 'they heard. So no two honest peers accept different values.',
-  'program-commit': 'Two-phase commit. Peer 0 coordinates and crashes. The others wait for ever.',
+  ...cardTexts('en'),
   'crash-gossip': 'A client spends its money twice. Half of its neighbours get version A, the '
     + 'others get version B. Each peer keeps the version that arrives first.',
   'push-waves': 'Each time a peer receives the payment, it passes it on to three others. After '

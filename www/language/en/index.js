@@ -2,6 +2,7 @@
 // their colours; {a:attack} gives them another wording in the same colour.
 
 import { chain } from './chain.js';
+import { libraryTexts } from '../../programs/index.js';
 import core from './core.json' with { type: 'json' };
 import { comparison } from './compare.js';
 import { drafts } from './drafts.js';
@@ -50,6 +51,7 @@ const decide = (who) => (who === null ? 'All loyal generals decide' : `${capital
 
 export const en = Object.freeze({
   core,
+  library: libraryTexts('en'),
   number, shortPerCent, capital,
   chain, comparison, interventions, embedFrame, embedDialog, exportDialog,
     pathMessages,
@@ -276,7 +278,7 @@ export const en = Object.freeze({
   galleryIntro: 'Each scenario shows one idea.',
   galleryGroup: {
     generals: 'Generals', votes: 'Votes', random: 'Ben-Or’s algorithm',
-    program: 'Your own algorithm', network: 'Gossip', lottery: 'Blockchain',
+    program: 'Algorithms in Python', network: 'Gossip', lottery: 'Blockchain',
   },
   shareTitle: 'Share this moment',
   helpTitle: 'Keyboard shortcuts',

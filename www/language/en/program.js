@@ -7,15 +7,6 @@ export const program = {
   own: 'Your own algorithm',
   run: 'Run', editor: 'Program in Python', keys: 'Ctrl+Enter. Escape and Tab leave the editor.',
   library: 'Open a program',
-  /** By their files. @type {Record<string, string>} */
-  names: {
-    leader: 'A leader who is never faulty', neighbours: 'Majority with neighbours',
-    'random-agreement': 'Random agreement', 'missing-line': 'Exercise: one line is missing',
-    'phase-king': 'Phase King', 'ben-or': 'Ben-Or', 'two-phase-commit': 'Two-phase commit',
-    'reliable-broadcast': 'Reliable broadcast', paxos: 'Paxos',
-    'signed-messages': 'Signed messages SM(m)', 'dolev-strong': 'Dolev-Strong',
-    pbft: 'PBFT', raft: 'Raft',
-  },
   aim: (/** @type {number} */ f, /** @type {number} */ faulty) => `The program should cope with ${
     plural(f, 'faulty peer')} (f). In this run ${plural(faulty, 'peer is', 'peers are')} faulty.`,
   uncalled: (/** @type {string} */ name) => `Nobody calls ${name}(). Peers call only `

@@ -17,7 +17,7 @@ import { withoutLiesOf } from '../../address/interventions.js';
 import { LISTED, ofOneRun, withoutList } from '../../address/many-runs.js';
 import { paramOf, sameRun, withParams } from '../../address/params.js';
 import { isOwnTitle } from '../../app/history.js';
-import { core } from '../../language/core.js';
+import { algorithmTitle } from '../../language/core.js';
 import { strings } from '../../language/strings.js';
 
 /** @import { Store } from '../../app/store.js' */
@@ -132,7 +132,7 @@ function algorithmChoice({ text, algorithm }, algorithms, { editDraft }) {
     <label class="setting-label" for="field-alg">${words.algorithm}</label>
     <select id="field-alg" class="field" aria-describedby="note-alg" @change=${choose}>
       ${algorithms.map(({ name }) => html`<option value=${name}
-        .selected=${name === algorithm}>${core.algorithms[name]}</option>`)}
+        .selected=${name === algorithm}>${algorithmTitle(name)}</option>`)}
     </select><p id="note-alg" class="setting-note">${words.algorithmHelp}</p></div>`;
 }
 

@@ -7,13 +7,23 @@ import { withGlossaryLinks } from '../../ui/glossary-links.js';
 import { renderOnChange } from '../../ui/template.js';
 import { algorithmStepAt } from '../../explain/algorithm-step.js';
 import { SOURCES } from '../../language/citations.js';
-import { core } from '../../language/core.js';
+import { algorithmTitle } from '../../language/core.js';
 import { strings } from '../../language/strings.js';
 import { withParams } from '../../address/params.js';
+import { libraryAlgorithm } from '../../programs/index.js';
 
 /** @import { Store } from '../../app/store.js' */
 /** @import { State } from '../../app/state.js' */
 /** @import { ViewServices } from '../index.js' */
+
+/** An algorithm of the library has its own texts, and the steps of every program.
+ * @param {string} algorithm @returns {(typeof strings.algorithms.pages)[string]} */
+function pageOf(algorithm) {
+  const { pages } = strings.algorithms;
+  if (algorithm in pages) return pages[algorithm];
+  const { summary, guarantees, assumptions } = strings.library[algorithm];
+  return { lead: summary, promises: guarantees, assumes: assumptions, steps: pages.program.steps };
+}
 
 /** @param {State} state @param {Store} store */
 function shownIn(state, store) {
@@ -30,12 +40,13 @@ const choice = (algorithm, store) => html`<label class="algorithm-choice">
   <span class="unseen">${strings.algorithms.choose}</span><select class="field" @change=${
   (/** @type {Event} */ { target }) => store.dispatch({ type: 'explainAlgorithm',
     algorithm: /** @type {HTMLSelectElement} */ (target).value })}>${
-  Object.keys(strings.algorithms.pages).map((name) => html`<option value=${name}
-    .selected=${name === algorithm}>${core.algorithms[name]}</option>`)}</select></label>`;
+  Object.keys({ ...strings.algorithms.pages, ...strings.library }).map((name) => html`<option
+    value=${name} .selected=${name === algorithm}>${algorithmTitle(name)}</option>`)}
+  </select></label>`;
 
 /** @param {string} algorithm @param {string | null} now @param {Store} store */
 const steps = (algorithm, now, store) => html`<h3>${strings.algorithms.steps}</h3>
-  <ol class="steps">${Object.entries(strings.algorithms.pages[algorithm].steps).map(
+  <ol class="steps">${Object.entries(pageOf(algorithm).steps).map(
     ([step, text]) =>
     html`<li class="step ${step === now ? 'step-now' : ''}" data-step=${step}
       aria-current=${step === now ? 'step' : nothing}>${withGlossaryLinks(text, store)}${
@@ -56,7 +67,8 @@ const questions = (algorithm, { commands, galleryEntries }) => strings.algorithm
 export function how(state, store, services) {
   const { algorithm, step, own } = shownIn(state, store);
   const words = strings.algorithms;
-  const page = words.pages[algorithm];
+  const page = pageOf(algorithm);
+  const sources = libraryAlgorithm(algorithm)?.sources ?? SOURCES[algorithm];
   const valid = algorithm === own ? state.preview?.valid : null;
   const answers = questions(algorithm, services);
   return html`<article class="card algorithm"><h2>${words.title}</h2>${choice(algorithm, store)}
@@ -70,7 +82,7 @@ export function how(state, store, services) {
     ${answers.length > 0 ? html`<h3>${words.questions}</h3>
       <div class="questions">${answers}</div>` : nothing}
     <h3>${words.sources}</h3>
-    <ul class="sources" lang="en">${SOURCES[algorithm].map((text) => html`<li>${text}</li>`)}</ul>
+    <ul class="sources" lang="en">${sources.map((text) => html`<li>${text}</li>`)}</ul>
     <button class="ghost algorithm-terms" data-action="glossary" @click=${() => store.dispatch(
       { type: 'dialog', dialog: 'glossary' })}>${words.terms}</button></article>`;
 }

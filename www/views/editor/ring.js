@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { paramOf } from '../../address/params.js';
 import { strings } from '../../language/strings.js';
-import { PROGRAM } from '../../scenarios/built-in.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
@@ -13,9 +12,9 @@ import { nodeNamesOf } from '../../ui/node-names.js';
 /** @import { Commands } from '../../commands/index.js' */
 
 const words = strings.program.ring;
-const SETTINGS = `${PROGRAM}&n=6&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b`;
+const SETTINGS = 'v=1&n=6&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b';
 /** What the ring takes over from the run of three. */
-const KEPT = ['promise', 'rounds', 'seed', 'py'];
+const KEPT = ['alg', 'promise', 'rounds', 'seed', 'py'];
 
 /** @param {string} scenario @returns {string} the ring with the same program */
 export function ringOf(scenario) {

@@ -4,10 +4,10 @@
 import { html, nothing } from 'lit';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { strings } from '../../language/strings.js';
+import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { help } from './help.js';
-import { LIBRARY, programText } from './library.js';
 import { ring } from './ring.js';
 import { breakingRun } from './search.js';
 
@@ -23,21 +23,20 @@ const SILENT = /^(?:\S|\s*(?:#|def |else:|$))/;
 /** After gossip, a program of the library runs in the network on the page. Else it has settings of
  * its own. @param {Store} store @param {Commands} commands @param {boolean} afterGossip */
 function library(store, { openProgramText }, afterGossip) {
-  const open = async (/** @type {Event} */ { target }) => {
+  const open = (/** @type {Event} */ { target }) => {
     const choice = /** @type {HTMLSelectElement} */ (target);
-    const [file, fails] = choice.value.split(' ');
-    const entry = LIBRARY.find((one) => one.file === file);
+    const [name, key] = choice.value.split(' ');
+    const algorithm = libraryAlgorithm(name);
     choice.value = '';
-    if (!entry) return;
-    const scenario = afterGossip ? store.state().scenario
-      : `${PROGRAM}&${fails ? entry.breaks : entry.opens}`;
-    openProgramText(await programText(file), scenario);
+    if (!algorithm) return;
+    openProgramText(algorithm.program,
+      afterGossip ? store.state().scenario : scenarioOf(algorithm, key));
   };
+  const options = (ending = '') => LIBRARY.map(({ name }) =>
+    html`<option value=${name + ending}>${strings.library[name].title}</option>`);
   return html`<select class="field" data-action="program-library" aria-label=${words.library}
-    @change=${open}><option value="">${words.library}</option>${LIBRARY.map(({ file, name }) =>
-      html`<option value=${file}>${name}</option>`)}${afterGossip ? nothing
-      : html`<optgroup label=${words.failing}>${LIBRARY.map(({ file, name }) =>
-        html`<option value="${file} fails">${name}</option>`)}</optgroup>`}</select>`;
+    @change=${open}><option value="">${words.library}</option>${options()}${afterGossip ? nothing
+      : html`<optgroup label=${words.failing}>${options(' fails')}</optgroup>`}</select>`;
 }
 
 /** The moments at which a line ran, and the ways to them.

@@ -120,7 +120,7 @@ export function picture(store, size) {
 
 /**
  * The stage as a thumbnail, without labels and legend.
- * @param {Store} store
+ * @param {{ run: Store['run'], state: Store['state'] }} store
  * @param {Size} size
  * @returns {Drawn | null}
  */
@@ -132,7 +132,7 @@ export function thumbnail(store, size) {
   return { size, draw: (pen) => { draw(pen, bare); } };
 }
 
-/** @param {Store} store @returns {Scene | null} */
+/** @param {{ run: Store['run'], state: Store['state'] }} store @returns {Scene | null} */
 function sceneOf(store) {
   const run = store.run();
   if (!run) return null;

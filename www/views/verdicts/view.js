@@ -11,6 +11,7 @@ import { nodeNamesOf } from '../../ui/node-names.js';
 import {
   confirmedAt, countItems, headsAt, heldAt, madeBy, settling,
 } from '../../explain/network-counts.js';
+import { builtInName } from '../../language/core.js';
 import { strings } from '../../language/strings.js';
 import { UNDECIDED } from '../../trace/verdicts.js';
 
@@ -79,7 +80,7 @@ export function verdicts(state, run) {
   const peers = valid?.traits.votes ?? false;
   const texts = /** @type {any} */ (strings);
   const { votes } = texts;
-  const help = peers ? votes.verdictHelp[valid?.algorithm ?? ''] : texts.verdictHelp;
+  const help = peers ? votes.verdictHelp[builtInName(valid?.algorithm ?? '')] : texts.verdictHelp;
   const validityHelp = valid?.traits.editable ? votes.promiseHelp[valid.values.promise]
     : help.validity;
   const exception = valid?.traits.observer ? votes.byObserver

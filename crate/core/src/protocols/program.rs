@@ -1,4 +1,4 @@
-//! An algorithm that a reader writes, in a subset of Python.
+//! An algorithm in a subset of Python: one that a reader writes, or one of the library.
 //!
 //! Each node runs its own copy of the program. The program can do what any node can do, so
 //! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
@@ -25,15 +25,30 @@ use crate::protocol::{
     ProtocolRun, RunTraits, STEP, Speed, ValidDecision,
 };
 use crate::scenario::cost::Cost;
-use crate::scenario::params::Param;
+use crate::scenario::params::{Fallback, Param};
 use crate::scenario::{
     Allowed, Intervention, Lie, ParamReader, Scenario, Strategy, escape, step_lie_error,
 };
 use crate::terms::{Alphabet, NodeId, Value};
 use crate::trace::{Record, RowKind};
 
-/// An algorithm that a reader writes.
-pub struct OwnProgram;
+/// An algorithm in Python.
+pub(super) struct InPython {
+    algorithm: &'static Algorithm,
+    /// Its English title, if it belongs to the library.
+    title: Option<&'static str>,
+    /// The keys whose defaults differ from those of a reader's program.
+    defaults: &'static [(&'static str, &'static str)],
+    /// The program that runs unless the scenario has one.
+    text: &'static str,
+}
+
+/// The algorithm that a reader writes.
+pub(super) static OWN_PROGRAM: InPython =
+    InPython { algorithm: &ALGORITHM, title: None, defaults: &[], text: params::FIRST };
+
+/// One algorithm for each folder of `www/programs`. `build.rs` writes the list.
+pub(super) static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
 const STEPS: &[AlgorithmStep] = &[
     AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
@@ -47,7 +62,7 @@ const STEPS: &[AlgorithmStep] = &[
     AlgorithmStep { name: "stop", kinds: &[RowKind::Decide], weight: 9, ..STEP },
 ];
 
-static ALGORITHM: Algorithm = Algorithm {
+const ALGORITHM: Algorithm = Algorithm {
     name: "program",
     settings: &["n", "f", "adv", "promise", "seed"],
     alphabet: Alphabet::Letters,
@@ -84,17 +99,36 @@ fn nobody_lies(scenario: &Scenario) -> bool {
         && !scenario.interventions.iter().any(Intervention::is_lie)
 }
 
-impl Protocol for OwnProgram {
+impl Protocol for InPython {
     fn algorithm(&self) -> &'static Algorithm {
-        &ALGORITHM
+        self.algorithm
+    }
+
+    fn library_title(&self) -> Option<&'static str> {
+        self.title
     }
 
     fn params(&self) -> Vec<Param> {
-        params::params()
+        let mut params = params::params();
+        for &(key, value) in self.defaults {
+            let param = params.iter_mut().find(|param| param.key == key);
+            let param = param.unwrap_or_else(|| panic!("{}: {key} takes no default", self.name()));
+            param.default = Fallback::Value(value);
+        }
+        params
+    }
+
+    /// With another program, an algorithm of the library becomes the reader's own.
+    fn normalize(&self, reader: &mut ParamReader) {
+        match self.title.and_then(|_| reader.text(params::KEY)) {
+            Some(text) if text == self.text => reader.remove(params::KEY),
+            Some(_) => reader.change_algorithm(OWN_PROGRAM.name()),
+            None => {}
+        }
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        params::configure(reader, participants)
+        params::configure(reader, participants, self.text)
     }
 
     /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
@@ -154,7 +188,7 @@ impl Protocol for OwnProgram {
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        Some(&payment_votes::Votes)
+        self.title.is_none().then_some(&payment_votes::Votes)
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

@@ -48,6 +48,16 @@ impl ParamReader<'_> {
         self.settings.string(key)
     }
 
+    /// Removes a key that changes nothing.
+    pub(crate) fn remove(&mut self, key: &'static str) {
+        self.settings.forget(key);
+    }
+
+    /// Changes to an algorithm with the same keys. Every key keeps its value.
+    pub(crate) fn change_algorithm(&mut self, algorithm: &'static str) {
+        self.settings.change_algorithm(algorithm);
+    }
+
     /// Refuses a key with this error.
     pub(crate) fn refuse_with(&mut self, key: &'static str, error: InputError) {
         self.errors.push(error);

@@ -171,9 +171,12 @@ fn sort_key(key: &str) -> (usize, &str) {
     (key.len(), key)
 }
 
-/// The algorithms that have a key; `None` if none has it.
+/// The built-in algorithms that have a key; `None` if none has it. The library has no other keys.
 pub(crate) fn algorithms_for(key: &str) -> Option<Vec<&'static str>> {
     let rows = PARAMS.iter().filter(|param| param.key == key);
-    let algorithms: Vec<&str> = rows.flat_map(|param| param.algorithms.iter().copied()).collect();
+    let mut algorithms: Vec<&str> = rows.flat_map(|param| param.algorithms).copied().collect();
+    algorithms.retain(|&name| {
+        PROTOCOLS.iter().any(|it| it.name() == name && it.library_title().is_none())
+    });
     (!algorithms.is_empty()).then_some(algorithms)
 }

@@ -53,6 +53,18 @@ impl Settings {
         *PROTOCOLS.iter().find(named).expect("the table has accepted the name")
     }
 
+    /// Changes to an algorithm with the same keys. Defaults that it does not share become given.
+    pub(crate) fn change_algorithm(&mut self, algorithm: &'static str) {
+        for Param { key, default, .. } in self.params() {
+            let differs = params::find(key, algorithm).is_some_and(|new| new.default != *default);
+            if let Some(value) = self.get(key).filter(|_| differs) {
+                self.put(key, value);
+            }
+        }
+        self.algorithm = algorithm;
+        self.put("alg", ParamValue::Word(algorithm));
+    }
+
     /// Whether the algorithm has a key.
     pub(crate) fn knows(&self, key: &str) -> bool {
         params::find(key, self.algorithm).is_some()

@@ -50,7 +50,7 @@ pub struct ProgramConfig {
 
 /// The program that runs where none is given: a majority in one round. Links without a program
 /// count on it, so it never changes.
-const FIRST: &str = include_str!("first.py");
+pub(super) const FIRST: &str = include_str!("first.py");
 
 /// What was read follows from the text.
 impl PartialEq for ProgramConfig {
@@ -120,8 +120,12 @@ pub(super) fn params() -> Vec<Param> {
     [PARAMS, ROUNDS_OF_VOTES, INPUTS, GRAPH].concat().into_iter().chain(other_graphs).collect()
 }
 
-/// Reads the parameters, and the program.
-pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -> Config {
+/// Reads the parameters, and the program, which is `text` unless the scenario has one.
+pub(super) fn configure(
+    reader: &mut ParamReader,
+    participants: &Participants,
+    text: &str,
+) -> Config {
     if reader.int("copies") == 2 && (participants.n, reader.word("topo")) != (6, "ring") {
         reader.only_with("copies", &["n=6&topo=ring".into()]);
     }
@@ -140,7 +144,7 @@ pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -
         end,
         copies,
         disks: disks(reader, participants.n),
-        ..basic(reader, participants, "f", "rounds")
+        ..basic(reader, participants, text, "f", "rounds")
     })
 }
 
@@ -165,13 +169,14 @@ fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
 pub(super) fn basic(
     reader: &mut ParamReader,
     participants: &Participants,
+    text: &str,
     f_key: &'static str,
     rounds_key: &str,
 ) -> ProgramConfig {
     let Participants { n, faulty, .. } = *participants;
     reader.at_most(f_key, (0, n - 1), "n - 1");
     let f = reader.optional_int(f_key).map(|f| f as u32);
-    let text = reader.text(KEY).unwrap_or_else(|| FIRST.into());
+    let text = reader.text(KEY).unwrap_or_else(|| text.into());
     let (text, program) = program(reader, text);
     ProgramConfig {
         program,

@@ -18,7 +18,7 @@ impl PaymentVotes for Votes {
     }
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
-        Config::new(params::basic(reader, participants, "then_f", "then_rounds"))
+        Config::new(params::basic(reader, participants, params::FIRST, "then_f", "then_rounds"))
     }
 
     /// The number of messages is unknown before the program runs. The estimate assumes two rounds.

@@ -1,0 +1,44 @@
+//! Finds the algorithms of the library, which are the folders of `www/programs`, and writes their
+//! list as Rust. So the core reads no file when it runs.
+
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+const LIBRARY: &str = "../../www/programs";
+
+fn main() {
+    println!("cargo::rerun-if-changed={LIBRARY}");
+    let entries = fs::read_dir(LIBRARY).expect("the folder of the library");
+    let paths = entries.map(|entry| entry.expect("an entry of the library").path());
+    let folders: BTreeSet<PathBuf> = paths.filter(|path| path.is_dir()).collect();
+    let list: Vec<String> = folders.iter().map(|folder| protocol(folder)).collect();
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo names a folder"));
+    fs::write(out.join("library.rs"), format!("&[{}]", list.join(",\n"))).expect("a new file");
+}
+
+/// The expression for the protocol of a folder.
+fn protocol(folder: &Path) -> String {
+    let name = folder.file_name().unwrap_or_default().to_string_lossy();
+    let is_plain = name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
+    assert!(is_plain, "{name}: the name of an algorithm may only have a to z, digits and -");
+    let read = |file: &str| {
+        fs::read_to_string(folder.join(file))
+            .unwrap_or_else(|error| panic!("{name}/{file}: {error}"))
+    };
+    let json = |file: &str| -> Value {
+        serde_json::from_str(&read(file)).unwrap_or_else(|error| panic!("{name}/{file}: {error}"))
+    };
+    let title: String = serde_json::from_value(json("en.json")["title"].take())
+        .unwrap_or_else(|error| panic!("{name}/en.json, title: {error}"));
+    let defaults: BTreeMap<String, String> =
+        serde_json::from_value(json("algorithm.json")["defaults"].take())
+            .unwrap_or_else(|error| panic!("{name}/algorithm.json, defaults: {error}"));
+    let defaults = Vec::from_iter(defaults);
+    let text = read("program.py").replace("\r\n", "\n");
+    format!(
+        "InPython {{ algorithm: &Algorithm {{ name: {name:?}, ..ALGORITHM }}, \
+         title: Some({title:?}), defaults: &{defaults:?}, text: {text:?} }}"
+    )
+}

@@ -1,0 +1,81 @@
+// Draws a small picture of the stage for every scenario of the gallery. Colours are variables with
+// a light and a dark value, so that one file suits both.
+
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { START } from '../../../www/app/state.js';
+import { LIGHT } from '../../../www/draw/palette.js';
+import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
+import { CARDS } from '../../../www/programs/index.js';
+import { decode } from '../../../www/trace/decode.js';
+import { indexTrace } from '../../../www/trace/trace-index.js';
+import { thumbnail } from '../../../www/views/stage/view.js';
+
+/** @import { Valid } from '../../../www/pkg/types.js' */
+
+const WWW = new URL('../../../www/', import.meta.url);
+const TOKENS = new URL('style/tokens.css', WWW);
+const SIZE = { width: 432, height: 270 };
+
+/** The moment of each picture, as a share of the run; others are shown at 0.42.
+ * @type {Record<string, number>} */
+const MOMENTS = {
+  'four-one': 0.55, 'three-one': 0.7, 'split-commander': 0.16, 'three-m': 0.565,
+  'three-m-plus-one': 0.69, 'notebook-4-2': 0.39, 'notebook-9-3': 0.3, 'seven-five': 0.25,
+  'majority-equivocate': 0.5, 'benor-cell': 0.6, 'push-waves': 0.36, partition: 0.5,
+  'double-spend': 0.08, lottery: 0.525, 'lottery-forks': 0.315, 'no-rule': 0.555,
+  'tampering-relays': 0.345, 'then-om': 0.99, 'then-benor': 0.97, 'then-majority': 0.5,
+  'then-lottery': 0.66, 'two-places': 0.33,
+};
+
+/** @param {RegExp} rule @returns {Map<string, string>} the tokens of one rule of the page */
+function tokensOf(rule) {
+  const [, body = ''] = rule.exec(readFileSync(TOKENS, 'utf8')) ?? [];
+  return new Map(Array.from(body.matchAll(/--([\w-]+):\s*([^;]+);/g), ([, name, value]) =>
+    [name, value]));
+}
+
+/** Every colour by name. */
+export const NAMED = Object.fromEntries(Object.keys(LIGHT).map((name) =>
+  [name, ['sans', 'serif'].includes(name) ? LIGHT[name] : `var(--${name})`]));
+
+/** The colours that a picture uses, light and dark, as its own style sheet. @param {string} svg */
+export function themed(svg) {
+  const dark = tokensOf(/:root\[data-theme="dark"\] \{([^}]*)\}/);
+  const used = [...new Set(Array.from(svg.matchAll(/var\(--([\w-]+)\)/g), ([, name]) => name))]
+    .sort();
+  const rule = (/** @type {(name: string) => string | undefined} */ colour) =>
+    `:root{${used.map((name) => `--${name}:${colour(name)}`).join(';')}}`;
+  const style = `<style>${rule((name) => LIGHT[name])}@media (prefers-color-scheme:dark){${
+    rule((name) => dark.get(name))}}</style>`;
+  return svg.replace(/^<svg[^>]*>/, (opening) => opening + style);
+}
+
+/** @param {Valid} valid a scenario @param {number} share of its run that is over */
+function draw({ scenario: text, names }, share) {
+  const { buffer, report } = call({ run: { text } });
+  const trace = decode(buffer);
+  const run = { trace, index: indexTrace(trace), report };
+  const state = { ...START, names, t: Math.round(trace.header.ticks * share) };
+  const { pen, tree } = svgPen(SIZE, NAMED);
+  pen.rect(0, 0, SIZE.width, SIZE.height).paint('paper');
+  thumbnail({ run: () => run, state: () => state }, SIZE)?.draw(pen);
+  return themed(serialize(tree));
+}
+
+/** Writes the pictures into www/pkg/thumbnails. A scenario that is too large to run has none. */
+export function writeThumbnails() {
+  initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
+  const [from, to] = [new URL('scenarios/', WWW), new URL('pkg/thumbnails/', WWW)];
+  rmSync(to, { recursive: true, force: true });
+  mkdirSync(to);
+  const files = readdirSync(from).filter((file) => file.endsWith('.bivouac')).map((file) =>
+    ({ name: basename(file, '.bivouac'), scenario: readFileSync(new URL(file, from), 'utf8') }));
+  for (const { name, scenario } of [...files, ...CARDS]) {
+    const { valid } = call({ parse: { text: scenario, file: true } });
+    if (!valid) throw new Error(`the scenario ${name} is not valid: ${scenario}`);
+    if (valid.cost.band === 'refuse') continue;
+    writeFileSync(new URL(`${name}.svg`, to), draw(valid, MOMENTS[name] ?? 0.42));
+  }
+}
