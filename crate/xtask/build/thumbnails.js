@@ -57,7 +57,12 @@ function draw({ scenario: text, names }, share) {
   const { buffer, report } = call({ run: { text } });
   const trace = decode(buffer);
   const run = { trace, index: indexTrace(trace), report };
-  const state = { ...START, names, t: Math.round(trace.header.ticks * share) };
+  const { departed, arrived, length } = trace.messages;
+  const middle = Math.floor(length / 2);
+  // A program may wait for timers most of the time, so its picture shows a message on its way.
+  const t = trace.header.traits.editable && arrived[middle] > departed[middle]
+    ? (departed[middle] + arrived[middle]) / 2 : trace.header.ticks * share;
+  const state = { ...START, names, t: Math.round(Math.min(t, trace.header.ticks)) };
   const { pen, tree } = svgPen(SIZE, NAMED);
   pen.rect(0, 0, SIZE.width, SIZE.height).paint('paper');
   thumbnail({ run: () => run, state: () => state }, SIZE)?.draw(pen);
