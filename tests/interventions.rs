@@ -30,7 +30,7 @@ const SCENARIOS: [&str; 17] = [
     "alg=gossip&n=5&t=1&produce_count=1&until=1500000&loc=course&then=majority",
     "alg=gossip&n=6&produce_count=1&until=1500000&loc=course&then=benor&then_adv=equivocate&t=1",
     "alg=gossip&n=4&t=1&produce_count=1&until=1500000&loc=course&then=om&then_adv=random",
-    "alg=gossip&n=6&t=1&produce_count=1&until=1500000&loc=course&then=lottery&mine_mean=400000",
+    "alg=gossip&n=6&t=1&produce_count=1&until=1500000&loc=course&then=lottery&blocks=20",
     "alg=lottery&n=6&t=1&produce_count=2&mine_mean=500000&until=6000000",
     "alg=lottery&n=6&t=1&adv=private&gossip=flood&produce_count=1&mine_mean=500000&blocks=12",
 ];
@@ -304,6 +304,33 @@ fn a_crash_in_a_broadcast_reaches_any_subset_and_cuts_off_the_decision() {
         let report = report(&format!("{base}&do=crash-0-1-1{receivers}"));
         assert_eq!([1, 2, 3].map(|id| report.nodes[id].heard[&"a"]), wanted, "{base}");
         assert_eq!((report.decisions[0], report.nodes[0].loyal), (None, false));
+    }
+}
+
+#[test]
+fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
+    let rounds = program("def end_round(me, round):\n me.broadcast('a')");
+    for base in ["alg=benor&n=4&mode=a", "alg=majority&n=4&after=6", &rounds] {
+        let mut crashes = 0;
+        for seed in 1..=6 {
+            let base = format!("{base}&bad=3&rounds=7&seed={seed}");
+            let (run, honest) =
+                (finish(&format!("{base}&adv=crash")), format!("{base}&adv=honest"));
+            let trace = run.trace();
+            let Some(row) = (0..trace.length()).find(|&row| kind(trace, row) == "crash_stop")
+            else {
+                continue;
+            };
+            crashes += 1;
+            assert_crashed_nodes_do_nothing(trace);
+            let unsent = (0..row).filter(|&row| kind(trace, row) == "send").count();
+            let entry = format!("crash-{}", name(finish(&honest).trace(), unsent));
+            assert_eq!(report(&format!("{honest}&do={entry}")).digest, trace.digest(), "{base}");
+            let restart = format!("do={}-restart-3", trace.rows().time.at(row as usize));
+            let restarted = report(&format!("{base}&adv=crash&{restart}")).digest;
+            assert_eq!(report(&format!("{honest}&{restart}.{entry}")).digest, restarted, "{base}");
+        }
+        assert!(crashes > 0, "{base}");
     }
 }
 

@@ -7,6 +7,7 @@ import * as interventions from '../../www/address/interventions.js';
 import { paramOf } from '../../www/address/params.js';
 import { pendingMessages } from '../../www/explain/pending-messages.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
+import { concealed } from '../../www/trace/conceal.js';
 import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
 import { parse, run as compute } from './core.js';
@@ -168,4 +169,10 @@ test('a command reaches the program as it was typed, also after another change',
     .text, 5);
   const twice = at(interventions.request(once, 2, 'x').text, 5);
   assert.deepEqual(twice.run.report.output?.printed.map(({ text }) => text), [command, 'x']);
+});
+
+test('a faulty node that crashes is shown as crashed, unless the faulty are hidden', () => {
+  const { trace, index } = at('v=1&alg=majority&n=5&t=1&adv=crash&after=6', 0).run;
+  assert.equal(index.interventions.crashed(trace.header.ticks, 4), true);
+  assert.equal(indexTrace(concealed(trace)).interventions.crashed(trace.header.ticks, 4), false);
 });

@@ -6,10 +6,16 @@
 
 /** Rows of these kinds tell who is faulty. */
 const TELLING = ['corrupt', 'restore', 'unanimous', 'withhold'];
+/** So do these, if a faulty node crashes. */
+const OF_A_CRASH = ['crash_stop', 'restart', 'miss'];
 
 /** @param {Trace} trace @returns {Trace} */
 export function concealed({ header, messages, ...rest }) {
-  const hide = (/** @type {string} */ name) => (TELLING.includes(name) ? 'hidden' : name);
+  const { kind, node } = rest.rows;
+  const crash = header.kinds.indexOf('crash_stop');
+  const crashes = kind.some((one, row) => one === crash && header.traitors.includes(node[row]));
+  const telling = crashes ? [...TELLING, ...OF_A_CRASH] : TELLING;
+  const hide = (/** @type {string} */ name) => (telling.includes(name) ? 'hidden' : name);
   return {
     ...rest,
     header: { ...header, bad: [], traitors: [], verdicts: [], kinds: header.kinds.map(hide) },

@@ -90,7 +90,9 @@ function newestIntervention({ history, t, ticks, playing, hideTraitors, speed },
       sentence: `${interventionName(intervention, run, hideTraitors)}.` };
   }
   const span = STAND_MS * playbackSpeedAt(run.trace, t) * (playing ? speed : 1);
-  const last = run.index.interventions.all.findLast((one) => one.t <= t && one.t > t - span);
+  const own = new Set(run.report.interventions?.map(({ row }) => row));
+  const last = run.index.interventions.all
+    .findLast((one) => one.t <= t && one.t > t - span && own.has(one.row));
   return last && t > 0 ? { kicker: strings.interventions.happened,
     sentence: eventText(factsOf(run, last.row), run) } : null;
 }

@@ -34,9 +34,15 @@ impl Adversary {
     }
 
     /// The value that a node sends to `to` where the protocol says `held`; `None` stands for
-    /// silence.
+    /// silence, also that of a crashed node.
     pub fn value_sent(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
-        if self.loyal(key.sender()) { Some(held) } else { self.faulty_value(key, to, held) }
+        if self.loyal(key.sender()) {
+            Some(held)
+        } else if self.crashes() && self.has_crashed(key, to) {
+            None
+        } else {
+            self.faulty_value(key, to, held)
+        }
     }
 
     /// The value that a traitor sends. The listed lies take precedence over the strategy.
@@ -66,7 +72,6 @@ impl Adversary {
         let [one, two] = key.counters();
         let (from, to_all) = (u64::from(key.sender()), u64::from(to));
         Some(match self.config.strategy {
-            Strategy::Crash if self.has_crashed(key, to) => return None,
             Strategy::Tamper => return Self::tampered(key, held),
             Strategy::Alternate if to.is_multiple_of(2) => held,
             // The other strategies are carried out by the nodes themselves.
@@ -93,9 +98,15 @@ impl Adversary {
         })
     }
 
+    /// Whether faulty nodes crash. Until then they are honest, apart from the listed lies.
+    #[inline]
+    pub(crate) fn crashes(&self) -> bool {
+        self.config.strategy == Strategy::Crash
+    }
+
     /// Whether a traitor crashed before this message. It crashes in one of the first four rounds,
     /// in one of two phases, after it has sent to all receivers below a random id.
-    fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
+    pub(crate) fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = draw(self.seed, Purpose::Lie, &[u64::from(key.sender())]);
         let (last, phase) = (1 + below(4, bits), 1 + (bits & 1));
         let first_missed = below(self.faulty.len() as u64, bits.rotate_left(32));

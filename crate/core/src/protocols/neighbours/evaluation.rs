@@ -86,6 +86,7 @@ struct Vote<'a> {
     stable: Vec<Round>,
     decided: Vec<Option<(Value, Round)>>,
     loyal_decided: u32,
+    crashed: Vec<bool>,
     /// How many messages were sent, and how many with those that were withheld.
     sent: u64,
     numbered: u64,
@@ -105,6 +106,7 @@ impl<'a> Vote<'a> {
             stable: vec![0; nodes],
             decided: vec![None; nodes],
             loyal_decided: 0,
+            crashed: vec![false; nodes],
             sent: 0,
             numbered: 0,
         }
@@ -120,6 +122,8 @@ impl<'a> Vote<'a> {
             let key = MessageKey::Step(Step { round: self.rounds[node] + 1, phase: 1, from });
             for &to in to_all {
                 let vote = self.adversary.value_sent(&key, to, held);
+                self.crashed[node] |=
+                    self.adversary.crashes() && self.adversary.has_crashed(&key, to);
                 self.sent += u64::from(vote.is_some());
                 // Where nodes vote one after another, silence leaves the last vote in force.
                 if self.voting.update == Update::Sync || vote.is_some() {
@@ -154,7 +158,7 @@ impl<'a> Vote<'a> {
     /// A node takes a value, and may decide.
     fn adopt(&mut self, node: usize, value: Option<Value>) {
         self.rounds[node] += 1;
-        if node as NodeId >= self.scenario.n || self.decided[node].is_some() {
+        if node as NodeId >= self.scenario.n || self.decided[node].is_some() || self.crashed[node] {
             return;
         }
         let same = self.held[node] == value;

@@ -117,9 +117,9 @@ impl Engine {
         let mut cause = row;
         let mut rest = effects.drain(..);
         while let Some(effect) = rest.next() {
-            if let Some(entry) = self.crash_at(it, id, &effect) {
+            if let Some(source) = self.crash_at(it, id, &effect) {
                 let rest = std::iter::once(effect).chain(&mut rest).collect();
-                self.crash_while_sending((it, id), entry, rest, cause);
+                self.crash_while_sending((it, id), source, rest, cause);
             } else {
                 cause = self.apply_effect(it, id, effect, cause);
             }
@@ -266,11 +266,18 @@ impl Engine {
     /// The value that a node really sends; `None` stands for silence.
     fn value_sent(&self, it: usize, from: NodeId, to: NodeId, view: &MessageView) -> Option<Value> {
         let adversary = &self.instances[it].adversary;
-        match self.world.interventions.is_traitor_now(from) {
-            Some(false) => Some(view.value),
-            Some(true) => adversary.faulty_value(&view.key, to, view.value),
-            None => adversary.value_sent(&view.key, to, view.value),
+        if self.is_faulty(it, from, view.key.sender()) {
+            adversary.faulty_value(&view.key, to, view.value)
+        } else {
+            Some(view.value)
         }
+    }
+
+    /// Whether the adversary controls a node now. `id` is its id in the instance.
+    #[inline]
+    pub(super) fn is_faulty(&self, it: usize, node: NodeId, id: NodeId) -> bool {
+        let changed = self.world.interventions.is_traitor_now(node);
+        changed.unwrap_or_else(|| !self.instances[it].adversary.loyal(id))
     }
 
     /// The receiver of a message, by its id in the instance.

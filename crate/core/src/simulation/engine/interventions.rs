@@ -34,6 +34,8 @@ pub struct Interventions {
     initial_traitors: Vec<NodeId>,
     changed_sides: BTreeMap<NodeId, bool>,
     crashed: BTreeMap<NodeId, Crash>,
+    /// The adversary crashes a node only once, so that it can restart.
+    crashed_by_adversary: Vec<NodeId>,
     cut_links: Vec<(NodeId, NodeId)>,
     /// One side of each partition.
     partitions: Vec<Vec<NodeId>>,
@@ -45,6 +47,14 @@ struct Crash {
     permanent: bool,
     /// Whether it happened at a message. Then all messages before that one still depart.
     while_sending: bool,
+}
+
+/// What makes a node crash at a message.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum CrashSource {
+    /// The entry of the schedule with this index.
+    Entry(usize),
+    Adversary,
 }
 
 /// What a crashed node catches up on when it restarts.
@@ -427,33 +437,46 @@ impl Engine {
 
 /// Entries on messages.
 impl Engine {
-    /// The index of the entry by which a node crashes when it asks for this effect.
+    /// What makes a node crash when it asks for this effect, if anything.
     #[inline]
-    pub(super) fn crash_at(&self, it: usize, id: NodeId, effect: &Effect) -> Option<usize> {
+    pub(super) fn crash_at(&self, it: usize, id: NodeId, effect: &Effect) -> Option<CrashSource> {
         let (schedule, instance) = (&self.world.interventions, &self.instances[it]);
-        let (Effect::Send(to, _), false) = (effect, schedule.counts.is_empty()) else {
-            return None;
-        };
+        let possible = !schedule.counts.is_empty() || instance.adversary.crashes();
+        let (&Effect::Send(to, slot), true) = (effect, possible) else { return None };
         let from = instance.world_id(id);
+        if to == id || !(self.open && instance.open && self.world.online(from)) {
+            return None;
+        }
         // A message that was not sent does not count, so after a restart another one has its name.
         let crashes = |&index: &usize| {
             matches!(schedule.all[index], Intervention::On(_, MessageFault::Crash(_)))
                 && schedule.outcomes[index].is_err()
         };
-        let found = schedule.on_next(from, instance.world_id(*to)).find(crashes);
-        found.filter(|_| self.open && instance.open && self.world.online(from))
+        if let Some(index) = schedule.on_next(from, instance.world_id(to)).find(crashes) {
+            return Some(CrashSource::Entry(index));
+        }
+        let crashes = instance.adversary.crashes()
+            && self.is_faulty(it, from, id)
+            && instance.adversary.has_crashed(&self.nodes.view(slot).key, to)
+            && !schedule.crashed_by_adversary.contains(&from);
+        crashes.then_some(CrashSource::Adversary)
     }
 
-    /// A node crashes by the entry at `index`, with these effects of its handler left.
+    /// A node crashes with these effects of its handler left.
     pub(super) fn crash_while_sending(
         &mut self,
         (it, id): (usize, NodeId),
-        index: usize,
+        source: CrashSource,
         effects: Vec<Effect>,
         cause: u32,
     ) {
-        let entry = self.world.interventions.all[index].clone();
-        let Intervention::On(message, MessageFault::Crash(mut reached)) = entry else { return };
+        let mut reached = Vec::new();
+        if let CrashSource::Entry(index) = source
+            && let Intervention::On(_, MessageFault::Crash(ids)) =
+                &self.world.interventions.all[index]
+        {
+            reached.clone_from(ids);
+        }
         let mut unfinished = Vec::new();
         for effect in effects {
             let Effect::Send(to, slot) = effect else {
@@ -468,8 +491,12 @@ impl Engine {
                 self.nodes.discard(slot);
             }
         }
-        let row = self.crash(message.from, Some((it, unfinished)));
-        self.record_outcome(index, row);
+        let node = self.instances[it].world_id(id);
+        let row = self.crash(node, Some((it, unfinished)));
+        match source {
+            CrashSource::Entry(index) => self.record_outcome(index, row),
+            CrashSource::Adversary => self.world.interventions.crashed_by_adversary.push(node),
+        }
     }
 
     /// Applies the entry at `index` to a message that has just been sent.
