@@ -310,12 +310,11 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
 /// Castro and Liskov: the primary of view 0 lies or is silent, so others have to take its place.
 #[test]
 fn pbft_replaces_a_faulty_primary() {
-    let program = read("www/programs/pbft/program.py");
     for (n, bad) in [(4, "0"), (7, "0.1")] {
         for seed in 1..=long::cases(300) {
-            let settings = format!("n={n}&bad={bad}&adv=equivocate&promise=sender");
+            let settings = format!("alg=pbft&n={n}&bad={bad}&adv=equivocate&promise=sender");
             let settings = with_faults(&settings, seed);
-            let Report { verdict, output, .. } = report(&scenario(&program, &settings));
+            let Report { verdict, output, .. } = report(&settings);
             let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
             assert_eq!(output.expect("a program").fault, None, "{settings}");
             assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
