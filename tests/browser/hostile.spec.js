@@ -53,7 +53,7 @@ test('every hostile link is explained, and the next valid one runs', async ({ pa
 test('a link that is longer than the limit is not opened', async ({ page }) => {
   await page.goto(`./#${SOUND}`);
   // Some browsers refuse an address of a megabyte.
-  for (const length of [4097, 1 << 19]) {
+  for (const length of [256 * 1024 + 1, 1 << 19]) {
     const long = `${SOUND}&x_a=`.padEnd(length, 'a');
     await page.evaluate((text) => { window.location.hash = text; }, long);
     await expect(page.locator('.notice[data-code="E_LONG"]')).toBeVisible();

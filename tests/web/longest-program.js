@@ -8,7 +8,7 @@ import { describe } from './core.js';
 export function longestProgram() {
   const { max } = /** @type {any} */ (describe().params.find(({ key }) => key === 'py')).kind;
   const code = '\ndef start(me):\n    me.broadcast(me.input)\n\n'
-    + 'def receive(me, message):\n    me.decide("a")\n';
+    + 'def receive(me, message):\n    if message.sender != me.id:\n        me.decide("a")\n';
   const noise = createHash('shake256', { outputLength: 2 * max }).digest();
   const comments = Array.from({ length: max - code.length }, (_, index) =>
     ({ 0: '#', 79: '\n' })[index % 80]
