@@ -79,6 +79,16 @@ class ThePackage(unittest.TestCase):
         self.assertIn("validity violated", heading)
         self.assertEqual(nodes, ["–", "0", "R", "1", "A", "2: faulty"])
 
+    def test_every_algorithm_and_the_longest_program_can_be_a_scene(self):
+        longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8192, "\U00020000"))
+        names = [algorithm["name"] for algorithm in bivouac.describe()["algorithms"]]
+        self.assertIn("raft", names)
+        for text in [longest.removeprefix("v=1&"), *(f"alg={name}&n=5" for name in names)]:
+            with self.subTest(text[:40]):
+                scene = bivouac.Scene(text)
+                self.assertEqual(scene.scenario, f"v=1&{text}")
+                ElementTree.fromstring(outputs_of(scene)[0]["image/svg+xml"])
+
     def test_a_program_that_fails_has_no_verdict(self):
         scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", settings="n=1")
         for function in (bivouac.search, lambda text: bivouac.Scene(text).result, bivouac.run):

@@ -1,7 +1,6 @@
 """A run that plays in a notebook."""
 
 from base64 import b64encode
-from contextlib import suppress
 from functools import cache
 from html import escape
 from pathlib import Path
@@ -20,6 +19,14 @@ _PARTS = Path(__file__).parent / "pkg"
 @cache
 def _page():
     return (_PARTS / "embed.html").read_text(encoding="utf-8")
+
+
+def _report(scenario):
+    """A run can be watched up to the error of its program."""
+    try:
+        return run(scenario).report
+    except ProgramError as error:
+        return error.report
 
 
 class Scene(anywidget.AnyWidget):
@@ -53,15 +60,13 @@ class Scene(anywidget.AnyWidget):
 
     @traitlets.validate("scenario")
     def _checked(self, proposal):
-        # A run can be watched up to the error of its program.
-        with suppress(ProgramError):
-            run(proposal.value)
-        return ScenarioText(proposal.value)
+        # The command accepts more than a frame: whole links, files, and texts without a version.
+        return ScenarioText(_report(proposal.value)["scenario"])
 
     @traitlets.validate("selection")
     def _checked_selection(self, proposal):
         node = proposal.value
-        if node is not None and not 0 <= node < (count := len(self._report()["nodes"])):
+        if node is not None and not 0 <= node < (count := len(_report(self.scenario)["nodes"])):
             raise BivouacError(f"selection: got {node}; allowed is None or a node from 0 to {count - 1}")
         return node
 
@@ -69,12 +74,6 @@ class Scene(anywidget.AnyWidget):
     def result(self):
         """The run that is shown: its verdict, decisions and trace."""
         return run(self.scenario)
-
-    def _report(self):
-        try:
-            return self.result.report
-        except ProgramError as error:
-            return error.report
 
     def _answer(self, _widget, message, _buffers):
         if message == "page":
@@ -88,7 +87,7 @@ class Scene(anywidget.AnyWidget):
 
         They are two outputs. Of a single one, Jupyter would show the widget even without a kernel.
         """
-        report = self._report()
+        report = _report(self.scenario)
         verdicts = [f"{name} {word}" for name, word in (report["verdict"] or {}).items()]
         words = ", ".join(verdicts).capitalize() or "No verdict: the program fails"
         svg = picture(report, words)
