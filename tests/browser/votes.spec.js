@@ -66,3 +66,8 @@ test('a click in the strip goes to a round and to a peer', async ({ page }) => {
   await page.getByRole('tab', { name: 'Details' }).click();
   await expect(page.getByRole('heading', { name: 'Peer 24' })).toBeVisible();
 });
+
+test('a peer that crashes during the run is not counted as honest', async ({ page }) => {
+  await page.goto('./#v=1&alg=raft&n=5&do=100000-crash-0');
+  await expect(page.locator('#verdicts')).toContainText('4 of 5 peers honest');
+});

@@ -1,4 +1,4 @@
-// Reads a scenario, a program, a lesson or answers from a file. It may be far longer than a link.
+// Reads a scenario, a program, a lesson or answers from a file.
 
 import { html } from 'lit';
 import { strings } from '../language/strings.js';

@@ -49,7 +49,7 @@ import type { Description, Goal, InputError, Judgement, LineMoment, Outcome, Pat
 /** The requests and their parameters. A moment `t` is in ticks; a fraction of a tick is dropped. */
 export interface Requests {
   describe: {};
-  /** A text from a file may be longer than a link. */
+  /** A text from a file need not begin with its version. */
   parse: { text: string, file: boolean };
   run: { text: string };
   /** Looks for the fewest lies that reach a goal, in at most `budget` tables of lies. */

@@ -132,15 +132,17 @@ function networkVerdicts({ t, hideTraitors }, run) {
 }
 
 /** The condition of the theorem, or the number of loyal peers.
- * @param {Valid} valid @returns {string} */
-function boundOf({ traits, n, m, bad, conditions, values }) {
+ * @param {Valid} valid @param {Run | null} run in which more nodes may fail
+ * @returns {string} */
+function boundOf({ traits, n, m, bad, conditions, values }, run) {
+  const faulty = new Set([...bad, ...run?.trace.header.bad ?? []].filter((id) => id < n)).size;
   if (values.rule === 'flat') return strings.flatBound;
-  if (traits.commander) return strings.bound(n, m ?? 0, bad.filter((id) => id < n).length);
+  if (traits.commander) return strings.bound(n, m ?? 0, bad.length);
   const bounds = /** @type {Record<string, (left: number, right: number) => string>} */ (
     strings.votes.bound);
   const known = conditions.find(({ name }) => name in bounds);
   return known ? bounds[known.name](known.left, known.right)
-    : strings.votes.loyalOf(n - bad.filter((id) => id < n).length, n);
+    : strings.votes.loyalOf(n - faulty, n);
 }
 
 /** @param {State} state @param {Run | null} run @param {(digest: string) => void} copy */
@@ -150,7 +152,7 @@ function figures(state, run, copy) {
   const digest = run?.report.digest;
   const all = run?.trace.messages.length;
   return html`<p class="figures">
-    <span>${boundOf(valid)}</span>
+    <span>${boundOf(valid, run)}</span>
     ${run ? html`<span data-figure="messages">${
       strings.messagesOf(run.index.counts(state.t).arrived, all ?? 0)}</span>` : null}
     ${digest ? html`<button class="digest" data-digest=${digest} title=${strings.copyDigest}
