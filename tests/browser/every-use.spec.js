@@ -15,8 +15,9 @@ import { built } from './site.js';
 
 const OTHER = 'v=1&alg=om&n=2';
 const TICK = 1234;
-/** Without `--long`, Firefox runs only these. */
-const SAMPLE = ['om', 'longest.py'];
+/** Without `--long`, each browser runs only these. @type {Record<string, string[]>} */
+const SAMPLE = { chromium: ['om', 'neighbours', 'lottery', 'raft', 'pbft', 'longest.py'],
+  firefox: ['longest.py'] };
 
 /** @type {{ name: string, program?: string }[]} */
 const CASES = [
@@ -95,7 +96,7 @@ const lessonWith = (link) => `# A lesson\n\nAbout a run.\n\n## The run\n
 
 for (const { name, program } of CASES) {
   test(`${name} is the same run by every way to use it`, async ({ page, browserName }, info) => {
-    test.skip(browserName === 'firefox' && !LONG && !SAMPLE.includes(name), 'only with --long');
+    test.skip(!LONG && !SAMPLE[browserName].includes(name), 'only with --long');
     if (program) writeFileSync(info.outputPath(name), program);
     const { scenario, digest } =
       program ? command(info.outputPath(name), 'n=5') : command(`alg=${name}&n=5`);
