@@ -167,3 +167,10 @@ test('the heading of Ben-Or’s algorithm never goes back in time', () => {
   assert.ok(new Set(places).size > 3);
   assert.deepEqual(places, [...places].sort((one, other) => one - other));
 });
+
+test('the last sentence follows the defaults of an algorithm of the library', () => {
+  const { buffer, report } = compute('v=1&alg=pbft&n=4&inputs=a.b.a.b');
+  const trace = decode(buffer);
+  assert.match(plainText(voteEnding({ trace, index: indexTrace(trace), report })),
+    /Peer 0 started with A\./);
+});

@@ -156,7 +156,7 @@ export function duplicate(now, message, ticks) {
 /**
  * @param {RunMoment} now
  * @param {number} message
- * @param {string} value its name
+ * @param {string} value the name of the new value
  * @returns {Branch}
  */
 export function alter(now, message, value) {

@@ -17,6 +17,7 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {string} name of its folder, and in links
  * @property {string} program
  * @property {string[]} sources
+ * @property {Record<string, string>} [defaults] of settings, which a canonical text leaves out
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  * @property {Record<string, Texts>} texts by language
  */
@@ -33,6 +34,11 @@ export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0])
 /** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
 export const programIn = (scenario) => decodeURIComponent(paramOf(scenario, 'py') ?? '')
   || (libraryAlgorithm(paramOf(scenario, 'alg'))?.program ?? '');
+
+/** @param {string} scenario @param {string} key
+ * @returns {string | null} the value in the text, or else the default in the algorithm's folder */
+export const settingOf = (scenario, key) => paramOf(scenario, key)
+  ?? libraryAlgorithm(paramOf(scenario, 'alg'))?.defaults?.[key] ?? null;
 
 /** The scenarios that have a card in the gallery. */
 export const CARDS = LIBRARY.flatMap((algorithm) =>

@@ -2,7 +2,7 @@
 
 import { nodeNamesOf } from './node-names.js';
 import { failureText } from './program-failure.js';
-import { paramOf } from '../address/params.js';
+import { settingOf } from '../programs/index.js';
 import { withLetters, stageAt, voteNarrationAt } from '../explain/vote-narration.js';
 import { strings } from '../language/strings.js';
 import { valueName } from '../trace/votes.js';
@@ -92,7 +92,7 @@ function unfinished({ report, trace, index }, counts) {
 /** Says which values the peers started with. @param {Run} run @returns {string} */
 export function startSentence(run) {
   const { header } = run.trace;
-  return ['sender', 'order'].includes(paramOf(header.scenario, 'promise') ?? '')
+  return ['sender', 'order'].includes(settingOf(header.scenario, 'promise') ?? '')
     ? words.senderStarted(words.said(valueName(header, run.index.votes?.heldAfter(0, 0) ?? null)))
     : words.started(words.several(startsOf(run)));
 }
@@ -101,7 +101,7 @@ export function startSentence(run) {
 function validitySentence(run) {
   const { traits, scenario } = run.trace.header;
   const validity = run.report.verdict?.validity;
-  if ((paramOf(scenario, 'promise') ?? 'unanimous') !== 'unanimous') return startSentence(run);
+  if ((settingOf(scenario, 'promise') ?? 'unanimous') !== 'unanimous') return startSentence(run);
   if (traits.valid !== 'unanimous') {
     return validity === 'violated' ? words.endWrong : words.endRight;
   }

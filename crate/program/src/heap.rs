@@ -85,7 +85,7 @@ pub(crate) struct Heap {
     fresh: usize,
     /// The size of all objects that were left after it.
     kept: usize,
-    /// The size of the free places between them.
+    /// The size of the unused slots between these objects.
     gaps: usize,
 }
 

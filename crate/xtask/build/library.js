@@ -11,8 +11,8 @@ function algorithm(name) {
   const read = (/** @type {string} */ file) =>
     readFileSync(new URL(`programs/${name}/${file}`, WWW), 'utf8').replaceAll('\r\n', '\n');
   const texts = Object.keys(LANGUAGES).map((code) => [code, JSON.parse(read(`${code}.json`))]);
-  const { sources, scenarios } = JSON.parse(read('algorithm.json'));
-  return { name, program: read('program.py'), sources, scenarios,
+  const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
+  return { name, program: read('program.py'), sources, defaults, scenarios,
     texts: Object.fromEntries(texts) };
 }
 

@@ -3,7 +3,7 @@
 
 import { NODES_MAX, placeNodes, planNetwork, planOf } from '../../../draw/node-layout.js';
 import { byHops, byPlace, byRace, hopsFrom, roomOf } from '../../../draw/network-layouts.js';
-import { paramOf } from '../../../address/params.js';
+import { settingOf } from '../../../programs/index.js';
 import { oncePer } from '../../../trace/memoize.js';
 import { FOOT, footOf } from './scene.js';
 
@@ -22,7 +22,7 @@ const SHAPES = { grid: 'lattice', ring: 'circle', ws: 'circle', complete: 'circl
 /** The nodes' places in a square of side 1. */
 const placed = oncePer((/** @type {Trace} */ trace) => {
   const { n, edges, scenario } = trace.header;
-  const topology = paramOf(scenario, 'topo') ?? (edges.length === 0 ? 'complete' : 'er');
+  const topology = settingOf(scenario, 'topo') ?? (edges.length === 0 ? 'complete' : 'er');
   /** @type {Drawn} */
   const network = { n, edges, shape: SHAPES[topology] ?? 'force' };
   return { network, unit: n > NODES_MAX ? [] : placeNodes(network) };
