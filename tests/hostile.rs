@@ -11,7 +11,7 @@ use std::fs;
 use std::path::PathBuf;
 
 fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/hostile").join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/hostile").join(name)
 }
 
 fn table(name: &str) -> Value {

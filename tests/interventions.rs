@@ -189,7 +189,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         assert_eq!(finish(&link).take(), schedule.run.take());
         links += &(link + "\n");
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/faults.txt");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/faults.txt");
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(path, &links).unwrap();
     }

@@ -1,7 +1,7 @@
 //! The limits of programs on time, memory and nesting. A program beyond them ends with an error
 //! that names the line.
 
-use bivouac_program::{Budget, Fault, Machine, Problem, Program};
+use bivouac_interpreter::{Budget, Fault, Machine, Problem, Program};
 
 fn run(program: &str, calls: u32) -> Result<(), Fault> {
     let mut machine =

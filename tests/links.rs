@@ -17,7 +17,7 @@ use std::path::PathBuf;
 const REFUSED: &str = "-";
 
 fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden/links.tsv")
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden/links.tsv")
 }
 
 fn lines() -> Vec<String> {

@@ -18,7 +18,7 @@ use statistics::{Histogram, errors_apart, histogram, mean, same_distribution, sh
 use sweeps::cell;
 
 fn golden(file: &str) -> Value {
-    let path = format!("{}/../../tests/golden/{file}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/golden/{file}", env!("CARGO_MANIFEST_DIR"));
     serde_json::from_str(&std::fs::read_to_string(path).expect("the fixture")).expect("JSON")
 }
 

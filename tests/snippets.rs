@@ -6,14 +6,14 @@
 #[path = "support/written.rs"]
 mod written;
 
-use bivouac_program::{Budget, Fault, Host, Machine, Problem, Program};
+use bivouac_interpreter::{Budget, Fault, Host, Machine, Problem, Program};
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/program").join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/program").join(name)
 }
 
 fn read(name: &str) -> String {

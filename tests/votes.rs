@@ -34,7 +34,7 @@ fn rounds(row: &Value) -> Histogram {
 }
 
 fn golden() -> Value {
-    let path = format!("{}/../../tests/golden/votes.json", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/tests/golden/votes.json", env!("CARGO_MANIFEST_DIR"));
     serde_json::from_str(&std::fs::read_to_string(path).expect("the fixture")).expect("JSON")
 }
 

@@ -1,11 +1,11 @@
 // Where the page begins, whether it has many files or, as embed.html, one. While the engine starts,
 // it loads the sentences of the reader's language, and then the page, whose modules need them.
 
-import { containedCore } from './engine/fetch-core.js';
-import { startEngine } from './engine/index.js';
-import { loadLanguage } from './language/load.js';
-import { translatePage } from './language/markup.js';
-import { languageOf } from './language/preference.js';
+import { containedCore } from './worker/fetch-core.js';
+import { startEngine } from './worker/index.js';
+import { loadLanguage } from './i18n/load.js';
+import { translatePage } from './i18n/markup.js';
+import { languageOf } from './i18n/preference.js';
 import { scriptPolicy } from './platform/trusted-types.js';
 
 /** Not at the top level: files that share code with this one would wait for it for ever. */

@@ -24,23 +24,24 @@ function watch() {
   Object.assign(window, { watched });
   const ask = window.requestAnimationFrame.bind(window);
   let last = 0;
-  window.requestAnimationFrame = (callback) => ask((now) => {
-    callback(now);
-    const stage = document.querySelector('#stage');
-    const riding = (stage && Reflect.get(stage, 'drawn')?.length) ?? 0;
-    if (last > 0) {
-      watched.frames.push(now - last);
-      watched.riding.push(riding);
-    }
-    last = now;
-  });
+  window.requestAnimationFrame = (callback) =>
+    ask((now) => {
+      callback(now);
+      const stage = document.querySelector('#stage');
+      const riding = (stage && Reflect.get(stage, 'drawn')?.length) ?? 0;
+      if (last > 0) {
+        watched.frames.push(now - last);
+        watched.riding.push(riding);
+      }
+      last = now;
+    });
 }
 
 /** A moment at which most ride, and how slowly to play so that they still do at the end.
  * @param {Page} page */
 async function seekCrowd(page) {
   const slider = page.locator('[role=slider]');
-  const { width = 0 } = await slider.boundingBox() ?? {};
+  const { width = 0 } = (await slider.boundingBox()) ?? {};
   let best = { share: 0, riding: 0 };
   for (let share = 0.02; share < 0.98; share += 0.04) {
     await slider.click({ position: { x: width * share, y: 12 } });
@@ -71,8 +72,9 @@ async function play(browser, site, text) {
   await page.waitForTimeout(WATCHED_MS);
   const { frames, riding } = await page.evaluate(() => /** @type {any} */ (window).watched);
   await page.close();
-  return frames.filter((/** @type {number} */ _, /** @type {number} */ i) =>
-    riding[i] >= RIDING && i > 2);
+  return frames.filter(
+    (/** @type {number} */ _, /** @type {number} */ i) => riding[i] >= RIDING && i > 2,
+  );
 }
 
 const site = await serve();
@@ -80,8 +82,10 @@ const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 try {
   for (const [name, text] of Object.entries(RUNS)) {
     const frames = await play(browser, site.url, text);
-    within(`A frame with ${name}, p95`, quantile(frames, 0.95), 'ms', 17,
-      { why: BUSY, say: `A frame with ${name} on their way takes {}.` });
+    within(`A frame with ${name}, p95`, quantile(frames, 0.95), 'ms', 17, {
+      why: BUSY,
+      say: `A frame with ${name} on their way takes {}.`,
+    });
   }
 } finally {
   await browser.close();

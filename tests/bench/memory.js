@@ -20,7 +20,9 @@ const WHY = 'The browser has not yet returned memory that the page does not use 
 async function open(page, text) {
   const digest = page.locator('[data-digest]').first();
   const before = await digest.getAttribute('data-digest', { timeout: 1000 }).catch(() => null);
-  await page.evaluate((hash) => { location.hash = hash; }, text);
+  await page.evaluate((hash) => {
+    location.hash = hash;
+  }, text);
   await page.waitForFunction((old) => {
     const now = document.querySelector('[data-digest]')?.getAttribute('data-digest');
     return now && now !== old;
@@ -34,8 +36,10 @@ async function open(page, text) {
 async function memory(browser) {
   const { processInfo } = await browser.send('SystemInfo.getProcessInfo');
   const pages = processInfo.filter(({ type }) => type === 'renderer');
-  const bytes = pages.map(({ id }) =>
-    Number(/^RssAnon:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1]) / 1024);
+  const bytes = pages.map(
+    ({ id }) =>
+      Number(/^RssAnon:\s+(\d+)/m.exec(readFileSync(`/proc/${id}/status`, 'utf8'))?.[1]) / 1024,
+  );
   return bytes.reduce((sum, megabytes) => sum + megabytes, 0);
 }
 
@@ -43,8 +47,10 @@ const site = await serve();
 const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  const [tab, whole] = [await page.context().newCDPSession(page),
-    await browser.newBrowserCDPSession()];
+  const [tab, whole] = [
+    await page.context().newCDPSession(page),
+    await browser.newBrowserCDPSession(),
+  ];
   const texts = [...gallery()].filter(([name]) => !UNSENT.includes(name)).slice(0, SCENARIOS);
   const used = [];
   await page.goto(site.url);
@@ -55,8 +61,13 @@ try {
     used.push(await memory(whole));
     console.log(`after ${texts.length * (turn + 1)} scenarios: ${used[turn].toFixed()} MB`);
   }
-  within(`Memory of the tab after ${SCENARIOS * TURNS} scenarios, against after ${SCENARIOS}`,
-    used[TURNS - 1] / used[0], '×', 1.1, { why: WHY });
+  within(
+    `Memory of the tab after ${SCENARIOS * TURNS} scenarios, against after ${SCENARIOS}`,
+    used[TURNS - 1] / used[0],
+    '×',
+    1.1,
+    { why: WHY },
+  );
 } finally {
   await browser.close();
   await site.close();

@@ -5,7 +5,7 @@
 import { chromium } from '@playwright/test';
 import config from '../browser/playwright.config.js';
 import { sabotaged, serve } from '../browser/site.js';
-import { en } from '../../www/language/en/index.js';
+import { en } from '../../www/i18n/en/index.js';
 import { median, within } from './lib/rows.js';
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3';
@@ -48,7 +48,7 @@ async function afterStop(page, address) {
   await page.locator(STOP).waitFor();
   await page.waitForTimeout(300);
   const stop = await page.evaluate(from, { press: STOP, said: en.stoppedText });
-  return { stop, restart: stop + await page.evaluate(from, { hash: SOUND, shown: RUN }) };
+  return { stop, restart: stop + (await page.evaluate(from, { hash: SOUND, shown: RUN })) };
 }
 
 /** A run that broke the core, then a short one. @param {Page} page @param {string} address */
@@ -67,21 +67,25 @@ async function visits(visit, address) {
     times.push(await visit(page, address));
     await page.context().close();
   }
-  return { stop: median(times.map(({ stop }) => stop)),
-    restart: median(times.map(({ restart }) => restart)) };
+  return {
+    stop: median(times.map(({ stop }) => stop)),
+    restart: median(times.map(({ restart }) => restart)),
+  };
 }
 
 const [site, broken] = [await serve(), await serve({ core: sabotaged() })];
 const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 try {
   const long = await visits(afterStop, `${site.url}#${LONG}`);
-  within('Stop, in the middle of a long run', long.stop, 'ms', 100,
-    { say: 'A long run stops {} after you ask it to.' });
+  within('Stop, in the middle of a long run', long.stop, 'ms', 100, {
+    say: 'A long run stops {} after you ask it to.',
+  });
   const spun = await visits(afterStop, `${broken.url}#${SOUND}&x_sabotage=spin`);
   within('Stop of a core that never answers, until the next run is there', spun.restart, 'ms', 500);
   const crashed = await visits(afterCrash, `${broken.url}#${SOUND}&x_sabotage=panic`);
-  within('A core that crashed, until the next run is there', crashed.restart, 'ms', 500,
-    { say: 'After a crash of the simulation, the next run is there in {}.' });
+  within('A core that crashed, until the next run is there', crashed.restart, 'ms', 500, {
+    say: 'After a crash of the simulation, the next run is there in {}.',
+  });
 } finally {
   await browser.close();
   await Promise.all([site.close(), broken.close()]);

@@ -40,7 +40,9 @@ async function seekAround({ seeks, apart }) {
       });
     });
     times.push(performance.now() - begin);
-    await new Promise((go) => { setTimeout(go, apart); });
+    await new Promise((go) => {
+      setTimeout(go, apart);
+    });
   }
   return times;
 }
@@ -50,11 +52,14 @@ async function seekAround({ seeks, apart }) {
 function busyTimes(trace, site) {
   /** @type {any[]} */
   const events = JSON.parse(trace.toString()).traceEvents;
-  const start = events.find(({ name, args }) =>
-    name === 'CommitLoad' && String(args.data?.url).startsWith(site));
+  const start = events.find(
+    ({ name, args }) => name === 'CommitLoad' && String(args.data?.url).startsWith(site),
+  );
   const own = events.filter(({ pid, tid }) => pid === start?.pid && tid === start?.tid);
-  const marks = own.filter(({ name, cat }) => name === 'seek' && /user_timing/.test(cat))
-    .map(({ ts }) => ts).sort((one, other) => one - other);
+  const marks = own
+    .filter(({ name, cat }) => name === 'seek' && /user_timing/.test(cat))
+    .map(({ ts }) => ts)
+    .sort((one, other) => one - other);
   const tasks = own.filter(({ name }) => name === 'RunTask');
   return marks.map((mark, i) => {
     const end = marks[i + 1] ?? Infinity;
@@ -68,8 +73,12 @@ const site = await serve();
 const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  const categories = ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline',
-    'blink.user_timing'];
+  const categories = [
+    'toplevel',
+    'devtools.timeline',
+    'disabled-by-default-devtools.timeline',
+    'blink.user_timing',
+  ];
   await browser.startTracing(page, { categories });
   await page.goto(`${site.url}#${SCENARIO}`);
   await page.getByRole('button', { name: 'Run anyway' }).first().click();
@@ -81,10 +90,13 @@ try {
   const times = await page.evaluate(seekAround, { seeks: SEEKS, apart: APART_MS });
   const busy = busyTimes(await browser.stopTracing(), site.url).slice(2);
   console.log(`${SCENARIO}: more than ${ROWS.toLocaleString('en')} rows, ${SEEKS} seeks`);
-  within('Work of a seek in a run of a million events, p95', quantile(busy, 0.95), 'ms', 16,
-    { why: WHY, say: 'In a run of a million events, a jump to another moment takes {}.' });
-  within('The same from the click to the drawn frame, p95', quantile(times, 0.95), 'ms', 33,
-    { why: WHY });
+  within('Work of a seek in a run of a million events, p95', quantile(busy, 0.95), 'ms', 16, {
+    why: WHY,
+    say: 'In a run of a million events, a jump to another moment takes {}.',
+  });
+  within('The same from the click to the drawn frame, p95', quantile(times, 0.95), 'ms', 33, {
+    why: WHY,
+  });
 } finally {
   await browser.close();
   await site.close();

@@ -16,12 +16,13 @@ async function open(page, address) {
 }
 
 /** @param {Page} page */
-const beyond = (page) => page.evaluate(() =>
-  document.documentElement.scrollWidth - document.documentElement.clientWidth);
+const beyond = (page) =>
+  page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 
 for (const width of [320, 1440]) {
   test(`from right to left at ${width} px the page is mirrored, and nothing is too wide`, async ({
-    page }) => {
+    page,
+  }) => {
     await page.setViewportSize({ width, height: 800 });
     const place = async (/** @type {string} */ selector) => {
       const box = await page.locator(selector).first().boundingBox();
@@ -32,31 +33,41 @@ for (const width of [320, 1440]) {
     for (const dir of ['ltr', 'rtl']) {
       await open(page, `./?dir=${dir}#${FOUR}`);
       expect(await beyond(page), dir).toBeLessThanOrEqual(0);
-      const column = width > 1000 ? await place('.run-column') - await place('#panel') : 0;
-      places[dir] = [await place('.logo') - await place('[data-action=share]'), column,
-        await place('[aria-label="To the start"]') - await place('[aria-label="To the end"]')];
+      const column = width > 1000 ? (await place('.run-column')) - (await place('#panel')) : 0;
+      places[dir] = [
+        (await place('.logo')) - (await place('[data-action=share]')),
+        column,
+        (await place('[aria-label="To the start"]')) - (await place('[aria-label="To the end"]')),
+      ];
     }
     places.ltr.forEach((distance, at) =>
-      expect(Math.sign(places.rtl[at])).toBe(-Math.sign(distance) + 0));
+      expect(Math.sign(places.rtl[at])).toBe(-Math.sign(distance) + 0),
+    );
     await page.keyboard.press('ArrowLeft');
     await expect.poll(() => page.getByRole('slider').getAttribute('aria-valuenow')).not.toBe('0');
     const track = page.getByRole('slider');
     const size = await track.boundingBox();
     await track.click({ position: { x: (size?.width ?? 0) * 0.9, y: 10 } });
     const ticks = Number(await track.getAttribute('aria-valuemax'));
-    await expect.poll(async () => Number(await track.getAttribute('aria-valuenow')) / ticks)
+    await expect
+      .poll(async () => Number(await track.getAttribute('aria-valuenow')) / ticks)
       .toBeCloseTo(0.1, 1);
   });
 }
 
 /** @param {Page} page @param {'dragover' | 'drop'} kind @param {string} text
  * @param {string} name */
-const drag = (page, kind, text, name) => page.evaluate(([type, body, called]) => {
-  const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([body], called));
-  document.querySelector('#stage')?.dispatchEvent(
-    new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
-}, [kind, text, name]);
+const drag = (page, kind, text, name) =>
+  page.evaluate(
+    ([type, body, called]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([body], called));
+      document
+        .querySelector('#stage')
+        ?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [kind, text, name],
+  );
 
 test('a file can be dropped anywhere and opens, unless it is too large', async ({ page }) => {
   await open(page, `./#${FOUR}`);
@@ -74,12 +85,17 @@ test('a file can be dropped anywhere and opens, unless it is too large', async (
   await expect(page.locator('.crumb-title')).toHaveText('5 generals, 1 traitor');
 });
 
-for (const [width, height, target] of [[1024, 768, 32], [390, 844, 32], [320, 640, 32]]) {
+for (const [width, height, target] of [
+  [1024, 768, 32],
+  [390, 844, 32],
+  [320, 640, 32],
+]) {
   test(`the header is one line at ${width} px, also in German`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, `./?lang=de#${FOUR}`);
-    const boxes = await page.locator('.header-tools > button:visible').evaluateAll((all) =>
-      all.map((one) => one.getBoundingClientRect().toJSON()));
+    const boxes = await page
+      .locator('.header-tools > button:visible')
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     expect(boxes.length).toBeGreaterThan(3);
     for (const [at, box] of boxes.entries()) {
       expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(target);
@@ -95,7 +111,8 @@ for (const [width, height, target] of [[1024, 768, 32], [390, 844, 32], [320, 64
 }
 
 test('the algorithm’s page is beside the run, and its marked step follows the moment', async ({
-  page }) => {
+  page,
+}) => {
   await open(page, `./#${FOUR}`);
   await page.locator('[data-action=more]').click();
   await page.locator('[data-action=algorithm]').click();
@@ -111,8 +128,7 @@ test('the algorithm’s page is beside the run, and its marked step follows the 
   await expect(page.locator('.crumb-title')).toContainText('3m generals');
 });
 
-test('in forced colours and on paper all information is there', async ({
-  page, browserName }) => {
+test('in forced colours and on paper all information is there', async ({ page, browserName }) => {
   test.skip(browserName !== 'chromium', 'only Chromium can imitate forced colours and paper');
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, `./#${FOUR}`);
@@ -120,9 +136,12 @@ test('in forced colours and on paper all information is there', async ({
   const seen = await page.evaluate(() => {
     const style = (/** @type {string} */ selector) =>
       getComputedStyle(/** @type {Element} */ (document.querySelector(selector)));
-    return { forced: matchMedia('(forced-colors: active)').matches,
-      verdict: style('.verdict-item').borderTopStyle, play: style('.tool-play').borderTopStyle,
-      played: style('.played').fill !== style('.rail').fill };
+    return {
+      forced: matchMedia('(forced-colors: active)').matches,
+      verdict: style('.verdict-item').borderTopStyle,
+      play: style('.tool-play').borderTopStyle,
+      played: style('.played').fill !== style('.rail').fill,
+    };
   });
   expect(seen).toEqual({ forced: true, verdict: 'solid', play: 'solid', played: true });
   await page.emulateMedia({ forcedColors: 'none', media: 'print' });
@@ -133,12 +152,14 @@ test('in forced colours and on paper all information is there', async ({
 });
 
 test('for a projector the stage is larger, and a click finds the camp under it', async ({
-  page }) => {
+  page,
+}) => {
   await open(page, `./?theme=projector#${FOUR}`);
   const canvas = page.locator('#stage canvas');
-  const { width = 0, height = 0 } = await canvas.boundingBox() ?? {};
-  expect(await canvas.evaluate((one) =>
-    getComputedStyle(one).getPropertyValue('--stage-zoom'))).toBe('1.3');
+  const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
+  expect(
+    await canvas.evaluate((one) => getComputedStyle(one).getPropertyValue('--stage-zoom')),
+  ).toBe('1.3');
   await canvas.click({ position: { x: width * 0.5, y: height * 0.83 } });
   await expect(page.locator('#panel h2')).toHaveText('General 2');
 });
@@ -151,22 +172,35 @@ test.describe('on a touch screen', () => {
     await open(page, `./?touch#${FOUR}`);
     await page.locator('#tab-algorithm').click();
     await page.locator('[data-action=more]').click();
-    const small = await page.locator('button, select, summary, [role=slider], .file-choice')
-      .evaluateAll((all) => all.filter((one) => one.checkVisibility()
-        // Controls within a line of text are only as high as the line.
-        && !one.matches('.term, .digest, .link'))
-        .map((one) => ({ one: `${one.tagName} ${one.className} ${one.textContent?.trim()}`,
-          box: one.getBoundingClientRect() }))
-        .filter(({ box }) => Math.min(box.width, box.height) < 43.5)
-        .map(({ one, box }) => `${one} ${box.width} x ${box.height}`));
+    const small = await page
+      .locator('button, select, summary, [role=slider], .file-choice')
+      .evaluateAll((all) =>
+        all
+          .filter(
+            (one) =>
+              one.checkVisibility() &&
+              // Controls within a line of text are only as high as the line.
+              !one.matches('.term, .digest, .link'),
+          )
+          .map((one) => ({
+            one: `${one.tagName} ${one.className} ${one.textContent?.trim()}`,
+            box: one.getBoundingClientRect(),
+          }))
+          .filter(({ box }) => Math.min(box.width, box.height) < 43.5)
+          .map(({ one, box }) => `${one} ${box.width} x ${box.height}`),
+      );
     expect(small).toEqual([]);
   });
 
   test('a touched camp says where its details are', async ({ page, browserName }) => {
     test.skip(browserName !== 'chromium', 'only Chromium can be a phone here');
     await open(page, `./?touch#${FOUR}`);
-    const { x = 0, y = 0, width = 0, height = 0 } =
-      await page.locator('#stage canvas').boundingBox() ?? {};
+    const {
+      x = 0,
+      y = 0,
+      width = 0,
+      height = 0,
+    } = (await page.locator('#stage canvas').boundingBox()) ?? {};
     await page.touchscreen.tap(x + width * 0.5, y + height * 0.8);
     await expect(page.locator('#panel h2')).not.toBeInViewport();
     await page.getByRole('button', { name: 'General 2: show details' }).tap();

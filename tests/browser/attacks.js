@@ -68,13 +68,20 @@ export const TOURED = { 'index.html': 16, 'embed.html': 13 };
 export async function tour() {
   /** @type {string[]} */
   const been = [];
-  const pause = () => new Promise((go) => { setTimeout(go, 50); });
+  const pause = () =>
+    new Promise((go) => {
+      setTimeout(go, 50);
+    });
   const press = async (/** @type {string} */ key) => {
     document.dispatchEvent(new KeyboardEvent('keydown', { key }));
     await pause();
   };
-  const runs = ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=benor&n=11&t=2&adv=split',
-    'v=1&alg=gossip&n=9&then=lottery', 'v=1&alg=om&n=30&m=10&colour=red'];
+  const runs = [
+    'v=1&alg=om&n=7&t=2&rule=flat',
+    'v=1&alg=benor&n=11&t=2&adv=split',
+    'v=1&alg=gossip&n=9&then=lottery',
+    'v=1&alg=om&n=30&m=10&colour=red',
+  ];
   for (const run of runs) {
     window.location.hash = run;
     for (let waited = 0; waited < 12; waited++) await pause();

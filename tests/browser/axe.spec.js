@@ -28,8 +28,12 @@ const STATES = {
     await page.keyboard.press('End');
     await page.locator('tr[data-node="2"] button').click();
   },
-  'with the execution graph': async (page) => { await page.keyboard.press('2'); },
-  'with the space-time view': async (page) => { await page.keyboard.press('3'); },
+  'with the execution graph': async (page) => {
+    await page.keyboard.press('2');
+  },
+  'with the space-time view': async (page) => {
+    await page.keyboard.press('3');
+  },
   'with who told whom': async (page) => {
     await page.keyboard.press('4');
     await page.locator('.tree canvas[data-form]').waitFor();
@@ -45,7 +49,9 @@ const STATES = {
     await page.locator('[data-preset=rule]').click();
     await page.locator('[data-difference]').waitFor();
   },
-  'with the export dialog open': async (page) => { await page.keyboard.press('x'); },
+  'with the export dialog open': async (page) => {
+    await page.keyboard.press('x');
+  },
   'with the dialog that writes a frame open': async (page) => {
     await page.locator('[data-action=embed]').click();
   },
@@ -74,12 +80,16 @@ const STATES = {
     await page.locator('[role=gridcell][data-kind=share]').first().click();
     await page.locator('[data-bar]').first().waitFor();
   },
-  'with the log': async (page) => { await page.locator('#tab-log').click(); },
+  'with the log': async (page) => {
+    await page.locator('#tab-log').click();
+  },
   'with the drawer open': async (page) => {
     await page.keyboard.press('e');
     await page.locator('details.more summary').click();
   },
-  'with the gallery open': async (page) => { await page.keyboard.press('g'); },
+  'with the gallery open': async (page) => {
+    await page.keyboard.press('g');
+  },
   'with how it works, and the menu open': async (page) => {
     await page.locator('#tab-algorithm').click();
     await page.locator('[data-action=more]').click();
@@ -92,7 +102,9 @@ const STATES = {
     await page.goto('./?first');
     await page.locator('#lesson .answer').first().waitFor();
   },
-  'with the keys open': async (page) => { await page.keyboard.press('?'); },
+  'with the keys open': async (page) => {
+    await page.keyboard.press('?');
+  },
   'after a link that is wrong': async (page) => {
     await page.goto('./#v=1&alg=om&n=4&m=9&colour=red');
     await page.locator('.notice').first().waitFor();
@@ -150,15 +162,22 @@ const STATES = {
 async function complaints(page, rules) {
   // Transitions of colours must have ended.
   await page.evaluate(async () => {
-    await new Promise((go) => { requestAnimationFrame(() => requestAnimationFrame(go)); });
+    await new Promise((go) => {
+      requestAnimationFrame(() => requestAnimationFrame(go));
+    });
     const changes = document.getAnimations().filter((one) => one instanceof CSSTransition);
     await Promise.allSettled(changes.map(({ finished }) => finished));
   });
-  const { violations } = await page.evaluate((runOnly) =>
-    Reflect.get(window, 'axe').run({ runOnly }), rules);
+  const { violations } = await page.evaluate(
+    (runOnly) => Reflect.get(window, 'axe').run({ runOnly }),
+    rules,
+  );
   return violations.flatMap((/** @type {any} */ { id, nodes }) =>
-    nodes.map((/** @type {any} */ { target, failureSummary }) =>
-      `${id}: ${target.join(' ')}: ${failureSummary}`));
+    nodes.map(
+      (/** @type {any} */ { target, failureSummary }) =>
+        `${id}: ${target.join(' ')}: ${failureSummary}`,
+    ),
+  );
 }
 
 test.skip(({ browserName }) => browserName !== 'chromium', 'one browser is enough for these rules');

@@ -82,9 +82,7 @@ test('all changes of one run are one step back', async ({ page }) => {
   await expect(page.locator('#field-seed')).toHaveValue('1');
 });
 
-test('a changed run loses its title, unless the reader wrote it', async ({
-  page,
-}) => {
+test('a changed run loses its title, unless the reader wrote it', async ({ page }) => {
   await open(page, SEVEN);
   await page.locator('[data-action=settings]').click();
   await page.locator('#field-n').fill('4');

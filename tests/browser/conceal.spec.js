@@ -18,20 +18,24 @@ function everything() {
   }
   const pictures = Array.from(document.querySelectorAll('canvas'), (one) => one.toDataURL());
   const text = new XMLSerializer().serializeToString(body).replace(/<!--.*?-->/gs, '');
-  const fields = Array.from(document.querySelectorAll('input, select, textarea'),
-    (/** @type {any} */ { id, value, checked }) => `${id} ${value} ${checked}`);
+  const fields = Array.from(
+    document.querySelectorAll('input, select, textarea'),
+    (/** @type {any} */ { id, value, checked }) => `${id} ${value} ${checked}`,
+  );
   return [document.title, text, ...fields, ...pictures].join('\n');
 }
 
 /** @param {Page} page @returns {Promise<string>} everything, once the page does not change */
 async function settled(page) {
   let before = '';
-  await expect.poll(async () => {
-    const now = await page.evaluate(everything);
-    const isSame = now === before;
-    before = now;
-    return isSame;
-  }).toBe(true);
+  await expect
+    .poll(async () => {
+      const now = await page.evaluate(everything);
+      const isSame = now === before;
+      before = now;
+      return isSame;
+    })
+    .toBe(true);
   return before;
 }
 
@@ -52,12 +56,16 @@ async function shown(page, run) {
   found.set('settings', await settled(page));
   await settings.click();
   await page.keyboard.press('End');
-  const tabs = await page.locator('#panel [role=tab]')
+  const tabs = await page
+    .locator('#panel [role=tab]')
     .evaluateAll((all) => all.map(({ id }) => id));
   // The map is about other runs.
   for (const tab of tabs.filter((id) => id !== 'tab-map')) {
     await page.locator(`#${tab}`).click();
-    await page.locator(`#panel-body.${tab.replace('tab', 'panel')} > *`).first().waitFor();
+    await page
+      .locator(`#panel-body.${tab.replace('tab', 'panel')} > *`)
+      .first()
+      .waitFor();
     if (tab === 'tab-tree') await page.locator('.tree canvas[data-form]').waitFor();
     found.set(tab, await settled(page));
   }
@@ -72,7 +80,8 @@ async function shown(page, run) {
 }
 
 test('two choices of traitors that send the same messages look the same on the whole page', async ({
-  page }) => {
+  page,
+}) => {
   await watchSaves(page);
   const run = 'v=1&alg=om&n=5&m=1&adv=honest&messengers=each&bad=';
   const [one, other] = [await shown(page, `${run}2`), await shown(page, `${run}4`)];

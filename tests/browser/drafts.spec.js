@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { pack } from '../../www/address/packed-text.js';
+import { pack } from '../../www/store/address/packed-text.js';
 import { saved, watchSaves } from './downloads.js';
 import { deployments } from './site.js';
 
@@ -14,18 +14,23 @@ const RUN = 'v=1&alg=program&n=4&bad=0';
 const PROGRAM = '# Mine\ndef start(me';
 const LINE = 'me.broadcast(';
 /** @param {string} title */
-const lessonText = (title) => `# ${title}\n\nWhy.\n\n## Step of ${title}\n\n`
-  + '::run{scenario="v=1&alg=om&n=4&t=1"}\n\nLook.\n';
+const lessonText = (title) =>
+  `# ${title}\n\nWhy.\n\n## Step of ${title}\n\n` +
+  '::run{scenario="v=1&alg=om&n=4&t=1"}\n\nLook.\n';
 const LESSON = `${lessonText('Lecture')}\n::unfinished`;
-const HOMEWORK = `lesson-text=${pack(`${
-  readFileSync(new URL('../../www/lessons/en/own-rule.md', import.meta.url))}\n::homework\n`)}`;
+const HOMEWORK = `lesson-text=${pack(
+  `${readFileSync(new URL('../../www/lessons/en/own-rule.md', import.meta.url))}\n::homework\n`,
+)}`;
 
 /** @param {Page} page @param {string} action */
 const press = (page, action) => page.locator(`[data-action=${action}]:visible`).click();
 /** @param {Page} page @param {string} action */
 const choose = (page, action) => press(page, 'more').then(() => press(page, action));
 /** @param {Page} page @param {string} fragment */
-const follow = (page, fragment) => page.evaluate((hash) => { location.hash = hash; }, fragment);
+const follow = (page, fragment) =>
+  page.evaluate((hash) => {
+    location.hash = hash;
+  }, fragment);
 /** @param {Page} page */
 const hasRun = (page) => page.locator('[data-digest]').first().waitFor({ state: 'attached' });
 const lessonField = (/** @type {Page} */ page) => page.locator('.lesson-editor > textarea');
@@ -34,8 +39,10 @@ const titles = (/** @type {Page} */ page) => page.locator('.draft-list b');
 /** @param {Page} page @param {string} text */
 const expectProgram = (page, text) => expect(page.locator('.cm-line')).toHaveText(text.split('\n'));
 /** @param {Page} page @param {string} name @param {string | Buffer} content */
-const openFile = (page, name, content) => page.locator('#more input[type=file]')
-  .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+const openFile = (page, name, content) =>
+  page
+    .locator('#more input[type=file]')
+    .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
 
 /** @param {Page} page @param {string} text */
 async function typeProgram(page, text) {
@@ -90,7 +97,9 @@ async function expectAll(page) {
 }
 
 test('a program, a lesson and answers outlast every way to leave them', async ({
-  page, context }) => {
+  page,
+  context,
+}) => {
   test.slow();
   const site = await deployments();
   site.deploy('first');
@@ -154,7 +163,8 @@ test('a program, a lesson and answers outlast every way to leave them', async ({
 });
 
 test('the lesson of a link does not replace a draft, and drafts can be deleted', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto(`./#${RUN}`);
   await typeLesson(page);
   await follow(page, `lesson-text=${pack(lessonText('Other'))}.1`);
@@ -193,15 +203,20 @@ test('two tabs that change one program each keep their text', async ({ page, con
 
 test('without storage the page offers files, which open again', async ({ page, context }) => {
   await watchSaves(page);
-  await page.addInitScript(() => Object.defineProperty(window, 'localStorage',
-    { get() { throw new DOMException('blocked', 'SecurityError'); } }));
+  await page.addInitScript(() =>
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('blocked', 'SecurityError');
+      },
+    }),
+  );
   await page.goto(`./?view=editor#${RUN}`);
   await typeProgram(page, PROGRAM);
   await expect(page.locator('#unsaved')).toContainText('Your work is not saved');
   await typeLesson(page);
   await answer(page);
-  const mayLeave = () => page.evaluate(
-    () => dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  const mayLeave = () =>
+    page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
   const files = [];
   for (const name of ['mine.py', 'lecture.md', 'answers.json']) {
     expect(await mayLeave()).toBe(false);
@@ -226,12 +241,16 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
   await watchSaves(page);
   await page.goto(`./?view=editor#${RUN}`);
   await typeProgram(page, PROGRAM);
-  await page.locator('.cm-content').evaluate((editor, text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], 'mine.py'));
-    editor.dispatchEvent(
-      new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true, composed: true }));
-  }, `\uFEFF${program.replaceAll('\n', '\r\n')}`);
+  await page.locator('.cm-content').evaluate(
+    (editor, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], 'mine.py'));
+      editor.dispatchEvent(
+        new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true, composed: true }),
+      );
+    },
+    `\uFEFF${program.replaceAll('\n', '\r\n')}`,
+  );
   await expect(page).toHaveURL(/py=%23%20From/);
   // Undo belongs to one document.
   await page.keyboard.press('ControlOrMeta+z');
@@ -244,7 +263,8 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
 });
 
 test('neither the search nor Share takes the run for a program that has not run', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto(`./?view=editor#${RUN}`);
   await typeProgram(page, PROGRAM);
   await press(page, 'search');

@@ -15,7 +15,9 @@ function troubles(page) {
   /** @type {string[]} */
   const found = [];
   page.on('pageerror', (error) => found.push(error.message));
-  page.on('console', (line) => { if (line.type() === 'error') found.push(line.text()); });
+  page.on('console', (line) => {
+    if (line.type() === 'error') found.push(line.text());
+  });
   return found;
 }
 
@@ -44,8 +46,9 @@ for (const from of ['a server', 'a disk']) {
   test(`in a sandbox and a srcdoc, from ${from}, it is the same`, async ({ page, baseURL }) => {
     const wrong = troubles(page);
     for (const example of ['canvas.html', 'jupyter.html']) {
-      await page.goto(from === 'a disk' ? fileOf(`examples/${example}`)
-        : `${baseURL}examples/${example}`);
+      await page.goto(
+        from === 'a disk' ? fileOf(`examples/${example}`) : `${baseURL}examples/${example}`,
+      );
       await expect(shown(page.frameLocator('iframe'))).toHaveAttribute('data-digest', digest);
     }
     expect(wrong).toEqual([]);
@@ -56,8 +59,10 @@ test('every example shows its run', async ({ page }) => {
   const wrong = troubles(page);
   for (const { file, expected } of examples()) {
     await page.goto(`./examples/${file}`);
-    await expect(shown(page.frameLocator('iframe').first()), file)
-      .toHaveAttribute('data-digest', expected);
+    await expect(shown(page.frameLocator('iframe').first()), file).toHaveAttribute(
+      'data-digest',
+      expected,
+    );
   }
   expect(wrong).toEqual([]);
 });
@@ -67,16 +72,22 @@ test('the code that the guides tell people to put into a page works', async ({ p
   expect(pages).toHaveLength(4);
   await page.setViewportSize({ width: 360, height: 740 });
   for (const html of pages) {
-    await page.route('**/guide.html', (route) => route.fulfill({ contentType: 'text/html',
-      body: `<!doctype html>${html.replaceAll('https://HOST/', './')}` }));
+    await page.route('**/guide.html', (route) =>
+      route.fulfill({
+        contentType: 'text/html',
+        body: `<!doctype html>${html.replaceAll('https://HOST/', './')}`,
+      }),
+    );
     await page.goto('./guide.html');
     const frames = page.locator('iframe');
     await frames.first().waitFor();
-    for (let at = 0; at < await frames.count(); at += 1) {
+    for (let at = 0; at < (await frames.count()); at += 1) {
       await expect(frames.nth(at).contentFrame().locator('.stage-canvas')).toBeVisible();
     }
-    expect(await page.evaluate(() => document.documentElement.scrollWidth), html)
-      .toBeLessThanOrEqual(360);
+    expect(
+      await page.evaluate(() => document.documentElement.scrollWidth),
+      html,
+    ).toBeLessThanOrEqual(360);
   }
   const [script] = snippets('js');
   const finished = page.waitForEvent('console');
@@ -85,7 +96,8 @@ test('the code that the guides tell people to put into a page works', async ({ p
 });
 
 test('an embed plays while its slide is shown, and is sharp when slides are enlarged', async ({
-  page }) => {
+  page,
+}) => {
   const wrong = troubles(page);
   await page.goto('./examples/slides.html');
   const time = page.frameLocator('iframe').first().locator('[role=slider]');
@@ -93,18 +105,29 @@ test('an embed plays while its slide is shown, and is sharp when slides are enla
   await page.keyboard.press('ArrowRight');
   await expect.poll(tick).toBeGreaterThan(0);
   const stage = page.frameLocator('iframe').first().locator('#stage canvas');
-  await expect.poll(() => stage.evaluate((/** @type {HTMLCanvasElement} */ canvas) =>
-    Math.round(canvas.width / canvas.clientWidth))).toBe(2);
+  await expect
+    .poll(() =>
+      stage.evaluate((/** @type {HTMLCanvasElement} */ canvas) =>
+        Math.round(canvas.width / canvas.clientWidth),
+      ),
+    )
+    .toBe(2);
   await page.keyboard.press('ArrowRight');
-  await expect(page.frameLocator('iframe').first().locator('.tool-play'))
-    .toHaveAttribute('aria-label', 'Play');
+  await expect(page.frameLocator('iframe').first().locator('.tool-play')).toHaveAttribute(
+    'aria-label',
+    'Play',
+  );
   expect(wrong).toEqual([]);
 });
 
 test('a frame far down a page plays only while it is seen', async ({ page }) => {
   const above = '<canvas height="2800"></canvas>';
-  await page.route('**/far.html', (route) => route.fulfill({ contentType: 'text/html',
-    body: `${above}<iframe src="./embed.html?autoplay=on#${NOTEBOOK}" height="480"></iframe>` }));
+  await page.route('**/far.html', (route) =>
+    route.fulfill({
+      contentType: 'text/html',
+      body: `${above}<iframe src="./embed.html?autoplay=on#${NOTEBOOK}" height="480"></iframe>`,
+    }),
+  );
   await page.goto('./far.html');
   const frame = page.frameLocator('iframe');
   const play = frame.locator('.tool-play');
@@ -121,7 +144,11 @@ test('a hostile page changes nothing', async ({ page }) => {
   await page.goto('./hosts/hostile.html');
   await expect.poll(() => page.title()).toContain('digest');
   expect(JSON.parse(await page.title())).toEqual({
-    digest, greeted: ['n'], second: 0, refused: 0, carriedOut: [11],
+    digest,
+    greeted: ['n'],
+    second: 0,
+    refused: 0,
+    carriedOut: [11],
     flooded: true,
   });
   await expect(shown(page.frameLocator('iframe').first())).toHaveAttribute('data-digest', digest);
@@ -137,8 +164,9 @@ for (const [target, places] of Object.entries(TOURED)) {
     const been = await page.evaluate(tour);
     expect(been.length).toBeGreaterThanOrEqual(places);
     expect(await stopped()).toEqual([]);
-    await page.evaluate((hash) => { window.location.hash = hash; },
-      `${NOTEBOOK}&names=javascript%3Aalert%281%29`);
+    await page.evaluate((hash) => {
+      window.location.hash = hash;
+    }, `${NOTEBOOK}&names=javascript%3Aalert%281%29`);
     await page.keyboard.press('1');
     await page.evaluate(ATTACK);
     await page.waitForFunction(() => Reflect.get(window, 'attacks').over);
@@ -150,7 +178,8 @@ for (const [target, places] of Object.entries(TOURED)) {
 }
 
 test('embed.html as a whole page has the lessons and the views that it offers', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./embed.html#v=1&alg=om&n=4');
   await page.locator('[data-action=more]').click();
   await page.locator('[data-action=algorithm]').click();
@@ -163,9 +192,14 @@ test('the element connects to a frame that says twice that it is ready', async (
   await page.goto('./hosts/empty.html');
   await page.addScriptTag({ url: '../v1/embed.js' });
   const state = await page.evaluate(() => {
-    window.addEventListener('message', ({ data, source }) =>
-      window.dispatchEvent(Object.defineProperty(
-        new MessageEvent('message', { data }), 'source', { value: source })), { once: true });
+    window.addEventListener(
+      'message',
+      ({ data, source }) =>
+        window.dispatchEvent(
+          Object.defineProperty(new MessageEvent('message', { data }), 'source', { value: source }),
+        ),
+      { once: true },
+    );
     const scene = /** @type {any} */ (document.createElement('bivouac-scene'));
     document.body.append(scene);
     return scene.seek(5);

@@ -26,12 +26,13 @@ export function examples() {
 /** The code blocks in this language that the guides and the npm package tell people to put into a
  * page.
  * @param {string} language @returns {string[]} */
-export const snippets = (language) => ['docs/embedding.md', 'docs/teaching.md',
-  'www/embed/npm/README.md'].flatMap((path) => {
-  const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
-  return [...text.matchAll(/^```(\w+)\n([^]*?)^```/gm)].filter(([, name]) => name === language)
-    .map(([, , code]) => code);
-});
+export const snippets = (language) =>
+  ['docs/embedding.md', 'docs/teaching.md', 'www/embed/npm/README.md'].flatMap((path) => {
+    const text = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+    return [...text.matchAll(/^```(\w+)\n([^]*?)^```/gm)]
+      .filter(([, name]) => name === language)
+      .map(([, , code]) => code);
+  });
 
 /** @returns {string} */
 export const notebookDigest = () =>

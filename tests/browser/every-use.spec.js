@@ -16,8 +16,10 @@ import { built } from './site.js';
 const OTHER = 'v=1&alg=om&n=2';
 const TICK = 1234;
 /** Without `--long`, each browser runs only these. @type {Record<string, string[]>} */
-const SAMPLE = { chromium: ['om', 'neighbours', 'lottery', 'raft', 'pbft', 'longest.py'],
-  firefox: ['longest.py'] };
+const SAMPLE = {
+  chromium: ['om', 'neighbours', 'lottery', 'raft', 'pbft', 'longest.py'],
+  firefox: ['longest.py'],
+};
 
 /** @type {{ name: string, program?: string }[]} */
 const CASES = [
@@ -26,8 +28,12 @@ const CASES = [
 ];
 
 /** @param {string[]} args @returns {{ scenario: string, digest: string }} */
-const command = (...args) => JSON.parse(execFileSync(built('debug/bivouac'),
-  ['run', ...args, '--format', 'json'], { encoding: 'utf8' }));
+const command = (...args) =>
+  JSON.parse(
+    execFileSync(built('debug/bivouac'), ['run', ...args, '--format', 'json'], {
+      encoding: 'utf8',
+    }),
+  );
 
 /** @param {Page | FrameLocator} page @param {string} digest */
 async function expectRun(page, digest) {
@@ -47,11 +53,14 @@ async function visit(page, address) {
 async function dropFile(page, name, text) {
   await visit(page, `./#${OTHER}`);
   await page.locator('[data-digest]').first().waitFor();
-  await page.evaluate((file) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([file.text], file.name));
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
-  }, { name, text });
+  await page.evaluate(
+    (file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+    },
+    { name, text },
+  );
 }
 
 /** @param {Page} page @returns {Promise<string>} the link of the Share dialog, which stays open */
@@ -98,8 +107,9 @@ for (const { name, program } of CASES) {
   test(`${name} is the same run by every way to use it`, async ({ page, browserName }, info) => {
     test.skip(!LONG && !SAMPLE[browserName].includes(name), 'only with --long');
     if (program) writeFileSync(info.outputPath(name), program);
-    const { scenario, digest } =
-      program ? command(info.outputPath(name), 'n=5') : command(`alg=${name}&n=5`);
+    const { scenario, digest } = program
+      ? command(info.outputPath(name), 'n=5')
+      : command(`alg=${name}&n=5`);
     await watchSaves(page);
 
     const { link, file, embedCode } = await test.step('the scenario of the command', async () => {
@@ -142,8 +152,9 @@ for (const { name, program } of CASES) {
     await test.step('notebook', async () => {
       await page.evaluate(renderWidget, scenario);
       await expectRun(page.frameLocator('iframe'), digest);
-      const state = await page.locator('bivouac-scene').evaluate((scene, args) =>
-        /** @type {any} */ (scene).load(...args), [fragment, TICK]);
+      const state = await page
+        .locator('bivouac-scene')
+        .evaluate((scene, args) => /** @type {any} */ (scene).load(...args), [fragment, TICK]);
       expect(state.t).toBe(TICK);
       await expectRun(page.frameLocator('iframe'), digest);
     });

@@ -10,10 +10,11 @@ import { saved, watchSaves } from './downloads.js';
 const RUNS = {
   generals: 'v=1&alg=om&n=7&t=2&rule=flat&at=90000',
   votes: 'v=1&alg=neighbours&n=12&t=2&at=50000',
-  settled: 'v=1&alg=gossip&n=9&t=2&produce_count=3&loc=course&until=2500000&then=majority'
-    + '&at=2600000',
-  mined: 'v=1&alg=lottery&n=9&produce_count=3&mine_mean=500000&confirm=2&ship=1'
-    + '&until=9000000&at=6000000',
+  settled:
+    'v=1&alg=gossip&n=9&t=2&produce_count=3&loc=course&until=2500000&then=majority' + '&at=2600000',
+  mined:
+    'v=1&alg=lottery&n=9&produce_count=3&mine_mean=500000&confirm=2&ship=1' +
+    '&until=9000000&at=6000000',
 };
 /** Pixels of the PNG for each pixel of the picture. */
 const SHARP = 2;
@@ -35,12 +36,16 @@ async function take(page, what) {
 
 /** How large the picture of a file is, as this browser reads it; 0 wide if it is none.
  * @param {Page} page @param {Buffer} bytes @param {string} type */
-const sizeOf = (page, bytes, type) => page.evaluate(async ([data, kind]) => {
-  const picture = new Image();
-  picture.src = `data:${kind};base64,${data}`;
-  await picture.decode().catch(() => {});
-  return { width: picture.naturalWidth, height: picture.naturalHeight };
-}, [bytes.toString('base64'), type]);
+const sizeOf = (page, bytes, type) =>
+  page.evaluate(
+    async ([data, kind]) => {
+      const picture = new Image();
+      picture.src = `data:${kind};base64,${data}`;
+      await picture.decode().catch(() => {});
+      return { width: picture.naturalWidth, height: picture.naturalHeight };
+    },
+    [bytes.toString('base64'), type],
+  );
 
 /** @param {Page} page @param {string} view @param {string} digest */
 async function readsAsPictures(page, view, digest) {
@@ -52,7 +57,9 @@ async function readsAsPictures(page, view, digest) {
   const png = await take(page, `${view}-png`);
   expect(png.bytes.length, view).toBeGreaterThan(3000);
   expect(await sizeOf(page, png.bytes, 'image/png')).toEqual({
-    width: Math.round(SHARP * drawn.width), height: Math.round(SHARP * drawn.height) });
+    width: Math.round(SHARP * drawn.width),
+    height: Math.round(SHARP * drawn.height),
+  });
 }
 
 /** @param {string} name @param {string} text @param {string} scenario @param {Buffer} bytes */
@@ -81,8 +88,9 @@ for (const [kind, scenario] of sampleOf(Object.entries(RUNS), 3)) {
     const digest = await page.locator('[data-digest]').first().getAttribute('data-digest');
     await page.locator('[data-action=export]').click();
     await page.locator('[data-take=stage-svg]').waitFor();
-    const takes = await page.locator('[data-take]').evaluateAll((buttons) =>
-      buttons.map((button) => button.getAttribute('data-take') ?? ''));
+    const takes = await page
+      .locator('[data-take]')
+      .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-take') ?? ''));
     const views = takes.flatMap((what) => (what.endsWith('-svg') ? [what.slice(0, -4)] : []));
     expect(views.length).toBeGreaterThanOrEqual(3);
     for (const view of views) await readsAsPictures(page, view, digest ?? '');
@@ -110,7 +118,8 @@ test('two compared runs are exported as one picture', async ({ page }) => {
 });
 
 test('a browser that returns noise instead of a picture gets advice and no PNG', async ({
-  page }) => {
+  page,
+}) => {
   await page.addInitScript(() => {
     CanvasRenderingContext2D.prototype.getImageData = () => new ImageData(2, 1);
   });
@@ -127,15 +136,23 @@ test('an exported scenario file opens again, and another file is refused', async
   await page.locator('[data-action=export]').click();
   const { name, bytes } = await take(page, 'scenario');
   await open(page, 'v=1&alg=om&n=4&t=1');
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', run('v=1&alg=om&n=4&t=1').report.digest);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    run('v=1&alg=om&n=4&t=1').report.digest,
+  );
   await page.keyboard.press('e');
   const choice = page.locator('#settings-panel input[type=file]');
-  await choice.setInputFiles({ name: 'page.bivouac', mimeType: 'text/plain',
-    buffer: Buffer.from(' \n') });
+  await choice.setInputFiles({
+    name: 'page.bivouac',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(' \n'),
+  });
   await expect(page.getByText('page.bivouac is empty').first()).toBeVisible();
-  await choice.setInputFiles({ name: 'long.bivouac', mimeType: 'text/plain',
-    buffer: Buffer.alloc(1_100_000, 'a') });
+  await choice.setInputFiles({
+    name: 'long.bivouac',
+    mimeType: 'text/plain',
+    buffer: Buffer.alloc(1_100_000, 'a'),
+  });
   await expect(page.getByText('long.bivouac is too large').first()).toBeVisible();
   await choice.setInputFiles({ name, mimeType: 'text/plain', buffer: bytes });
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);

@@ -21,8 +21,10 @@ test('the dialog shows the embed and writes the code for a page', async ({ page 
   await expect(code).toHaveValue(/controls=basic&amp;theme=dark#v=1.*width="320" height="480"/s);
   const preview = page.frameLocator('[data-embed-preview]');
   await expect(preview.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(preview.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', run(SEVEN).report.digest);
+  await expect(preview.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    run(SEVEN).report.digest,
+  );
   await page.locator('[data-embed-key=form]').selectOption('element');
   await expect(code).toHaveValue(/<bivouac-scene scenario="v=1&amp;c=\w{4}&amp;alg=om/);
 });
@@ -33,10 +35,14 @@ test('the element sends commands to its frame and receives events', async ({ pag
   const told = await page.evaluate(async (notebook) => {
     const scene = /** @type {any} */ (document.querySelector('bivouac-scene'));
     const states = /** @type {any[]} */ ([]);
-    const finished = new Promise((resolve) => scene.addEventListener('bivouac-finish',
-      (/** @type {CustomEvent} */ { detail }) => resolve(detail.digest)));
-    scene.addEventListener('bivouac-state',
-      (/** @type {CustomEvent} */ { detail }) => states.push(detail));
+    const finished = new Promise((resolve) =>
+      scene.addEventListener('bivouac-finish', (/** @type {CustomEvent} */ { detail }) =>
+        resolve(detail.digest),
+      ),
+    );
+    scene.addEventListener('bivouac-state', (/** @type {CustomEvent} */ { detail }) =>
+      states.push(detail),
+    );
     const loaded = await scene.load(notebook, 1000);
     await scene.setSpeed(8);
     const stepped = await scene.step();
@@ -52,15 +58,33 @@ test('the element sends commands to its frame and receives events', async ({ pag
     await scene.setTheme('dark');
     const lang = await scene.setLang('xx').catch((/** @type {any} */ e) => e);
     const reset = await scene.reset();
-    return { loaded, stepped, result, svg: svg.slice(0, 4), csv: csv.split('\n').length,
-      json: json.digest, refused: [refused.code, refused.estimate], lost: [lost.code, lost.key],
-      lang: lang.code, reset: reset.t, finished: await finished, states: states.length };
+    return {
+      loaded,
+      stepped,
+      result,
+      svg: svg.slice(0, 4),
+      csv: csv.split('\n').length,
+      json: json.digest,
+      refused: [refused.code, refused.estimate],
+      lost: [lost.code, lost.key],
+      lang: lang.code,
+      reset: reset.t,
+      finished: await finished,
+      states: states.length,
+    };
   }, NOTEBOOK);
   const digest = notebookDigest();
-  expect(told).toMatchObject({ loaded: { phase: 'ready', t: 1000, digest, speed: 1 },
-    result: { digest, verdict: { validity: 'violated' } }, svg: '<svg', json: digest,
-    refused: ['E_COST', '1457513533249789'], lost: ['E_VALUE', 'alg'], lang: 'E_VALUE', reset: 0,
-    finished: digest });
+  expect(told).toMatchObject({
+    loaded: { phase: 'ready', t: 1000, digest, speed: 1 },
+    result: { digest, verdict: { validity: 'violated' } },
+    svg: '<svg',
+    json: digest,
+    refused: ['E_COST', '1457513533249789'],
+    lost: ['E_VALUE', 'alg'],
+    lang: 'E_VALUE',
+    reset: 0,
+    finished: digest,
+  });
   expect(told.stepped.t).toBeGreaterThan(1000);
   expect(told.csv).toBeGreaterThan(30);
   expect(told.states).toBeGreaterThan(0);
@@ -78,13 +102,19 @@ test('the element sends commands to its frame and receives events', async ({ pag
     await ready;
   });
   await expect(root).toHaveAttribute('lang', 'de');
-  await expect.poll(() => page.evaluate(() =>
-    /** @type {any} */ (document.querySelector('bivouac-scene')).getState()))
+  await expect
+    .poll(() =>
+      page.evaluate(() => /** @type {any} */ (document.querySelector('bivouac-scene')).getState()),
+    )
     .toMatchObject({ t: 5000, digest });
 });
 
 test('a frame fits its space, from a picture to the whole page', async ({ page }) => {
-  for (const [width, height] of [[320, 240], [720, 480], [390, 700]]) {
+  for (const [width, height] of [
+    [320, 240],
+    [720, 480],
+    [390, 700],
+  ]) {
     await page.setViewportSize({ width, height });
     for (const query of ['controls=basic', 'controls=none', 'controls=basic&view=graph']) {
       await page.goto(`./embed.html?${query}#${SEVEN}`);

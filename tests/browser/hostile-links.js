@@ -11,7 +11,11 @@ import { sampleOf } from '../web/long.js';
 
 /** The page shows the cost of a run apart from its notices.
  * @param {string[]} codes */
-const shown = (codes) => codes.filter((code) => code !== 'E_COST').sort().join(' ');
+const shown = (codes) =>
+  codes
+    .filter((code) => code !== 'E_COST')
+    .sort()
+    .join(' ');
 
 /** @param {string} text */
 function digestOf(text) {
@@ -33,14 +37,19 @@ export function steps() {
 }
 
 /** The scenarios that the page ships, and some programs. @returns {Step[]} */
-export const goldenLinks = () => [...goldens(),
-  ...programs().filter((_, i) => i % 307 === 0)].map(
-  ({ name, digest, scenario }) => {
-    /** @type {{ code: string }[]} */
-    const notices = parse(scenario).notices;
-    return { name, text: scenario, codes: shown(notices.map(({ code }) => code)),
-      digest: digest === REFUSED ? '' : digest };
-  });
+export const goldenLinks = () =>
+  [...goldens(), ...programs().filter((_, i) => i % 307 === 0)].map(
+    ({ name, digest, scenario }) => {
+      /** @type {{ code: string }[]} */
+      const notices = parse(scenario).notices;
+      return {
+        name,
+        text: scenario,
+        codes: shown(notices.map(({ code }) => code)),
+        digest: digest === REFUSED ? '' : digest,
+      };
+    },
+  );
 
 /**
  * Runs in the page, so it can use only its arguments.
@@ -50,18 +59,27 @@ export const goldenLinks = () => [...goldens(),
 export async function walk(links) {
   /** @type {string[]} */
   const wrong = [];
-  window.alert = () => { wrong.push('a script of a link ran'); };
-  const pause = (/** @type {number} */ ms) => new Promise((go) => { setTimeout(go, ms); });
+  window.alert = () => {
+    wrong.push('a script of a link ran');
+  };
+  const pause = (/** @type {number} */ ms) =>
+    new Promise((go) => {
+      setTimeout(go, ms);
+    });
   // The page loads its service worker some time after it has opened, and each view once it is
   // shown.
   const own = [new URL('sw.js', document.baseURI).href, new URL('assets/', document.baseURI).href];
-  const requests = () => performance.getEntriesByType('resource').map(({ name }) => name)
-    .filter((name) => !own.some((address) => name.startsWith(address)));
+  const requests = () =>
+    performance
+      .getEntriesByType('resource')
+      .map(({ name }) => name)
+      .filter((name) => !own.some((address) => name.startsWith(address)));
   const before = requests();
 
   function seen() {
     const said = /** @type {NodeListOf<HTMLElement>} */ (
-      document.querySelectorAll('.notice[data-code]'));
+      document.querySelectorAll('.notice[data-code]')
+    );
     const codes = new Set([...said].map(({ dataset }) => dataset.code ?? ''));
     const place = /** @type {HTMLElement | null} */ (document.querySelector('[data-digest]'));
     return `${[...codes].sort().join(' ')} / ${place?.dataset.digest ?? ''}`;
@@ -84,8 +102,9 @@ export async function walk(links) {
 /** Programs with their native digests, in groups that one call of a driver can carry. */
 export function programGroups() {
   const all = sampleOf(programs(), 31);
-  return Array.from({ length: Math.ceil(all.length / 100) },
-    (_, group) => all.slice(100 * group, 100 * (group + 1)));
+  return Array.from({ length: Math.ceil(all.length / 100) }, (_, group) =>
+    all.slice(100 * group, 100 * (group + 1)),
+  );
 }
 
 /** Runs in hosts/empty.html. It calls the core directly: drawing thousands of runs takes long.
@@ -94,6 +113,7 @@ export function programGroups() {
 export async function otherDigests(runs) {
   const core = await import(new URL('bivouac_wasm.js', location.href).href);
   await core.default({ module_or_path: 'bivouac_wasm_bg.wasm' });
-  return runs.filter(({ scenario: text, digest }) =>
-    core.call({ run: { text } }).report.digest !== digest).map(({ scenario }) => scenario);
+  return runs
+    .filter(({ scenario: text, digest }) => core.call({ run: { text } }).report.digest !== digest)
+    .map(({ scenario }) => scenario);
 }

@@ -2,7 +2,7 @@
 // what is wrong, and the next valid link runs as usual.
 
 import { expect, test } from '@playwright/test';
-import { errorText, noticeText } from '../../www/language/core.js';
+import { errorText, noticeText } from '../../www/i18n/core.js';
 import { parse, run } from '../web/core.js';
 import { steps, walk } from './hostile-links.js';
 
@@ -26,7 +26,9 @@ const LONG = 'v=1&alg=om&n=10&m=8';
 /** @param {Page} page */
 async function runsSoundly(page) {
   // Changes the address as if a reader pasted a link into the open page.
-  await page.evaluate((text) => { window.location.hash = text; }, SOUND);
+  await page.evaluate((text) => {
+    window.location.hash = text;
+  }, SOUND);
   const shown = page.locator('[data-digest]').first();
   await expect(shown).toHaveAttribute('data-digest', run(SOUND).report.digest);
 }
@@ -55,7 +57,9 @@ test('a link that is longer than the limit is not opened', async ({ page }) => {
   // Some browsers refuse an address of a megabyte.
   for (const length of [256 * 1024 + 1, 1 << 19]) {
     const long = `${SOUND}&x_a=`.padEnd(length, 'a');
-    await page.evaluate((text) => { window.location.hash = text; }, long);
+    await page.evaluate((text) => {
+      window.location.hash = text;
+    }, long);
     await expect(page.locator('.notice[data-code="E_LONG"]')).toBeVisible();
     await runsSoundly(page);
     await expect(page.locator('.notice')).toHaveCount(0);

@@ -7,8 +7,9 @@ import { sampleOf } from '../web/long.js';
 const RUNS = {
   generals: 'v=1&alg=om&n=7&t=2&rule=flat',
   votes: 'v=1&alg=benor&n=11&t=2&adv=split',
-  gossip: 'v=1&alg=gossip&n=16&produce_count=4&loc=course&downtime=random&until=3000000'
-    + '&then=majority',
+  gossip:
+    'v=1&alg=gossip&n=16&produce_count=4&loc=course&downtime=random&until=3000000' +
+    '&then=majority',
   lottery: 'v=1&alg=lottery&n=12&produce_count=2&mine_mean=800000&until=6000000',
 };
 
@@ -62,8 +63,9 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
   test(`a page of ${kind} does no work while nothing happens, in any view`, async ({ page }) => {
     await page.addInitScript(count);
     await open(page, text);
-    const tabs = await page.locator('[role=tab][id^=tab-]').evaluateAll((all) =>
-      all.map(({ id }) => id));
+    const tabs = await page
+      .locator('[role=tab][id^=tab-]')
+      .evaluateAll((all) => all.map(({ id }) => id));
     await page.keyboard.press('End');
     for (const tab of tabs) {
       await page.locator(`#${tab}`).click();
@@ -84,15 +86,26 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
   test(`nothing of ${kind} is wider than 320 pixels`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await open(page, text);
-    const wide = () => page.evaluate(() => Math.max(document.documentElement.scrollWidth,
-      ...Array.from(document.querySelectorAll('dialog[open]'), (one) =>
-        one.getBoundingClientRect().right + one.scrollWidth - one.clientWidth)));
+    const wide = () =>
+      page.evaluate(() =>
+        Math.max(
+          document.documentElement.scrollWidth,
+          ...Array.from(
+            document.querySelectorAll('dialog[open]'),
+            (one) => one.getBoundingClientRect().right + one.scrollWidth - one.clientWidth,
+          ),
+        ),
+      );
     await page.keyboard.press('End');
-    const tabs = await page.locator('[role=tab][id^=tab-]').evaluateAll((all) =>
-      all.map(({ id }) => id));
+    const tabs = await page
+      .locator('[role=tab][id^=tab-]')
+      .evaluateAll((all) => all.map(({ id }) => id));
     for (const tab of tabs) {
       await page.locator(`#${tab}`).click();
-      await page.locator(`#panel-body.${tab.replace('tab', 'panel')} > *`).first().waitFor();
+      await page
+        .locator(`#panel-body.${tab.replace('tab', 'panel')} > *`)
+        .first()
+        .waitFor();
       expect(await wide(), tab).toBeLessThanOrEqual(320);
     }
     for (const key of ['g', 'x', 's', '?']) {

@@ -38,30 +38,30 @@ const act = (page, intervention) => page.locator(`[data-intervene="${interventio
 const branches = (page) => page.locator('[data-branch]');
 
 // Seed row 12.
-test('a second traitor breaks agreement, and undo and redo work',
-  async ({ page }) => {
-    await open(page, `${SEVEN}&adv=attack&order=r`);
-    const verdict = page.locator('#verdicts');
-    await page.keyboard.press('End');
-    await expect(verdict).toContainText('Validity');
-    await page.keyboard.press('Home');
-    await choose(page, 0);
-    await act(page, 'turn').click();
-    await expect.poll(() => address(page)).toContain('bad=0.6');
-    await expect(act(page, 'turn')).toContainText('loyal');
-    await page.keyboard.press('End');
-    await expect(verdict).toContainText('no loyal commander');
-    await page.keyboard.press('Control+z');
-    await expect.poll(() => address(page)).not.toContain('bad=0.6');
-    await expect(verdict).not.toContainText('no loyal commander');
-    await page.keyboard.press('Control+Shift+z');
-    await expect(verdict).toContainText('no loyal commander');
-    await page.getByRole('button', { name: 'Undo', exact: true }).click();
-    await expect(verdict).not.toContainText('no loyal commander');
-  });
+test('a second traitor breaks agreement, and undo and redo work', async ({ page }) => {
+  await open(page, `${SEVEN}&adv=attack&order=r`);
+  const verdict = page.locator('#verdicts');
+  await page.keyboard.press('End');
+  await expect(verdict).toContainText('Validity');
+  await page.keyboard.press('Home');
+  await choose(page, 0);
+  await act(page, 'turn').click();
+  await expect.poll(() => address(page)).toContain('bad=0.6');
+  await expect(act(page, 'turn')).toContainText('loyal');
+  await page.keyboard.press('End');
+  await expect(verdict).toContainText('no loyal commander');
+  await page.keyboard.press('Control+z');
+  await expect.poll(() => address(page)).not.toContain('bad=0.6');
+  await expect(verdict).not.toContainText('no loyal commander');
+  await page.keyboard.press('Control+Shift+z');
+  await expect(verdict).toContainText('no loyal commander');
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect(verdict).not.toContainText('no loyal commander');
+});
 
 test('a general that becomes a traitor lies from then on, and the playhead stays', async ({
-  page }) => {
+  page,
+}) => {
   await open(page, `${SEVEN}&adv=flip&at=4000`);
   await choose(page, 1);
   await page.getByRole('button', { name: 'Next event' }).click();
@@ -117,48 +117,51 @@ test('a traitor sends each general the value that the reader chooses', async ({ 
   await expect.poll(() => address(page)).not.toContain('say=');
 });
 
-test('branches can be opened and compared, and a copied link opens its branch',
-  async ({ page, context }) => {
-    await open(page, `${SEVEN}&adv=flip&at=4000`);
-    await choose(page, 2);
-    await act(page, 'crash').click();
-    await expect(branches(page)).toHaveCount(2);
-    await page.locator('[data-compare]').first().click();
-    await expect(page.locator('[data-difference]')).toBeVisible();
-    await expect(page.locator('[data-other]')).toBeVisible();
-    await page.locator('[data-branch] .chip').first().click();
-    await expect.poll(() => address(page)).not.toContain('crash');
-    await page.locator('[data-branch] .chip').nth(1).click();
-    await expect.poll(() => address(page)).toContain('crash-2');
-    const other = await context.newPage();
-    await other.goto(page.url());
-    await expect(other.locator('[data-digest]').first()).toBeVisible();
-    expect(await other.locator('[data-digest]').first().textContent())
-      .toBe(await page.locator('[data-digest]').first().textContent());
-    await expect(other.locator('[data-intervention]'))
-      .toContainText('General 2 crashes');
-  });
+test('branches can be opened and compared, and a copied link opens its branch', async ({
+  page,
+  context,
+}) => {
+  await open(page, `${SEVEN}&adv=flip&at=4000`);
+  await choose(page, 2);
+  await act(page, 'crash').click();
+  await expect(branches(page)).toHaveCount(2);
+  await page.locator('[data-compare]').first().click();
+  await expect(page.locator('[data-difference]')).toBeVisible();
+  await expect(page.locator('[data-other]')).toBeVisible();
+  await page.locator('[data-branch] .chip').first().click();
+  await expect.poll(() => address(page)).not.toContain('crash');
+  await page.locator('[data-branch] .chip').nth(1).click();
+  await expect.poll(() => address(page)).toContain('crash-2');
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await expect(other.locator('[data-digest]').first()).toBeVisible();
+  expect(await other.locator('[data-digest]').first().textContent()).toBe(
+    await page.locator('[data-digest]').first().textContent(),
+  );
+  await expect(other.locator('[data-intervention]')).toContainText('General 2 crashes');
+});
 
-test('by keyboard alone a peer is made faulty, a link is cut, and both are undone',
-  async ({ page }) => {
-    await open(page, `${VOTES}&at=6000`);
-    await page.locator('#stage canvas').focus();
-    for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
-    await expect(page.locator('[data-node="2"]')).toBeVisible();
-    await act(page, 'turn').focus();
-    await page.keyboard.press('Enter');
-    await expect.poll(() => address(page)).toMatch(/do=\d+-turn-2/);
-    await page.locator('#cut-peer').focus();
-    await page.keyboard.press('ArrowDown');
-    await act(page, 'cut').focus();
-    await page.keyboard.press('Enter');
-    await expect.poll(() => address(page)).toMatch(/cut-\d-\d/);
-    await act(page, 'crash').focus();
-    await page.keyboard.press('Control+z');
-    await page.keyboard.press('Control+z');
-    await expect.poll(() => address(page)).not.toContain('do=');
-    await expect(branches(page)).toHaveCount(3);
-  });
+test('by keyboard alone a peer is made faulty, a link is cut, and both are undone', async ({
+  page,
+}) => {
+  await open(page, `${VOTES}&at=6000`);
+  await page.locator('#stage canvas').focus();
+  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
+  await expect(page.locator('[data-node="2"]')).toBeVisible();
+  await act(page, 'turn').focus();
+  await page.keyboard.press('Enter');
+  await expect.poll(() => address(page)).toMatch(/do=\d+-turn-2/);
+  await page.locator('#cut-peer').focus();
+  await page.keyboard.press('ArrowDown');
+  await act(page, 'cut').focus();
+  await page.keyboard.press('Enter');
+  await expect.poll(() => address(page)).toMatch(/cut-\d-\d/);
+  await act(page, 'crash').focus();
+  await page.keyboard.press('Control+z');
+  await page.keyboard.press('Control+z');
+  await expect.poll(() => address(page)).not.toContain('do=');
+  await expect(branches(page)).toHaveCount(3);
+});
 
 test('the page says which interventions of a link had no effect', async ({ page }) => {
   await open(page, `${SEVEN}&do=3-crash-2.drop-0-1-9`);
@@ -168,12 +171,17 @@ test('the page says which interventions of a link had no effect', async ({ page 
 test('a crashed node restarts, and a partition heals', async ({ page }) => {
   await open(page, `${VOTES}&at=6000`);
   await choose(page, 2);
-  for (const [verb, sentence] of [['crash', 'crashes'], ['restart', 'restarts'],
-    ['partition', 'is separated'], ['heal', 'work again']]) {
+  for (const [verb, sentence] of [
+    ['crash', 'crashes'],
+    ['restart', 'restarts'],
+    ['partition', 'is separated'],
+    ['heal', 'work again'],
+  ]) {
     await act(page, verb).click();
     await expect(page.locator('#narration')).toContainText(sentence);
   }
-  await expect.poll(() => address(page))
+  await expect
+    .poll(() => address(page))
     .toContain('do=6000-crash-2.6000-restart-2.6000-partition-2.6000-heal');
 });
 
@@ -182,8 +190,9 @@ test('every kind of fault in every algorithm gives the run of the command', asyn
   test.slow();
   const links = readFileSync(new URL('../golden/faults.txt', import.meta.url), 'utf8');
   for (const link of links.trim().split('\n')) {
-    const { digest, interventions } = JSON.parse(execFileSync(built('debug/bivouac'),
-      ['run', link, '--format', 'json'], { encoding: 'utf8' }));
+    const { digest, interventions } = JSON.parse(
+      execFileSync(built('debug/bivouac'), ['run', link, '--format', 'json'], { encoding: 'utf8' }),
+    );
     await page.goto(`./#${link}`);
     await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
     await expect(page.locator('[data-intervention] .link')).toHaveCount(interventions.length);

@@ -12,7 +12,8 @@ async function open(page, address) {
   /** @type {string[]} */
   const fetched = [];
   page.on('request', (request) =>
-    fetched.push(new URL(request.url()).pathname.split('/').pop() ?? ''));
+    fetched.push(new URL(request.url()).pathname.split('/').pop() ?? ''),
+  );
   await page.goto(address);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   return fetched;
@@ -36,8 +37,7 @@ test('a change of language keeps run and moment, and is remembered', async ({ pa
   await page.locator('[data-action=more]').click();
   await page.locator('.language').selectOption('de');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', digest ?? '');
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest ?? '');
   await expect.poll(() => new URL(page.url()).hash).toBe(fragment);
   await page.reload();
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');

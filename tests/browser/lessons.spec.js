@@ -2,7 +2,7 @@
 // the guess, nothing shows the answer.
 
 import { expect, test } from '@playwright/test';
-import { pack } from '../../www/address/packed-text.js';
+import { pack } from '../../www/store/address/packed-text.js';
 import { lessonText, question } from '../web/homework.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -14,14 +14,15 @@ const lessonOf = (page) => page.locator('#lesson');
 /** The text about a guess or a goal. @param {Page} page */
 const outcomeOf = (page) => page.locator('#lesson div[role=status]');
 /** @param {Page} page */
-const playhead = async (page) => Number(
-  await page.locator('#timeline [role=slider]').getAttribute('aria-valuenow'));
+const playhead = async (page) =>
+  Number(await page.locator('#timeline [role=slider]').getAttribute('aria-valuenow'));
 
 /** Moves to the end of the run. @param {Page} page */
 const toEnd = (page) => page.locator('[data-action=to-end]').click();
 
 test('on the first visit the reader guesses, and only then sees the run and its reason', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./?first');
   const lesson = lessonOf(page);
   await expect(lesson.getByRole('heading')).toHaveText('Three generals, one traitor');
@@ -43,7 +44,8 @@ test('on the first visit the reader guesses, and only then sees the run and its 
 });
 
 test('a goal is reached with the keyboard, and the next visit continues after it', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./#lesson=three-generals.3');
   const lesson = lessonOf(page);
   const more = lesson.locator('[data-step=n-more]');
@@ -75,7 +77,8 @@ test('a link to a run shows that run, without a lesson', async ({ page }) => {
 });
 
 test('when a lesson closes, its run stays on the page, and the lesson does not return', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./?first');
   await lessonOf(page).locator('[data-action=close-lesson]').click();
   await expect(lessonOf(page)).toBeHidden();
@@ -85,7 +88,10 @@ test('when a lesson closes, its run stays on the page, and the lesson does not r
   await expect(lessonOf(page)).toBeHidden();
 });
 
-for (const [width, height] of [[320, 640], [390, 844]]) {
+for (const [width, height] of [
+  [320, 640],
+  [390, 844],
+]) {
   test(`at ${width} px the question and the run are both visible`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./?first');
@@ -93,8 +99,9 @@ for (const [width, height] of [[320, 640], [390, 844]]) {
     await answer.scrollIntoViewIfNeeded();
     await expect(answer).toBeInViewport();
     await expect(page.locator('#stage canvas')).toBeInViewport({ ratio: 0.9 });
-    const beyond = await page.evaluate(() =>
-      document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    const beyond = await page.evaluate(
+      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    );
     expect(beyond).toBeLessThanOrEqual(0);
   });
 }
@@ -128,25 +135,37 @@ test('a reader adds the missing line, and then no run breaks the program', async
 
 /** What is wrong with the areas of the run and the text. This runs in the page. */
 function layoutProblems() {
-  const [run, text] = [document.querySelector('#stage canvas') ?? document.querySelector('#panel'),
-    document.querySelector('#lesson')].map((el) => el?.getBoundingClientRect() ?? new DOMRect());
+  const [run, text] = [
+    document.querySelector('#stage canvas') ?? document.querySelector('#panel'),
+    document.querySelector('#lesson'),
+  ].map((el) => el?.getBoundingClientRect() ?? new DOMRect());
   const { scrollWidth, scrollHeight, dataset } = document.documentElement;
   return Object.entries({
     overlap: run.right > text.left + 1 && run.bottom > text.top + 1,
     small: Math.min(run.height, run.width, text.height, text.width) < 120,
     wide: scrollWidth > innerWidth,
     high: dataset.resize !== 'auto' && scrollHeight > innerHeight,
-  }).filter(([, isWrong]) => isWrong).map(([name]) => name);
+  })
+    .filter(([, isWrong]) => isWrong)
+    .map(([name]) => name);
 }
 
 test('in a frame of any size, the run and the text of a lesson do not overlap', async ({
-  page }) => {
+  page,
+}) => {
   for (const controls of ['basic', 'full', 'basic&view=log', 'basic&resize=auto', 'none']) {
     await page.goto(`./embed.html?controls=${controls}#lesson=three-generals`);
     await page.locator('[data-answer=a]').waitFor();
-    for (const [width, height] of [[720, 600], [320, 480], [374, 600], [640, 300], [1280, 600]]) {
+    for (const [width, height] of [
+      [720, 600],
+      [320, 480],
+      [374, 600],
+      [640, 300],
+      [1280, 600],
+    ]) {
       await page.setViewportSize({ width, height });
-      await expect.poll(() => page.evaluate(layoutProblems), `${controls}, ${width} px`)
+      await expect
+        .poll(() => page.evaluate(layoutProblems), `${controls}, ${width} px`)
         .toEqual([]);
     }
   }
@@ -158,8 +177,10 @@ test('a frame that cannot store keeps the answers when its language changes', as
   await page.goto('./examples/element.html');
   const element = page.locator('bivouac-scene').first();
   const frame = element.frameLocator('iframe');
-  await element.evaluate((/** @type {any} */ scene, address) => scene.load(address),
-    `lesson-text=${pack(lessonText(question(), '::homework'))}.1`);
+  await element.evaluate(
+    (/** @type {any} */ scene, address) => scene.load(address),
+    `lesson-text=${pack(lessonText(question(), '::homework'))}.1`,
+  );
   await frame.locator('[data-answer=a]').click();
   await expect(frame.locator('.homework')).toContainText('1 of 1');
   await element.evaluate((/** @type {any} */ scene) => scene.setLang('de'));

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
-import { pack } from '../../www/address/packed-text.js';
+import { pack } from '../../www/store/address/packed-text.js';
 import { goal, lessonText, prose, question, SEND } from '../web/homework.js';
 import { notebookDigest } from './embeds.js';
 import { onPlatform } from './platform.js';
@@ -27,26 +27,32 @@ test('the manifest names exactly the files of the package', () => {
 });
 
 test('a run that was watched to its end is completed, and continues where it was left', async ({
-  page }) => {
+  page,
+}) => {
   await onPlatform(page, files, async ({ start, told, scene }) => {
-    await expect(scene.locator('[data-digest]').first())
-      .toHaveAttribute('data-digest', notebookDigest());
+    await expect(scene.locator('[data-digest]').first()).toHaveAttribute(
+      'data-digest',
+      notebookDigest(),
+    );
     expect((await told()).data['cmi.core.lesson_status']).toBe('incomplete');
 
     await scene.getByRole('button', { name: 'To the end' }).click();
     const note = page.frameLocator('iframe').locator('#told');
     await expect(note).toHaveText('Watch the whole run to complete it.');
     expect((await told()).data['cmi.core.lesson_status']).toBe('incomplete');
-    await page.frameLocator('iframe').locator('bivouac-scene').evaluate(async (element) => {
-      const scene = /** @type {any} */ (element);
-      for (let part = 0; part <= 20; part++) {
-        const seen = new Promise((resolve) => {
-          scene.addEventListener('bivouac-state', resolve, { once: true });
-        });
-        await scene.seek(Math.ceil((93383 * part) / 20));
-        await seen;
-      }
-    });
+    await page
+      .frameLocator('iframe')
+      .locator('bivouac-scene')
+      .evaluate(async (element) => {
+        const scene = /** @type {any} */ (element);
+        for (let part = 0; part <= 20; part++) {
+          const seen = new Promise((resolve) => {
+            scene.addEventListener('bivouac-state', resolve, { once: true });
+          });
+          await scene.seek(Math.ceil((93383 * part) / 20));
+          await seen;
+        }
+      });
     await expect.poll(async () => (await told()).data['cmi.core.lesson_status']).toBe('completed');
     await expect.poll(async () => (await told()).data['cmi.suspend_data']).toMatch(/93383/);
 
@@ -78,10 +84,15 @@ test('a lesson is completed over several visits, and the first click counts', as
     await start();
     await expect(scene.locator('#lesson output')).toHaveText('3');
     await scene.locator('[data-step=n-more]').click();
-    await expect.poll(async () => (await told()).data).toMatchObject({
-      'cmi.core.lesson_status': 'completed', 'cmi.core.score.raw': '50',
-      'cmi.interactions.0.result': 'wrong', 'cmi.interactions.1.result': 'correct',
-      'cmi.interactions._count': '2' });
+    await expect
+      .poll(async () => (await told()).data)
+      .toMatchObject({
+        'cmi.core.lesson_status': 'completed',
+        'cmi.core.score.raw': '50',
+        'cmi.interactions.0.result': 'wrong',
+        'cmi.interactions.1.result': 'correct',
+        'cmi.interactions._count': '2',
+      });
   });
 });
 
@@ -106,13 +117,20 @@ test('a lesson keeps its results when it is resumed, also with a new step', asyn
     expect((await told()).data['cmi.core.score.raw']).toBe('100');
 
     // These results are longer than what a platform stores.
-    await page.frameLocator('iframe').locator('bivouac-scene').evaluate((element) => {
-      const tasks = Array.from({ length: 99 }, (_, step) => ({ id: `task-${step}`, step }));
-      const results = tasks.map(({ id, step }) =>
-        ({ task: id, given: 'x'.repeat(step), right: step < 33 }));
-      element.dispatchEvent(
-        new CustomEvent('bivouac-lesson', { detail: { step: 0, tasks, results } }));
-    });
+    await page
+      .frameLocator('iframe')
+      .locator('bivouac-scene')
+      .evaluate((element) => {
+        const tasks = Array.from({ length: 99 }, (_, step) => ({ id: `task-${step}`, step }));
+        const results = tasks.map(({ id, step }) => ({
+          task: id,
+          given: 'x'.repeat(step),
+          right: step < 33,
+        }));
+        element.dispatchEvent(
+          new CustomEvent('bivouac-lesson', { detail: { step: 0, tasks, results } }),
+        );
+      });
     const { calls } = await told();
     expect(calls).toContain('cmi.core.score.raw = 33');
     await expect(page.frameLocator('iframe').locator('#told')).toBeEmpty();

@@ -12,8 +12,10 @@ const VOTE = 'v=1&alg=benor&n=6&t=1&adv=split';
 /** @param {Page} page @param {string} scenario */
 async function openMap(page, scenario) {
   await page.goto(`./#${scenario}`);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', /^[0-9a-f]{16}$/);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    /^[0-9a-f]{16}$/,
+  );
   await page.locator('#tab-map').click();
 }
 
@@ -29,7 +31,7 @@ async function isDrawn(page) {
 /** Computes a smaller map than the usual one, which would take long on a busy machine.
  * @param {Page} page @param {string} down @param {string} across @param {string} seeds */
 async function redraw(page, down, across, seeds) {
-  if (!await page.locator('.map-settings[open]').count()) {
+  if (!(await page.locator('.map-settings[open]').count())) {
     await page.locator('.map-settings summary').click();
   }
   await page.locator('[data-seeds]').fill(seeds);
@@ -63,9 +65,7 @@ test('one click shows for which n and t agreement holds, and a broken cell opens
   await expect(page.locator('[data-opened]')).toBeVisible();
 });
 
-test('the map follows the rule, and shows agreement and validity separately', async ({
-  page,
-}) => {
+test('the map follows the rule, and shows agreement and validity separately', async ({ page }) => {
   await openMap(page, GENERALS);
   await redraw(page, '4, 7', '1, 2', '50');
   await isDrawn(page);
@@ -93,8 +93,10 @@ test('a vote is a share of runs with its interval; a bar opens one of its runs',
   const rounds = await bar.getAttribute('aria-label');
   await bar.click();
   await expect(page).toHaveURL(/n=6.*seed=\d+/);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', /^[0-9a-f]{16}$/);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    /^[0-9a-f]{16}$/,
+  );
   await page.locator('#tab-inspector').click();
   await expect(page.locator('[role=slider]')).toHaveAttribute('aria-valuemax', /^[1-9]/);
   expect(rounds).toMatch(/^Rounds: \d+/);
@@ -103,12 +105,14 @@ test('a vote is a share of runs with its interval; a bar opens one of its runs',
 });
 
 test('a stopped map keeps its finished cells, and another map can be computed', async ({
-  page }) => {
+  page,
+}) => {
   await openMap(page, 'v=1&alg=gossip&n=60&t=2');
   await expect(page.locator('[data-map]')).toContainText('Press the button to start');
   await page.locator('[data-action=map-draw]').click();
-  await expect(page.locator('[role=gridcell][data-kind=share], [role=gridcell][data-kind=vacuous]')
-    .first()).toBeVisible();
+  await expect(
+    page.locator('[role=gridcell][data-kind=share], [role=gridcell][data-kind=vacuous]').first(),
+  ).toBeVisible();
   await page.locator('[data-action=map-stop]').click();
   await expect(page.locator('[data-map]')).toContainText('Stopped.');
   const left = await page.locator('[role=gridcell][data-kind=pending]').count();
@@ -134,8 +138,10 @@ test('by keyboard alone the reader reaches a cell and opens the run that breaks 
   page,
 }) => {
   await page.goto(`./#${GENERALS}`);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', /^[0-9a-f]{16}$/);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    /^[0-9a-f]{16}$/,
+  );
   await page.keyboard.press('6');
   await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('data-kind', /some|most/);
   await page.locator('[role=gridcell][tabindex="0"]').focus();

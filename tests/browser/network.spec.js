@@ -9,8 +9,9 @@ import { layOutNetwork } from '../../www/views/stage/network/layout.js';
 import { run } from '../web/core.js';
 
 const NAMES = Array.from({ length: 26 }, (_, id) => id + 1).join('.');
-const CRASHES = 'v=1&alg=gossip&n=25&known=live&validate=off&overdraft=original&loc=course'
-  + `&bandwidth=free&downtime=random&names=${NAMES}`;
+const CRASHES =
+  'v=1&alg=gossip&n=25&known=live&validate=off&overdraft=original&loc=course' +
+  `&bandwidth=free&downtime=random&names=${NAMES}`;
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -45,14 +46,14 @@ test('a network plays, and an item, a peer and a layout can be chosen', async ({
   const third = net.wave(net.list[2].id);
   const t = (third?.tick ?? 0) + 400_000;
   await page.goto(`./#${CRASHES}&at=${t}`);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', report.digest);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
   expect(await playhead(page)).toBe(t);
 
   await page.locator('[data-follow]').selectOption({ label: '26_3' });
   const got = third?.order.filter((kept) => kept.t <= t).length ?? 0;
   await expect(page.locator('.narration-text')).toContainText(
-    `26_3 has reached ${got} of 25 peers`);
+    `26_3 has reached ${got} of 25 peers`,
+  );
   await expect(page.locator('[data-figure=held]')).toHaveText(`${got} of 25 peers`);
 
   const canvas = page.locator('canvas.stage-canvas');
@@ -63,8 +64,9 @@ test('a network plays, and an item, a peer and a layout can be chosen', async ({
     const plan = layOutNetwork(trace, { width, height }, { net, layout, item: net.list[2].id });
     const holder = third?.order[0].node ?? 0;
     await canvas.click({ position: plan.spots[holder] });
-    await expect(page.getByRole('heading', { name: `Peer ${holder + 1}`, exact: true }))
-      .toBeVisible();
+    await expect(
+      page.getByRole('heading', { name: `Peer ${holder + 1}`, exact: true }),
+    ).toBeVisible();
     await expect(page.locator('[data-figure=holds]')).toHaveText(/[AB]/);
     await page.keyboard.press('Escape');
   }
@@ -95,7 +97,9 @@ test('an offline peer is marked, and the end has its sentence', async ({ page })
   await expect.poll(() => playhead(page)).toBe(trace.header.ticks);
   await expect(page.locator('.narration-text')).toContainText('The honest peers received');
   await expect(page.locator('[data-verdict-name=agreement]')).toHaveAttribute(
-    'data-verdict', 'violated');
+    'data-verdict',
+    'violated',
+  );
   expect(wrong).toEqual([]);
 });
 
@@ -105,8 +109,9 @@ test('on a phone nothing of a network is wider than the screen', async ({ page }
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   for (const layout of ['place', 'force', 'hops', 'race']) {
     await page.locator(`[data-layout=${layout}]`).click();
-    const beside = await page.evaluate(() =>
-      document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    const beside = await page.evaluate(
+      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    );
     expect(beside).toBe(0);
   }
 });

@@ -8,15 +8,19 @@ import { deployments } from './site.js';
 
 /** @type {Awaited<ReturnType<typeof deployments>>} */
 let host;
-test.beforeEach(async () => { host = await deployments(); });
+test.beforeEach(async () => {
+  host = await deployments();
+});
 test.afterEach(() => host.remove());
 
 /** @param {Page} page @param {string} version that must open @param {string} [path] */
 async function visit(page, version, path = '') {
   await page.goto('about:blank');
   await page.goto(`${host.url}${path}#${NOTEBOOK}`);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', notebookDigest());
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    notebookDigest(),
+  );
   await expect(page.locator('html')).toHaveAttribute('data-version', version);
 }
 
@@ -49,7 +53,9 @@ test('programs and lessons can be written offline', async ({ page }) => {
 });
 
 test('after a deployment the open page works on, and the new one works offline', async ({
-  page, context }) => {
+  page,
+  context,
+}) => {
   host.deploy('one');
   await visit(page, 'one');
   await untilCached(page);
@@ -58,14 +64,17 @@ test('after a deployment the open page works on, and the new one works offline',
 
   const newer = await context.newPage();
   await visit(newer, 'two');
-  await expect.poll(() => newer.evaluate(async () =>
-    (await navigator.serviceWorker.ready).waiting?.state)).toBe('installed');
+  await expect
+    .poll(() => newer.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state))
+    .toBe('installed');
   await host.goOffline();
   await useEditors(newer);
 });
 
 test('the page says so each time that it cannot download a part', async ({ page }) => {
-  await page.addInitScript(() => { Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'); });
+  await page.addInitScript(() => {
+    Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
+  });
   host.deploy('one');
   await visit(page, 'one');
   await expect(page.locator('#panel table').first()).toBeVisible();

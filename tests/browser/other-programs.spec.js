@@ -26,7 +26,8 @@ function translate(roots) {
 }
 
 test('verdicts and sentences still change after the browser has translated them', async ({
-  page }) => {
+  page,
+}) => {
   await open(page, './#v=1&alg=om&n=7&t=2&rule=flat');
   await page.locator('#narration, #verdicts').evaluateAll(translate);
   await page.keyboard.press('End');
@@ -57,20 +58,30 @@ for (const [name, address, part, control] of [
 
 test('the stage is drawn again at once on a sharper screen', async ({ page, browserName }) => {
   await open(page, './#v=1&alg=om&n=4&t=1');
-  const ratio = () => page.locator('#stage canvas').evaluate(
-    (/** @type {HTMLCanvasElement} */ canvas) => Math.round(canvas.width / canvas.clientWidth));
+  const ratio = () =>
+    page
+      .locator('#stage canvas')
+      .evaluate((/** @type {HTMLCanvasElement} */ canvas) =>
+        Math.round(canvas.width / canvas.clientWidth),
+      );
   await expect.poll(ratio).toBe(1);
   if (browserName !== 'chromium') return;
   const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setDeviceMetricsOverride',
-    { width: 1280, height: 720, deviceScaleFactor: 2, mobile: false });
+  await session.send('Emulation.setDeviceMetricsOverride', {
+    width: 1280,
+    height: 720,
+    deviceScaleFactor: 2,
+    mobile: false,
+  });
   // After this command alone Chromium does not look at its media queries again.
   await page.emulateMedia({ media: 'screen' });
   await expect.poll(ratio).toBe(2);
 });
 
-test('a long log prints 400 events, in light colours even if the screen is dark',
-  async ({ page, browserName }) => {
+test('a long log prints 400 events, in light colours even if the screen is dark', async ({
+  page,
+  browserName,
+}) => {
   await open(page, './?view=log&theme=dark#v=1&alg=om&n=10&t=3');
   await page.locator('#panel .event').first().waitFor();
   await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));

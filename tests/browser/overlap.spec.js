@@ -9,10 +9,17 @@ import { UNSENT } from '../web/pictures.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-const SCREENS = [[1440, 900], [1024, 768], [390, 844], [390, 664], [844, 390]];
+const SCREENS = [
+  [1440, 900],
+  [1024, 768],
+  [390, 844],
+  [390, 664],
+  [844, 390],
+];
 const SAMPLE = ['seven-two', 'crash-gossip'];
-const names = [...gallery().keys()].filter((name) => !UNSENT.includes(name)
-  && (LONG || SAMPLE.includes(name)));
+const names = [...gallery().keys()].filter(
+  (name) => !UNSENT.includes(name) && (LONG || SAMPLE.includes(name)),
+);
 
 /** Runs in the page. @returns {string[]} what lies on what, and what is cut off */
 function troubles() {
@@ -26,14 +33,20 @@ function troubles() {
   /** @param {DOMRect} a @param {DOMRect} b */
   function shared(a, b) {
     const [x, y] = [Math.max(a.left, b.left), Math.max(a.top, b.top)];
-    return new DOMRect(x, y, Math.max(0, Math.min(a.right, b.right) - x),
-      Math.max(0, Math.min(a.bottom, b.bottom) - y));
+    return new DOMRect(
+      x,
+      y,
+      Math.max(0, Math.min(a.right, b.right) - x),
+      Math.max(0, Math.min(a.bottom, b.bottom) - y),
+    );
   }
   while (walker.nextNode()) {
     const node = /** @type {Text} */ (walker.currentNode);
     const parent = /** @type {Element} */ (node.parentElement);
-    const isSeen = node.data.trim() && !parent.closest('.unseen, canvas, option, script, noscript')
-      && parent.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true });
+    const isSeen =
+      node.data.trim() &&
+      !parent.closest('.unseen, canvas, option, script, noscript') &&
+      parent.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true });
     if (!isSeen) continue;
     const range = document.createRange();
     range.selectNodeContents(node);
@@ -45,8 +58,10 @@ function troubles() {
         if (style.overflowX === 'visible' && style.overflowY === 'visible') continue;
         if (el === document.body || el === document.documentElement) break;
         box = shared(box, el.getBoundingClientRect());
-        mayBeCut ||= style.textOverflow === 'ellipsis' || /auto|scroll/.test(style.overflow)
-          || style.clipPath !== 'none';
+        mayBeCut ||=
+          style.textOverflow === 'ellipsis' ||
+          /auto|scroll/.test(style.overflow) ||
+          style.clipPath !== 'none';
       }
       // Figures that do not fit into their line are left out as a whole.
       mayBeCut ||= parent.closest('.figures') !== null && area(box) === 0;
@@ -57,15 +72,18 @@ function troubles() {
       if (area(box) > 0) lines.push({ text, node, box });
     }
   }
-  lines.forEach((one, place) => lines.slice(place + 1).forEach((other) => {
-    const { width, height } = shared(one.box, other.box);
-    // The boxes of lines are higher than their letters.
-    if (one.node !== other.node && width > 2 && height > 6) {
-      found.push(`“${one.text}” lies on “${other.text}”`);
-    }
-  }));
+  lines.forEach((one, place) =>
+    lines.slice(place + 1).forEach((other) => {
+      const { width, height } = shared(one.box, other.box);
+      // The boxes of lines are higher than their letters.
+      if (one.node !== other.node && width > 2 && height > 6) {
+        found.push(`“${one.text}” lies on “${other.text}”`);
+      }
+    }),
+  );
   const [status, timeline] = ['.status', '.timeline'].map((one) =>
-    /** @type {Element} */ (document.querySelector(one)).getBoundingClientRect());
+    /** @type {Element} */ (document.querySelector(one)).getBoundingClientRect(),
+  );
   if (status.bottom > timeline.top + 1) found.push('the timeline covers the verdicts');
   return found;
 }
@@ -79,7 +97,8 @@ for (const name of names) {
       await expect(page.locator('.tool-play')).toBeInViewport({ ratio: 1 });
       for (const key of ['Home', 'ArrowRight', 'End']) {
         await page.keyboard.press(key);
-        await expect.poll(() => page.evaluate(troubles), `${key} at ${width} x ${height}`)
+        await expect
+          .poll(() => page.evaluate(troubles), `${key} at ${width} x ${height}`)
           .toEqual([]);
       }
     }

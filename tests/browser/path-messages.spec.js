@@ -4,7 +4,8 @@
 import { expect, test } from '@playwright/test';
 
 test('OM(6) with 19 generals shows its decisions at once, and messages open by path', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./#v=1&alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=split&order=a');
   await expect(page.locator('[data-settled]')).toContainText('174,865,860');
   await expect(page.locator('[data-decides]')).toHaveCount(13);

@@ -37,9 +37,22 @@ try {
     await page.screenshot({ path: files.at(-1) });
   }
   const last = /** @type {string} */ (files.pop());
-  execFileSync('convert', ['-loop', '0', '-delay', String(FRAME_CS), ...files,
-    '-delay', String(LAST_FRAME_CS), last, '+dither', '-colors', '48', '-layers', 'Optimize',
-    join(DOCS, 'run.gif')]);
+  execFileSync('convert', [
+    '-loop',
+    '0',
+    '-delay',
+    String(FRAME_CS),
+    ...files,
+    '-delay',
+    String(LAST_FRAME_CS),
+    last,
+    '+dither',
+    '-colors',
+    '48',
+    '-layers',
+    'Optimize',
+    join(DOCS, 'run.gif'),
+  ]);
 } finally {
   rmSync(folder, { recursive: true });
   await browser.close();

@@ -22,15 +22,18 @@ export async function onPlatform(page, content, act) {
       mkdirSync(dirname(join(folder, path)), { recursive: true });
       writeFileSync(join(folder, path), bytes);
     }
-    await page.evaluate((address) => Reflect.get(window, 'launch')(address),
-      `../examples/${name}/index.html`);
+    await page.evaluate(
+      (address) => Reflect.get(window, 'launch')(address),
+      `../examples/${name}/index.html`,
+    );
   }
   try {
     await page.goto('./hosts/platform.html');
-    const told = () => page.evaluate(() => {
-      const { data, calls } = Reflect.get(window, 'platform');
-      return { data, calls };
-    });
+    const told = () =>
+      page.evaluate(() => {
+        const { data, calls } = Reflect.get(window, 'platform');
+        return { data, calls };
+      });
     await start(content);
     await act({ start, told, scene: page.frameLocator('iframe').frameLocator('iframe') });
   } finally {

@@ -46,12 +46,14 @@ test('nine generals play, pause, step back, and end in the known counts', async 
  * @param {Page} page
  * @returns {Promise<{ t: number, drawn: number[] }>}
  */
-const shown = (page) => page.evaluate(() => {
-  const stage = /** @type {{ drawn?: number[] } | null} */ (
-    /** @type {unknown} */ (document.querySelector('#stage')));
-  const t = document.querySelector('[role=slider]')?.getAttribute('aria-valuenow');
-  return { t: Number(t), drawn: [...stage?.drawn ?? []].sort((one, other) => one - other) };
-});
+const shown = (page) =>
+  page.evaluate(() => {
+    const stage = /** @type {{ drawn?: number[] } | null} */ (
+      /** @type {unknown} */ (document.querySelector('#stage'))
+    );
+    const t = document.querySelector('[role=slider]')?.getAttribute('aria-valuenow');
+    return { t: Number(t), drawn: [...(stage?.drawn ?? [])].sort((one, other) => one - other) };
+  });
 
 test('the stage shows the messages that are in transit in the trace', async ({ page }) => {
   const { report, buffer } = run(NINE);

@@ -19,8 +19,20 @@ const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 
 /** What the page's own script does the same way in every browser: one of them is enough. What
  * depends on a browser, such as its history, frames, files and keys, runs in both. */
-const OWN_SCRIPT = ['axe', 'conceal', 'idle', 'interventions', 'map', 'network', 'path-messages',
-  'search', 'sweep', 'table', 'views', 'votes'];
+const OWN_SCRIPT = [
+  'axe',
+  'conceal',
+  'idle',
+  'interventions',
+  'map',
+  'network',
+  'path-messages',
+  'search',
+  'sweep',
+  'table',
+  'views',
+  'votes',
+];
 /** These take long in Firefox, so it runs them only with `--long`. Chromium always runs them. */
 const SLOW = process.env.LONG_TESTS ? [] : ['accessibility', 'reader', 'typing'];
 

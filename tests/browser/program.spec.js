@@ -2,7 +2,7 @@
 // that ran are marked, and a run that breaks it is found and opened.
 
 import { expect, test } from '@playwright/test';
-import { en } from '../../www/language/en/index.js';
+import { en } from '../../www/i18n/en/index.js';
 import { slowEngine } from './slow-engine.js';
 
 const WRONG = `def start(me):
@@ -38,16 +38,17 @@ async function write(page, text) {
 }
 
 /** @param {import('@playwright/test').Page} page @param {number} line */
-const numberOf = (page, line) => page.locator('.cm-lineNumbers .cm-gutterElement')
-  .filter({ hasText: new RegExp(`^${line}$`) });
+const numberOf = (page, line) =>
+  page.locator('.cm-lineNumbers .cm-gutterElement').filter({ hasText: new RegExp(`^${line}$`) });
 
 test('a program is written, corrected, run, watched, broken and shared', async ({
-  page, browser }) => {
+  page,
+  browser,
+}) => {
   await page.goto('./#v=1&alg=om&n=4');
   await expect(page.locator('[data-verdict-name=validity]')).toBeVisible();
   await page.locator('[data-action=own-program]').click();
-  await expect(page.getByRole('textbox', { name: 'Program in Python' }))
-    .toContainText('One round');
+  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText('One round');
 
   await write(page, WRONG);
   await expect(page.locator('.program-error')).toContainText('line 2, column 16');
@@ -78,7 +79,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await page.locator('[data-action=open-found]').click();
   await expect(page.locator('.program-search')).toContainText('This is the run that was found.');
 
-  const digest = await page.locator('[data-digest]').first().getAttribute('data-digest') ?? '';
+  const digest = (await page.locator('[data-digest]').first().getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=share]').click();
   const link = await page.locator('#dialog input[readonly]').inputValue();
   const elsewhere = await browser.newPage();
@@ -95,7 +96,7 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
   await expect(page.locator('#tab-logs')).toHaveCount(0);
 
   const digest = page.locator('[data-digest]').first();
-  const before = await digest.getAttribute('data-digest') ?? '';
+  const before = (await digest.getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=program-library]').selectOption('raft');
   await expect(page.locator('#tab-logs')).toBeVisible();
   await expect(digest).not.toHaveAttribute('data-digest', before);
@@ -106,7 +107,8 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
 });
 
 test('a program decides about a double spend, and the log shows what it prints', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
   await write(page, `${TRUSTING}    print('got', message.value)\n`);
   await expect(page).toHaveURL(/py=def/);
@@ -125,7 +127,8 @@ test('a program decides about a double spend, and the log shows what it prints',
 });
 
 test('gallery and settings offer the library, and an edit makes a program your own', async ({
-  page }) => {
+  page,
+}) => {
   await page.goto('./#v=1&alg=om&n=4');
   await page.locator('[data-action=gallery]').first().click();
   await page.locator('[data-scenario=raft-holds] img').click();
@@ -154,13 +157,14 @@ test('a text that is written while a program runs stays', async ({ page }) => {
   await page.goto('./?view=editor#v=1&alg=program&n=4&bad=0');
   const digest = page.locator('[data-digest]').first();
   await digest.waitFor();
-  const before = await digest.getAttribute('data-digest') ?? '';
+  const before = (await digest.getAttribute('data-digest')) ?? '';
   await write(page, TRUSTING);
   await page.keyboard.type('# and then');
   await expect(digest).not.toHaveAttribute('data-digest', before);
   await expect(page).toHaveURL(/py=def/);
-  await expect(page.getByRole('textbox', { name: 'Program in Python' }))
-    .toContainText('# and then');
+  await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText(
+    '# and then',
+  );
 });
 
 test('what was written stays while other views and scenarios are open', async ({ page }) => {
@@ -173,7 +177,9 @@ test('what was written stays while other views and scenarios are open', async ({
   await page.getByRole('tab', { name: 'Votes' }).click();
   await page.getByRole('tab', { name: 'Program' }).click();
   await expect(editor).toContainText('# not run yet');
-  await page.evaluate(() => { location.hash = 'v=1&alg=om&n=4&t=1'; });
+  await page.evaluate(() => {
+    location.hash = 'v=1&alg=om&n=4&t=1';
+  });
   await expect(page.locator('h1')).toContainText('4 generals');
   await page.getByRole('button', { name: 'Your own algorithm' }).click();
   await expect(editor).toContainText('me.heard = message.value');

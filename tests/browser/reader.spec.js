@@ -58,8 +58,13 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
   const t = await playhead(page);
   const riding = index.inFlight(t);
   expect(riding.length).toBeGreaterThan(0);
-  const apart = riding.find((id) => riding.every((other) => other === id
-    || Math.hypot(spot(id, t).x - spot(other, t).x, spot(id, t).y - spot(other, t).y) > 60));
+  const apart = riding.find((id) =>
+    riding.every(
+      (other) =>
+        other === id ||
+        Math.hypot(spot(id, t).x - spot(other, t).x, spot(id, t).y - spot(other, t).y) > 60,
+    ),
+  );
   const id = apart ?? riding[0];
   await page.locator('#stage canvas').click({ position: spot(id, t) });
   await expect(page.locator(`article[data-message="${id}"]`)).toBeVisible();
@@ -69,23 +74,24 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
 });
 
 // Seed rows 10, 21.
-test('the inspector shows what a general heard, said, and would decide now',
-  async ({ page }) => {
-    await open(page, `${SEVEN}&at=187000`);
-    const { index } = await staged(page);
-    const t = await playhead(page);
-    for (const node of [1, 4, 6]) {
-      const [retreat, attack] = index.heard(t, node);
-      await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
-      await page.locator(`tr[data-node="${node}"] button`).click();
-      const card = page.locator(`article[data-node="${node}"]`);
-      await expect(card.locator('.role')).toContainText(`has received ${attack + retreat} of 26`);
-      await expect(card.locator('.vote-bar').last()).toHaveAttribute('aria-label',
-        new RegExp(`${attack} / ${retreat}$`));
-      await expect(card.locator('.events li').first()).toBeVisible();
-      await page.keyboard.press('Escape');
-    }
-  });
+test('the inspector shows what a general heard, said, and would decide now', async ({ page }) => {
+  await open(page, `${SEVEN}&at=187000`);
+  const { index } = await staged(page);
+  const t = await playhead(page);
+  for (const node of [1, 4, 6]) {
+    const [retreat, attack] = index.heard(t, node);
+    await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
+    await page.locator(`tr[data-node="${node}"] button`).click();
+    const card = page.locator(`article[data-node="${node}"]`);
+    await expect(card.locator('.role')).toContainText(`has received ${attack + retreat} of 26`);
+    await expect(card.locator('.vote-bar').last()).toHaveAttribute(
+      'aria-label',
+      new RegExp(`${attack} / ${retreat}$`),
+    );
+    await expect(card.locator('.events li').first()).toBeVisible();
+    await page.keyboard.press('Escape');
+  }
+});
 
 test('a selection in one view is the selection in all views', async ({ page }) => {
   await open(page, `${SEVEN}&at=187000`);
@@ -110,16 +116,18 @@ test('what the pointer is on in one view is highlighted in the others', async ({
   await page.locator('#tab-graph').click();
   await page.locator('.graph [data-node]').first().waitFor();
   const { layout } = await staged(page);
-  const graph = () => page.locator('.graph').evaluate((svg) =>
-    new XMLSerializer().serializeToString(svg));
-  const stage = () => page.locator('#stage canvas').evaluate((element) => {
-    const canvas = /** @type {HTMLCanvasElement} */ (element);
-    const { data } = canvas.getContext('2d')
-      ?.getImageData(0, 0, canvas.width, canvas.height) ?? { data: [] };
-    let sum = 0;
-    for (let i = 0; i < data.length; i += 4) sum = (sum * 31 + data[i] + data[i + 1]) >>> 0;
-    return sum;
-  });
+  const graph = () =>
+    page.locator('.graph').evaluate((svg) => new XMLSerializer().serializeToString(svg));
+  const stage = () =>
+    page.locator('#stage canvas').evaluate((element) => {
+      const canvas = /** @type {HTMLCanvasElement} */ (element);
+      const { data } = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height) ?? {
+        data: [],
+      };
+      let sum = 0;
+      for (let i = 0; i < data.length; i += 4) sum = (sum * 31 + data[i] + data[i + 1]) >>> 0;
+      return sum;
+    });
   await page.mouse.move(2, 2);
   const [quietGraph, quietStage] = [await graph(), await stage()];
   const box = await page.locator('#stage canvas').boundingBox();
@@ -135,8 +143,8 @@ test('what the pointer is on in one view is highlighted in the others', async ({
 
 test('a whole visit by keyboard alone', async ({ page }) => {
   await open(page, SEVEN);
-  const press = (/** @type {string[]} */ ...keys) => keys.reduce(
-    (before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve());
+  const press = (/** @type {string[]} */ ...keys) =>
+    keys.reduce((before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve());
   await press('Space');
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await press('Space');

@@ -7,10 +7,15 @@ import { run } from '../web/core.js';
 const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
 
 // The driver of Firefox cannot change this setting later, so its browser starts with it.
-test.use({ launchOptions: [async ({ launchOptions }, use) => {
-  const firefoxUserPrefs = { ...launchOptions.firefoxUserPrefs, 'ui.prefersReducedMotion': 1 };
-  await use({ ...launchOptions, firefoxUserPrefs });
-}, { scope: 'worker' }] });
+test.use({
+  launchOptions: [
+    async ({ launchOptions }, use) => {
+      const firefoxUserPrefs = { ...launchOptions.firefoxUserPrefs, 'ui.prefersReducedMotion': 1 };
+      await use({ ...launchOptions, firefoxUserPrefs });
+    },
+    { scope: 'worker' },
+  ],
+});
 
 /** @param {import('@playwright/test').Page} page @param {string} text */
 async function open(page, text) {
@@ -18,29 +23,33 @@ async function open(page, text) {
   await page.locator('[data-digest]').first().waitFor();
 }
 
-test('with reduced motion a run plays in steps, and nothing moves between them',
-  async ({ page, browserName }) => {
-    if (browserName === 'chromium') await page.emulateMedia({ reducedMotion: 'reduce' });
-    await open(page, GENERALS);
-    const { rows } = decode(run(GENERALS).buffer);
-    const ticks = new Set(rows.time);
-    await page.keyboard.press('Space');
-    const seen = await page.evaluate(async () => {
-      const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector('#stage canvas'));
-      const slider = document.querySelector('[role=slider]');
-      /** @type {{ t: number, picture: string }[]} */
-      const pictures = [];
-      const moments = new Set();
-      while (moments.size < 4) {
-        await new Promise((go) => { setTimeout(go, 50); });
-        const t = Number(slider?.getAttribute('aria-valuenow'));
-        moments.add(t);
-        pictures.push({ t, picture: canvas.toDataURL('image/png').slice(-4000) });
-      }
-      return pictures;
-    });
-    const changes = seen.slice(1).filter((now, i) => now.picture !== seen[i].picture);
-    const steps = seen.slice(1).filter((now, i) => now.t !== seen[i].t);
-    expect(changes.length).toBeLessThanOrEqual(steps.length + 1);
-    for (const { t } of steps) expect(ticks.has(t), `tick ${t} has a row`).toBe(true);
+test('with reduced motion a run plays in steps, and nothing moves between them', async ({
+  page,
+  browserName,
+}) => {
+  if (browserName === 'chromium') await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page, GENERALS);
+  const { rows } = decode(run(GENERALS).buffer);
+  const ticks = new Set(rows.time);
+  await page.keyboard.press('Space');
+  const seen = await page.evaluate(async () => {
+    const canvas = /** @type {HTMLCanvasElement} */ (document.querySelector('#stage canvas'));
+    const slider = document.querySelector('[role=slider]');
+    /** @type {{ t: number, picture: string }[]} */
+    const pictures = [];
+    const moments = new Set();
+    while (moments.size < 4) {
+      await new Promise((go) => {
+        setTimeout(go, 50);
+      });
+      const t = Number(slider?.getAttribute('aria-valuenow'));
+      moments.add(t);
+      pictures.push({ t, picture: canvas.toDataURL('image/png').slice(-4000) });
+    }
+    return pictures;
   });
+  const changes = seen.slice(1).filter((now, i) => now.picture !== seen[i].picture);
+  const steps = seen.slice(1).filter((now, i) => now.t !== seen[i].t);
+  expect(changes.length).toBeLessThanOrEqual(steps.length + 1);
+  for (const { t } of steps) expect(ticks.has(t), `tick ${t} has a row`).toBe(true);
+});

@@ -12,9 +12,20 @@ const OUT = new URL('../../target/looks/', import.meta.url);
 const SCREENS = { desktop: [1440, 900], tablet: [1024, 768], phone: [390, 844] };
 const SCHEMES = /** @type {const} */ (['light', 'dark']);
 /** One run of each kind, and those with the most to draw. */
-const RUNS = ['notebook-4-2', 'seven-two', 'notebook-9-3', 'split-commander', 'majority-equivocate',
-  'neighbours-cell', 'benor-b', 'crash-gossip', 'two-places', 'then-majority', 'lottery-forks',
-  'double-spend'];
+const RUNS = [
+  'notebook-4-2',
+  'seven-two',
+  'notebook-9-3',
+  'split-commander',
+  'majority-equivocate',
+  'neighbours-cell',
+  'benor-b',
+  'crash-gossip',
+  'two-places',
+  'then-majority',
+  'lottery-forks',
+  'double-spend',
+];
 /** @type {Record<string, number>} */
 const MOMENTS = { start: 0, flight: 0.42, end: 1 };
 /** How each dialog opens. @type {Record<string, (page: Page) => Promise<unknown>>} */
@@ -32,7 +43,10 @@ const DIALOGS = {
       await page.locator('[data-action=more]').click();
       await page.locator('[data-action=embed-too]').click();
     }
-    await page.frameLocator('#dialog iframe').locator('#stage [role=option]').first()
+    await page
+      .frameLocator('#dialog iframe')
+      .locator('#stage [role=option]')
+      .first()
       .waitFor({ state: 'attached' });
   },
   glossary: async (page) => {
@@ -45,40 +59,61 @@ const DIALOGS = {
  * @type {Record<string, { run: string, go: (page: Page) => Promise<unknown> }>} */
 const SCENES = {
   general: { run: 'notebook-4-2', go: (page) => choose(page, 3, 0.2) },
-  message: { run: 'notebook-4-2', go: async (page) => {
-    await choose(page, 3, 0.2);
-    await page.locator('[data-under-way]').first().click();
-  } },
-  hand: { run: 'notebook-4-2', go: async (page) => {
-    await choose(page, 3, 0);
-    await page.locator('.lie-forms summary').click();
-  } },
-  branches: { run: 'seven-two', go: async (page) => {
-    await choose(page, 3, 0.3);
-    await page.locator('[data-intervene=turn]').click();
-    await page.locator('[data-branch]').nth(1).waitFor();
-    await page.locator('[data-intervene=crash]').click();
-    await page.locator('[data-branch]').nth(2).waitFor();
-  } },
-  compare: { run: 'notebook-4-2', go: async (page) => {
-    await page.locator('#tab-compare').click();
-    await page.getByRole('button', { name: 'Nobody is faulty' }).click();
-    await page.locator('[data-difference]').waitFor();
-  } },
-  worst: { run: 'three-m', go: async (page) => {
-    await page.getByRole('button', { name: 'Find the worst lie' }).click();
-    await page.locator('.worst-lie progress').waitFor({ state: 'detached' });
-    await page.waitForTimeout(1500);
-  } },
-  map: { run: 'four-one', go: async (page) => {
-    await page.locator('#tab-map').click();
-    await page.locator('[data-map=idle]').waitFor({ timeout: 60000 });
-    await page.locator('[role=gridcell]').nth(9).hover();
-  } },
-  why: { run: 'notebook-4-2', go: async (page) => {
-    await choose(page, 1, 1);
-    await page.getByRole('button', { name: /^Why/ }).first().click();
-  } },
+  message: {
+    run: 'notebook-4-2',
+    go: async (page) => {
+      await choose(page, 3, 0.2);
+      await page.locator('[data-under-way]').first().click();
+    },
+  },
+  hand: {
+    run: 'notebook-4-2',
+    go: async (page) => {
+      await choose(page, 3, 0);
+      await page.locator('.lie-forms summary').click();
+    },
+  },
+  branches: {
+    run: 'seven-two',
+    go: async (page) => {
+      await choose(page, 3, 0.3);
+      await page.locator('[data-intervene=turn]').click();
+      await page.locator('[data-branch]').nth(1).waitFor();
+      await page.locator('[data-intervene=crash]').click();
+      await page.locator('[data-branch]').nth(2).waitFor();
+    },
+  },
+  compare: {
+    run: 'notebook-4-2',
+    go: async (page) => {
+      await page.locator('#tab-compare').click();
+      await page.getByRole('button', { name: 'Nobody is faulty' }).click();
+      await page.locator('[data-difference]').waitFor();
+    },
+  },
+  worst: {
+    run: 'three-m',
+    go: async (page) => {
+      await page.getByRole('button', { name: 'Find the worst lie' }).click();
+      await page.locator('.worst-lie progress').waitFor({ state: 'detached' });
+      await page.waitForTimeout(1500);
+    },
+  },
+  map: {
+    run: 'four-one',
+    go: async (page) => {
+      await page.locator('#tab-map').click();
+      await page.locator('[data-map=idle]').waitFor({ timeout: 60000 });
+      await page.locator('[role=gridcell]').nth(9).hover();
+    },
+  },
+  why: {
+    run: 'notebook-4-2',
+    go: async (page) => {
+      await choose(page, 1, 1);
+      await page.getByRole('button', { name: /^Why/ }).first().click();
+    },
+  },
   peer: { run: 'double-spend', go: (page) => choose(page, 0, 0.6) },
   voter: { run: 'neighbours-cell', go: (page) => choose(page, 2, 0.4) },
 };
@@ -120,7 +155,7 @@ async function seek(page, share) {
   if (share >= 1) await page.keyboard.press('End');
   else if (share <= 0) return;
   else {
-    const { width = 0 } = await slider.boundingBox() ?? {};
+    const { width = 0 } = (await slider.boundingBox()) ?? {};
     await slider.click({ position: { x: Math.round(width * share), y: 12 } });
   }
   await page.evaluate(() => window.scrollTo(0, 0));
@@ -139,8 +174,9 @@ async function views(page, url, run, text, look) {
   if (!isCurrent(`${run}-tab-${look}`)) return;
   await open(page, url, text);
   await seek(page, MOMENTS.flight);
-  const tabs = await page.locator('[role=tab][id^=tab-]').evaluateAll((all) =>
-    all.map(({ id }) => id));
+  const tabs = await page
+    .locator('[role=tab][id^=tab-]')
+    .evaluateAll((all) => all.map(({ id }) => id));
   for (const tab of tabs) {
     await page.locator(`#${tab}`).click();
     await page.locator('.panel-body, #panel').first().scrollIntoViewIfNeeded();
@@ -154,7 +190,10 @@ async function dialogs(page, url, text, look) {
     const name = `dialog-${dialog}-${look}`;
     if (!isCurrent(name)) continue;
     await open(page, url, text);
-    const there = await come(page).then(() => true, () => false);
+    const there = await come(page).then(
+      () => true,
+      () => false,
+    );
     if (there) await take(page, name);
     else console.log(`no way to ${name}`);
   }

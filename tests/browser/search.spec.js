@@ -15,8 +15,7 @@ async function endsWith(page, verdict) {
 }
 
 // Seed row 12.
-test('a lie that breaks three generals is found, and its run opens', async ({
-  page }) => {
+test('a lie that breaks three generals is found, and its run opens', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=3&m=1&bad=2&order=a&adv=honest');
   await endsWith(page, 'held');
   await page.locator('[data-action=search]').click();
@@ -31,8 +30,9 @@ test('a lie that breaks three generals is found, and its run opens', async ({
 test('no lie breaks four generals', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=4&m=1&bad=0');
   await page.locator('[data-action=search]').click();
-  await expect(page.locator('[data-search]'))
-    .toHaveText(/^No lies break this\. This holds for the traitors 0\./);
+  await expect(page.locator('[data-search]')).toHaveText(
+    /^No lies break this\. This holds for the traitors 0\./,
+  );
   await expect(page.locator('[data-action=open-lie]')).toHaveCount(0);
 });
 
@@ -40,7 +40,8 @@ test('a long search shows the number of its tries and can be stopped', async ({ 
   await page.goto('./#v=1&alg=om&n=12&m=2&t=1&rule=flat');
   await page.locator('[data-action=search-agreement]').click();
   await expect(page.locator('[data-search-progress]')).toContainText(
-    /[1-9][\d,]* combinations of lies tried/);
+    /[1-9][\d,]* combinations of lies tried/,
+  );
   await page.locator('[data-action=search-stop]').click();
   await expect(page.locator('[data-search]')).toContainText(/Stopped after [\d,]+ combinations?\./);
   await expect(page.locator('[data-action=search]')).toBeVisible();

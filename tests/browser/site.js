@@ -44,17 +44,25 @@ export async function deployments() {
       rmSync(join(copy, 'assets'), { recursive: true, force: true });
       cpSync(resolve(root, '../dist'), copy, { recursive: true });
       const scripts = readdirSync(join(copy, 'assets')).filter((name) => name.endsWith('.js'));
-      const renamed = (/** @type {string} */ text) => text.replace(/[\w.-]+\.js\b/g,
-        (name) => (scripts.includes(name) ? `${version}-${name}` : name));
+      const renamed = (/** @type {string} */ text) =>
+        text.replace(/[\w.-]+\.js\b/g, (name) =>
+          scripts.includes(name) ? `${version}-${name}` : name,
+        );
       for (const file of ['index.html', 'sw.js', ...scripts.map((name) => `assets/${name}`)]) {
         const text = renamed(readFileSync(join(copy, file), 'utf8'));
         rmSync(join(copy, file));
-        writeFileSync(join(copy, renamed(file)), text.replace('"VERSION":"', `$&${version}`)
-          .replace(/^<html/m, `$& data-version="${version}"`));
+        writeFileSync(
+          join(copy, renamed(file)),
+          text
+            .replace('"VERSION":"', `$&${version}`)
+            .replace(/^<html/m, `$& data-version="${version}"`),
+        );
       }
     },
     goOffline: () => server.close(),
-    async goOnline() { server = await serve({ folder, port: Number(new URL(url).port) }); },
+    async goOnline() {
+      server = await serve({ folder, port: Number(new URL(url).port) });
+    },
     async remove() {
       await server.close();
       rmSync(folder, { recursive: true });

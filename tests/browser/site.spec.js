@@ -5,7 +5,9 @@ import { expect, test } from '@playwright/test';
 import { REFUSED, goldens } from '../web/gallery.js';
 
 test('the page requests nothing from other servers and has no errors', async ({
-  page, baseURL }) => {
+  page,
+  baseURL,
+}) => {
   /** @type {string[]} */
   const strays = [];
   /** @type {string[]} */
@@ -52,8 +54,12 @@ test('the guides are linked, and can be searched', async ({ page }) => {
 });
 
 const MISSING = {
-  'web workers': () => { Reflect.deleteProperty(window, 'Worker'); },
-  WebAssembly: () => { Reflect.deleteProperty(window, 'WebAssembly'); },
+  'web workers': () => {
+    Reflect.deleteProperty(window, 'Worker');
+  },
+  WebAssembly: () => {
+    Reflect.deleteProperty(window, 'WebAssembly');
+  },
 };
 
 for (const [what, remove] of Object.entries(MISSING)) {

@@ -3,9 +3,10 @@
 
 /** @param {import('@playwright/test').Page} page
  * @param {number} [ms] how long each message waits */
-export const slowEngine = (page, ms = 100) => page.addInitScript((wait) => {
-  const { postMessage } = Worker.prototype;
-  Worker.prototype.postMessage = function later(/** @type {any[]} */ ...message) {
-    setTimeout(() => Reflect.apply(postMessage, this, message), wait);
-  };
-}, ms);
+export const slowEngine = (page, ms = 100) =>
+  page.addInitScript((wait) => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function later(/** @type {any[]} */ ...message) {
+      setTimeout(() => Reflect.apply(postMessage, this, message), wait);
+    };
+  }, ms);

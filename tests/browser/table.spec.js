@@ -13,8 +13,9 @@ import { run } from '../web/core.js';
 /** @import { Chain } from '../../www/trace/chain.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join('.');
-const GOSSIP = 'v=1&alg=gossip&n=25&validate=off&overdraft=original&loc=course&bandwidth=free'
-  + `&downtime=random&names=${NAMES}`;
+const GOSSIP =
+  'v=1&alg=gossip&n=25&validate=off&overdraft=original&loc=course&bandwidth=free' +
+  `&downtime=random&names=${NAMES}`;
 const LOTTERY = 'v=1&alg=lottery&n=12&clients=1&loc=course&mine_mean=200000&until=6000000';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
@@ -24,8 +25,10 @@ const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 /** @param {Page} page @param {string} text @param {string} tab */
 async function open(page, text, tab) {
   await page.goto(`./#${text}`);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', run(text.split('&at=')[0]).report.digest);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute(
+    'data-digest',
+    run(text.split('&at=')[0]).report.digest,
+  );
   await page.locator(`#tab-${tab}`).click();
 }
 
@@ -41,8 +44,10 @@ async function seek(page, share) {
 }
 
 /** @param {Page} page @returns {Promise<number[]>} False of each peer, as the table sums them */
-const summed = (page) => page.locator('tr[data-peer] [data-falses]').evaluateAll((cells) =>
-  cells.map((cell) => Number(cell.textContent)));
+const summed = (page) =>
+  page
+    .locator('tr[data-peer] [data-falses]')
+    .evaluateAll((cells) => cells.map((cell) => Number(cell.textContent)));
 
 /** The same counted from the rows. @param {string} text @param {number} t */
 function counted(text, t) {
@@ -76,12 +81,14 @@ test('the table follows the moment, and its sums are those of the rows', async (
 });
 
 test('a cell shows what a peer holds, and a click on a peer’s header selects it', async ({
-  page }) => {
+  page,
+}) => {
   await open(page, GOSSIP, 'table');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('tr[data-peer="4"] td[data-truth="true"]').first().click();
   await expect(page.locator('[data-detail]')).toContainText(
-    /Peer 5 received version B of payment 26_\d+/);
+    /Peer 5 received version B of payment 26_\d+/,
+  );
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-peer="6"] th button').click();
   await expect(page.locator('tr[data-peer="6"] th button')).toHaveAttribute('aria-pressed', 'true');
@@ -96,13 +103,19 @@ test('the stores of peers 3 and 17 stand side by side', async ({ page }) => {
   await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
   const items = /** @type {Items} */ (indexTrace(trace).items);
-  const stores = [2, 16].map((node) => Array.from(items.arrivals(trace.header.ticks, node),
-    (row) => `26_${items.list[items.placeAt(row)].counter}`));
-  await expect(page.locator('tr[data-rank]'))
-    .toHaveCount(Math.max(...stores.map(({ length }) => length)));
+  const stores = [2, 16].map((node) =>
+    Array.from(
+      items.arrivals(trace.header.ticks, node),
+      (row) => `26_${items.list[items.placeAt(row)].counter}`,
+    ),
+  );
+  await expect(page.locator('tr[data-rank]')).toHaveCount(
+    Math.max(...stores.map(({ length }) => length)),
+  );
   for (const [i, line] of (await page.locator('tr[data-rank]').all()).slice(0, 8).entries()) {
-    expect(await line.getByRole('button').allTextContents())
-      .toEqual(stores.map((store) => store[i]));
+    expect(await line.getByRole('button').allTextContents()).toEqual(
+      stores.map((store) => store[i]),
+    );
   }
   const differ = await page.locator('td[data-differs="version"]').count();
   expect(differ).toBeGreaterThan(0);
@@ -135,10 +148,17 @@ test('heads are shown at their blocks, at two moments', async ({ page }) => {
     await expect(words).toHaveAttribute('data-chain', String(chain.heightOf(best)));
     await expect(words).toHaveAttribute('data-heads', String(heads.size));
     const { id } = chain.blocks[best];
-    await expect(page.locator(`.chain-scroll [data-block="${id}"][data-heads]`))
-      .toHaveAttribute('data-heads', String(heads.get(best)?.length));
-    const pins = await page.locator('.chain-scroll [data-heads][data-block]').evaluateAll((all) =>
-      all.map((pin) => ['data-block', 'data-heads'].map((name) => Number(pin.getAttribute(name)))));
+    await expect(page.locator(`.chain-scroll [data-block="${id}"][data-heads]`)).toHaveAttribute(
+      'data-heads',
+      String(heads.get(best)?.length),
+    );
+    const pins = await page
+      .locator('.chain-scroll [data-heads][data-block]')
+      .evaluateAll((all) =>
+        all.map((pin) =>
+          ['data-block', 'data-heads'].map((name) => Number(pin.getAttribute(name))),
+        ),
+      );
     for (const [block, count] of pins) {
       expect(heads.get(chain.placeOf(block) ?? -1)?.length).toBe(count);
     }
@@ -154,8 +174,9 @@ test('the ways to decide are compared, with their requirements', async ({ page }
   await page.locator('[data-action="compare"]').click();
   await page.locator('input[name="runs"]').fill('2');
   await page.locator('[data-action="run-compare"]').click();
-  await expect(page.locator('[data-compare]')).toHaveAttribute('data-compare', 'idle',
-    { timeout: 60_000 });
+  await expect(page.locator('[data-compare]')).toHaveAttribute('data-compare', 'idle', {
+    timeout: 60_000,
+  });
   await expect(page.locator('tr[data-method]')).toHaveCount(5);
   await expect(page.locator('[data-condition="n>=3m+1"].condition-broken')).toHaveCount(1);
   await expect(page.locator('[data-condition="n>=5f+1"].condition-broken')).toHaveCount(1);
@@ -163,24 +184,34 @@ test('the ways to decide are compared, with their requirements', async ({ page }
   await expect(page).toHaveURL(/then=neighbours/);
 });
 
-for (const [text, tab] of [[`${GOSSIP}&then=majority`, 'table'], [LOTTERY, 'chain']]) {
+for (const [text, tab] of [
+  [`${GOSSIP}&then=majority`, 'table'],
+  [LOTTERY, 'chain'],
+]) {
   const name = `the ${tab} scrolls in itself alone, and axe finds nothing`;
   test(name, async ({ page, browserName }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await open(page, text, tab);
     await seek(page, 0.9);
-    const wide = () => page.evaluate(() =>
-      document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    const wide = () =>
+      page.evaluate(
+        () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+      );
     const shows = tab === 'table' ? ['versions', 'delays', 'balances', 'order', 'stores'] : [''];
     for (const show of shows) {
       if (show) await page.locator(`[data-choice="${show}"]`).click();
       expect(await wide(), show).toBe(0);
       if (browserName !== 'chromium') continue;
       await page.evaluate(AXE);
-      const { violations } = await page.evaluate((tags) =>
-        Reflect.get(window, 'axe').run({ runOnly: tags }), TAGS);
-      expect(violations.flatMap((/** @type {any} */ { id, nodes }) => nodes.map(
-        (/** @type {any} */ { target }) => `${show} ${id} ${target}`))).toEqual([]);
+      const { violations } = await page.evaluate(
+        (tags) => Reflect.get(window, 'axe').run({ runOnly: tags }),
+        TAGS,
+      );
+      expect(
+        violations.flatMap((/** @type {any} */ { id, nodes }) =>
+          nodes.map((/** @type {any} */ { target }) => `${show} ${id} ${target}`),
+        ),
+      ).toEqual([]);
     }
   });
 }

@@ -3,7 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { unpack } from '../../www/address/packed-text.js';
+import { unpack } from '../../www/store/address/packed-text.js';
 import { lessonIn } from '../../www/lessons/address.js';
 import { withoutNotes } from '../../www/lessons/source.js';
 import { lessonText, NOTES, question } from '../web/homework.js';
@@ -38,9 +38,11 @@ test('a lesson is written on the page, and its link opens it in a frame', async 
   // Markup is shown as text everywhere.
   const begun = await text.inputValue();
   const [run] = begun.match(/::run.*/) ?? [];
-  await text.fill(`# ${MARKUP}\n\n${MARKUP}\n\n## ${MARKUP}\n\n${run}\n\n${MARKUP}\n\n`
-    + `:::question{ask="agreement"}\n${MARKUP}\n\n- \`held\` ${MARKUP}\n\n  ${MARKUP}\n\n`
-    + `- \`violated\` ${MARKUP}\n\n  ${MARKUP}\n:::`);
+  await text.fill(
+    `# ${MARKUP}\n\n${MARKUP}\n\n## ${MARKUP}\n\n${run}\n\n${MARKUP}\n\n` +
+      `:::question{ask="agreement"}\n${MARKUP}\n\n- \`held\` ${MARKUP}\n\n  ${MARKUP}\n\n` +
+      `- \`violated\` ${MARKUP}\n\n  ${MARKUP}\n:::`,
+  );
   await expect(heading).toHaveText(MARKUP);
   await expect(page.locator('#lesson .answer').first()).toHaveText(MARKUP);
   await expect(page.locator('[data-markup]')).toHaveCount(0);
@@ -72,20 +74,23 @@ test('a lesson is written on the page, and its link opens it in a frame', async 
 });
 
 test('a package is made from the text as it is, also before the preview shows it', async ({
-  page }) => {
+  page,
+}) => {
   await watchSaves(page);
   await page.goto('./#v=1&alg=om&n=4&t=1');
   await page.locator('[data-digest]').first().waitFor();
   await page.locator('[data-action=more]').click();
   await page.locator('[data-action=lessonEditor]').click();
   await expect(page.locator('#lesson h2')).toHaveText('First step');
-  const { name } = await saved(page, () => page.locator('.lesson-editor').evaluate((editor) => {
-    const text = /** @type {HTMLTextAreaElement} */ (editor.querySelector('textarea'));
-    text.value = text.value.replace(/^# .*/, '# Homework');
-    for (const button of ['[data-part=question]', '[data-action=save-scorm]']) {
-      /** @type {HTMLElement} */ (editor.querySelector(button)).click();
-    }
-  }));
+  const { name } = await saved(page, () =>
+    page.locator('.lesson-editor').evaluate((editor) => {
+      const text = /** @type {HTMLTextAreaElement} */ (editor.querySelector('textarea'));
+      text.value = text.value.replace(/^# .*/, '# Homework');
+      for (const button of ['[data-part=question]', '[data-action=save-scorm]']) {
+        /** @type {HTMLElement} */ (editor.querySelector(button)).click();
+      }
+    }),
+  );
   expect(name).toMatch(/^homework-scorm/i);
 });
 
@@ -121,8 +126,10 @@ async function present(page, lesson) {
   await expect(outcome).toContainText('The answer');
   for (let step = 2; step <= STEPS; step++) {
     await next();
-    await expect(lesson.locator('.lesson-place'))
-      .toHaveAttribute('aria-label', `Step ${step} of ${STEPS}`);
+    await expect(lesson.locator('.lesson-place')).toHaveAttribute(
+      'aria-label',
+      `Step ${step} of ${STEPS}`,
+    );
   }
   await next();
   await expect(lesson.locator('[data-action=to-end]')).toBeVisible();
@@ -141,10 +148,13 @@ test('a lecture is written, shown with a clicker, put on a slide and marked', as
 
   // On a slide, the clicker leads through the lecture and back to the slides.
   await page.goto('./examples/slides.html');
-  await page.locator('iframe').nth(2).evaluate((frame, hash) => {
-    const [source] = /** @type {HTMLElement} */ (frame).dataset.src?.split('#') ?? [];
-    frame.setAttribute('data-src', source + hash);
-  }, address);
+  await page
+    .locator('iframe')
+    .nth(2)
+    .evaluate((frame, hash) => {
+      const [source] = /** @type {HTMLElement} */ (frame).dataset.src?.split('#') ?? [];
+      frame.setAttribute('data-src', source + hash);
+    }, address);
   const slide = page.locator('.slides > section.present h3');
   const titles = ['Two of seven lie', 'Two of four lie', 'A question for the audience'];
   for (const title of titles) {
@@ -168,17 +178,22 @@ test('a lecture is written, shown with a clicker, put on a slide and marked', as
 test('a link opens the notes only in the browser of the lecturer', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=4&t=1');
   await page.locator('[data-digest]').first().waitFor();
-  await page.evaluate((text) => {
-    const dataTransfer = { types: ['Files'], files: [new File([text], 'lesson.md')] };
-    document.dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }));
-  }, lessonText(question(), NOTES));
+  await page.evaluate(
+    (text) => {
+      const dataTransfer = { types: ['Files'], files: [new File([text], 'lesson.md')] };
+      document.dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }));
+    },
+    lessonText(question(), NOTES),
+  );
   await expect.poll(() => page.evaluate(() => location.hash)).toContain('lesson-text=');
   for (const expected of ['Secret', 'This step has no notes.']) {
     await page.reload();
     await page.locator('[data-answer=a]').waitFor();
     await page.locator('[data-action=more]').click();
-    const [notes] = await Promise.all([page.waitForEvent('popup'),
-      page.locator('[data-action=notes]').click()]);
+    const [notes] = await Promise.all([
+      page.waitForEvent('popup'),
+      page.locator('[data-action=notes]').click(),
+    ]);
     await expect(notes.locator('body')).toContainText(expected);
     await notes.close();
     await page.evaluate(() => localStorage.clear());

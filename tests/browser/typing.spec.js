@@ -82,14 +82,15 @@ test('a field that is left empty shows its default, and a text keeps its spaces'
   await expect(text).toHaveValue('v=1&alg=om&n=5&title=A new title');
 });
 
-test('a dialog that was opened meanwhile stays open, with the link of the late run',
-  async ({ page }) => {
-    await openSettings(page, GOSSIP, 500);
-    await page.locator('#field-seed').fill('42');
-    await page.locator('[data-action=share]').click();
-    await runs(page, 'seed=42');
-    await expect(page.locator('#dialog input[readonly]')).toHaveValue(/seed=42/);
-  });
+test('a dialog that was opened meanwhile stays open, with the link of the late run', async ({
+  page,
+}) => {
+  await openSettings(page, GOSSIP, 500);
+  await page.locator('#field-seed').fill('42');
+  await page.locator('[data-action=share]').click();
+  await runs(page, 'seed=42');
+  await expect(page.locator('#dialog input[readonly]')).toHaveValue(/seed=42/);
+});
 
 test('a choice is shown as it is after Undo and Redo', async ({ page }) => {
   await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a');

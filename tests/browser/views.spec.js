@@ -54,66 +54,68 @@ test('the search in the log finds an event, and the playhead moves there', async
   await expect(page.locator('.log-find [role=status]')).toHaveText('Nothing found.');
 });
 
-test('the tree is that of the selected general, grows with time, and folds level by level',
-  async ({ page }) => {
-    await open(page);
-    await page.locator('tr[data-node="4"] button').click();
-    await page.locator('#tab-tree').click();
-    const canvas = page.locator('.tree canvas');
-    await expect(canvas).toHaveAttribute('data-node', '4');
-    await page.getByRole('button', { name: 'To the end', exact: true }).click();
-    const end = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
-    await expect(canvas).toHaveAttribute('data-t', String(end));
-    await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('2');
-    await expect(canvas).toHaveAttribute('data-node', '2');
-    await page.getByRole('button', { name: 'Back to the last level' }).click();
-    await expect(page.locator('.fold-name')).toHaveText('majorities up to round 2');
-    await canvas.press('ArrowDown');
-    await page.locator('#tab-inspector').click();
-    await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);
-  });
+test('the tree is that of the selected general, grows with time, and folds level by level', async ({
+  page,
+}) => {
+  await open(page);
+  await page.locator('tr[data-node="4"] button').click();
+  await page.locator('#tab-tree').click();
+  const canvas = page.locator('.tree canvas');
+  await expect(canvas).toHaveAttribute('data-node', '4');
+  await page.getByRole('button', { name: 'To the end', exact: true }).click();
+  const end = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
+  await expect(canvas).toHaveAttribute('data-t', String(end));
+  await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('2');
+  await expect(canvas).toHaveAttribute('data-node', '2');
+  await page.getByRole('button', { name: 'Back to the last level' }).click();
+  await expect(page.locator('.fold-name')).toHaveText('majorities up to round 2');
+  await canvas.press('ArrowDown');
+  await page.locator('#tab-inspector').click();
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);
+});
 
-test('the space-time view has three time scales and zoom, and a click moves the playhead',
-  async ({ page }) => {
-    await open(page);
-    await page.locator('#tab-spacetime').click();
-    const canvas = page.locator('.spacetime canvas');
-    const seen = async () => Number(await canvas.getAttribute('data-until'))
-      - Number(await canvas.getAttribute('data-from'));
-    const near = await seen();
-    await page.getByRole('button', { name: 'The whole run' }).click();
-    await expect.poll(seen).toBeGreaterThan(near);
-    const ticks = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
-    await expect.poll(seen).toBe(Number(ticks));
-    for (const way of ['rounds', 'ticks', 'events']) {
-      await page.getByRole('radio', { name: way }).check({ force: true });
-      await expect(page.getByRole('radio', { name: way })).toBeChecked();
-    }
-    const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-    await canvas.click({ position: { x: width - 4, y: height * 0.5 } });
-    await expect.poll(() => playhead(page)).toBeGreaterThan(0);
-    await canvas.press('ArrowDown');
-    await page.locator('#tab-inspector').click();
-    await expect(page.locator('article[data-message]')).toBeVisible();
-  });
+test('the space-time view has three time scales and zoom, and a click moves the playhead', async ({
+  page,
+}) => {
+  await open(page);
+  await page.locator('#tab-spacetime').click();
+  const canvas = page.locator('.spacetime canvas');
+  const seen = async () =>
+    Number(await canvas.getAttribute('data-until')) -
+    Number(await canvas.getAttribute('data-from'));
+  const near = await seen();
+  await page.getByRole('button', { name: 'The whole run' }).click();
+  await expect.poll(seen).toBeGreaterThan(near);
+  const ticks = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuemax');
+  await expect.poll(seen).toBe(Number(ticks));
+  for (const way of ['rounds', 'ticks', 'events']) {
+    await page.getByRole('radio', { name: way }).check({ force: true });
+    await expect(page.getByRole('radio', { name: way })).toBeChecked();
+  }
+  const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
+  await canvas.click({ position: { x: width - 4, y: height * 0.5 } });
+  await expect.poll(() => playhead(page)).toBeGreaterThan(0);
+  await canvas.press('ArrowDown');
+  await page.locator('#tab-inspector').click();
+  await expect(page.locator('article[data-message]')).toBeVisible();
+});
 
-test('two views are side by side if there is room, otherwise there is one',
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1500, height: 900 });
-    await open(page);
-    await page.getByRole('button', { name: 'Two views side by side' }).click();
-    await expect(page.locator('.pane')).toHaveCount(2);
-    await page.locator('#beside-tree').click();
-    await expect(page.locator('.pane-beside .tree canvas')).toBeVisible();
-    await page.locator('#beside-tree').press('ArrowLeft');
-    await expect(page.locator('#beside-spacetime')).toBeFocused();
-    await expect(page.locator('.pane-beside .spacetime canvas')).toBeVisible();
-    await page.locator('#tab-spacetime').click();
-    await expect(page.locator('#beside-inspector')).toHaveAttribute('aria-selected', 'true');
-    await page.setViewportSize({ width: 1200, height: 900 });
-    await expect(page.locator('.pane')).toHaveCount(1);
-    await expect(page.locator('.spacetime canvas')).toHaveCount(1);
-  });
+test('two views are side by side if there is room, otherwise there is one', async ({ page }) => {
+  await page.setViewportSize({ width: 1500, height: 900 });
+  await open(page);
+  await page.getByRole('button', { name: 'Two views side by side' }).click();
+  await expect(page.locator('.pane')).toHaveCount(2);
+  await page.locator('#beside-tree').click();
+  await expect(page.locator('.pane-beside .tree canvas')).toBeVisible();
+  await page.locator('#beside-tree').press('ArrowLeft');
+  await expect(page.locator('#beside-spacetime')).toBeFocused();
+  await expect(page.locator('.pane-beside .spacetime canvas')).toBeVisible();
+  await page.locator('#tab-spacetime').click();
+  await expect(page.locator('#beside-inspector')).toHaveAttribute('aria-selected', 'true');
+  await page.setViewportSize({ width: 1200, height: 900 });
+  await expect(page.locator('.pane')).toHaveCount(1);
+  await expect(page.locator('.spacetime canvas')).toHaveCount(1);
+});
 
 test('a question and its bar are no wider than the narrowest page', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });

@@ -15,9 +15,15 @@ const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
 /** @param {Page} page @returns {Promise<Record<string, number>>} what the chart says is held */
-const charted = (page) => page.evaluate(() => Object.fromEntries(
-  Array.from(document.querySelectorAll('[data-holds]'), (part) =>
-    [part.getAttribute('data-holds'), Number(part.getAttribute('data-count'))])));
+const charted = (page) =>
+  page.evaluate(() =>
+    Object.fromEntries(
+      Array.from(document.querySelectorAll('[data-holds]'), (part) => [
+        part.getAttribute('data-holds'),
+        Number(part.getAttribute('data-count')),
+      ]),
+    ),
+  );
 
 // Seed row 62.
 test('a vote plays, and the sentence at its end agrees with the trace', async ({ page }) => {
@@ -29,8 +35,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
     Object.fromEntries(values.map((name, value) => [name, votes?.counts(t)[value]]));
 
   await page.goto(`./#${VOTE}`);
-  await expect(page.locator('[data-digest]').first())
-    .toHaveAttribute('data-digest', report.digest);
+  await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
   await page.getByRole('tab', { name: 'Votes' }).click();
   await expect.poll(() => charted(page)).toEqual(counts(0));
 
@@ -47,11 +52,14 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
   expect(report.verdict).not.toBeNull();
   for (const [name, verdict] of Object.entries({ ...report.verdict })) {
     await expect(page.locator(`[data-verdict-name=${name}]`)).toHaveAttribute(
-      'data-verdict', verdict);
+      'data-verdict',
+      verdict,
+    );
   }
   await page.getByRole('tab', { name: 'Details' }).click();
   await expect(page.locator('[data-figure=verdict]')).toContainText(
-    `after ${report.rounds} rounds`);
+    `after ${report.rounds} rounds`,
+  );
 });
 
 test('a click in the strip goes to a round and to a peer', async ({ page }) => {

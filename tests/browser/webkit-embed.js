@@ -44,8 +44,14 @@ export function embedTests(browser, site) {
     await browser().open(`${site()}hosts/hostile.html`);
     const title = 'return document.title.includes("digest") && document.title';
     const told = await browser().until(title);
-    assert.deepEqual(JSON.parse(String(told)), { digest, greeted: ['n'], second: 0, refused: 0,
-      carriedOut: [11], flooded: true });
+    assert.deepEqual(JSON.parse(String(told)), {
+      digest,
+      greeted: ['n'],
+      second: 0,
+      refused: 0,
+      carriedOut: [11],
+      flooded: true,
+    });
     await browser().enter(0);
     assert.equal(await browser().until(DIGEST), digest);
   });
@@ -60,7 +66,8 @@ export function embedTests(browser, site) {
       await browser().evaluate(ATTACK);
       assert.equal(await browser().until('return window.attacks.over'), true);
       const { came, stopped } = /** @type {any} */ (
-        await browser().evaluate('return window.attacks'));
+        await browser().evaluate('return window.attacks')
+      );
       assert.deepEqual(came, []);
       for (const directive of STOPPED) assert.match(stopped.join('\n'), directive);
     });

@@ -46,8 +46,9 @@ export function interventionTests(browser, url) {
     assert.equal(await browser().until(isRun(before)), true);
     await browser().evaluate(CHOOSE);
     assert.equal(await browser().until(press('[data-intervene=turn]')), true);
-    const made = String(await browser().until(
-      'return /do=\\d+-turn-1/.exec(window.location.hash)?.[0] ?? ""'));
+    const made = String(
+      await browser().until('return /do=\\d+-turn-1/.exec(window.location.hash)?.[0] ?? ""'),
+    );
     assert.match(made, /^do=\d+-turn-1$/);
     assert.equal(await browser().evaluate(BRANCHES), 2);
     const after = run(`${SEVEN}&${made}`).report.digest;
@@ -72,7 +73,9 @@ export function interventionTests(browser, url) {
     assert.match(broken, /some|most/, 'six generals cannot bear two traitors');
     assert.deepEqual(held, ['theorem', 'theorem']);
     await browser().evaluate('document.querySelectorAll("[role=gridcell]")[1].click()');
-    assert.equal(await browser().until(
-      'return /n=6.*adv=scripted.*say=/.test(window.location.hash)'), true);
+    assert.equal(
+      await browser().until('return /n=6.*adv=scripted.*say=/.test(window.location.hash)'),
+      true,
+    );
   });
 }

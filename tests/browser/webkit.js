@@ -61,8 +61,11 @@ export async function launch() {
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { stdio: 'ignore' });
   const host = `http://127.0.0.1:${port}`;
   const options = { binary: program(), args: ['--automation'] };
-  const alwaysMatch = { browserName: 'MiniBrowser', 'webkitgtk:browserOptions': options,
-    timeouts: { script: 180_000 } };
+  const alwaysMatch = {
+    browserName: 'MiniBrowser',
+    'webkitgtk:browserOptions': options,
+    timeouts: { script: 180_000 },
+  };
   await patiently(() => call(`${host}/status`, 'GET'));
   const { sessionId } = await call(`${host}/session`, 'POST', { capabilities: { alwaysMatch } });
   const session = `${host}/session/${sessionId}`;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { pack } from '../../www/address/packed-text.js';
+import { pack } from '../../www/store/address/packed-text.js';
 import { run } from '../web/core.js';
 import { longestProgram } from '../web/longest-program.js';
 import { sabotaged, serve } from './site.js';
@@ -66,14 +66,22 @@ test('the longest program stays in the address, and opens from there and in a fr
   }
 });
 
-embedTests(() => browser, () => site.url);
-interventionTests(() => browser, () => site.url);
+embedTests(
+  () => browser,
+  () => site.url,
+);
+interventionTests(
+  () => browser,
+  () => site.url,
+);
 
 test('a program, a lesson and an answer are there at the next visit', async () => {
   const find = (/** @type {string} */ selector) => `document.querySelector('${selector}')`;
   const places = [
-    ['?view=editor#v=1&alg=program&n=4',
-      `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`],
+    [
+      '?view=editor#v=1&alg=program&n=4',
+      `${find('.program-editor')}?.shadowRoot?.querySelector('.cm-content')`,
+    ],
     ['#v=1&alg=om&n=4', find('.editing textarea'), find('[data-action=lessonEditor]')],
     ['#lesson=own-rule.2', find('.missing-line input')],
   ];
@@ -91,8 +99,10 @@ test('a program, a lesson and an answer are there at the next visit', async () =
       await visit();
       await browser.evaluate(`${field}.focus(); document.execCommand('insertText', false, 'mine')`);
       await visit();
-      assert.match(String(await browser.evaluate(`return ${field}.value ?? ${field}.textContent`)),
-        /mine/);
+      assert.match(
+        String(await browser.evaluate(`return ${field}.value ?? ${field}.textContent`)),
+        /mine/,
+      );
     }
   } finally {
     await own.close();
@@ -106,8 +116,11 @@ test('a core that fails is replaced, with the scenario kept and a report to copy
     for (const way of ['panic', 'overflow', 'memory']) {
       await browser.open('about:blank');
       await browser.open(`${broken.url}#${sound}&x_sabotage=${way}`);
-      const report = String(await browser.until(
-        'return document.querySelector(".notice[data-code=CRASH] pre")?.textContent ?? ""'));
+      const report = String(
+        await browser.until(
+          'return document.querySelector(".notice[data-code=CRASH] pre")?.textContent ?? ""',
+        ),
+      );
       assert.ok(report.includes(`x_sabotage=${way}`), report);
       await browser.evaluate(`window.location.hash = "${sound}"`);
       assert.equal(await browser.until(DIGEST), run(sound).report.digest);

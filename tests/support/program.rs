@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 /// Where a file of the repository is.
 pub(crate) fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..").join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(name)
 }
 
 /// The text of a file of the repository.

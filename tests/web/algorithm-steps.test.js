@@ -4,21 +4,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { termsIn } from '../../www/ui/glossary-links.js';
-import { withParams } from '../../www/address/params.js';
+import { withParams } from '../../www/store/address/params.js';
 import * as steps from '../../www/explain/algorithm-step.js';
-import { de } from '../../www/language/de/index.js';
-import { en } from '../../www/language/en/index.js';
-import { SOURCES } from '../../www/language/citations.js';
+import { de } from '../../www/i18n/de/index.js';
+import { en } from '../../www/i18n/en/index.js';
+import { SOURCES } from '../../www/i18n/citations.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { describe, parse, run as compute } from './core.js';
 import { REFUSED, gallery, goldens } from './gallery.js';
 
 const { algorithms } = describe();
-/** @param {import('../../www/app/store.js').Run} run @param {number} t */
+/** @param {import('../../www/store/store.js').Run} run @param {number} t */
 const algorithmStepAt = (run, t) => steps.algorithmStepAt(run, t, algorithms);
 
-/** @param {string} text @returns {import('../../www/app/store.js').Run} */
+/** @param {string} text @returns {import('../../www/store/store.js').Run} */
 function runOf(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
@@ -26,7 +26,10 @@ function runOf(text) {
 }
 
 test('an order is step 1, relays are step 2, and decisions are the fold or the count', () => {
-  for (const [rule, last] of [['recursive', 'fold'], ['flat', 'count']]) {
+  for (const [rule, last] of [
+    ['recursive', 'fold'],
+    ['flat', 'count'],
+  ]) {
     const run = runOf(`v=1&alg=om&n=4&bad=3&order=a&rule=${rule}`);
     const { messages, rows } = run.trace;
     const first = messages.departed.findIndex((_, id) => messages.round[id] === 2);
@@ -72,18 +75,24 @@ test('each step of each page is lit in some shipped run, and no other', () => {
     if (end) lit.add(`${pageOf(end.algorithm)} ${end.step}`);
   }
   const told = Object.entries(en.algorithms.pages).flatMap(([algorithm, { steps }]) =>
-    Object.keys(steps).map((step) => `${algorithm} ${step}`));
+    Object.keys(steps).map((step) => `${algorithm} ${step}`),
+  );
   assert.deepEqual([...lit].sort(), told.sort());
 });
 
 /** @param {any} value @returns {string[]} all texts in it */
-const texts = (value) => (typeof value === 'string' ? [value]
-  : typeof value === 'object' ? Object.values(value).flatMap(texts) : []);
+const texts = (value) =>
+  typeof value === 'string'
+    ? [value]
+    : typeof value === 'object'
+      ? Object.values(value).flatMap(texts)
+      : [];
 
 test('every marked word is in the glossary, and both languages mark the same', () => {
   for (const algorithm of Object.keys(en.algorithms.pages)) {
-    const [one, other] =
-      [en, de].map(({ algorithms }) => texts(algorithms.pages[algorithm]).flatMap(termsIn));
+    const [one, other] = [en, de].map(({ algorithms }) =>
+      texts(algorithms.pages[algorithm]).flatMap(termsIn),
+    );
     for (const term of one) assert.ok(Object.hasOwn(en.glossary.terms, term), term);
     assert.deepEqual([...new Set(other)].sort(), [...new Set(one)].sort(), algorithm);
     assert.ok(SOURCES[algorithm].length > 1, algorithm);

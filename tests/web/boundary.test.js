@@ -7,9 +7,22 @@ import { answers, call, describe, parse, pathMessages, reportTree, run } from '.
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
 const COSTLY = 'v=1&alg=om&n=30&m=10';
-const UNSOUND = ['', '&', '=', 'v=1', 'v=1&alg=om&n=0', 'v=1&alg=om&n=4&bad=99', '%',
-  'v=1&alg=om&n=4%2', 'v=1&alg=nobody', 'v=1&alg=om&n=4&n=5', 'v=9&alg=om', '\u0000', 'é=1',
-  'x'.repeat(5000)];
+const UNSOUND = [
+  '',
+  '&',
+  '=',
+  'v=1',
+  'v=1&alg=om&n=0',
+  'v=1&alg=om&n=4&bad=99',
+  '%',
+  'v=1&alg=om&n=4%2',
+  'v=1&alg=nobody',
+  'v=1&alg=om&n=4&n=5',
+  'v=9&alg=om',
+  '\u0000',
+  'é=1',
+  'x'.repeat(5000),
+];
 
 /** @param {string} text @param {number} budget @param {'most' | 'agreement'} [goal] */
 const search = (text, budget, goal = 'most') => call({ search: { text, goal, budget } });

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { followState } from '../../www/address/browser-history.js';
-import { LINK_MAX } from '../../www/address/link.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { followState } from '../../www/store/address/browser-history.js';
+import { LINK_MAX } from '../../www/store/address/link.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 
-/** @import { Entry } from '../../www/address/browser-history.js' */
-/** @import { Opened } from '../../www/app/state.js' */
+/** @import { Entry } from '../../www/store/address/browser-history.js' */
+/** @import { Opened } from '../../www/store/state.js' */
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
@@ -21,7 +21,10 @@ function watched() {
   const timers = [];
   /** @type {string[]} */
   const written = [];
-  const place = { refuse: false, address: PAGE, text: /** @type {string | null} */ (null),
+  const place = {
+    refuse: false,
+    address: PAGE,
+    text: /** @type {string | null} */ (null),
     href: () => place.address,
     setTimer: (/** @type {() => void} */ task) => timers.push(task),
     write: (/** @type {Entry} */ { href, text, isNew }) => {
@@ -29,7 +32,8 @@ function watched() {
       written.push(`${isNew ? 'new ' : ''}${href}`);
       place.address = href;
       place.text = text;
-    } };
+    },
+  };
   const store = createStore(reduce, READY, (notify) => notify());
   followState(store, place);
   const seek = (/** @type {number} */ t) => store.dispatch({ type: 'seek', t });
@@ -83,8 +87,7 @@ test('opening a scenario first writes the last moment of the old one, then adds 
   seek(5);
   open(store, 'v=1&n=4', 'gallery');
   open(store, 'v=1&n=5', 'gallery');
-  assert.deepEqual(written,
-    [`${PAGE}#${TEXT}&at=5`, `new ${PAGE}#v=1&n=4`, `new ${PAGE}#v=1&n=5`]);
+  assert.deepEqual(written, [`${PAGE}#${TEXT}&at=5`, `new ${PAGE}#v=1&n=4`, `new ${PAGE}#v=1&n=5`]);
 });
 
 test('successive changes share one entry, and Back adds none', () => {
@@ -93,8 +96,7 @@ test('successive changes share one entry, and Back adds none', () => {
   open(store, 'v=1&n=5', 'settings');
   open(store, 'v=1&n=6', 'intervention');
   ring();
-  assert.deepEqual(written,
-    [`${PAGE}#${TEXT}`, `new ${PAGE}#v=1&n=4`, `${PAGE}#v=1&n=6`]);
+  assert.deepEqual(written, [`${PAGE}#${TEXT}`, `new ${PAGE}#v=1&n=4`, `${PAGE}#v=1&n=6`]);
   open(store, TEXT, 'link');
   open(store, 'v=1&n=7', 'settings');
   assert.equal(written.at(-1), `new ${PAGE}#v=1&n=7`);
@@ -124,8 +126,12 @@ test('a lesson gets an entry, and its steps share it', () => {
   openStep('a', 0);
   openStep('a', 1);
   openStep('b', 0);
-  assert.deepEqual(written, [`${PAGE}#${TEXT}`, `new ${PAGE}#lesson=a`, `${PAGE}#lesson=a.2`,
-    `new ${PAGE}#lesson=b`]);
+  assert.deepEqual(written, [
+    `${PAGE}#${TEXT}`,
+    `new ${PAGE}#lesson=a`,
+    `${PAGE}#lesson=a.2`,
+    `new ${PAGE}#lesson=b`,
+  ]);
   // Back writes the address first, and then opens the lesson that it names.
   place.address = `${PAGE}#lesson=a.2`;
   openStep('a', 1);

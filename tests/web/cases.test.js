@@ -2,9 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { NO_SWEEP } from '../../www/app/batch-state.js';
-import { reduce } from '../../www/app/reducer.js';
-import { casesOf, caseText, readCases, sharedBy, sweepText } from '../../www/commands/cases.js';
+import { NO_SWEEP } from '../../www/store/batch-state.js';
+import { reduce } from '../../www/store/reducer.js';
+import {
+  casesOf,
+  caseText,
+  readCases,
+  sharedBy,
+  sweepText,
+} from '../../www/store/commands/cases.js';
 import { sweepDialog } from '../../www/ui/dialogs/sweep.js';
 import { describe, parse, sample } from './core.js';
 import { storeAt } from './store.js';
@@ -14,17 +20,24 @@ import { markupOf } from './template.js';
  * scenario on the page @param {string | null} [adv] what the reader chose */
 function dialogAfter(text, now, adv = null) {
   const shared = sweepText({ sweep: { ...NO_SWEEP, adv }, scenario: text });
-  const rows = [['4', '2'], ['4', '3']].map(([n, t]) =>
-    ({ n, t, outcome: sample(caseText(shared, { n, t }), 40) }));
-  const store = storeAt(now, 0, { description: describe(),
-    sweep: { ...NO_SWEEP, adv, rows, text: shared } });
+  const rows = [
+    ['4', '2'],
+    ['4', '3'],
+  ].map(([n, t]) => ({ n, t, outcome: sample(caseText(shared, { n, t }), 40) }));
+  const store = storeAt(now, 0, {
+    description: describe(),
+    sweep: { ...NO_SWEEP, adv, rows, text: shared },
+  });
   return markupOf(sweepDialog(store, /** @type {any} */ ({})));
 }
 
 const PROGRAM = 'v=1&alg=program&n=4&bad=3&adv=equivocate';
 
 test('pairs of n and t are read in several notations, and other text is refused', () => {
-  const notebook = [{ n: '9', t: '3' }, { n: '4', t: '2' }];
+  const notebook = [
+    { n: '9', t: '3' },
+    { n: '4', t: '2' },
+  ];
   for (const text of ['9,3; 4,2', '(9, 3),\n(4, 2)', '9,3;4,2;']) {
     assert.deepEqual(readCases(text), notebook, text);
   }
@@ -36,8 +49,7 @@ test('pairs of n and t are read in several notations, and other text is refused'
 test('a case keeps the shared parameters and drops those that fit only one run', () => {
   const scenario = 'v=1&alg=om&n=7&bad=1.2&m=2&rule=flat&title=Seven&at=17&seed=5';
   assert.equal(sharedBy(scenario), 'v=1&alg=om&rule=flat&seed=5');
-  assert.equal(caseText(scenario, { n: '9', t: '3' }),
-    'v=1&alg=om&rule=flat&seed=5&n=9&t=3');
+  assert.equal(caseText(scenario, { n: '9', t: '3' }), 'v=1&alg=om&rule=flat&seed=5&n=9&t=3');
 });
 
 test('many runs do not keep the lies and interventions that were made for one run', () => {
@@ -53,8 +65,13 @@ test('results are shown only beside the scenario and the behaviour that they are
   assert.ok(shown(PROGRAM) && shown(`${PROGRAM}&seed=9&t=2`.replace('bad=3&', '')));
   assert.ok(!shown(`${PROGRAM}&promise=sender`) && !shown(PROGRAM.replace('equivocate', 'flip')));
   const chosen = storeAt(PROGRAM, 0, { sweep: { ...NO_SWEEP, adv: 'same' } }).state();
-  const reopened = reduce(chosen, { type: 'read', preview: parse(PROGRAM), scenario: PROGRAM,
-    notices: [], matchesLink: true });
+  const reopened = reduce(chosen, {
+    type: 'read',
+    preview: parse(PROGRAM),
+    scenario: PROGRAM,
+    notices: [],
+    matchesLink: true,
+  });
   assert.equal(reopened.sweep.adv, null);
 });
 

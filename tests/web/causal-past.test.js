@@ -6,14 +6,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionOf } from '../../www/ui/why.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { absent, decode } from '../../www/trace/decode.js';
 import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
 import { run } from './core.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 
 /** @param {string} text @returns {Run} */
 function load(text) {
@@ -28,14 +28,19 @@ const set = (flags) => Array.from(flags, (on, i) => (on ? i : -1)).filter((i) =>
 test('a message led to a general’s decision if it was relayed to that general', () => {
   for (const text of ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=om&n=6&m=3&bad=0.4&adv=split']) {
     const known = load(text);
-    const { trace: { messages, header }, index } = known;
+    const {
+      trace: { messages, header },
+      index,
+    } = known;
     const ways = Array.from({ length: messages.length }, (_, id) =>
-      [...index.path(id), messages.to[id]].join('.'));
+      [...index.path(id), messages.to[id]].join('.'),
+    );
     for (let node = 1; node < header.n; node++) {
       const past = causalPastOf(known, decisionRow(known, node, header.ticks));
       const mine = ways.filter((_, id) => messages.to[id] === node);
       const led = ways.flatMap((way, id) =>
-        (mine.some((end) => end === way || end.startsWith(`${way}.`)) ? [id] : []));
+        mine.some((end) => end === way || end.startsWith(`${way}.`)) ? [id] : [],
+      );
       assert.deepEqual(set(past?.messages ?? new Uint8Array()), led, `${text} ${node}`);
       assert.equal(past?.count, led.length);
     }
@@ -49,11 +54,13 @@ function before({ trace: { header, rows } }, row) {
   const heard = header.kinds.indexOf('arrive');
   /** @type {number[][]} what each node heard, in the order of time */
   const heardBy = Array.from({ length: header.n }, () => []);
-  rows.kind.forEach((kind, one) => { if (kind === heard) heardBy[rows.node[one]].push(one); });
+  rows.kind.forEach((kind, one) => {
+    if (kind === heard) heardBy[rows.node[one]].push(one);
+  });
   for (const one of found) {
     if (rows.cause[one] !== absent(rows.cause)) found.add(rows.cause[one]);
     const acts = !['arrive', 'depart', 'lose', 'cut'].includes(header.kinds[rows.kind[one]]);
-    for (const other of acts ? heardBy[rows.node[one]] ?? [] : []) {
+    for (const other of acts ? (heardBy[rows.node[one]] ?? []) : []) {
       if (other >= one) break;
       found.add(other);
     }
@@ -62,8 +69,11 @@ function before({ trace: { header, rows } }, row) {
 }
 
 test('among peers all that a peer heard before led to what it holds', () => {
-  for (const text of ['v=1&alg=neighbours&n=9&t=2&update=sync&seed=4&rounds=20',
-    'v=1&alg=benor&n=6&t=1&adv=split', 'v=1&alg=majority&n=5&t=1&stop=local&rounds=9']) {
+  for (const text of [
+    'v=1&alg=neighbours&n=9&t=2&update=sync&seed=4&rounds=20',
+    'v=1&alg=benor&n=6&t=1&adv=split',
+    'v=1&alg=majority&n=5&t=1&stop=local&rounds=9',
+  ]) {
     const known = load(text);
     const { rows, header } = known.trace;
     let asked = 0;
@@ -73,7 +83,11 @@ test('among peers all that a peer heard before led to what it holds', () => {
       asked++;
       const past = causalPastOf(known, row);
       const rowsFound = set(past?.rows ?? new Uint8Array());
-      assert.deepEqual(rowsFound, [...before(known, row)].sort((a, b) => a - b), `${text} ${node}`);
+      assert.deepEqual(
+        rowsFound,
+        [...before(known, row)].sort((a, b) => a - b),
+        `${text} ${node}`,
+      );
       assert.ok(rowsFound.every((one) => one <= row && rows.time[one] <= rows.time[row]));
     }
     assert.ok(asked > 0, text);
@@ -84,8 +98,9 @@ test('silence that a general noticed belongs to the past of its decision', () =>
   const known = load('v=1&alg=om&n=5&t=1&adv=silent');
   const { rows, header } = known.trace;
   const past = causalPastOf(known, decisionRow(known, 1, header.ticks));
-  const silent = set(past?.rows ?? new Uint8Array())
-    .filter((row) => header.kinds[rows.kind[row]] === 'silence');
+  const silent = set(past?.rows ?? new Uint8Array()).filter(
+    (row) => header.kinds[rows.kind[row]] === 'silence',
+  );
   assert.equal(silent.length, 1);
   assert.ok(silent.every((row) => rows.node[row] === 1));
 });
@@ -94,7 +109,8 @@ test('for a node without a decision the question is why it holds its value now',
   const known = load('v=1&alg=neighbours&n=25&t=5&values=4&update=sync');
   const { header, rows } = known.trace;
   const asked = Array.from({ length: header.n }, (_, node) =>
-    decisionRow(known, node, header.ticks)).filter((row) => row !== null);
+    decisionRow(known, node, header.ticks),
+  ).filter((row) => row !== null);
   assert.ok(asked.length > 5);
   for (const row of asked) {
     assert.equal(header.kinds[rows.kind[row]], 'hold');
@@ -104,7 +120,10 @@ test('for a node without a decision the question is why it holds its value now',
 });
 
 test('a question stays while something else is selected, and ends when nothing is', () => {
-  const asked = [{ type: 'select', pick: { kind: 'node', id: 3 } }, { type: 'why', row: 40 }];
+  const asked = [
+    { type: 'select', pick: { kind: 'node', id: 3 } },
+    { type: 'why', row: 40 },
+  ];
   const state = /** @type {any[]} */ (asked).reduce(reduce, START);
   assert.equal(state.why, 40);
   const other = reduce(state, { type: 'select', pick: { kind: 'message', id: 2 } });

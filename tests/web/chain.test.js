@@ -16,44 +16,103 @@ import { encode, kind } from './trace-buffer.js';
 /** @import { Chain } from '../../www/trace/chain.js' */
 /** @import { Ledger } from '../../www/trace/ledger.js' */
 
-const LOTTERIES = ['v=1&alg=lottery&n=12&clients=1&loc=course&mine_mean=200000&until=9000000',
-  'v=1&alg=lottery&n=10&clients=1&valid=any&mine=slot&winners=2&mine_mean=300000&until=8000000'];
+const LOTTERIES = [
+  'v=1&alg=lottery&n=12&clients=1&loc=course&mine_mean=200000&until=9000000',
+  'v=1&alg=lottery&n=10&clients=1&valid=any&mine=slot&winners=2&mine_mean=300000&until=8000000',
+];
 
-const row = (/** @type {string} */ name, /** @type {number} */ time, /** @type {number} */ node,
-  /** @type {number} */ about, rest = {}) => ({ kind: kind(name), time, node, about, ...rest });
-const block = (/** @type {number} */ tick, /** @type {number} */ id,
-  /** @type {number} */ parent, /** @type {number} */ height, /** @type {number} */ payments,
-  count = 1) => ({ tick, id, parent, height, miner: id % 3, payments, count });
+const row = (
+  /** @type {string} */ name,
+  /** @type {number} */ time,
+  /** @type {number} */ node,
+  /** @type {number} */ about,
+  rest = {},
+) => ({ kind: kind(name), time, node, about, ...rest });
+const block = (
+  /** @type {number} */ tick,
+  /** @type {number} */ id,
+  /** @type {number} */ parent,
+  /** @type {number} */ height,
+  /** @type {number} */ payments,
+  count = 1,
+) => ({ tick, id, parent, height, miner: id % 3, payments, count });
 
 /**
  * Three peers and the client 3. Block 11 pays a; 12 beside it pays b, and 13 on top of 12 makes
  * the merchant, peer 0, leave 11 after it has shipped. Block 14 on 13 pays the other version too.
  */
 const FORK = {
-  header: { algorithm: 'lottery', commander: null, n: 4, clients: 1, ticks: 100,
-    values: ['a', 'b'], network: { places: [], place: [], until: 100, phase: null, then: null,
-      shop: 0, ship: 1, confirm: 2, balance: 100 } },
-  hops: [], messages: [],
-  rows: [row('store', 5, 0, 70, { value: 0 }), row('mine', 10, 2, 11, { round: 1 }),
-    row('head', 10, 2, 11, { round: 1 }), row('mine', 12, 0, 12, { round: 1 }),
-    row('head', 13, 1, 12, { round: 1 }), row('head', 15, 0, 11, { round: 1 }),
-    row('ship', 15, 0, 70, { value: 0, round: 1 }), row('head', 30, 1, 13, { round: 2 }),
-    row('reorganise', 32, 0, 13, { round: 1 }), row('reverse', 32, 0, 70, { value: 0 }),
-    row('reorganise', 35, 2, 13, { round: 1 }), row('head', 50, 1, 14, { round: 3 })],
+  header: {
+    algorithm: 'lottery',
+    commander: null,
+    n: 4,
+    clients: 1,
+    ticks: 100,
+    values: ['a', 'b'],
+    network: {
+      places: [],
+      place: [],
+      until: 100,
+      phase: null,
+      then: null,
+      shop: 0,
+      ship: 1,
+      confirm: 2,
+      balance: 100,
+    },
+  },
+  hops: [],
+  messages: [],
+  rows: [
+    row('store', 5, 0, 70, { value: 0 }),
+    row('mine', 10, 2, 11, { round: 1 }),
+    row('head', 10, 2, 11, { round: 1 }),
+    row('mine', 12, 0, 12, { round: 1 }),
+    row('head', 13, 1, 12, { round: 1 }),
+    row('head', 15, 0, 11, { round: 1 }),
+    row('ship', 15, 0, 70, { value: 0, round: 1 }),
+    row('head', 30, 1, 13, { round: 2 }),
+    row('reorganise', 32, 0, 13, { round: 1 }),
+    row('reverse', 32, 0, 70, { value: 0 }),
+    row('reorganise', 35, 2, 13, { round: 1 }),
+    row('head', 50, 1, 14, { round: 3 }),
+  ],
   carried: {
-    contents: [], hashes: [],
-    items: [{ tick: 2, id: 70, client: 3, counter: 1, versions: 2, diff_a: 4, balance_a: 96,
-      diff_b: 9, balance_b: 91 }],
-    blocks: [block(10, 11, GENESIS_ID, 1, 0), block(12, 12, GENESIS_ID, 1, 1),
-      block(30, 13, 12, 2, 0, 0), block(48, 14, 13, 3, 0)],
-    payments: [{ item: 70, value: 0 }, { item: 70, value: 1 }],
+    contents: [],
+    hashes: [],
+    items: [
+      {
+        tick: 2,
+        id: 70,
+        client: 3,
+        counter: 1,
+        versions: 2,
+        diff_a: 4,
+        balance_a: 96,
+        diff_b: 9,
+        balance_b: 91,
+      },
+    ],
+    blocks: [
+      block(10, 11, GENESIS_ID, 1, 0),
+      block(12, 12, GENESIS_ID, 1, 1),
+      block(30, 13, 12, 2, 0, 0),
+      block(48, 14, 13, 3, 0),
+    ],
+    payments: [
+      { item: 70, value: 0 },
+      { item: 70, value: 1 },
+    ],
   },
 };
 
 function fork() {
   const index = indexTrace(decode(encode(FORK)));
-  return { index, chain: /** @type {Chain} */ (index.chain),
-    ledger: /** @type {Ledger} */ (index.ledger) };
+  return {
+    index,
+    chain: /** @type {Chain} */ (index.chain),
+    ledger: /** @type {Ledger} */ (index.ledger),
+  };
 }
 
 test('heads follow growth and reorganisation; the chain of most heads is the main one', () => {
@@ -62,12 +121,22 @@ test('heads follow growth and reorganisation; the chain of most heads is the mai
   assert.equal(chain.head(9, 0), GENESIS);
   assert.equal(idAt(chain.head(20, 0)), 11);
   assert.equal(idAt(chain.head(32, 0)), 13);
-  assert.deepEqual([...chain.heads(20)].map(([place, nodes]) => [idAt(place), nodes]),
-    [[11, [0, 2]], [12, [1]]]);
+  assert.deepEqual(
+    [...chain.heads(20)].map(([place, nodes]) => [idAt(place), nodes]),
+    [
+      [11, [0, 2]],
+      [12, [1]],
+    ],
+  );
   assert.equal(idAt(chain.best(20)), 11);
   assert.equal(idAt(chain.best(99)), 13);
-  assert.deepEqual(chain.reorganisations.map(({ t, node, left }) => [t, node, left]),
-    [[32, 0, 1], [35, 2, 1]]);
+  assert.deepEqual(
+    chain.reorganisations.map(({ t, node, left }) => [t, node, left]),
+    [
+      [32, 0, 1],
+      [35, 2, 1],
+    ],
+  );
 });
 
 test('a block beside the main chain is orphaned, a block on top of it is not', () => {
@@ -84,8 +153,15 @@ test('a block beside the main chain is orphaned, a block on top of it is not', (
 
 test('both versions of a payment conflict only in the same chain', () => {
   const { chain } = fork();
-  assert.deepEqual(chain.clashes.map(({ block: at, item, value, earlier }) =>
-    [chain.blocks[at].id, item, value, chain.blocks[earlier].id]), [[14, 70, 0, 12]]);
+  assert.deepEqual(
+    chain.clashes.map(({ block: at, item, value, earlier }) => [
+      chain.blocks[at].id,
+      item,
+      value,
+      chain.blocks[earlier].id,
+    ]),
+    [[14, 70, 0, 12]],
+  );
   const end = /** @type {number} */ (chain.placeOf(14));
   assert.deepEqual(chain.depthIn(70, end), { block: chain.placeOf(12), value: 1, depth: 3 });
 });
@@ -102,8 +178,10 @@ test('the merchant loses what it shipped if its chain does not hold the payment'
   assert.equal(became(20), 'delivered and paid');
   assert.equal(became(40), 'delivered for version A, but the chain contains version B: loses 4');
   const [entry] = ledger.entries(99);
-  assert.deepEqual([entry.seen?.t, entry.inBlock, entry.shipped?.t, entry.reversed?.t, entry.depth],
-    [5, { t: 15, value: 0 }, 15, 32, 2]);
+  assert.deepEqual(
+    [entry.seen?.t, entry.inBlock, entry.shipped?.t, entry.reversed?.t, entry.depth],
+    [5, { t: 15, value: 0 }, 15, 32, 2],
+  );
   assert.deepEqual([ledger.lost(20), ledger.lost(99)], [0, 4]);
 });
 
@@ -160,8 +238,9 @@ for (const text of LOTTERIES) {
         assert.ok(place === 0 || spots[place].y >= spots[place - 1].y, 'not above an older one');
         assert.ok(spots[place].x + wide / 2 <= layout.size.width);
         for (let other = Math.max(0, place - 12); other < place; other++) {
-          const apart = Math.abs(spots[place].x - spots[other].x) >= wide
-            || Math.abs(spots[place].y - spots[other].y) >= height;
+          const apart =
+            Math.abs(spots[place].x - spots[other].x) >= wide ||
+            Math.abs(spots[place].y - spots[other].y) >= height;
           assert.ok(apart, `${other} and ${place} overlap`);
         }
         const [from, to] = layout.between(spots[place].y - 1, spots[place].y + 1);

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Client } from '../../www/engine/client.js';
+import { Client } from '../../www/worker/client.js';
 import { codeOf, controlledWorkers, settle } from './controlled-workers.js';
 
 function stage() {
@@ -11,7 +11,9 @@ function stage() {
   const client = new Client(controlled.environment);
   /** @type {boolean[]} */
   const stalls = [];
-  client.onStall = (stalled) => { stalls.push(stalled); };
+  client.onStall = (stalled) => {
+    stalls.push(stalled);
+  };
   return { ...controlled, client, stalls };
 }
 
@@ -21,8 +23,10 @@ async function running() {
   const life = new AbortController();
   /** @type {any[]} */
   const seen = [];
-  const ran = played.client.run('a',
-    { signal: life.signal, onProgress: (progress) => seen.push(progress) });
+  const ran = played.client.run('a', {
+    signal: life.signal,
+    onProgress: (progress) => seen.push(progress),
+  });
   ran.catch(() => {});
   await settle();
   played.workers[0].ready();
@@ -48,11 +52,19 @@ test('the first message is the core, and requests follow in their order', async 
   await settle();
   const [module, ...asked] = workers[0].heard;
   assert.deepEqual(module, {});
-  assert.deepEqual(asked.map(({ request }) => request.parse.file), [false, true]);
+  assert.deepEqual(
+    asked.map(({ request }) => request.parse.file),
+    [false, true],
+  );
 });
 
 test('a worker that cannot be made, or reports an error first, did not start', async () => {
-  const blocked = new Client({ ...stage().environment, spawn: () => { throw new Error('no'); } });
+  const blocked = new Client({
+    ...stage().environment,
+    spawn: () => {
+      throw new Error('no');
+    },
+  });
   assert.equal(await codeOf(blocked.parse('a')), 'NO_START');
   const { client, workers } = stage();
   const code = codeOf(client.parse('a'));
@@ -85,29 +97,32 @@ test('if a run obeys a stop, its worker is kept', async () => {
   assert.equal(worker.ended, false);
 });
 
-test('if a run ignores a stop, its worker is ended and the next one answers open requests',
-  async () => {
-    const { client, workers, ran, life, worker, pass } = await running();
-    const parsed = client.parse('b');
-    life.abort();
-    assert.equal(await codeOf(ran), 'STOPPED');
-    worker.progress('run', 1);
-    pass(99);
-    assert.equal(worker.ended, false);
-    pass(1);
-    assert.equal(worker.ended, true);
-    await settle();
-    assert.deepEqual(workers[1].heard.map(({ request }) => Object.keys(request ?? {})),
-      [[], ['parse']]);
-    workers[1].answer('parse', 'preview');
-    assert.equal(await parsed, 'preview');
-  });
+test('if a run ignores a stop, its worker is ended and the next one answers open requests', async () => {
+  const { client, workers, ran, life, worker, pass } = await running();
+  const parsed = client.parse('b');
+  life.abort();
+  assert.equal(await codeOf(ran), 'STOPPED');
+  worker.progress('run', 1);
+  pass(99);
+  assert.equal(worker.ended, false);
+  pass(1);
+  assert.equal(worker.ended, true);
+  await settle();
+  assert.deepEqual(
+    workers[1].heard.map(({ request }) => Object.keys(request ?? {})),
+    [[], ['parse']],
+  );
+  workers[1].answer('parse', 'preview');
+  assert.equal(await parsed, 'preview');
+});
 
 test('a request that is stopped before it begins is not sent to a worker', async () => {
   const { client, workers } = stage();
   const life = new AbortController();
-  const codes = [codeOf(client.run('a', { signal: life.signal })),
-    codeOf(client.run('a', { signal: AbortSignal.abort() }))];
+  const codes = [
+    codeOf(client.run('a', { signal: life.signal })),
+    codeOf(client.run('a', { signal: AbortSignal.abort() })),
+  ];
   life.abort();
   assert.deepEqual(await Promise.all(codes), ['STOPPED', 'STOPPED']);
   assert.ok(workers.every((worker) => !worker.asked('run')));

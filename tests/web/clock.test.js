@@ -5,9 +5,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createFrame } from '../../www/app/animation-frame.js';
 import { startPlayer } from '../../www/app/player.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { counter, PER_SECOND } from '../../www/embed/limits.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
@@ -24,33 +24,45 @@ function playing(savePower, reducedMotion) {
   const trace = decode(buffer);
   /** @type {((now: number) => void)[]} */
   const frames = [];
-  const store = createStore(reduce,
-    { ...START, phase: 'ready', ticks: trace.header.ticks, savePower }, (notify) => notify());
+  const store = createStore(
+    reduce,
+    { ...START, phase: 'ready', ticks: trace.header.ticks, savePower },
+    (notify) => notify(),
+  );
   store.attach({ trace, index: indexTrace(trace), report });
-  startPlayer(store, createFrame((callback) => frames.push(callback)), () => reducedMotion);
+  startPlayer(
+    store,
+    createFrame((callback) => frames.push(callback)),
+    () => reducedMotion,
+  );
   store.dispatch({ type: 'play', on: true });
-  return { trace, pass: (now) => {
-    frames.shift()?.(now);
-    return store.state().t;
-  } };
+  return {
+    trace,
+    pass: (now) => {
+      frames.shift()?.(now);
+      return store.state().t;
+    },
+  };
 }
 
-test('with reduced motion time goes in steps of 800 ms, each to a tick at which something happens',
-  () => {
-    const { trace, pass } = playing(false, true);
-    const steps = new Set();
-    for (let now = 1; now <= 4001; now += 50) steps.add(pass(now));
-    assert.equal(steps.size, 6, 'the start and five steps in four seconds');
-    const ticks = new Set(trace.rows.time);
-    for (const t of steps) assert.ok(t === 0 || ticks.has(t), `tick ${t}`);
-  });
+test('with reduced motion time goes in steps of 800 ms, each to a tick at which something happens', () => {
+  const { trace, pass } = playing(false, true);
+  const steps = new Set();
+  for (let now = 1; now <= 4001; now += 50) steps.add(pass(now));
+  assert.equal(steps.size, 6, 'the start and five steps in four seconds');
+  const ticks = new Set(trace.rows.time);
+  for (const t of steps) assert.ok(t === 0 || ticks.has(t), `tick ${t}`);
+});
 
 test('the animation has 30 pictures a second where it saves power, and is as fast', () => {
   const shown = [false, true].map((savePower) => {
     const { pass } = playing(savePower, false);
-    return Array.from({ length: 121 }, (_, frame) => pass(1 + frame * 1000 / 60));
+    return Array.from({ length: 121 }, (_, frame) => pass(1 + (frame * 1000) / 60));
   });
-  assert.deepEqual(shown.map((ticks) => new Set(ticks).size), [121, 61]);
+  assert.deepEqual(
+    shown.map((ticks) => new Set(ticks).size),
+    [121, 61],
+  );
   assert.ok(Math.abs(shown[0][120] - shown[1][120]) < 1);
 });
 

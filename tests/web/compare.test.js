@@ -4,11 +4,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withParams } from '../../www/address/params.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { withParams } from '../../www/store/address/params.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 import { differInRule, presetsOf, withSeed } from '../../www/views/compare/presets.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { firstDifference, inboxes } from '../../www/trace/compare.js';
 import { decode } from '../../www/trace/decode.js';
@@ -22,10 +22,19 @@ function load(text) {
 
 /** @param {string} text @returns {string[]} */
 function written(text) {
-  const { trace: { header, rows } } = load(text);
-  return Array.from({ length: rows.length }, (_, row) => [rows.time[row],
-    header.kinds[rows.kind[row]], rows.node[row], rows.peer[row], rows.round[row],
-    header.values[rows.value[row]]].join(' '));
+  const {
+    trace: { header, rows },
+  } = load(text);
+  return Array.from({ length: rows.length }, (_, row) =>
+    [
+      rows.time[row],
+      header.kinds[rows.kind[row]],
+      rows.node[row],
+      rows.peer[row],
+      rows.round[row],
+      header.values[rows.value[row]],
+    ].join(' '),
+  );
 }
 
 test('the first difference is the first row that differs', () => {
@@ -66,23 +75,34 @@ test('messages of only one run are marked, and a missing node has received nothi
   const end = large.trace.header.ticks;
   const pairs = inboxes(small, large, 1, end);
   assert.equal(pairs.length, 4);
-  assert.deepEqual(pairs.filter(({ here }) => here === null).map(({ way }) => way), [[0, 4]]);
+  assert.deepEqual(
+    pairs.filter(({ here }) => here === null).map(({ way }) => way),
+    [[0, 4]],
+  );
   assert.ok(inboxes(small, large, 4, end).every(({ here }) => here === null));
 });
 
 test('a comparison offers only other runs that the core accepts', () => {
-  for (const text of ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=om&n=3&m=1&bad=2&adv=flip&order=r',
-    'v=1&alg=om&n=5&t_pm=300&order=random&seed=4', 'v=1&alg=neighbours&n=9&t=2',
-    'v=1&alg=majority&n=9&bad=1.2', 'v=1&alg=benor&n=6&t=1&adv=split', 'v=1&alg=om&n=2']) {
+  for (const text of [
+    'v=1&alg=om&n=7&t=2&rule=flat',
+    'v=1&alg=om&n=3&m=1&bad=2&adv=flip&order=r',
+    'v=1&alg=om&n=5&t_pm=300&order=random&seed=4',
+    'v=1&alg=neighbours&n=9&t=2',
+    'v=1&alg=majority&n=9&bad=1.2',
+    'v=1&alg=benor&n=6&t=1&adv=split',
+    'v=1&alg=om&n=2',
+  ]) {
     const { valid } = parse(text);
     /** @type {[keyof typeof strings.comparison.presets, string][]} */
-    const offers = [...presetsOf(valid.scenario, valid),
-      ['seed', withSeed(valid.scenario, '77')]];
+    const offers = [...presetsOf(valid.scenario, valid), ['seed', withSeed(valid.scenario, '77')]];
     for (const [name, other] of offers) {
       const preview = parse(other);
       assert.deepEqual(preview.errors, [], `${text} ${name}: ${other}`);
-      assert.notEqual(withParams(preview.valid.scenario, { title: null }),
-        withParams(valid.scenario, { title: null }), `${text} ${name}`);
+      assert.notEqual(
+        withParams(preview.valid.scenario, { title: null }),
+        withParams(valid.scenario, { title: null }),
+        `${text} ${name}`,
+      );
       assert.ok(strings.comparison.presets[name]);
       if (name === 'loyal') assert.deepEqual(preview.valid.bad, []);
       if (name === 'commander') assert.deepEqual(preview.valid.bad, [0]);
@@ -105,14 +125,24 @@ test('runs that differ only in their rule are told apart, even if their rows are
 });
 
 test('two runs share the longer clock, and a new run ends the comparison', () => {
-  const ready = reduce({ ...START, phase: 'running' },
-    { type: 'ready', ticks: 100, n: 4, bad: [], at: 60 });
+  const ready = reduce(
+    { ...START, phase: 'running' },
+    { type: 'ready', ticks: 100, n: 4, bad: [], at: 60 },
+  );
   const both = reduce(ready, { type: 'compare', change: { phase: 'ready' }, ticks: 140 });
   assert.equal(reduce(both, { type: 'seek', t: 130 }).t, 130);
-  const alone = reduce(reduce(both, { type: 'seek', t: 130 }),
-    { type: 'compare', change: { phase: 'off' }, ticks: 100 });
+  const alone = reduce(reduce(both, { type: 'seek', t: 130 }), {
+    type: 'compare',
+    change: { phase: 'off' },
+    ticks: 100,
+  });
   assert.deepEqual([alone.ticks, alone.t], [100, 100]);
-  const next = reduce(both, { type: 'read', preview: parse('v=1&alg=om&n=4'), scenario: 'x',
-    notices: [], matchesLink: true });
+  const next = reduce(both, {
+    type: 'read',
+    preview: parse('v=1&alg=om&n=4'),
+    scenario: 'x',
+    notices: [],
+    matchesLink: true,
+  });
   assert.equal(next.compare.phase, 'off');
 });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hiddenRun } from '../../www/app/store.js';
+import { hiddenRun } from '../../www/store/store.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { generalCard } from '../../www/views/inspector/general.js';
@@ -22,11 +22,14 @@ import { titleOf } from '../../www/ui/node-names.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Store } from '../../www/app/store.js' */
+/** @import { Store } from '../../www/store/store.js' */
 
 const SIZE = { width: 900, height: 700 };
-const VIEWS = await Promise.all(['stage', 'graph', 'votes', 'spacetime', 'tree', 'table', 'chain',
-  'log'].map((name) => import(`../../www/views/${name}/view.js`)));
+const VIEWS = await Promise.all(
+  ['stage', 'graph', 'votes', 'spacetime', 'tree', 'table', 'chain', 'log'].map(
+    (name) => import(`../../www/views/${name}/view.js`),
+  ),
+);
 
 /** @param {Store} store a run @param {number[]} bad who is faulty in it
  * @returns {Store} the page that hides them */
@@ -34,15 +37,31 @@ function hiding(store, bad) {
   const state = store.state();
   const known = /** @type {NonNullable<ReturnType<Store['run']>>} */ (store.run());
   const { trace, report } = known;
-  const header = { ...trace.header, bad, traitors: bad,
-    verdicts: bad === state.bad ? trace.header.verdicts : [] };
-  const run = hiddenRun({ ...known, trace: { ...trace, header }, report: { ...report,
-    verdict: { agreement: bad.includes(1) ? 'held' : 'violated', validity: 'vacuous',
-      termination: 'capped' } } });
+  const header = {
+    ...trace.header,
+    bad,
+    traitors: bad,
+    verdicts: bad === state.bad ? trace.header.verdicts : [],
+  };
+  const run = hiddenRun({
+    ...known,
+    trace: { ...trace, header },
+    report: {
+      ...report,
+      verdict: {
+        agreement: bad.includes(1) ? 'held' : 'violated',
+        validity: 'vacuous',
+        termination: 'capped',
+      },
+    },
+  });
   const valid = /** @type {any} */ (state.preview)?.valid;
   const preview = /** @type {any} */ ({ ...state.preview, valid: { ...valid, bad } });
-  return { ...store, run: () => run,
-    state: () => ({ ...state, hideTraitors: true, bad, preview }) };
+  return {
+    ...store,
+    run: () => run,
+    state: () => ({ ...state, hideTraitors: true, bad, preview }),
+  };
 }
 
 /** @param {Store} store @returns {string[]} all that the page shows */
@@ -50,8 +69,11 @@ function shown(store) {
   const [state, run] = [store.state(), /** @type {any} */ (store.run())];
   const { network, votes } = run.index;
   const commands = /** @type {any} */ ({});
-  const [whole, node] = network ? [networkRunCard, networkPeerCard]
-    : votes ? [voteRunCard, peerCard] : [generalsRunCard, generalCard];
+  const [whole, node] = network
+    ? [networkRunCard, networkPeerCard]
+    : votes
+      ? [voteRunCard, peerCard]
+      : [generalsRunCard, generalCard];
   const nodes = Array.from({ length: run.trace.header.n }, (_, id) => id);
   const pictures = VIEWS.map(({ picture }) => {
     const found = picture(store, SIZE);
@@ -74,11 +96,14 @@ function shown(store) {
 }
 
 for (const [text, others] of /** @type {[string, number[]][]} */ ([
-  ['v=1&alg=om&n=7&t=2&rule=flat', [1, 2]], ['v=1&alg=om&n=5&bad=0&adv=silent', [4]],
-  ['v=1&alg=neighbours&n=12&t=2', [0, 1]], ['v=1&alg=benor&n=11&t=2', [0, 1]],
+  ['v=1&alg=om&n=7&t=2&rule=flat', [1, 2]],
+  ['v=1&alg=om&n=5&bad=0&adv=silent', [4]],
+  ['v=1&alg=neighbours&n=12&t=2', [0, 1]],
+  ['v=1&alg=benor&n=11&t=2', [0, 1]],
   ['v=1&alg=gossip&n=5&t=1&produce_count=2&until=2000000&then=benor', [1]],
   ['v=1&alg=consistency&n=5&t=1', [1]],
-  ['v=1&alg=gossip&n=9&t=2&adv=tamper', [0, 1]], ['v=1&alg=lottery&n=9&t=2', [0, 1]],
+  ['v=1&alg=gossip&n=9&t=2&adv=tamper', [0, 1]],
+  ['v=1&alg=lottery&n=9&t=2', [0, 1]],
 ])) {
   test(`nothing shows who is faulty in ${text}`, () => {
     for (const share of [0, 0.4, 1]) {
@@ -94,6 +119,8 @@ test('before a general has decided, nothing shows what it will decide', () => {
   const store = storeAt('v=1&alg=om&n=7&t=2&rule=flat', 0, { hideTraitors: true });
   const [state, run] = [store.state(), /** @type {any} */ (store.run())];
   assert.deepEqual(marks(state, run), []);
-  assert.doesNotMatch(markupOf(generalCard(state, store, run, 1, /** @type {any} */ ({}))),
-    /why-part/);
+  assert.doesNotMatch(
+    markupOf(generalCard(state, store, run, 1, /** @type {any} */ ({}))),
+    /why-part/,
+  );
 });

@@ -1,6 +1,6 @@
 // Workers and timers that a test controls, so that nothing waits.
 
-/** @import { WorkerEnvironment, WorkerLike } from '../../www/engine/supervised-worker.js' */
+/** @import { WorkerEnvironment, WorkerLike } from '../../www/worker/supervised-worker.js' */
 
 /** A worker that does nothing by itself. @implements {WorkerLike} */
 export class ControlledWorker {
@@ -13,20 +13,36 @@ export class ControlledWorker {
   onerror = null;
 
   /** @param {any} message */
-  postMessage(message) { this.heard.push(message); }
-  terminate() { this.ended = true; }
+  postMessage(message) {
+    this.heard.push(message);
+  }
+  terminate() {
+    this.ended = true;
+  }
 
-  ready() { this.onmessage?.({ data: { type: 'ready' } }); }
-  crash(message = 'unreachable') { this.onerror?.({ message }); }
+  ready() {
+    this.onmessage?.({ data: { type: 'ready' } });
+  }
+  crash(message = 'unreachable') {
+    this.onerror?.({ message });
+  }
 
   /** The last request of this name. @param {string} name */
-  asked(name) { return this.heard.findLast(({ request }) => request?.[name]); }
+  asked(name) {
+    return this.heard.findLast(({ request }) => request?.[name]);
+  }
   /** @param {string} name @param {any} value */
-  answer(name, value) { this.#say(name, { type: 'answer', value }); }
+  answer(name, value) {
+    this.#say(name, { type: 'answer', value });
+  }
   /** @param {string} name @param {any} value */
-  progress(name, value) { this.#say(name, { type: 'progress', value }); }
+  progress(name, value) {
+    this.#say(name, { type: 'progress', value });
+  }
   /** @param {string} name @param {any} error */
-  fail(name, error) { this.#say(name, { type: 'failure', error }); }
+  fail(name, error) {
+    this.#say(name, { type: 'failure', error });
+  }
 
   /** @param {string} name @param {object} response */
   #say(name, response) {
@@ -35,10 +51,17 @@ export class ControlledWorker {
 }
 
 /** Lets all promises go on. */
-export const settle = () => new Promise((resolve) => { setImmediate(resolve); });
+export const settle = () =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 /** @param {Promise<unknown>} promise @returns {Promise<string>} the code it fails with */
-export const codeOf = (promise) => promise.then(() => 'no error', (error) => error.code);
+export const codeOf = (promise) =>
+  promise.then(
+    () => 'no error',
+    (error) => error.code,
+  );
 
 export function controlledWorkers() {
   /** @type {ControlledWorker[]} */
@@ -49,8 +72,13 @@ export function controlledWorkers() {
   /** @type {WorkerEnvironment} */
   const environment = {
     loadCore: async () => ({}),
-    spawn: () => { workers.push(new ControlledWorker()); return workers[workers.length - 1]; },
-    setTimer: (task, ms) => { timers.push({ task, at: now + ms }); },
+    spawn: () => {
+      workers.push(new ControlledWorker());
+      return workers[workers.length - 1];
+    },
+    setTimer: (task, ms) => {
+      timers.push({ task, at: now + ms });
+    },
   };
 
   /** Moves the clock, and runs the page's callbacks meanwhile. @param {number} ms */

@@ -8,28 +8,36 @@ import { test } from 'node:test';
 import { eventToNarrate } from '../../www/explain/general-narration.js';
 import { networkNarrationAt } from '../../www/explain/network-narration.js';
 import { withLetters, voteNarrationAt } from '../../www/explain/vote-narration.js';
-import { withParams } from '../../www/address/params.js';
+import { withParams } from '../../www/store/address/params.js';
 import { itemName } from '../../www/ui/item-names.js';
-import { START } from '../../www/app/state.js';
+import { START } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
 import { tableModel } from '../../www/views/table/model.js';
 import { answers, run as compute } from './core.js';
 import { load } from './store.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 /** @import { Items } from '../../www/trace/items.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
 const MOMENTS = 200;
-const GENERALS = ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=om&n=7&bad=0&m=2&adv=split',
-  'v=1&alg=om&n=6&t=2&adv=random&seed=4', 'v=1&alg=om&n=7&t=2&adv=silent&messengers=each'];
-const NETWORKS = ['v=1&alg=gossip&n=12&loc=course&downtime=random&produce_count=6&until=3000000',
+const GENERALS = [
+  'v=1&alg=om&n=7&t=2&rule=flat',
+  'v=1&alg=om&n=7&bad=0&m=2&adv=split',
+  'v=1&alg=om&n=6&t=2&adv=random&seed=4',
+  'v=1&alg=om&n=7&t=2&adv=silent&messengers=each',
+];
+const NETWORKS = [
+  'v=1&alg=gossip&n=12&loc=course&downtime=random&produce_count=6&until=3000000',
   'v=1&alg=gossip&n=10&gossip=push&loc=course&bandwidth=free&until=2200000',
-  'v=1&alg=gossip&n=9&gossip=push_pull&part=0.1.2.3&part_from=1100000&part_to=1900000'
-    + '&produce_count=5&until=2500000'];
-const VOTES = ['v=1&alg=neighbours&n=25&t=5&values=4&update=sync&p_pm=250',
+  'v=1&alg=gossip&n=9&gossip=push_pull&part=0.1.2.3&part_from=1100000&part_to=1900000' +
+    '&produce_count=5&until=2500000',
+];
+const VOTES = [
+  'v=1&alg=neighbours&n=25&t=5&values=4&update=sync&p_pm=250',
   'v=1&alg=neighbours&n=25&t=5&values=4&p_pm=200&seed=3',
-  'v=1&alg=benor&n=25&t=4&mode=seed&adv=cell&miss=4'];
+  'v=1&alg=benor&n=25&t=4&mode=seed&adv=cell&miss=4',
+];
 
 /** Numbers below a bound, the same each time. @param {number} seed */
 function dice(seed) {
@@ -70,8 +78,9 @@ GENERALS.forEach((text, place) => {
 /** Who holds what at a moment, by a run that ends there: the versions with which the core would
  * settle them. @param {string} text @param {number} t @returns {Map<string, (string | null)[]>} */
 function heldByCore(text, t) {
-  const { instances = [] } =
-    compute(withParams(text, { until: String(t + 1), then: 'majority' })).report;
+  const { instances = [] } = compute(
+    withParams(text, { until: String(t + 1), then: 'majority' }),
+  ).report;
   return new Map(instances.map(({ id, inputs }) => [id, inputs]));
 }
 
@@ -87,7 +96,8 @@ function compareTable(known, t, core, items) {
       assert.equal(cells[column].letter, expected, `peer ${node}, item ${item.counter} at ${t}`);
     });
     const record = item.record === 1 ? 'b' : 'a';
-    const falses = inputs.filter((one) => one === 'a' || one === 'b')
+    const falses = inputs
+      .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
     assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${t}`);
     const told = networkNarrationAt(known, t, item.id);
@@ -95,12 +105,14 @@ function compareTable(known, t, core, items) {
     for (const letter of ['a', 'b']) {
       /** @type {{ letter: string, count: number } | undefined} */
       const said = told.counts.find((one) => one.letter === letter);
-      assert.equal(said?.count ?? 0, inputs.filter((one) => one === letter).length,
-        `told at ${t}`);
+      assert.equal(said?.count ?? 0, inputs.filter((one) => one === letter).length, `told at ${t}`);
     }
   });
   for (const name of core.keys()) {
-    assert.ok(model.heads.some(({ item, made }) => made && itemName([], item) === name), name);
+    assert.ok(
+      model.heads.some(({ item, made }) => made && itemName([], item) === name),
+      name,
+    );
   }
 }
 
@@ -136,9 +148,12 @@ VOTES.forEach((text, place) => {
       after.set(round, held);
       const t = round === votes.rounds ? header.ticks : votes.endOf(round);
       held.forEach((value, node) =>
-        assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`));
-      const counts = withLetters(known, header.values.map((_, value) =>
-        votes.loyal.filter((node) => held[node] === value).length));
+        assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
+      );
+      const counts = withLetters(
+        known,
+        header.values.map((_, value) => votes.loyal.filter((node) => held[node] === value).length),
+      );
       const told = voteNarrationAt(known, t, false);
       if (told.kind === 'over' || told.kind === 'values') assert.deepEqual(told.counts, counts);
     }

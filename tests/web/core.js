@@ -32,5 +32,5 @@ export const pathMessages = (text, path) => call({ path_messages: { text, path }
 export const ask = (question, text) => call({ question: { question, text } });
 
 /** What many runs of a scenario led to. @param {string} text @param {number} runs @returns {any} */
-export const sample = (text, runs) => call({ outcome: { text,
-  parts: [call({ sample: { text, from: 0, to: runs } })] } });
+export const sample = (text, runs) =>
+  call({ outcome: { text, parts: [call({ sample: { text, from: 0, to: runs } })] } });

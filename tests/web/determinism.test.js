@@ -10,7 +10,12 @@ import { sampleOf } from './long.js';
 const texts = gallery();
 
 test('every shipped scenario has its digest in the table', () => {
-  assert.deepEqual(goldens().map(({ name }) => name).sort(), [...texts.keys()].sort());
+  assert.deepEqual(
+    goldens()
+      .map(({ name }) => name)
+      .sort(),
+    [...texts.keys()].sort(),
+  );
 });
 
 for (const { name, digest, scenario } of goldens()) {

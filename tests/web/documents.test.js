@@ -15,17 +15,20 @@ const REFUSED = 'v=1&alg=om&n=0';
 
 /** @param {URL} file @returns {string} */
 const read = (file) => readFileSync(file, 'utf8');
-const documents = FOLDERS.flatMap((folder) => readdirSync(new URL(folder, ROOT))
-  .filter((name) => name.endsWith('.md')).map((name) => folder + name))
-  .map((path) => ({ path, url: new URL(path, ROOT), text: read(new URL(path, ROOT)) }));
+const documents = FOLDERS.flatMap((folder) =>
+  readdirSync(new URL(folder, ROOT))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => folder + name),
+).map((path) => ({ path, url: new URL(path, ROOT), text: read(new URL(path, ROOT)) }));
 
 /** All matches of an expression, each with its document. @param {RegExp} pattern */
-const found = (pattern) => documents.flatMap(({ path, url, text }) =>
-  [...text.matchAll(pattern)].map(([all, part = all]) => ({ path, url, part })));
+const found = (pattern) =>
+  documents.flatMap(({ path, url, text }) =>
+    [...text.matchAll(pattern)].map(([all, part = all]) => ({ path, url, part })),
+  );
 
 /** @param {URL} file @returns {string[]} */
-const headings = (file) =>
-  [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => idOf(title));
+const headings = (file) => [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => idOf(title));
 
 test('every link leads to a file, and to a heading in it', () => {
   const links = found(/\]\((?!https?:)([^)\s]+)\)/g);
@@ -36,20 +39,29 @@ test('every link leads to a file, and to a heading in it', () => {
     target.hash = '';
     return !existsSync(target) || (heading && !headings(target).includes(heading));
   });
-  assert.deepEqual(dead.map(({ path, part }) => `${path}: ${part}`), []);
+  assert.deepEqual(
+    dead.map(({ path, part }) => `${path}: ${part}`),
+    [],
+  );
 });
 
 test('every file that is named is there', () => {
   const names = found(/(?<![\w./-])(?:crate|docs|tests|www|\.github)\/[\w./-]*\w/g);
   assert.ok(names.length > 30);
   const missing = names.filter(({ part }) => !existsSync(new URL(part, ROOT)));
-  assert.deepEqual(missing.map(({ path, part }) => `${path}: ${part}`), []);
+  assert.deepEqual(
+    missing.map(({ path, part }) => `${path}: ${part}`),
+    [],
+  );
 });
 
 test('every scenario runs', () => {
   // Where a moment has a name, the page finds its tick.
-  const texts = new Set(found(/v=1&[^\s"'`),…]+/g)
-    .map(({ part }) => part.replaceAll('&amp;', '&').replace(/&at=[a-z-]+/, '')));
+  const texts = new Set(
+    found(/v=1&[^\s"'`),…]+/g).map(({ part }) =>
+      part.replaceAll('&amp;', '&').replace(/&at=[a-z-]+/, ''),
+    ),
+  );
   assert.ok(texts.delete(REFUSED) && texts.size > 15);
   for (const text of texts) {
     assert.deepEqual(parse(text).errors, [], text);
@@ -61,7 +73,13 @@ test('the build driver and Cargo have every command that the documents name', ()
   const help = read(new URL('crate/xtask/src/main.rs', ROOT));
   const verbs = found(/cargo xtask (\w+)/g).map(({ part }) => part);
   assert.ok(verbs.length > 10);
-  assert.deepEqual(verbs.filter((verb) => !help.includes(`\ncargo xtask ${verb} `)), []);
+  assert.deepEqual(
+    verbs.filter((verb) => !help.includes(`\ncargo xtask ${verb} `)),
+    [],
+  );
   const tests = found(/cargo test --test (\w+)/g).map(({ part }) => `tests/${part}.rs`);
-  assert.deepEqual(tests.filter((path) => !existsSync(new URL(path, ROOT))), []);
+  assert.deepEqual(
+    tests.filter((path) => !existsSync(new URL(path, ROOT))),
+    [],
+  );
 });

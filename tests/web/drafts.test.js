@@ -3,12 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programOf } from '../../www/address/params.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
-import { createEditProgram } from '../../www/commands/edit-program.js';
-import { createOpenRun } from '../../www/commands/open-run.js';
+import { programOf } from '../../www/store/address/params.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
+import { createEditProgram } from '../../www/store/commands/edit-program.js';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { readFile } from '../../www/ui/open-file.js';
@@ -27,7 +27,12 @@ const engine = /** @type {any} */ ({
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
   const store = createStore(reduce, START, queueMicrotask);
-  const { openRun } = createOpenRun(store, engine, async () => {}, () => {});
+  const { openRun } = createOpenRun(
+    store,
+    engine,
+    async () => {},
+    () => {},
+  );
   const commands = createEditProgram(store, engine, openRun, createDocuments(tab).python);
   await openRun(link, { from: 'link' });
   return { ...commands, openRun, state: store.state, text: () => store.state().program.text };
@@ -35,7 +40,10 @@ async function visit(tab, link = RUN) {
 
 /** @param {Storage} storage */
 const textsIn = (storage) =>
-  createDocuments(tabWith(storage)).drafts().map(({ text }) => text).sort();
+  createDocuments(tabWith(storage))
+    .drafts()
+    .map(({ text }) => text)
+    .sort();
 
 test('a program is one draft through runs, Back and reloads, with its settings', async () => {
   const tab = tabWith(createStorage());
@@ -93,8 +101,10 @@ test('a full storage keeps the version before, and takes the new one when there 
 });
 
 test('the preview of a lesson does not close the list of drafts', () => {
-  const editing = reduce({ ...START, dialog: 'drafts' },
-    { type: 'lesson', change: { editing: true } });
+  const editing = reduce(
+    { ...START, dialog: 'drafts' },
+    { type: 'lesson', change: { editing: true } },
+  );
   assert.equal(reduce(editing, { type: 'open', from: 'lesson', text: RUN }).dialog, 'drafts');
 });
 
@@ -106,9 +116,13 @@ test('a damaged record hides no other draft', () => {
 });
 
 test('a file is known by its name, and is read without BOM and carriage returns', async () => {
-  for (const [name, text, kind] of [['a.PY', `\n# Title\n${ONE}`, 'python'],
-    ['a.md', 'No title\n', 'lesson'], ['a.txt', '# Title\n', 'lesson'],
-    ['a.json', '{}', 'answers'], ['a.bivouac', RUN, 'scenario']]) {
+  for (const [name, text, kind] of [
+    ['a.PY', `\n# Title\n${ONE}`, 'python'],
+    ['a.md', 'No title\n', 'lesson'],
+    ['a.txt', '# Title\n', 'lesson'],
+    ['a.json', '{}', 'answers'],
+    ['a.bivouac', RUN, 'scenario'],
+  ]) {
     const file = new File([`\uFEFF${text.replaceAll('\n', '\r\n')}`], name);
     assert.deepEqual(await readFile(file), { name, text, kind });
   }
@@ -119,8 +133,10 @@ test('a file of answers replaces no answer and brings no marks, and other JSON i
   for (const task of ['one', 'two']) from.record('lesson', task, { given: 'yes', right: true });
   to.record('lesson', 'one', { given: 'no', right: false });
   assert.ok(to.addAnswers(from.unsavedAnswers() ?? ''));
-  assert.deepEqual(to.of('lesson').results,
-    { one: { given: 'no', right: false }, two: { given: 'yes', right: null } });
+  assert.deepEqual(to.of('lesson').results, {
+    one: { given: 'no', right: false },
+    two: { given: 'yes', right: null },
+  });
   for (const json of ['{', 'null', '{}', '[]', '[null]', '[{"lesson":"a","task":"b","given":7}]']) {
     assert.equal(to.addAnswers(json), false, json);
   }

@@ -11,7 +11,13 @@ import { serialize, svgPen } from '../../www/draw/svg.js';
 import { styleOf } from '../../www/draw/styles.js';
 import { valueStyle, shownOrder } from '../../www/draw/values.js';
 
-const SIZES = [[320, 300], [390, 420], [708, 560], [1100, 720], [2000, 1200]];
+const SIZES = [
+  [320, 300],
+  [390, 420],
+  [708, 560],
+  [1100, 720],
+  [2000, 1200],
+];
 const NUMBERS = [1, 2, 3, 4, 7, 9, 13, 30, 100, 1000];
 
 test('every camp is inside the stage at any size and number', () => {
@@ -28,7 +34,10 @@ test('the commander is at the top, and neighbours do not touch', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS.slice(1)) {
       const { camps, scale } = layOut(n, { width, height });
-      assert.ok(camps.every(({ y }) => y >= camps[0].y - 1e-6), `${n} in ${width} x ${height}`);
+      assert.ok(
+        camps.every(({ y }) => y >= camps[0].y - 1e-6),
+        `${n} in ${width} x ${height}`,
+      );
       const [a, b] = camps;
       const apart = Math.hypot(a.x - b.x, a.y - b.y);
       assert.ok(n > 30 || apart >= 90 * scale, `${n} in ${width} x ${height}: ${apart}`);
@@ -42,12 +51,14 @@ test('roads avoid the city, and messengers move along them at a constant speed',
   for (const from of camps) {
     for (const to of camps.filter((camp) => camp !== from)) {
       const spots = Array.from({ length: 101 }, (_, i) => road(from.id, to.id).at(i / 100));
-      const steps = spots.slice(1).map((spot, i) =>
-        Math.hypot(spot.x - spots[i].x, spot.y - spots[i].y));
+      const steps = spots
+        .slice(1)
+        .map((spot, i) => Math.hypot(spot.x - spots[i].x, spot.y - spots[i].y));
       const even = Math.max(...steps) - Math.min(...steps);
       assert.ok(even < 0.12 * steps[0], `${from.id} to ${to.id}: steps differ by ${even}`);
-      const inside = spots.some(({ x, y }) =>
-        Math.hypot((x - city.x) / wide, (y - (city.y - 32 * city.scale)) / high) < 1);
+      const inside = spots.some(
+        ({ x, y }) => Math.hypot((x - city.x) / wide, (y - (city.y - 32 * city.scale)) / high) < 1,
+      );
       assert.ok(!inside, `${from.id} to ${to.id} rides through the city`);
     }
   }
@@ -55,7 +66,11 @@ test('roads avoid the city, and messengers move along them at a constant speed',
 
 test('each direction of a road has its own lane', () => {
   const { road } = layOut(4, { width: 800, height: 600 });
-  for (const [a, b] of [[0, 2], [1, 3], [0, 1]]) {
+  for (const [a, b] of [
+    [0, 2],
+    [1, 3],
+    [0, 1],
+  ]) {
     const [out, back] = [road(a, b).at(0.5), road(b, a).at(0.5)];
     assert.ok(Math.hypot(out.x - back.x, out.y - back.y) > 6, `${a} and ${b}`);
   }
@@ -98,20 +113,33 @@ test('an SVG has presentation attributes, no style attribute, and its text as te
 test('the canvas gets the same strokes as the SVG', () => {
   /** @type {string[]} */
   const calls = [];
-  const context = /** @type {CanvasRenderingContext2D} */ (/** @type {unknown} */ (new Proxy(
-    { globalAlpha: 1 }, {
-      get: (target, key) => (key in target ? Reflect.get(target, key)
-        : (/** @type {unknown[]} */ ...at) => calls.push(`${String(key)} ${at.join(' ')}`)),
-      set: (target, key, value) => Reflect.set(target, key, value),
-    })));
+  const context = /** @type {CanvasRenderingContext2D} */ (
+    /** @type {unknown} */ (
+      new Proxy(
+        { globalAlpha: 1 },
+        {
+          get: (target, key) =>
+            key in target
+              ? Reflect.get(target, key)
+              : (/** @type {unknown[]} */ ...at) => calls.push(`${String(key)} ${at.join(' ')}`),
+          set: (target, key, value) => Reflect.set(target, key, value),
+        },
+      )
+    )
+  );
   const pens = [canvasPen(context, LIGHT), svgPen({ width: 10, height: 10 }, LIGHT)];
   for (const one of pens) {
     const pen = 'tree' in one ? one.pen : one;
     pen.move(1, 2).line(3, 4).curve(1, 2, 3, 4, 5, 6).bend(1, 2, 3, 4).close().paint('road');
   }
   const drawn = calls.filter((call) => /moveTo|lineTo|curveTo|CurveTo|closePath/.test(call));
-  assert.deepEqual(drawn, ['moveTo 1 2', 'lineTo 3 4', 'bezierCurveTo 1 2 3 4 5 6',
-    'quadraticCurveTo 1 2 3 4', 'lineTo 1 2']);
+  assert.deepEqual(drawn, [
+    'moveTo 1 2',
+    'lineTo 3 4',
+    'bezierCurveTo 1 2 3 4 5 6',
+    'quadraticCurveTo 1 2 3 4',
+    'lineTo 1 2',
+  ]);
   const [, svg] = pens;
   assert.match('tree' in svg ? serialize(svg.tree) : '', /d="M1 2L3 4C1 2 3 4 5 6Q1 2 3 4Z"/);
 });

@@ -2,15 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createEditDraft } from '../../www/commands/edit-draft.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { createEditDraft } from '../../www/store/commands/edit-draft.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { formFor } from '../../www/ui/settings/index.js';
 import { describe, parse } from './core.js';
 
 const TEXT = 'v=1&alg=om&n=4';
-const settle = () => new Promise((resolve) => { setImmediate(resolve); });
+const settle = () =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 /** A page whose engine answers when the test says so. */
 function page() {
@@ -18,8 +21,12 @@ function page() {
   const answers = [];
   /** @type {string[]} */
   const ran = [];
-  const engine = /** @type {any} */ ({ parse: (/** @type {string} */ text) =>
-    new Promise((resolve) => { answers.push(() => resolve(parse(text))); }) });
+  const engine = /** @type {any} */ ({
+    parse: (/** @type {string} */ text) =>
+      new Promise((resolve) => {
+        answers.push(() => resolve(parse(text)));
+      }),
+  });
   const store = createStore(reduce, START, () => {});
   const openRun = async (/** @type {string} */ text, how = {}) => {
     ran.push(text);
@@ -67,10 +74,18 @@ test('a draft that the reader has already run does not run again', async () => {
 });
 
 test('a random seed that arrives late does not replace a typed seed', async () => {
-  for (const [typed, expected] of [['42', '42'], [null, '7']]) {
+  for (const [typed, expected] of [
+    ['42', '42'],
+    [null, '7'],
+  ]) {
     const { store, editDraft } = page();
-    store.dispatch({ type: 'read', preview: parse(TEXT), scenario: TEXT, notices: [],
-      matchesLink: true });
+    store.dispatch({
+      type: 'read',
+      preview: parse(TEXT),
+      scenario: TEXT,
+      notices: [],
+      matchesLink: true,
+    });
     store.dispatch({ type: 'described', description: describe() });
     const commands = /** @type {any} */ ({ editDraft, randomSeed: async () => '7' });
     const form = formFor(store.state(), store, commands);

@@ -10,9 +10,9 @@ import { BYTES_MAX, counter, weigh } from '../../www/embed/limits.js';
 import { loopSection } from '../../www/embed/loop.js';
 import { readPresentation } from '../../www/embed/parameters.js';
 import { snippet } from '../../www/embed/snippet.js';
-import { reduce } from '../../www/app/reducer.js';
-import { hasPart, START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { reduce } from '../../www/store/reducer.js';
+import { hasPart, START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { tabsOf } from '../../www/views/index.js';
 
 const KNOWN = { preset: ['seven-two'], lang: ['en'] };
@@ -23,25 +23,61 @@ const problems = (query) => read(query).problems.map(({ code, key }) => `${code}
 test('missing options have their defaults, and unknown ones are ignored', () => {
   const { look, problems } = read('colour=red&__proto__=1&constructor=2');
   assert.deepEqual(problems, []);
-  assert.deepEqual(look, { controls: 'full', mode: 'explore', view: 'stage', theme: 'auto',
-    dir: 'auto', autoplay: 'off', speed: 1, narration: 'on', slide: 'play', links: 'on',
-    graded: 'off', seedlock: 'off', resize: 'off', 'min-height': 240, 'max-height': 2000 });
+  assert.deepEqual(look, {
+    controls: 'full',
+    mode: 'explore',
+    view: 'stage',
+    theme: 'auto',
+    dir: 'auto',
+    autoplay: 'off',
+    speed: 1,
+    narration: 'on',
+    slide: 'play',
+    links: 'on',
+    graded: 'off',
+    seedlock: 'off',
+    resize: 'off',
+    'min-height': 240,
+    'max-height': 2000,
+  });
 });
 
 test('valid options are used', () => {
-  const asked = read('controls=none&autoplay&speed=0.25&from=10&to=20&preset=seven-two&lang=en'
-    + '&origin=https://example.org&min-height=300&resize=auto');
+  const asked = read(
+    'controls=none&autoplay&speed=0.25&from=10&to=20&preset=seven-two&lang=en' +
+      '&origin=https://example.org&min-height=300&resize=auto',
+  );
   assert.deepEqual(asked.problems, []);
   const { look } = asked;
-  assert.deepEqual([look.controls, look.autoplay, look.speed, look.from, look.to, look.preset,
-    look.lang, look.origin, look['min-height'], look.resize],
-  ['none', 'on', 0.25, 10, 20, 'seven-two', 'en', 'https://example.org', 300, 'auto']);
+  assert.deepEqual(
+    [
+      look.controls,
+      look.autoplay,
+      look.speed,
+      look.from,
+      look.to,
+      look.preset,
+      look.lang,
+      look.origin,
+      look['min-height'],
+      look.resize,
+    ],
+    ['none', 'on', 0.25, 10, 20, 'seven-two', 'en', 'https://example.org', 300, 'auto'],
+  );
 });
 
 test('an invalid option is reported, and its default is used', () => {
-  assert.deepEqual(problems('controls=big&speed=3&from=-1&origin=example.org&preset=none&lang=xx'),
-    ['E_VALUE controls', 'E_VALUE speed', 'E_VALUE from', 'E_VALUE origin', 'E_VALUE preset',
-      'E_VALUE lang']);
+  assert.deepEqual(
+    problems('controls=big&speed=3&from=-1&origin=example.org&preset=none&lang=xx'),
+    [
+      'E_VALUE controls',
+      'E_VALUE speed',
+      'E_VALUE from',
+      'E_VALUE origin',
+      'E_VALUE preset',
+      'E_VALUE lang',
+    ],
+  );
   assert.equal(read('controls=big').look.controls, 'full');
   assert.match(read('controls=big').problems[0].message, /big.*full, basic, none.*full/);
   assert.deepEqual(problems('from=20&to=20'), ['E_VALUE to']);
@@ -65,14 +101,18 @@ test('the address overrides the options in the page’s head', () => {
   assert.equal(own.text, 'v=1&alg=om&n=7');
   assert.equal(read(String(own.query)).look.controls, 'none');
   assert.equal(read(String(own.query)).look.theme, 'dark');
-  assert.equal(askedFor('https://example.org/embed.html?s=v%3D1%26alg%3Dom%26n%3D5', '').text,
-    'v=1&alg=om&n=5');
+  assert.equal(
+    askedFor('https://example.org/embed.html?s=v%3D1%26alg%3Dom%26n%3D5', '').text,
+    'v=1&alg=om&n=5',
+  );
   assert.equal(askedFor('about:srcdoc', `#${'x'.repeat(300_000)}`).tooLong, true);
 });
 
 test('the link out of a frame leads to the whole page, or to the file itself', () => {
-  assert.equal(homeOf('https://example.org/a/embed.html?x=1#v=1'),
-    'https://example.org/a/embed.html');
+  assert.equal(
+    homeOf('https://example.org/a/embed.html?x=1#v=1'),
+    'https://example.org/a/embed.html',
+  );
   assert.equal(homeOf('file:///home/embed.html?x=1#v=1'), 'file:///home/embed.html');
   assert.equal(homeOf('about:srcdoc'), null);
 });
@@ -80,7 +120,12 @@ test('the link out of a frame leads to the whole page, or to the file itself', (
 test('a message is measured without reading all of it, and must be plain data', () => {
   assert.ok(weigh({ ns: 'bivouac', v: 1, type: 'play', id: 1 }, BYTES_MAX) < 100);
   assert.ok(weigh({ scenario: 'x'.repeat(BYTES_MAX) }, BYTES_MAX) > BYTES_MAX);
-  assert.ok(weigh(Array.from({ length: 1e6 }, () => 1), BYTES_MAX) > BYTES_MAX);
+  assert.ok(
+    weigh(
+      Array.from({ length: 1e6 }, () => 1),
+      BYTES_MAX,
+    ) > BYTES_MAX,
+  );
   /** @type {any} */
   const circle = {};
   circle.circle = circle;
@@ -100,7 +145,7 @@ test('messages are counted for each second', () => {
 test('a locked seed stays the same when a scenario is typed', () => {
   const lock = withSeedLocked(reduce);
   const state = { ...START, scenario: 'v=1&alg=om&n=4&seed=9' };
-  /** @type {import('../../www/app/state.js').Action} */
+  /** @type {import('../../www/store/state.js').Action} */
   const typed = { type: 'draft', text: 'v=1&alg=om&n=5&seed=77', autoRun: true, editedField: null };
   assert.equal(lock(state, typed).draft, 'v=1&alg=om&n=5&seed=9');
   assert.equal(lock({ ...START, scenario: 'v=1&alg=om&n=4' }, typed).draft, 'v=1&alg=om&n=5');
@@ -109,8 +154,10 @@ test('a locked seed stays the same when a scenario is typed', () => {
 });
 
 test('a dialog, a panel or a tab that a frame does not show cannot be opened', () => {
-  const frame = (/** @type {Parameters<typeof hiddenParts>} */ ...asked) =>
-    ({ ...START, hiddenParts: hiddenParts(...asked) });
+  const frame = (/** @type {Parameters<typeof hiddenParts>} */ ...asked) => ({
+    ...START,
+    hiddenParts: hiddenParts(...asked),
+  });
   const basic = frame('basic', 'stage', true);
   assert.equal(reduce(basic, { type: 'dialog', dialog: 'gallery' }).dialog, null);
   assert.equal(reduce(basic, { type: 'settings', open: true }).settingsOpen, false);
@@ -124,7 +171,8 @@ test('a dialog, a panel or a tab that a frame does not show cannot be opened', (
 test('with few controls another view takes the place of the stage', () => {
   const shown = (/** @type {string} */ controls, /** @type {string} */ view) =>
     ['stage', 'panel'].filter((part) =>
-      hasPart({ hiddenParts: hiddenParts(controls, view, true) }, part));
+      hasPart({ hiddenParts: hiddenParts(controls, view, true) }, part),
+    );
   assert.deepEqual(shown('basic', 'stage'), ['stage']);
   assert.deepEqual(shown('basic', 'graph'), ['panel']);
   assert.deepEqual(shown('full', 'graph'), ['stage', 'panel']);
@@ -133,8 +181,9 @@ test('with few controls another view takes the place of the stage', () => {
 test('a passage repeats while it plays, and the reader can still seek', () => {
   /** @type {() => void} */
   let paint = () => {};
-  const store = createStore(reduce, { ...START, phase: 'ready', ticks: 100, t: 10 },
-    (notify) => { paint = notify; });
+  const store = createStore(reduce, { ...START, phase: 'ready', ticks: 100, t: 10 }, (notify) => {
+    paint = notify;
+  });
   loopSection(store, 10, 50);
   store.dispatch({ type: 'play', on: true });
   paint();

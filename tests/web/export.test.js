@@ -18,15 +18,16 @@ import { VIEWS, viewsOf } from '../../www/views/index.js';
 import { load, storeAt } from './store.js';
 
 /** @import { Cells } from '../../www/trace/csv.js' */
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 /** @import { ExportTable } from '../../www/views/index.js' */
 
 const SIZE = { width: 900, height: 800 };
 const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
 const VOTE = 'v=1&alg=neighbours&n=9&t=2&adv=silent&loss_pm=200';
 const SETTLED = 'v=1&alg=gossip&n=9&t=2&produce_count=3&loc=course&until=2500000&then=majority';
-const MINED = 'v=1&alg=lottery&n=9&bad=8&adv=private&topo=complete&gossip=flood&ties=8'
-  + '&produce_from=0&produce_count=2&mine_mean=1000000&blocks=12';
+const MINED =
+  'v=1&alg=lottery&n=9&bad=8&adv=private&topo=complete&gossip=flood&ties=8' +
+  '&produce_from=0&produce_count=2&mine_mean=1000000&blocks=12';
 
 test('every row and message of a run is a line that reads back', () => {
   for (const text of [GENERALS, VOTE, 'v=1&alg=benor&n=6&t=1']) {
@@ -57,8 +58,11 @@ test('every row and message of a run is a line that reads back', () => {
 });
 
 /** The exports of each view, by its name. */
-const MODULES = new Map(await Promise.all(VIEWS.map(async (view) =>
-  /** @type {const} */ ([view.name, await view.load()]))));
+const MODULES = new Map(
+  await Promise.all(
+    VIEWS.map(async (view) => /** @type {const} */ ([view.name, await view.load()])),
+  ),
+);
 
 test('every view with a picture draws it for the runs that it applies to', async () => {
   for (const text of [GENERALS, VOTE, SETTLED, MINED]) {
@@ -80,15 +84,23 @@ test('every view with a picture draws it for the runs that it applies to', async
 /** Draws a file with librsvg, as many programs do. @param {string} input @returns {Buffer} */
 const drawnElsewhere = (input) => execFileSync('rsvg-convert', { input, maxBuffer: 1e8 });
 const missing = spawnSync('rsvg-convert', ['--version']).error
-  ? 'rsvg-convert is missing: apt-get install librsvg2-bin' : false;
+  ? 'rsvg-convert is missing: apt-get install librsvg2-bin'
+  : false;
 
 test('an exported picture opens in another program', { skip: missing }, async () => {
-  for (const [text, name] of [[GENERALS, 'stage'], [GENERALS, 'graph'], [SETTLED, 'table']]) {
+  for (const [text, name] of [
+    [GENERALS, 'stage'],
+    [GENERALS, 'graph'],
+    [SETTLED, 'table'],
+  ]) {
     const picture = MODULES.get(name)?.picture?.(storeAt(text), SIZE);
     assert.ok(picture, name);
     const png = drawnElsewhere(await asSvg(picture, 'caption', LIGHT).text());
-    assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)],
-      [picture.size.width, picture.size.height + 26].map(Math.round), name);
+    assert.deepEqual(
+      [png.readUInt32BE(16), png.readUInt32BE(20)],
+      [picture.size.width, picture.size.height + 26].map(Math.round),
+      name,
+    );
   }
 });
 
@@ -96,7 +108,10 @@ test('the outline of a text lies under its letters in programs without paint-ord
   const { pen, tree } = svgPen({ width: 99, height: 20 }, LIGHT);
   pen.text('General 3', 9, 9, 'name');
   const texts = [...serialize(tree).matchAll(/<text ([^>]*)>General 3</g)];
-  assert.deepEqual(texts.map(([, attributes]) => /stroke=/.test(attributes)), [true, false]);
+  assert.deepEqual(
+    texts.map(([, attributes]) => /stroke=/.test(attributes)),
+    [true, false],
+  );
 });
 
 /** Reads a CSV file. @param {Iterable<string>} pieces @returns {string[][]} */
@@ -105,8 +120,9 @@ function readBack(pieces) {
   /** @type {string[][]} */
   const lines = [[]];
   for (const [, cell, end] of [...pieces].join('').matchAll(cells)) {
-    lines[lines.length - 1].push(cell.startsWith('"')
-      ? cell.slice(1, -1).replaceAll('""', '"') : cell);
+    lines[lines.length - 1].push(
+      cell.startsWith('"') ? cell.slice(1, -1).replaceAll('""', '"') : cell,
+    );
     if (end === '\n') lines.push([]);
   }
   return lines.slice(0, -1);
@@ -116,8 +132,11 @@ function readBack(pieces) {
 const asText = (cells) => cells.map((line) => line.map((cell) => String(cell ?? '')));
 
 test('a table of any cells reads back as it was', () => {
-  const cells = [['plain', 'with, comma', 'with "quotes"'], [1, null, 'two\nlines'],
-    ['', -2, 'é']];
+  const cells = [
+    ['plain', 'with, comma', 'with "quotes"'],
+    [1, null, 'two\nlines'],
+    ['', -2, 'é'],
+  ];
   assert.deepEqual(readBack(csvOfCells(cells)), asText(cells));
 });
 
@@ -136,7 +155,10 @@ test('every table of every kind of run is a rectangle that reads back', () => {
         if (!has(known, store.state())) continue;
         seen.add(name);
         const made = cells(store.state(), known);
-        assert.ok(made.every((line) => line.length === made[0].length), `${name} of ${text}`);
+        assert.ok(
+          made.every((line) => line.length === made[0].length),
+          `${name} of ${text}`,
+        );
         assert.deepEqual(readBack(csvOfCells(made)), asText(made), `${name} of ${text}`);
         assert.doesNotMatch(String(made), /NaN|undefined/, `${name} of ${text}`);
       }
@@ -150,15 +172,25 @@ test('the tables agree with the result of the run', () => {
   const generals = storeAt(GENERALS, 1);
   const nodes = tables().nodes.cells(generals.state(), /** @type {Run} */ (generals.run()));
   assert.deepEqual(nodes[0].slice(0, 5), ['node', 'name', 'role', 'holds', 'decided']);
-  assert.deepEqual(nodes.map((line) => line[2]).slice(1),
-    ['commander', 'loyal', 'loyal', 'loyal', 'loyal', 'faulty', 'faulty']);
+  assert.deepEqual(nodes.map((line) => line[2]).slice(1), [
+    'commander',
+    'loyal',
+    'loyal',
+    'loyal',
+    'loyal',
+    'faulty',
+    'faulty',
+  ]);
   assert.equal(nodes[3][4], 'r', 'the flat vote disobeys');
 
   const settled = storeAt(SETTLED, 1);
   const known = /** @type {Run} */ (settled.run());
   const shown = tables().table.cells(settled.state(), known);
   const falses = shown.slice(1, -2).reduce((sum, line) => sum + Number(line[1]), 0);
-  const counted = shown.slice(1, -2).flat().filter((cell) => cell === 'False').length;
+  const counted = shown
+    .slice(1, -2)
+    .flat()
+    .filter((cell) => cell === 'False').length;
   assert.equal(counted, falses);
   const verdicts = tables().settled.cells(settled.state(), known);
   assert.equal(verdicts.length, 1 + (known.index.items?.list.length ?? 0));
@@ -176,21 +208,41 @@ test('no name becomes a formula in a spreadsheet', () => {
   assert.match(lines[2] ?? '', /^1,'=cmd\|'\/C calc'!A0,/);
   assert.match(lines[3] ?? '', /^2,-1,/);
   assert.match(lines[4] ?? '', /^3,'@x,/);
-  assert.equal([...csvOfCells([['+1+1', '\t=1', -2, '=1,2']])].join(''),
-    "'+1+1,'\t=1,-2,\"'=1,2\"\n");
+  assert.equal(
+    [...csvOfCells([['+1+1', '\t=1', -2, '=1,2']])].join(''),
+    "'+1+1,'\t=1,-2,\"'=1,2\"\n",
+  );
 });
 
 test('the table of many runs has a column for each measure', () => {
   const spread = { n: 1, sum: 2, mean: 2, p50: 2, p90: 2, max: 2, bars: [] };
-  const row = (/** @type {string} */ n, /** @type {object} */ more) => /** @type {any} */ ({
-    cell: { n }, outcome: { runs: 3, refused: 0, errors: 0,
-      distributions: { rounds: spread, ...more },
-      verdicts: { agreed: { count: 3, share: 1, low: 0.4, high: 1 } } } });
+  const row = (/** @type {string} */ n, /** @type {object} */ more) =>
+    /** @type {any} */ ({
+      cell: { n },
+      outcome: {
+        runs: 3,
+        refused: 0,
+        errors: 0,
+        distributions: { rounds: spread, ...more },
+        verdicts: { agreed: { count: 3, share: 1, low: 0.4, high: 1 } },
+      },
+    });
   const rows = [row('4', {}), { cell: { n: '5' }, outcome: null }, row('9', { tosses: spread })];
   assert.deepEqual(sweepCells(rows), [
-    ['n', 'runs', 'refused', 'errors', 'agreed', 'rounds_mean', 'rounds_p90', 'rounds_max',
-      'tosses_mean'],
-    ['4', 3, 0, 0, 3, 2, 2, 2, null], ['9', 3, 0, 0, 3, 2, 2, 2, 2]]);
+    [
+      'n',
+      'runs',
+      'refused',
+      'errors',
+      'agreed',
+      'rounds_mean',
+      'rounds_p90',
+      'rounds_max',
+      'tosses_mean',
+    ],
+    ['4', 3, 0, 0, 3, 2, 2, 2, null],
+    ['9', 3, 0, 0, 3, 2, 2, 2, 2],
+  ]);
 });
 
 test('the log as text has every event once, in its order', () => {
@@ -198,8 +250,10 @@ test('the log as text has every event once, in its order', () => {
   const known = /** @type {Run} */ (store.run());
   const lines = [...log.logText(store, known)].join('').trimEnd().split('\n');
   assert.equal(lines.length, known.trace.rows.length);
-  assert.deepEqual(lines.map((line) => Number(line.split('\t')[0])),
-    Array.from(known.trace.rows.time));
+  assert.deepEqual(
+    lines.map((line) => Number(line.split('\t')[0])),
+    Array.from(known.trace.rows.time),
+  );
 });
 
 /** A canvas that notes the texts on it. @param {string[]} texts
@@ -207,24 +261,37 @@ test('the log as text has every event once, in its order', () => {
 function canvasFor(texts, given = (pixel) => pixel) {
   /** @type {number[]} */
   const pixels = [];
-  const own = { globalAlpha: 1, fillStyle: '',
+  const own = {
+    globalAlpha: 1,
+    fillStyle: '',
     fillText: (/** @type {string} */ text) => texts.push(text),
     fillRect: () => pixels.push(...Buffer.from(`${own.fillStyle.slice(1)}ff`, 'hex')),
-    getImageData: () => ({ data: pixels.map(given) }) };
+    getImageData: () => ({ data: pixels.map(given) }),
+  };
   const context = new Proxy(own, {
     get: (target, key) => (key in target ? Reflect.get(target, key) : () => {}),
     set: (target, key, value) => key !== 'fillStyle' || Reflect.set(target, key, value),
   });
   // Node has no Path2D, and this test only needs the texts.
   globalThis.Path2D ??= /** @type {any} */ (class {});
-  return /** @type {any} */ ({ getContext: () => context,
-    toBlob: (/** @type {(blob: Blob) => void} */ done) => done(new Blob(['png'])) });
+  return /** @type {any} */ ({
+    getContext: () => context,
+    toBlob: (/** @type {(blob: Blob) => void} */ done) => done(new Blob(['png'])),
+  });
 }
 
 test('if a browser returns noise instead of the picture, no PNG is saved', async () => {
   const picture = spacetime.picture(storeAt(GENERALS), SIZE);
   assert.ok(picture);
-  assert.equal(await asPng(picture, 'caption', LIGHT, canvasFor([], () => 255)), null);
+  assert.equal(
+    await asPng(
+      picture,
+      'caption',
+      LIGHT,
+      canvasFor([], () => 255),
+    ),
+    null,
+  );
 });
 
 test('a PNG is drawn by the same strokes as the SVG', async () => {
@@ -239,13 +306,16 @@ test('a PNG is drawn by the same strokes as the SVG', async () => {
   assert.deepEqual([canvas.width, canvas.height], [1800, 1652]);
   const svg = await asSvg(picture, 'caption', LIGHT).text();
   const written = Array.from(svg.matchAll(/<text ([^>]*)>([^<]*)</g))
-    .filter(([, attributes]) => !attributes.includes('aria-hidden')).map(([, , text]) => text);
+    .filter(([, attributes]) => !attributes.includes('aria-hidden'))
+    .map(([, , text]) => text);
   assert.deepEqual(texts, written);
 });
 
 test('a file is named after its run, in plain letters', () => {
-  assert.equal(fileName('Seven generals, two traitors: every message counts'),
-    'seven-generals-two-traitors-every-message-counts');
+  assert.equal(
+    fileName('Seven generals, two traitors: every message counts'),
+    'seven-generals-two-traitors-every-message-counts',
+  );
   assert.equal(fileName('../..'), 'run');
   assert.equal(fileName('Größe <b>'), 'gro-e-b');
 });

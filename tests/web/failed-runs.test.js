@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeValue } from '../../www/address/params.js';
+import { encodeValue } from '../../www/store/address/params.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { tellEvents } from '../../www/embed/events.js';
 import { itemResults } from '../../www/explain/item-results.js';
@@ -37,8 +37,11 @@ test('a frame reports an error instead of a result', async () => {
     listener(store.state(), store.state());
     return () => {};
   };
-  tellEvents(store, { tell: (news) => events.push(news), setTimer() {},
-    recovers: async () => true });
+  tellEvents(store, {
+    tell: (news) => events.push(news),
+    setTimer() {},
+    recovers: async () => true,
+  });
   const { getResult } = /** @type {any} */ (commandsFor)({ store });
   const { ok, problem } = await getResult();
   assert.deepEqual([ok, problem?.code], [false, 'E_PROGRAM']);

@@ -16,7 +16,7 @@ import { picture } from '../../www/views/stage/view.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 
 const COMMANDS = /** @type {any} */ ({});
 
@@ -33,8 +33,10 @@ const program = (lines, settings = 'alg=program&n=2&t=0') =>
   `${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
 
 /** @param {Run} run @returns {string} */
-const log = (run) => Array.from({ length: run.trace.rows.length }, (_, row) =>
-  plainText(eventText(factsOf(run, row), run))).join('\n');
+const log = (run) =>
+  Array.from({ length: run.trace.rows.length }, (_, row) =>
+    plainText(eventText(factsOf(run, row), run)),
+  ).join('\n');
 
 test('a message without a value shows its kind and fields everywhere', () => {
   const { store, run, trace } = open(program("me.send(1 - me.id, kind='Ask', last=(1, 'x'))"), 0.3);
@@ -54,8 +56,9 @@ test('a message without a value shows its kind and fields everywhere', () => {
 });
 
 test('fields keep their types and their order', () => {
-  const fields = `z=None, y=[True, 1.5, -2], x=(1,), w={1: {2, 3}, (): set()}, v="it's ä", `
-    + 'u=9007199254740993, kind=7';
+  const fields =
+    `z=None, y=[True, 1.5, -2], x=(1,), w={1: {2, 3}, (): set()}, v="it's ä", ` +
+    'u=9007199254740993, kind=7';
   assert.equal(fieldsText(fieldsOf(open(program(`me.broadcast(${fields})`)).trace, 0)), fields);
 });
 
@@ -66,22 +69,30 @@ test('built-in protocols name their kinds, and the time to live falls with each 
   assert.deepEqual(kinds('alg=benor&n=6&t=1'), ['report', 'proposal']);
   const { trace } = open('alg=gossip&n=6&gossip=push&ttl=2&produce_count=1');
   const hops = Array.from(trace.messages.round).flatMap((hop, id) =>
-    (kindOf(trace, id) === 'item' ? `${hop}:${new Map(fieldsOf(trace, id)).get('ttl')}` : []));
+    kindOf(trace, id) === 'item' ? `${hop}:${new Map(fieldsOf(trace, id)).get('ttl')}` : [],
+  );
   assert.deepEqual([...new Set(hops)], ['1:2', '2:1', '3:0']);
 });
 
 test('a program after gossip may use a kind of the same name as gossip', () => {
-  const { run, trace } = open(program("me.broadcast(kind='item', term=3)",
-    'alg=gossip&n=7&t=1&adv=honest&produce_count=2&then=program'));
+  const { run, trace } = open(
+    program(
+      "me.broadcast(kind='item', term=3)",
+      'alg=gossip&n=7&t=1&adv=honest&produce_count=2&then=program',
+    ),
+  );
   const last = trace.messages.length - 1;
   assert.deepEqual([kindOf(trace, last), messageTypeOf(trace, last)], ['item', 'vote']);
   assert.match(log(run), /“item”.*term=3/);
 });
 
 test('too many kinds and too long fields end the recording, not the run', () => {
-  const { store, run, trace } = open(program(
-    "long = 'x' * 1000\n    for i in range(300): me.broadcast(kind=str(i), text=long)",
-    'alg=program&n=5&t=0'));
+  const { store, run, trace } = open(
+    program(
+      "long = 'x' * 1000\n    for i in range(300): me.broadcast(kind=str(i), text=long)",
+      'alg=program&n=5&t=0',
+    ),
+  );
   assert.equal(trace.messages.length, 300 * 5 * 4);
   assert.ok(trace.fields_utf8.length <= 4_000_000);
   assert.deepEqual(fieldsOf(trace, 299 * 4)[0], ['kind', '299']);
@@ -93,9 +104,12 @@ test('too many kinds and too long fields end the recording, not the run', () => 
 
 test('altered, duplicated and injected messages have the kind and fields that arrive', () => {
   const faults = "alter-0-1-1(kind='B', x=2).duplicate-1-0-1-5000.100-inject-2-1-1-0-b(kind='C')";
-  const { trace } = open(program("me.broadcast(kind='A', x=1)",
-    `alg=program&n=2&t=0&do=${encodeURIComponent(faults)}`));
-  const all = Array.from(trace.messages.from,
-    (from, id) => `${from} ${kindOf(trace, id)}(${fieldsText(fieldsOf(trace, id))})`);
+  const { trace } = open(
+    program("me.broadcast(kind='A', x=1)", `alg=program&n=2&t=0&do=${encodeURIComponent(faults)}`),
+  );
+  const all = Array.from(
+    trace.messages.from,
+    (from, id) => `${from} ${kindOf(trace, id)}(${fieldsText(fieldsOf(trace, id))})`,
+  );
   assert.deepEqual(all.sort(), ['0 B(x=2)', '1 A(x=1)', '1 A(x=1)', '1 C()']);
 });

@@ -12,20 +12,32 @@ import { overlap } from '../../www/draw/text-layout.js';
 import { placeLabels } from '../../www/views/graph/labels.js';
 import { layOutGraph } from '../../www/views/graph/layout.js';
 import { namesIn } from '../../www/explain/network-facts.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { run } from './core.js';
 import { gallery } from './gallery.js';
 
 /** @import { GraphScene } from '../../www/views/graph/draw.js' */
 
 const FOUR_TWO = 'v=1&alg=om&n=4&m=2&bad=2.3&order=a';
-const SIZES = [[320, 400], [340, 560], [680, 600]].map(([width, height]) => ({ width, height }));
+const SIZES = [
+  [320, 400],
+  [340, 560],
+  [680, 600],
+].map(([width, height]) => ({ width, height }));
 
 /** @param {string} text @returns {GraphScene} */
 function sceneOf(text) {
   const trace = decode(run(text).buffer);
-  return { trace, index: indexTrace(trace), t: trace.header.ticks, selection: null, hover: null,
-    hideTraitors: false, names: namesIn(trace.header), words: strings.graph };
+  return {
+    trace,
+    index: indexTrace(trace),
+    t: trace.header.ticks,
+    selection: null,
+    hover: null,
+    hideTraitors: false,
+    names: namesIn(trace.header),
+    words: strings.graph,
+  };
 }
 
 /** @param {GraphScene} scene @param {{width: number, height: number}} size */
@@ -41,8 +53,10 @@ test('(4,2) draws the notebook’s 15 arrows in 3 levels', () => {
   const { arcs, bundled } = layOutGraph(scene.trace, SIZES[0]);
   assert.equal(bundled, false);
   const levels = arcs.map(({ messages: [id] }) => scene.trace.messages.round[id]);
-  assert.deepEqual([1, 2, 3].map((one) => levels.filter((level) => level === one).length),
-    [3, 6, 6]);
+  assert.deepEqual(
+    [1, 2, 3].map((one) => levels.filter((level) => level === one).length),
+    [3, 6, 6],
+  );
 });
 
 test('no label of (4,1) and (4,2) covers a node or another label', () => {
@@ -54,8 +68,10 @@ test('no label of (4,1) and (4,2) covers a node or another label', () => {
       const boxes = [...placed.values()];
       const clashes = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlap(a, b)));
       assert.equal(clashes.length, 0);
-      const inside = boxes.every(({ x, y, width, height }) => x >= 0 && y >= 0
-        && x + width <= size.width && y + height <= size.height);
+      const inside = boxes.every(
+        ({ x, y, width, height }) =>
+          x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height,
+      );
       assert.ok(inside, `${text} in ${size.width}`);
     }
   }

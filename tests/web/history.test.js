@@ -4,16 +4,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  redoStep, undoStep, branchesOf, current, withStep, movedTo, NO_HISTORY,
-} from '../../www/app/history.js';
-import { paramOf, withParams } from '../../www/address/params.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
-import { createHistoryCommands } from '../../www/commands/history.js';
+  redoStep,
+  undoStep,
+  branchesOf,
+  current,
+  withStep,
+  movedTo,
+  NO_HISTORY,
+} from '../../www/store/history.js';
+import { paramOf, withParams } from '../../www/store/address/params.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
+import { createHistoryCommands } from '../../www/store/commands/history.js';
 
-/** @import { Intervention } from '../../www/address/interventions.js' */
-/** @import { OpenRun } from '../../www/commands/open-run.js' */
+/** @import { Intervention } from '../../www/store/address/interventions.js' */
+/** @import { OpenRun } from '../../www/store/commands/open-run.js' */
 
 /** @type {Intervention} */
 const CRASH = { op: 'crash', node: 1, t: 5 };
@@ -40,8 +46,10 @@ test('repeating a step adds none, and an earlier branch with the same change is 
 
 test('successive changes of one control are one step', () => {
   const start = withStep(NO_HISTORY, { text: 'n=4&m=1' });
-  const moving = ['n=5&m=1', 'n=6&m=1', 'n=7&m=1'].reduce((history, text) =>
-    withStep(history, { text, whileMoving: true }), start);
+  const moving = ['n=5&m=1', 'n=6&m=1', 'n=7&m=1'].reduce(
+    (history, text) => withStep(history, { text, whileMoving: true }),
+    start,
+  );
   assert.equal(moving.steps.length, 2);
   assert.equal(current(moving)?.text, 'n=7&m=1');
   assert.equal(withStep(moving, { text: 'n=7&m=2', whileMoving: true }).steps.length, 3);
@@ -52,15 +60,24 @@ test('branches are the changes of one run', () => {
   const one = withStep(opened, { text: 'one', intervention: CRASH });
   const two = withStep(movedTo(one, opened.at ?? 0), { text: 'two', intervention: CRASH });
   const deeper = withStep(two, { text: 'deeper', intervention: CRASH });
-  assert.deepEqual(branchesOf(deeper).map(({ step, depth }) => [step.text, depth]),
-    [['trunk', 0], ['one', 1], ['two', 1], ['deeper', 2]]);
+  assert.deepEqual(
+    branchesOf(deeper).map(({ step, depth }) => [step.text, depth]),
+    [
+      ['trunk', 0],
+      ['one', 1],
+      ['two', 1],
+      ['deeper', 2],
+    ],
+  );
   assert.deepEqual(branchesOf(withStep(deeper, { text: 'changed' })).length, 1);
 });
 
 test('a history has a limit, and the oldest steps are dropped', () => {
   const texts = Array.from({ length: 200 }, (_, place) => String(place));
-  const history =
-    texts.reduce((all, text) => withStep(all, { text, intervention: CRASH }), NO_HISTORY);
+  const history = texts.reduce(
+    (all, text) => withStep(all, { text, intervention: CRASH }),
+    NO_HISTORY,
+  );
   assert.equal(history.steps.length, 60);
   assert.equal(current(history)?.text, '199');
   assert.equal(branchesOf(history).length, 60);
@@ -76,11 +93,20 @@ function page() {
   async function openRun(text, how = {}) {
     store.dispatch({ type: 'open', from: 'gallery', ...how, text });
     const scenario = withParams(text, { at: null });
-    const preview = /** @type {any} */ ({ ok: true, errors: [], valid: { algorithm: 'om',
-      scenario, names: [] } });
+    const preview = /** @type {any} */ ({
+      ok: true,
+      errors: [],
+      valid: { algorithm: 'om', scenario, names: [] },
+    });
     store.dispatch({ type: 'read', preview, scenario, notices: [], matchesLink: true });
-    store.dispatch({ type: 'ready', n: 4, bad: [], ticks: 100, messages: 9,
-      at: Number(paramOf(text, 'at') ?? 0) });
+    store.dispatch({
+      type: 'ready',
+      n: 4,
+      bad: [],
+      ticks: 100,
+      messages: 9,
+      at: Number(paramOf(text, 'at') ?? 0),
+    });
     return true;
   }
   return { store, openRun, ...createHistoryCommands(store, openRun) };
@@ -93,8 +119,10 @@ test('an intervention forks the run at the playhead, and undo and redo leave it 
   store.dispatch({ type: 'select', pick: { kind: 'node', id: 1 } });
   openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', intervention: CRASH });
   const forked = store.state();
-  assert.deepEqual([forked.scenario, forked.t, forked.selection, forked.playing],
-    ['alg=om&n=4&do=9-crash-1', 40, { kind: 'node', id: 1 }, false]);
+  assert.deepEqual(
+    [forked.scenario, forked.t, forked.selection, forked.playing],
+    ['alg=om&n=4&do=9-crash-1', 40, { kind: 'node', id: 1 }, false],
+  );
   store.dispatch({ type: 'seek', t: 60 });
   undo();
   assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4', 60]);

@@ -7,6 +7,12 @@ import { readFileSync } from 'node:fs';
 /** @returns {Case[]} */
 export function hostile() {
   const table = readFileSync(new URL('../hostile/links.json', import.meta.url), 'utf8');
-  return JSON.parse(table).map((/** @type {any} */ { case: name, input, pad = 0, codes, opens }) =>
-    ({ name, text: input.padEnd(pad, 'a'), codes, opens }));
+  return JSON.parse(table).map(
+    (/** @type {any} */ { case: name, input, pad = 0, codes, opens }) => ({
+      name,
+      text: input.padEnd(pad, 'a'),
+      codes,
+      opens,
+    }),
+  );
 }

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as interventions from '../../www/address/interventions.js';
-import { paramOf } from '../../www/address/params.js';
+import * as interventions from '../../www/store/address/interventions.js';
+import { paramOf } from '../../www/store/address/params.js';
 import { pendingMessages } from '../../www/explain/pending-messages.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { concealed } from '../../www/trace/conceal.js';
@@ -12,7 +12,7 @@ import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
 import { parse, run as compute } from './core.js';
 
-/** @typedef {import('../../www/address/interventions.js').RunMoment} Now */
+/** @typedef {import('../../www/store/address/interventions.js').RunMoment} Now */
 
 const SEVEN = 'v=1&alg=om&n=7&bad=5&m=2&adv=flip';
 const VOTES = 'v=1&alg=majority&n=7&t=2&values=3&adv=same&rounds=6';
@@ -27,13 +27,34 @@ function at(text, t) {
 }
 
 /** The events up to a moment, without interventions and row numbers. @param {Now} now */
-function past({ run: { trace: { rows, header } }, t }) {
-  const kinds = ['corrupt', 'restore', 'cut_link', 'crash_stop', 'drop', 'delay', 'alter',
-    'restart', 'partition', 'heal', 'fire_early'];
+function past({
+  run: {
+    trace: { rows, header },
+  },
+  t,
+}) {
+  const kinds = [
+    'corrupt',
+    'restore',
+    'cut_link',
+    'crash_stop',
+    'drop',
+    'delay',
+    'alter',
+    'restart',
+    'partition',
+    'heal',
+    'fire_early',
+  ];
   return Array.from({ length: upperBound(rows.time, t) }, (_, row) => row)
     .filter((row) => !kinds.includes(header.kinds[rows.kind[row]]))
-    .map((row) => [rows.time[row], rows.kind[row], rows.node[row], rows.peer[row],
-      rows.message[row]]);
+    .map((row) => [
+      rows.time[row],
+      rows.kind[row],
+      rows.node[row],
+      rows.peer[row],
+      rows.message[row],
+    ]);
 }
 
 /** @param {Now} now @param {{ text: string }} forked @returns {Now} the branch at that moment */
@@ -67,7 +88,10 @@ test('at the start a general becomes a traitor for the whole run, at the same de
 });
 
 test('two interventions at one moment have the same result in either order', () => {
-  for (const [text, t] of /** @type {[string, number][]} */ ([[SEVEN, 25000], [VOTES, 4000]])) {
+  for (const [text, t] of /** @type {[string, number][]} */ ([
+    [SEVEN, 25000],
+    [VOTES, 4000],
+  ])) {
     const now = at(text, t);
     const [one, two] = now.run.index.inFlight(t).slice(-2);
     const says = text === SEVEN ? 'r' : 'b';
@@ -76,9 +100,15 @@ test('two interventions at one moment have the same result in either order', () 
     const other = branch(now, interventions.alter(now, two, says));
     const again = branch(other, interventions.drop(other, one));
     assert.equal(both.scenario, again.scenario);
-    const { trace: { messages, header }, index } = both.run;
+    const {
+      trace: { messages, header },
+      index,
+    } = both.run;
     assert.equal(header.outcomes[messages.outcome[one]], 'lost');
-    assert.deepEqual(index.interventions.to(two).map(({ kind }) => kind), ['alter']);
+    assert.deepEqual(
+      index.interventions.to(two).map(({ kind }) => kind),
+      ['alter'],
+    );
     assert.equal(index.isLie(two), false);
   }
 });
@@ -107,17 +137,33 @@ test('the reader can change only those messages of a traitor that are not yet se
   const now = at(SEVEN, 0);
   const groups = pendingMessages(now.run, now.scenario, 5, 0);
   assert.deepEqual(groups[0].path, [0, 5]);
-  assert.deepEqual(groups[0].lines.map(({ says }) => says), ['r', 'r', 'r', 'r', 'r']);
-  const lines = groups[0].lines.map(({ place, to }) =>
-    ({ place, from: 5, value: to === 1 ? 'a' : to === 2 ? 'x' : null }));
+  assert.deepEqual(
+    groups[0].lines.map(({ says }) => says),
+    ['r', 'r', 'r', 'r', 'r'],
+  );
+  const lines = groups[0].lines.map(({ place, to }) => ({
+    place,
+    from: 5,
+    value: to === 1 ? 'a' : to === 2 ? 'x' : null,
+  }));
   const forked = interventions.say(now, 5, lines);
   assert.equal(paramOf(forked.text, 'say'), '0-5-1-a.0-5-2-x');
   const told = at(forked.text, 0);
   const heard = pendingMessages(told.run, told.scenario, 5, 0)[0].lines;
-  assert.deepEqual(heard.map(({ says }) => says), ['a', 'x', 'r', 'r', 'r']);
-  assert.deepEqual(heard.map(({ scripted }) => scripted), [true, true, false, false, false]);
+  assert.deepEqual(
+    heard.map(({ says }) => says),
+    ['a', 'x', 'r', 'r', 'r'],
+  );
+  assert.deepEqual(
+    heard.map(({ scripted }) => scripted),
+    [true, true, false, false, false],
+  );
   assert.deepEqual(pendingMessages(told.run, told.scenario, 5, told.run.trace.header.ticks), []);
-  const undone = interventions.say(told, 5, lines.map((line) => ({ ...line, value: null })));
+  const undone = interventions.say(
+    told,
+    5,
+    lines.map((line) => ({ ...line, value: null })),
+  );
   assert.equal(paramOf(undone.text, 'say'), null);
 });
 
@@ -128,8 +174,11 @@ test('the reader chooses lies by round, and their number is limited', () => {
   assert.equal(groups[0].lines[0].place, '1-1-6-0');
   const forked = interventions.say(now, 6, [{ place: '1-1-6-0', from: 6, value: 'b' }]);
   assert.ok(parse(forked.text).ok && interventions.fits(forked.text));
-  const many = Array.from({ length: 20_001 }, (_, place) =>
-    ({ place: `1-1-6-${place}`, from: 6, value: 'a' }));
+  const many = Array.from({ length: 20_001 }, (_, place) => ({
+    place: `1-1-6-${place}`,
+    from: 6,
+    value: 'a',
+  }));
   assert.equal(interventions.fits(interventions.say(now, 6, many).text), false);
 });
 
@@ -142,8 +191,10 @@ test('removing an intervention keeps the others', () => {
 });
 
 test('a crash lasts until the restart, and a partition until it heals', () => {
-  const { index, trace } = at(`${GOSSIP}&topo=complete&do=10-crash-2.10-partition-0-1`
-    + '.20-restart-2.20-heal', 0).run;
+  const { index, trace } = at(
+    `${GOSSIP}&topo=complete&do=10-crash-2.10-partition-0-1` + '.20-restart-2.20-heal',
+    0,
+  ).run;
   for (const t of [9, 10, 19, 20]) {
     const { crashed, isCut, cutLinks } = index.interventions;
     const now = [crashed(t, 2), index.network?.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
@@ -165,10 +216,15 @@ test('duplicates and injected messages do not change the names of later messages
 test('a command reaches the program as it was typed, also after another change', () => {
   const program = encodeURIComponent('def request(me, command):\n print(command)');
   const command = `a.b) 'ü" \\ 5%&`;
-  const once = at(interventions.request(at(`v=1&alg=program&n=3&py=${program}`, 5), 1, command)
-    .text, 5);
+  const once = at(
+    interventions.request(at(`v=1&alg=program&n=3&py=${program}`, 5), 1, command).text,
+    5,
+  );
   const twice = at(interventions.request(once, 2, 'x').text, 5);
-  assert.deepEqual(twice.run.report.output?.printed.map(({ text }) => text), [command, 'x']);
+  assert.deepEqual(
+    twice.run.report.output?.printed.map(({ text }) => text),
+    [command, 'x'],
+  );
 });
 
 test('a faulty node that crashes is shown as crashed, unless the faulty are hidden', () => {

@@ -2,16 +2,23 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { latest } from '../../www/commands/latest.js';
+import { latest } from '../../www/store/commands/latest.js';
 
-const settle = () => new Promise((resolve) => { setImmediate(resolve); });
+const settle = () =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 /** Work that ends when the test says so. */
 function bench() {
   /** @type {{ name: string, signal: AbortSignal, end: () => void }[]} */
   const begun = [];
-  const call = latest((signal, /** @type {string} */ name) =>
-    new Promise((resolve) => { begun.push({ name, signal, end: () => resolve(null) }); }));
+  const call = latest(
+    (signal, /** @type {string} */ name) =>
+      new Promise((resolve) => {
+        begun.push({ name, signal, end: () => resolve(null) });
+      }),
+  );
   return { begun, call };
 }
 
@@ -21,7 +28,10 @@ test('a new call aborts the running one and waits for its end', async () => {
   await settle();
   const second = call('b');
   await settle();
-  assert.deepEqual(begun.map(({ name, signal }) => [name, signal.aborted]), [['a', true]]);
+  assert.deepEqual(
+    begun.map(({ name, signal }) => [name, signal.aborted]),
+    [['a', true]],
+  );
   begun[0].end();
   assert.equal(await first, false);
   await settle();
@@ -38,7 +48,10 @@ test('of several waiting calls only the newest begins', async () => {
   await settle();
   begun[1].end();
   assert.deepEqual(await Promise.all(waiting), [false, true]);
-  assert.deepEqual(begun.map(({ name }) => name), ['a', 'c']);
+  assert.deepEqual(
+    begun.map(({ name }) => name),
+    ['a', 'c'],
+  );
 });
 
 test('a failed call reports to its caller, and the next call begins', async () => {

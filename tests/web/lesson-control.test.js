@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { createControl } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
@@ -19,20 +19,39 @@ function openLesson(schedule = () => {}) {
   const store = createStore(reduce, START, schedule);
   /** @type {(found: { answer: string, scenario: string | null }) => void} */
   let reply = () => {};
-  const answered = new Promise((resolve) => { reply = resolve; });
+  const answered = new Promise((resolve) => {
+    reply = resolve;
+  });
   /** @type {string[]} */
   const opened = [];
   const lesson = parseLesson(readFileSync(TEXT, 'utf8'));
-  const go = (/** @type {number} */ step) => store.dispatch({ type: 'lesson',
-    change: { name: 'a', step, phase: 'asking', guess: null, answer: null, problems: [],
-      settings: {} } });
+  const go = (/** @type {number} */ step) =>
+    store.dispatch({
+      type: 'lesson',
+      change: {
+        name: 'a',
+        step,
+        phase: 'asking',
+        guess: null,
+        answer: null,
+        problems: [],
+        settings: {},
+      },
+    });
   const control = createControl(store, {
-    commands: /** @type {any} */ ({ ask: () => answered,
-      openRun: async (/** @type {string} */ text) => opened.push(text) > 0 }),
+    commands: /** @type {any} */ ({
+      ask: () => answered,
+      openRun: async (/** @type {string} */ text) => opened.push(text) > 0,
+    }),
     progress: createProgress(createDocuments(null)),
-    opener: /** @type {any} */ ({ lesson: () => lesson, go, markPending() {},
-      solution: () => answered.then(() => ({ n: '4' })) }),
-    names: ['a'], firstRun: '',
+    opener: /** @type {any} */ ({
+      lesson: () => lesson,
+      go,
+      markPending() {},
+      solution: () => answered.then(() => ({ n: '4' })),
+    }),
+    names: ['a'],
+    firstRun: '',
   });
   go(0);
   return { store, control, go, opened, reply };

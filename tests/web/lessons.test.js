@@ -6,12 +6,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { toString } from 'mdast-util-to-string';
-import { withoutMoment } from '../../www/address/moment.js';
-import { pack, unpack } from '../../www/address/packed-text.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { withoutMoment } from '../../www/store/address/moment.js';
+import { pack, unpack } from '../../www/store/address/packed-text.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 import { readPresentation } from '../../www/embed/parameters.js';
-import { en } from '../../www/language/en/index.js';
+import { en } from '../../www/i18n/en/index.js';
 import { lessonAddress, lessonIn } from '../../www/lessons/address.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
@@ -20,12 +20,12 @@ import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { lessonPackage } from '../../www/lessons/scorm.js';
 import { lessonId, tasksOf } from '../../www/lessons/tasks.js';
-import { LANGUAGES } from '../../www/language/preference.js';
+import { LANGUAGES } from '../../www/i18n/preference.js';
 import { ask as askCore, parse } from './core.js';
 import { createStorage, tabWith } from './storage.js';
 
 /** @import { Lesson, Step } from '../../www/lessons/parse.js' */
-/** @import { Action } from '../../www/app/state.js' */
+/** @import { Action } from '../../www/store/state.js' */
 /** @import { LessonState } from '../../www/lessons/state.js' */
 
 const FOLDER = new URL('../../www/lessons/', import.meta.url);
@@ -39,7 +39,8 @@ const lessonOf = (language, file) =>
   parseLesson(readFileSync(new URL(`${language}/${file}`, FOLDER), 'utf8'));
 
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
-  filesOf(language).map((file) => ({ language, file, lesson: lessonOf(language, file) })));
+  filesOf(language).map((file) => ({ language, file, lesson: lessonOf(language, file) })),
+);
 
 /** @type {Map<string, import('../../www/pkg/types.js').QuestionAnswer>} */
 const answers = new Map();
@@ -72,20 +73,46 @@ for (const { language, file, lesson } of ALL) {
 /** With the longest explanation. @param {Step} step @returns {number} */
 function wordsInView({ heading, text, question, goal }) {
   const count = (/** @type {unknown[]} */ ...nodes) =>
-    nodes.flat().map((node) => toString(node)).join(' ').split(/\s+/).filter(Boolean).length;
-  const asked = question ? count(question.text, question.answers.flatMap(({ label }) => label))
-    + Math.max(...question.answers.map(({ explanation }) => count(explanation))) : 0;
-  return heading.split(' ').length + count(text) + asked
-    + (goal ? count(goal.text, goal.settings.flatMap(({ label }) => label), goal.reached) : 0);
+    nodes
+      .flat()
+      .map((node) => toString(node))
+      .join(' ')
+      .split(/\s+/)
+      .filter(Boolean).length;
+  const asked = question
+    ? count(
+        question.text,
+        question.answers.flatMap(({ label }) => label),
+      ) + Math.max(...question.answers.map(({ explanation }) => count(explanation)))
+    : 0;
+  return (
+    heading.split(' ').length +
+    count(text) +
+    asked +
+    (goal
+      ? count(
+          goal.text,
+          goal.settings.flatMap(({ label }) => label),
+          goal.reached,
+        )
+      : 0)
+  );
 }
 
 /** What must not depend on the language. @param {Lesson} lesson */
-const shapeOf = ({ steps }) => steps.map(({ scenario, question, goal }) => ({
-  scenario, ask: question?.ask, answers: question?.answers.map(({ value }) => value),
-  want: goal?.want, solution: goal?.solution,
-  settings: goal?.settings.map(({ key, range, choices }) =>
-    ({ key, range, choices: choices.map(({ value }) => value) })),
-}));
+const shapeOf = ({ steps }) =>
+  steps.map(({ scenario, question, goal }) => ({
+    scenario,
+    ask: question?.ask,
+    answers: question?.answers.map(({ value }) => value),
+    want: goal?.want,
+    solution: goal?.solution,
+    settings: goal?.settings.map(({ key, range, choices }) => ({
+      key,
+      range,
+      choices: choices.map(({ value }) => value),
+    })),
+  }));
 
 test('every language has the same lessons with the same steps, runs and questions', () => {
   for (const language of Object.keys(LANGUAGES)) {
@@ -109,8 +136,16 @@ function wrongLines(text) {
 
 test('mistakes in a lesson are reported with their lines', () => {
   const begin = ['# Title', '', 'Hook', '', '## Step', ''];
-  const wrong = [...begin, '::film{name="x"}', '',
-    ':::question{ask="agreement"}', 'Really?', '', '- Yes', ':::'].join('\n');
+  const wrong = [
+    ...begin,
+    '::film{name="x"}',
+    '',
+    ':::question{ask="agreement"}',
+    'Really?',
+    '',
+    '- Yes',
+    ':::',
+  ].join('\n');
   assert.deepEqual(wrongLines(wrong), [7, 12, 9, 5]);
   assert.deepEqual(wrongLines('nothing'), [1]);
   assert.deepEqual(wrongLines([...begin, ':::question{ask="agreement"}', ''].join('\n')), [7]);
@@ -125,8 +160,10 @@ const BEGIN = '# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=4"}\n\n';
 const SLOW = {
   'empty lines in a deep list': [`${'- '.repeat(2400)}a${'\n'.repeat(27_000)}b`, /^1: .* lines/],
   'a deep list': [`${'1. '.repeat(90)}a`, /^7: .* too deeply/],
-  'a list that is deep by its indentation':
-    [Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'), /^10: /],
+  'a list that is deep by its indentation': [
+    Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'),
+    /^10: /,
+  ],
   'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4500 list items/],
   'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1901 lines/],
   'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1800 of/],
@@ -179,31 +216,58 @@ What?
   Why.
 :::
 `);
-  assert.deepEqual((await problemsOfRuns(lesson, core)).map(({ line }) => line), [5]);
-  assert.deepEqual((await problemsOfAnswers(lesson, core)).map(({ line }) => line), [11, 23]);
+  assert.deepEqual(
+    (await problemsOfRuns(lesson, core)).map(({ line }) => line),
+    [5],
+  );
+  assert.deepEqual(
+    (await problemsOfAnswers(lesson, core)).map(({ line }) => line),
+    [11, 23],
+  );
 });
 
 test('markup, links and pictures in a lesson stay plain text', () => {
   const text = '<img src=x onerror=alert(1)> [a](https://example.org) ![b](https://example.org/c)';
-  const { steps: [step] } = parseLesson(BEGIN + text);
+  const {
+    steps: [step],
+  } = parseLesson(BEGIN + text);
   assert.equal(toString(step.text), text);
   const [paragraph] = step.text;
   assert.ok(paragraph.type === 'paragraph');
-  assert.deepEqual(paragraph.children.map(({ type }) => type), ['text']);
+  assert.deepEqual(
+    paragraph.children.map(({ type }) => type),
+    ['text'],
+  );
 });
 
 /** A step that is done. @param {string} name @param {number} step @returns {LessonState} */
-const lessonAt = (name, step) =>
-  ({ name, packed: '', problems: [], editing: false, step, phase: 'done', guess: null, answer: null,
-    tasks: [], results: {}, settings: {}, problem: '' });
+const lessonAt = (name, step) => ({
+  name,
+  packed: '',
+  problems: [],
+  editing: false,
+  step,
+  phase: 'done',
+  guess: null,
+  answer: null,
+  tasks: [],
+  results: {},
+  settings: {},
+  problem: '',
+});
 
 test('before the reader has guessed, the page shows no more of the run', () => {
-  const asking = reduce({ ...START, phase: 'ready', ticks: 9 },
-    { type: 'lesson', change: { name: 'x', phase: 'asking' } });
+  const asking = reduce(
+    { ...START, phase: 'ready', ticks: 9 },
+    { type: 'lesson', change: { name: 'x', phase: 'asking' } },
+  );
   const playing = reduce(asking, { type: 'lesson', change: { phase: 'playing' } });
   const closed = reduce(asking, { type: 'lesson', change: null });
   /** @type {Action[]} */
-  const telling = [{ type: 'seek', t: 9 }, { type: 'play', on: true }];
+  const telling = [
+    { type: 'seek', t: 9 },
+    { type: 'play', on: true },
+  ];
   for (const action of telling) {
     assert.equal(reduce(asking, action), asking, action.type);
     assert.notEqual(reduce(playing, action), playing, action.type);
@@ -251,19 +315,31 @@ test('progress is kept for the next visit if the browser can store it', () => {
     progress.leave();
     assert.equal(progress.current(), null);
   }
-  assert.deepEqual(createProgress(createDocuments(tab)).of('count-sources'),
-    { step: 2, finished: true, results: {} });
+  assert.deepEqual(createProgress(createDocuments(tab)).of('count-sources'), {
+    step: 2,
+    finished: true,
+    results: {},
+  });
 });
 
 test('the core checks homework by running it, so a code cannot claim a missed goal', async () => {
   const lesson = lessonOf('en', 'three-generals.md');
   /** @param {string} who @param {string[]} given */
-  const code = (who, given) => homeworkCode({ name: lessonId(lesson), who,
-    results: Object.fromEntries(given.map((one, step) =>
-      [tasksOf(lesson)[step].id, { given: one, right: true }])) });
+  const code = (who, given) =>
+    homeworkCode({
+      name: lessonId(lesson),
+      who,
+      results: Object.fromEntries(
+        given.map((one, step) => [tasksOf(lesson)[step].id, { given: one, right: true }]),
+      ),
+    });
   const good = code('Ana Öz', ['r', 'yes', 'n=5', '7', 'n=8']);
-  const text = [`Dear all, ${good}!`, code('Ben', ['a', 'yes', 'n=3']),
-    code('Cy', ['r', 'yes', 'n=99']), good.replace('homework.W', 'homework.X')].join('\n');
+  const text = [
+    `Dear all, ${good}!`,
+    code('Ben', ['a', 'yes', 'n=3']),
+    code('Cy', ['r', 'yes', 'n=99']),
+    good.replace('homework.W', 'homework.X'),
+  ].join('\n');
   assert.deepEqual(await readHomework(text, lesson, core), [
     { who: 'Ana Öz', problem: null, marks: ['right', 'right', 'right', 'right', 'right'] },
     { who: 'Ben', problem: null, marks: ['wrong', 'right', 'wrong', 'missing', 'missing'] },
@@ -271,11 +347,12 @@ test('the core checks homework by running it, so a code cannot claim a missed go
     { who: '', problem: 'damaged', marks: [] },
   ]);
   const broken = `${good.slice(0, 60)}\n> ${good.slice(60)} ${good.slice(0, -8)}`;
-  assert.deepEqual((await readHomework(broken, lesson, core)).map(({ problem }) =>
-    problem), [null, 'damaged']);
+  assert.deepEqual(
+    (await readHomework(broken, lesson, core)).map(({ problem }) => problem),
+    [null, 'damaged'],
+  );
   assert.equal((await readHomework(good, lessonOf('en', 'chance.md'), core))[0].problem, 'other');
 });
-
 
 test('a package for learning platforms holds the lesson and its title', async () => {
   const site = readFileSync(new URL('../../dist/bivouac-scorm.zip', import.meta.url));
@@ -290,9 +367,11 @@ test('a package for learning platforms holds the lesson and its title', async ()
 const GUIDE = readFileSync(new URL('../../docs/teaching.md', import.meta.url), 'utf8');
 
 /** @param {string} language @returns {string[]} the blocks of the guide in this language */
-const blocksOf = (language) => GUIDE.split('```').filter((_, place) => place % 2 === 1)
-  .filter((block) => block.startsWith(`${language}\n`))
-  .map((block) => block.slice(language.length + 1));
+const blocksOf = (language) =>
+  GUIDE.split('```')
+    .filter((_, place) => place % 2 === 1)
+    .filter((block) => block.startsWith(`${language}\n`))
+    .map((block) => block.slice(language.length + 1));
 
 test('the lesson and every question in the guide for lecturers work', async () => {
   const [text, ...more] = blocksOf('markdown');
@@ -301,8 +380,10 @@ test('the lesson and every question in the guide for lecturers work', async () =
   assert.deepEqual(await problemsOfRuns(lesson, core), []);
   assert.deepEqual(await problemsOfAnswers(lesson, core), []);
   const [, table] = GUIDE.split('| `ask` or `want` | answers |');
-  const questions = Array.from(table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
-    ([, one]) => one);
+  const questions = Array.from(
+    table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
+    ([, one]) => one,
+  );
   assert.equal(questions.length, 11);
   for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
 });

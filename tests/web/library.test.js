@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { helpOf } from '../../www/language/core.js';
-import { strings } from '../../www/language/strings.js';
+import { helpOf } from '../../www/i18n/core.js';
+import { strings } from '../../www/i18n/strings.js';
 import { withSettings } from '../../www/lessons/settings.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
 import { termsIn } from '../../www/ui/glossary-links.js';
@@ -16,7 +16,10 @@ import { markupOf } from './template.js';
 
 test('core and page have the same library, and no two algorithms share a name', () => {
   const { algorithms, library } = describe();
-  assert.deepEqual(Object.keys(library), LIBRARY.map(({ name }) => name));
+  assert.deepEqual(
+    Object.keys(library),
+    LIBRARY.map(({ name }) => name),
+  );
   assert.equal(new Set(algorithms.map(({ name }) => name)).size, algorithms.length);
 });
 

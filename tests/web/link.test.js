@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LINK_MAX, linkText, linkTo, readLink } from '../../www/address/link.js';
-import { encodeValue, paramOf, sameRun, withParams } from '../../www/address/params.js';
-import { START } from '../../www/app/state.js';
+import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/address/link.js';
+import { encodeValue, paramOf, sameRun, withParams } from '../../www/store/address/params.js';
+import { START } from '../../www/store/state.js';
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
@@ -18,8 +18,12 @@ test('the fragment is the scenario; a query can hold it where fragments are lost
 
 test('in a query the scenario may be escaped or not, among words about the page', () => {
   const escaped = encodeURIComponent(TEXT);
-  for (const query of [`s=${escaped}&lang=de`, `s=${TEXT}`, `theme=dark&s=${TEXT}&lang=de`,
-    `s=${escaped.replaceAll('%3D', '=')}`]) {
+  for (const query of [
+    `s=${escaped}&lang=de`,
+    `s=${TEXT}`,
+    `theme=dark&s=${TEXT}&lang=de`,
+    `s=${escaped.replaceAll('%3D', '=')}`,
+  ]) {
     assert.equal(readLink(`https://host.example/a/?${query}`).text, TEXT, query);
   }
   assert.equal(readLink('https://host.example/?s=%E0%A4%A').text, '%E0%A4%A');
@@ -40,8 +44,10 @@ test('the address has the run and its moment, but no moment at the start', () =>
 });
 
 test('parameters are changed in place, added and removed, and escaped by the grammar', () => {
-  assert.equal(withParams(TEXT, { n: '4', bad: null, seed: '18446744073709551615' }),
-    'v=1&alg=om&n=4&title=Six%20%26%20one&seed=18446744073709551615');
+  assert.equal(
+    withParams(TEXT, { n: '4', bad: null, seed: '18446744073709551615' }),
+    'v=1&alg=om&n=4&title=Six%20%26%20one&seed=18446744073709551615',
+  );
   assert.equal(encodeValue("a'b(c)!*~"), 'a%27b%28c%29%21%2A~');
   assert.equal(withParams('', { __proto__x: null, n: '1' }), 'n=1');
   assert.equal(paramOf(TEXT, 'n'), '7');

@@ -7,30 +7,38 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/index.js';
 import { deflateRawSync } from 'node:zlib';
-import { LINK_MAX } from '../../www/address/link.js';
-import { withParams } from '../../www/address/params.js';
-import { shareText } from '../../www/address/share-link.js';
+import { LINK_MAX } from '../../www/store/address/link.js';
+import { withParams } from '../../www/store/address/params.js';
+import { shareText } from '../../www/store/address/share-link.js';
 import { parse, run } from './core.js';
 import { REFUSED } from './gallery.js';
 
 const table = readFileSync(new URL('../golden/links.tsv', import.meta.url), 'utf8');
-const rows = table.trim().split('\n').map((row) => row.split('\t'));
+const rows = table
+  .trim()
+  .split('\n')
+  .map((row) => row.split('\t'));
 
 /** What leaves a run the one that its link asked for. @param {{ code: string }} notice */
-const isHarmless = ({ code }) => ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED']
-  .includes(code);
+const isHarmless = ({ code }) => ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED'].includes(code);
 
 test('the table has its links', () => assert.ok(rows.length >= 50));
 
 for (const [link = '', text = '', digest, verdict] of rows) {
   test(`${link} opens as it always did`, () => {
     const { errors, notices, valid } = parse(link);
-    assert.deepEqual(errors.filter((/** @type {any} */ { code }) => code !== 'E_COST'), []);
+    assert.deepEqual(
+      errors.filter((/** @type {any} */ { code }) => code !== 'E_COST'),
+      [],
+    );
     assert.ok(notices.every(isHarmless));
     assert.equal(valid.scenario, text);
     assert.equal(parse(text).valid.scenario, text);
     if (digest === REFUSED) {
-      assert.throws(() => run(text), (error) => /E_COST/.test(String(error)));
+      assert.throws(
+        () => run(text),
+        (error) => /E_COST/.test(String(error)),
+      );
       return;
     }
     const { report } = run(link);
@@ -41,8 +49,12 @@ for (const [link = '', text = '', digest, verdict] of rows) {
 /** @param {string} link @param {number} t */
 function shown(link, t) {
   const preview = parse(link);
-  return { preview, t, hideTraitors: false,
-    scenario: withParams(preview.valid.scenario, { at: null }) };
+  return {
+    preview,
+    t,
+    hideTraitors: false,
+    scenario: withParams(preview.valid.scenario, { at: null }),
+  };
 }
 
 test('Share adds a checksum that the core accepts', () => {
@@ -65,8 +77,9 @@ test('an edited link opens with a warning', () => {
   assert.equal(notices[0].code, 'E_CUT');
 });
 
-const LONG = `v=1&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One.Two.Three.Four&x_long=${
-  'the%20same%20again%20'.repeat(20)}`;
+const LONG = `v=1&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One.Two.Three.Four&x_long=${'the%20same%20again%20'.repeat(
+  20,
+)}`;
 
 test('a long link is packed, and opens as the same run', () => {
   const packed = shareText(shown(LONG, 0));
@@ -77,8 +90,10 @@ test('a long link is packed, and opens as the same run', () => {
 });
 
 test('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {
-  const text = withParams('v=1&alg=program&n=5&t=1&adv=equivocate',
-    { py: programIn('alg=phase-king'), title: 'Your own algorithm: Phase King' });
+  const text = withParams('v=1&alg=program&n=5&t=1&adv=equivocate', {
+    py: programIn('alg=phase-king'),
+    title: 'Your own algorithm: Phase King',
+  });
   for (let seed = 1; seed <= 1000; seed += 1) {
     const link = shareText(shown(withParams(text, { seed: String(seed) }), 0));
     const { errors, notices } = parse(link);
@@ -109,6 +124,9 @@ test('a link that unpacks to a huge text is refused, and so is one packed twice'
 
 test('a link for a newer version says so', () => {
   for (const text of ['v=1&req=future&alg=om&n=4', 'v=2&alg=om&n=4']) {
-    assert.deepEqual(parse(text).errors.map((/** @type {any} */ { code }) => code), ['E_NEWER']);
+    assert.deepEqual(
+      parse(text).errors.map((/** @type {any} */ { code }) => code),
+      ['E_NEWER'],
+    );
   }
 });

@@ -11,7 +11,7 @@ import { decode } from '../../www/trace/decode.js';
 import { findEvent } from '../../www/views/log/find.js';
 import { run } from './core.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 
 /** @param {string} text @returns {Run} */
 function runOf(text) {
@@ -22,14 +22,15 @@ function runOf(text) {
 
 const SEVEN = runOf('v=1&alg=om&n=7&t=2&rule=flat');
 /** @param {number} row @param {boolean} hideTraitors */
-const sentence =
-  (row, hideTraitors) => plainText(eventText(factsOf(SEVEN, row, hideTraitors), SEVEN));
+const sentence = (row, hideTraitors) =>
+  plainText(eventText(factsOf(SEVEN, row, hideTraitors), SEVEN));
 
 test('a search finds the next and the previous event, and continues at the other end', () => {
   const { length } = SEVEN.trace.rows;
   for (const hideTraitors of [false, true]) {
-    const all = Array.from({ length }, (_, row) => row)
-      .filter((row) => sentence(row, hideTraitors).toLowerCase().includes('general 2 decides'));
+    const all = Array.from({ length }, (_, row) => row).filter((row) =>
+      sentence(row, hideTraitors).toLowerCase().includes('general 2 decides'),
+    );
     assert.equal(all.length, 1);
     for (const from of [0, all[0], all[0] + 1, length - 1, length, -1]) {
       for (const step of /** @type {const} */ ([1, -1])) {
@@ -43,8 +44,9 @@ test('a search finds the next and the previous event, and continues at the other
 test('repeated searches find each matching event once', () => {
   const hideTraitors = false;
   const { length } = SEVEN.trace.rows;
-  const lies = Array.from({ length }, (_, row) => row)
-    .filter((row) => sentence(row, hideTraitors).includes('This is a lie'));
+  const lies = Array.from({ length }, (_, row) => row).filter((row) =>
+    sentence(row, hideTraitors).includes('This is a lie'),
+  );
   assert.ok(lies.length > 20);
   for (const step of /** @type {const} */ ([1, -1])) {
     const met = [];
@@ -66,6 +68,8 @@ test('a search finds neither hidden texts, nor missing ones, nor the empty text'
     assert.deepEqual(findEvent(SEVEN, wanted, how), { row: null, looked: length });
   }
   assert.deepEqual(findEvent(SEVEN, '  ', how), { row: null, looked: 0 });
-  assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, most: 10 }),
-    { row: null, looked: 10 });
+  assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, most: 10 }), {
+    row: null,
+    looked: 10,
+  });
 });

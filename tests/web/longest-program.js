@@ -7,11 +7,15 @@ import { describe } from './core.js';
  * text that was cut has another run. */
 export function longestProgram() {
   const { max } = /** @type {any} */ (describe().params.find(({ key }) => key === 'py')).kind;
-  const code = '\ndef start(me):\n    me.broadcast(me.input)\n\n'
-    + 'def receive(me, message):\n    if message.sender != me.id:\n        me.decide("a")\n';
+  const code =
+    '\ndef start(me):\n    me.broadcast(me.input)\n\n' +
+    'def receive(me, message):\n    if message.sender != me.id:\n        me.decide("a")\n';
   const noise = createHash('shake256', { outputLength: 2 * max }).digest();
-  const comments = Array.from({ length: max - code.length }, (_, index) =>
-    ({ 0: '#', 79: '\n' })[index % 80]
-      ?? String.fromCodePoint(0x20000 + noise.readUInt16LE(2 * index) % 0xa000));
+  const comments = Array.from(
+    { length: max - code.length },
+    (_, index) =>
+      ({ 0: '#', 79: '\n' })[index % 80] ??
+      String.fromCodePoint(0x20000 + (noise.readUInt16LE(2 * index) % 0xa000)),
+  );
   return comments.join('') + code;
 }

@@ -3,13 +3,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { boundOf, lieState, runState, wantsSample } from '../../www/views/map/cell.js';
-import { baseOf, byChance, cellsOf, cellText, planOf, readValues, samePlan, valuesFor, variable,
-  requestFor } from '../../www/views/map/plan.js';
+import {
+  baseOf,
+  byChance,
+  cellsOf,
+  cellText,
+  planOf,
+  readValues,
+  samePlan,
+  valuesFor,
+  variable,
+  requestFor,
+} from '../../www/views/map/plan.js';
 import { mapCells } from '../../www/views/map/table.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { START } from '../../www/app/state.js';
-import { sampleAll } from '../../www/engine/sampler.js';
+import { START } from '../../www/store/state.js';
+import { sampleAll } from '../../www/worker/sampler.js';
 import { drawMap } from '../../www/views/map/draw.js';
 import { sceneOf, spokenOf } from '../../www/views/map/scene.js';
 import { cellAfter } from '../../www/views/map/grid.js';
@@ -18,13 +28,15 @@ import { tools } from '../../www/views/map/tools.js';
 import { costCard } from '../../www/ui/cost.js';
 import { programFault } from '../../www/ui/many-runs.js';
 import { layOutMap } from '../../www/views/map/layout.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { call, describe, parse, sample } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
 const description = describe();
-const { algorithms: [FIRST] } = description;
+const {
+  algorithms: [FIRST],
+} = description;
 const OM = requestFor(null, FIRST);
 const NOBODY = { n: 4, bad: [3] };
 
@@ -48,23 +60,31 @@ test('cells keep the shared parameters, but no lies if all lies are tried', () =
   const scenario = 'v=1&alg=om&n=7&bad=0.3&m=2&rule=flat&adv=flip&say=0-1-a&seed=5&title=Seven';
   assert.equal(baseOf(scenario, OM, { n: 7, bad: [0, 3] }), 'v=1&alg=om&rule=flat');
   const runs = { ...OM, about: /** @type {const} */ ('runs') };
-  assert.equal(baseOf(scenario, runs, { n: 7, bad: [0, 3] }),
-    'v=1&alg=om&rule=flat&adv=flip&seed=5');
+  assert.equal(
+    baseOf(scenario, runs, { n: 7, bad: [0, 3] }),
+    'v=1&alg=om&rule=flat&adv=flip&seed=5',
+  );
   const plan = planOf(OM, scenario, { n: 7, bad: [0, 3] });
   assert.ok(plan);
   assert.equal(cellsOf(plan).length, 14 * 6);
   assert.deepEqual(cellsOf(plan)[8], { t: '2', n: '4' });
   assert.equal(cellText(plan, 8), 'v=1&alg=om&rule=flat&n=4&t=2');
-  const depth = { ...OM, across: { key: 'm', values: '0..2' },
-    down: { key: 'delay', values: '5, 9' } };
+  const depth = {
+    ...OM,
+    across: { key: 'm', values: '0..2' },
+    down: { key: 'delay', values: '5, 9' },
+  };
   assert.equal(baseOf(scenario, depth, { n: 7, bad: [0, 3] }), 'v=1&alg=om&n=7&rule=flat&t=2');
 });
 
 test('no map keeps the lies and interventions that were made for one run', () => {
   const found = 'v=1&alg=benor&n=6&bad=5&adv=scripted&say=1-1-5-0-b&do=9-crash-1';
   const runs = { ...OM, about: /** @type {const} */ ('runs') };
-  const ofNetwork = { ...runs, across: { key: 'loss_pm', values: '0, 9' },
-    down: { key: 'delay', values: '5, 9' } };
+  const ofNetwork = {
+    ...runs,
+    across: { key: 'loss_pm', values: '0, 9' },
+    down: { key: 'delay', values: '5, 9' },
+  };
   assert.equal(baseOf(found, runs, { n: 6, bad: [5] }), 'v=1&alg=benor');
   assert.equal(baseOf(found, ofNetwork, { n: 6, bad: [5] }), 'v=1&alg=benor&n=6&bad=5');
   const strategy = variable(description, 'benor').find(({ key }) => key === 'adv');
@@ -92,11 +112,18 @@ test('an error with which a program ends is said, with the settings of its runs'
   });
   /** @type {any[]} */
   const faults = [];
-  await sampleAll(pool, [`${text}&n=4`, `${text}&n=5`], { seeds: 3, chunk: 3,
-    onOutcome: (index, _, fault) => { faults[index] = fault; } });
+  await sampleAll(pool, [`${text}&n=4`, `${text}&n=5`], {
+    seeds: 3,
+    chunk: 3,
+    onOutcome: (index, _, fault) => {
+      faults[index] = fault;
+    },
+  });
   assert.deepEqual([faults[0], faults[1]?.allowed.line], [null, 2]);
-  assert.match(markupOf(programFault({ n: '5', t: '0' }, faults[1])),
-    /With n = 5, t = 0 the program stopped with an error\. .*line 2/i);
+  assert.match(
+    markupOf(programFault({ n: '5', t: '0' }, faults[1])),
+    /With n = 5, t = 0 the program stopped with an error\. .*line 2/i,
+  );
 });
 
 test('opening a run of the map does not redraw it, another rule does', () => {
@@ -119,8 +146,9 @@ test('every algorithm begins with a map whose cells are scenarios', () => {
     const { valid } = parse(`v=1&alg=${name}&n=9&t=2`);
     const plan = planOf(request, valid.scenario, valid);
     assert.ok(plan, name);
-    const sound = cellsOf(plan).filter((_, index) => parse(cellText(plan, index)).errors
-      .every((/** @type {any} */ { code }) => code === 'E_COST'));
+    const sound = cellsOf(plan).filter((_, index) =>
+      parse(cellText(plan, index)).errors.every((/** @type {any} */ { code }) => code === 'E_COST'),
+    );
     assert.ok(sound.length >= cellsOf(plan).length * 0.7, name);
     for (const param of variable(description, name)) {
       assert.ok(readValues(valuesFor(param, valid.values[param.key] ?? '')), param.key);
@@ -130,18 +158,23 @@ test('every algorithm begins with a map whose cells are scenarios', () => {
 
 test('a cell holds by the theorem or because every lie was tried, never by a sample', () => {
   const kinds = (/** @type {string} */ text) =>
-    /** @type {const} */ (['both', 'agreement', 'validity']).map((asked) =>
-      lieState(cellOf(text), asked).kind);
+    /** @type {const} */ (['both', 'agreement', 'validity']).map(
+      (asked) => lieState(cellOf(text), asked).kind,
+    );
   assert.deepEqual(kinds('alg=om&n=7&t=2'), ['theorem', 'theorem', 'theorem']);
   assert.deepEqual(kinds('alg=om&n=6&t=1&rule=flat'), ['exhausted', 'exhausted', 'exhausted']);
   assert.deepEqual(kinds('alg=om&n=4&t=4'), ['vacuous', 'vacuous', 'vacuous']);
   assert.deepEqual(kinds('alg=om&n=3&t=1').slice(2), ['some']);
   const lossy = cellOf('alg=om&n=7&t=1&loss_pm=1');
   const { kind, tried, runs } = lieState(
-    { ...lossy, outcome: { ...lossy.outcome, verdicts: {}, seeds: {} } }, 'both');
+    { ...lossy, outcome: { ...lossy.outcome, verdicts: {}, seeds: {} } },
+    'both',
+  );
   assert.deepEqual([kind, tried, runs], ['unbroken', 0, 200]);
-  assert.equal(lieState({ judgement: null, outcome: null, refused: false }, 'both').kind,
-    'pending');
+  assert.equal(
+    lieState({ judgement: null, outcome: null, refused: false }, 'both').kind,
+    'pending',
+  );
   assert.equal(lieState({ judgement: null, outcome: null, refused: true }, 'both').kind, 'none');
 });
 
@@ -159,8 +192,17 @@ test('half of all lies are “some”, more are “most”, and the broken condi
   const state = lieState(cell, 'validity');
   assert.match(state.shows ?? '', /adv=scripted/);
   assert.ok(state.lies > 0 && state.share);
-  const twist = (/** @type {number} */ count) => lieState({ ...cell, outcome: { ...cell.outcome,
-    verdicts: { invalid: { count }, valid: { count: 100 - count } } } }, 'validity').kind;
+  const twist = (/** @type {number} */ count) =>
+    lieState(
+      {
+        ...cell,
+        outcome: {
+          ...cell.outcome,
+          verdicts: { invalid: { count }, valid: { count: 100 - count } },
+        },
+      },
+      'validity',
+    ).kind;
   assert.deepEqual([twist(50), twist(51)], ['some', 'most']);
   assert.deepEqual([boundOf(cell), wantsSample(cell.judgement)], [false, true]);
 });
@@ -199,11 +241,16 @@ test('a map of runs names what the faulty do, and cells in which too few are hon
   const request = { ...requestFor(null, algorithm), down: { key: 'n', values: '4' } };
   const plan = planOf(request, text, NOBODY);
   assert.ok(plan);
-  const cells = cellsOf(plan).map((_, index) =>
-    ({ judgement: null, outcome: sample(cellText(plan, index), 5), refused: false }));
+  const cells = cellsOf(plan).map((_, index) => ({
+    judgement: null,
+    outcome: sample(cellText(plan, index), 5),
+    refused: false,
+  }));
   const shown = (/** @type {number} */ selectedCell) => {
-    const store = storeAt(text, 0,
-      { description, map: { ...START.map, plan, cells, selectedCell } });
+    const store = storeAt(text, 0, {
+      description,
+      map: { ...START.map, plan, cells, selectedCell },
+    });
     const commands = /** @type {any} */ ({});
     return markupOf([tools(store.state(), store, commands), card(store, commands)]);
   };
@@ -233,8 +280,11 @@ test('arrow keys move from cell to cell and stop at the edges', () => {
 });
 
 test('as a table the map has a line a cell, and as a picture its cells, signs and bound', () => {
-  const plan = planOf({ ...OM, across: { key: 't', values: '1, 2' },
-    down: { key: 'n', values: '4..6' } }, 'v=1&alg=om&n=4', NOBODY);
+  const plan = planOf(
+    { ...OM, across: { key: 't', values: '1, 2' }, down: { key: 'n', values: '4..6' } },
+    'v=1&alg=om&n=4',
+    NOBODY,
+  );
   assert.ok(plan);
   const cells = cellsOf(plan).map((_, index) => cellOf(cellText(plan, index)));
   const [head, ...lines] = mapCells(plan, cells);
@@ -242,8 +292,14 @@ test('as a table the map has a line a cell, and as a picture its cells, signs an
   assert.ok(lines.every((line) => line.length === head.length));
   const at = (/** @type {string} */ name) => lines.map((line) => line[head.indexOf(name)]);
   assert.deepEqual(at('n'), ['4', '4', '5', '5', '6', '6']);
-  assert.deepEqual(at('validity'),
-    ['theorem', 'violated', 'theorem', 'violated', 'theorem', 'violated']);
+  assert.deepEqual(at('validity'), [
+    'theorem',
+    'violated',
+    'theorem',
+    'violated',
+    'theorem',
+    'violated',
+  ]);
   assert.match(String(at('validity_broken_by')[1]), /^v=1&alg=om&n=4&t=2/);
   assert.equal(at('scenario')[0], 'v=1&alg=om&n=4&t=1');
 
@@ -265,8 +321,18 @@ test('as a table the map has a line a cell, and as a picture its cells, signs an
 test('every state of a cell is a sentence, and every measure has a name', () => {
   const share = { count: 3, all: 7, share: 3 / 7, low: 0.16, high: 0.75 };
   const plain = { tried: 9, runs: 7, share, mean: 2.5, shows: null, usual: null, lies: 1 };
-  const kinds = /** @type {const} */ (['pending', 'none', 'vacuous', 'theorem', 'exhausted',
-    'unbroken', 'some', 'most', 'share', 'mean']);
+  const kinds = /** @type {const} */ ([
+    'pending',
+    'none',
+    'vacuous',
+    'theorem',
+    'exhausted',
+    'unbroken',
+    'some',
+    'most',
+    'share',
+    'mean',
+  ]);
   for (const kind of kinds) {
     const said = strings.map.says({ ...plain, kind }, 'Agreement');
     assert.match(said, /^[A-Z].*\.$/);

@@ -6,12 +6,12 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setImmediate as settled } from 'node:timers/promises';
-import { linkTo } from '../../www/address/link.js';
-import { pack, unpack } from '../../www/address/packed-text.js';
-import { withParams } from '../../www/address/params.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { linkTo } from '../../www/store/address/link.js';
+import { pack, unpack } from '../../www/store/address/packed-text.js';
+import { withParams } from '../../www/store/address/params.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { createControl } from '../../www/lessons/control.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
 import { createOpener } from '../../www/lessons/open.js';
@@ -26,16 +26,20 @@ import { createStorage, tabWith } from './storage.js';
 /** @import { LessonState } from '../../www/lessons/state.js' */
 
 const TEXT = lessonText(question(), NOTES, goal());
-const CORE = { preview: parse,
-  ask: async (/** @type {string} */ what, /** @type {string} */ text) => ask(what, text) };
+const CORE = {
+  preview: parse,
+  ask: async (/** @type {string} */ what, /** @type {string} */ text) => ask(what, text),
+};
 const BROKEN = { ...CORE, ask: () => Promise.reject(new Error('No worker.')) };
 
 /** A tab with an open lesson. Its runs never end. */
 async function openTab({ text = TEXT, storage = createStorage(), core = CORE } = {}) {
   const store = createStore(reduce, START, () => {});
   /** @type {any} */
-  const services = { commands: { ...core, openRun: async () => true },
-    progress: createProgress(createDocuments(tabWith(storage))) };
+  const services = {
+    commands: { ...core, openRun: async () => true },
+    progress: createProgress(createDocuments(tabWith(storage))),
+  };
   const control = createControl(store, { ...services, opener: createOpener(store, services) });
   await control.openText(text);
   const state = () => /** @type {LessonState} */ (store.state().lesson);
@@ -48,14 +52,19 @@ async function openTab({ text = TEXT, storage = createStorage(), core = CORE } =
 }
 
 test('an answer counts from the click, also if the page closes before it is marked', async () => {
-  for (const [first, second, mark] of [['a', 'r', 'wrong'], ['r', 'a', 'right']]) {
-    const { answer, storage } = await openTab(
-      { core: { ...CORE, ask: () => new Promise(() => {}) } });
+  for (const [first, second, mark] of [
+    ['a', 'r', 'wrong'],
+    ['r', 'a', 'right'],
+  ]) {
+    const { answer, storage } = await openTab({
+      core: { ...CORE, ask: () => new Promise(() => {}) },
+    });
     answer(first);
     const reloaded = await openTab({ storage });
     await settled();
-    assert.deepEqual(Object.values(reloaded.state().results),
-      [{ given: first, right: mark === 'right' }]);
+    assert.deepEqual(Object.values(reloaded.state().results), [
+      { given: first, right: mark === 'right' },
+    ]);
     await reloaded.answer(second);
     assert.equal(await reloaded.marks(), `${mark},missing`);
   }
@@ -93,8 +102,13 @@ test('a task is not right after the page has shown its solution', async () => {
 test('only its tasks identify a lesson', async () => {
   const { answer, marks, storage } = await openTab();
   await answer('r');
-  for (const text of [TEXT.trim(), TEXT.replace('Secret', 'secret'), TEXT.replaceAll('\n', '\r\n'),
-    TEXT.replace('What will', 'Was wird'), lessonText(prose(), question(), goal())]) {
+  for (const text of [
+    TEXT.trim(),
+    TEXT.replace('Secret', 'secret'),
+    TEXT.replaceAll('\n', '\r\n'),
+    TEXT.replace('What will', 'Was wird'),
+    lessonText(prose(), question(), goal()),
+  ]) {
     assert.equal((await openTab({ text })).state().name, (await openTab()).state().name);
     assert.equal(await marks(text), 'right,missing');
   }
@@ -130,8 +144,13 @@ test('tasks work on a packed share link, and on a run with a named moment', asyn
 });
 
 test('the address of a lesson has no notes, even if the lesson has mistakes', async () => {
-  for (const text of [TEXT, TEXT.replaceAll('\n', '\r\n'), NOTES + TEXT, `${TEXT}:::notes\nSecret`,
-    `${TEXT}::::notes\n:::\nSecret\n::::`]) {
+  for (const text of [
+    TEXT,
+    TEXT.replaceAll('\n', '\r\n'),
+    NOTES + TEXT,
+    `${TEXT}:::notes\nSecret`,
+    `${TEXT}::::notes\n:::\nSecret\n::::`,
+  ]) {
     const shared = String(await unpack((await openTab({ text })).state().packed, Infinity));
     assert.doesNotMatch(shared, /Secret/);
     assert.equal(parseLesson(shared).steps.length, 2);
@@ -145,7 +164,8 @@ test('a student is not given tens of thousands of lies to choose from', async ()
 
 test('a lesson with Raft, PBFT and a longest program in many steps can be shared', async () => {
   const [raft, pbft] = ['raft', 'pbft'].map((name) =>
-    readFileSync(new URL(`../../www/programs/${name}/program.py`, import.meta.url), 'utf8'));
+    readFileSync(new URL(`../../www/programs/${name}/program.py`, import.meta.url), 'utf8'),
+  );
   const runOf = (/** @type {string} */ py) => withParams('v=1&alg=program&n=4', { py });
   // These comments are hard to compress, and each of their characters needs an escape.
   let longest = raft;
@@ -159,7 +179,10 @@ test('a lesson with Raft, PBFT and a longest program in many steps can be shared
   const text = lessonText(...runs.map((run) => prose(run)));
   const tab = await openTab({ text });
   assert.deepEqual(tab.state().problems, []);
-  assert.deepEqual(tab.lesson()?.steps.map(({ scenario }) => scenario), runs);
+  assert.deepEqual(
+    tab.lesson()?.steps.map(({ scenario }) => scenario),
+    runs,
+  );
   assert.ok(linkTo('https://example.org/', tab.store.state()));
   assert.ok(text.length <= FILE_MAX);
 });

@@ -29,8 +29,8 @@ test('no instance takes more than 256 MiB', async () => {
   const module = new WebAssembly.Module(readFileSync(wasm));
   const wanted = WebAssembly.Module.imports(module);
   const imports = wanted.reduce((found, { module: from, name, kind }) => {
-    const value = kind === 'function' ? () => {}
-      : new WebAssembly.Table({ element: 'externref', initial: 0 });
+    const value =
+      kind === 'function' ? () => {} : new WebAssembly.Table({ element: 'externref', initial: 0 });
     return { ...found, [from]: { ...found[from], [name]: value } };
   }, /** @type {Record<string, Record<string, any>>} */ ({}));
   const { exports } = new WebAssembly.Instance(module, imports);

@@ -20,26 +20,36 @@ export const table = (heads, rows) =>
 
 /** @param {any} part @param {string[]} hidden @returns {string} */
 function fields({ properties }, hidden) {
-  return Object.entries(properties).filter(([key]) => !hidden.includes(key))
-    .map(([key, one]) => `\`${key}\`: ${kind(/** @type {any} */ (one))}`).join('; ');
+  return Object.entries(properties)
+    .filter(([key]) => !hidden.includes(key))
+    .map(([key, one]) => `\`${key}\`: ${kind(/** @type {any} */ (one))}`)
+    .join('; ');
 }
 
 /** @param {any} schema @param {string} name @returns {string} */
 function messages({ $defs }, name) {
-  const rows = $defs[name].oneOf.map((/** @type {any} */ one) =>
-    [`\`${one.properties.type.const}\``, fields(one, ['ns', 'v', 'id', 'type']), one.description]);
+  const rows = $defs[name].oneOf.map((/** @type {any} */ one) => [
+    `\`${one.properties.type.const}\``,
+    fields(one, ['ns', 'v', 'id', 'type']),
+    one.description,
+  ]);
   return table(['type', 'carries', 'what it is'], rows);
 }
 
 /** @param {any} schema @returns {string} */
 export function tablesOf(schema) {
   const { presentation, handshake, command, event, status, outcome, problem } = schema.$defs;
-  const parameters = Object.entries(presentation.properties).map(([key, one]) =>
-    [`\`${key}\``, kind(one),
-      one.default === undefined ? '' : `\`${one.default}\``,
-      one.description]);
-  const parts = Object.entries({ status, outcome, problem }).map(([name, one]) =>
-    [`*${name}*`, fields(one, []), one.description]);
+  const parameters = Object.entries(presentation.properties).map(([key, one]) => [
+    `\`${key}\``,
+    kind(one),
+    one.default === undefined ? '' : `\`${one.default}\``,
+    one.description,
+  ]);
+  const parts = Object.entries({ status, outcome, problem }).map(([name, one]) => [
+    `*${name}*`,
+    fields(one, []),
+    one.description,
+  ]);
   return `
 ## Parameters
 

@@ -17,8 +17,28 @@ ajv.addSchema(schema);
 
 const JUDGES = { handshake: isHandshake, command: isCommand, event: isEvent };
 /** Values of wrong types. */
-const WRONG = [null, undefined, true, -1, 0, 1, 1.5, NaN, 2 ** 60, '', 'on', 'x'.repeat(5000), [],
-  [[]], {}, { code: 1 }, 'auto', 'svg', 4, '1'];
+const WRONG = [
+  null,
+  undefined,
+  true,
+  -1,
+  0,
+  1,
+  1.5,
+  NaN,
+  2 ** 60,
+  '',
+  'on',
+  'x'.repeat(5000),
+  [],
+  [[]],
+  {},
+  { code: 1 },
+  'auto',
+  'svg',
+  4,
+  '1',
+];
 
 /** A value that fits. @param {any} part @returns {any} */
 function sound(part) {
@@ -44,8 +64,12 @@ function broken(message) {
     const { [key]: gone, ...rest } = message;
     return rest;
   });
-  return [...WRONG, ...without, { ...message, more: 1 },
-    ...keys.flatMap((key) => broken(message[key]).map((value) => ({ ...message, [key]: value })))];
+  return [
+    ...WRONG,
+    ...without,
+    { ...message, more: 1 },
+    ...keys.flatMap((key) => broken(message[key]).map((value) => ({ ...message, [key]: value }))),
+  ];
 }
 
 for (const [name, judge] of Object.entries(JUDGES)) {
@@ -74,9 +98,15 @@ test('the documentation’s tables are those of the description', () => {
   const between = /(<!-- tables -->\n)[^]*(<!-- end of tables -->)/;
   const tables = tablesOf(schema);
   if (process.env.BLESS) {
-    writeFileSync(DOCS, text.replace(between, (_, begin, end) => begin + tables + end));
+    writeFileSync(
+      DOCS,
+      text.replace(between, (_, begin, end) => begin + tables + end),
+    );
     return;
   }
-  assert.equal(between.exec(text)?.[0], `<!-- tables -->\n${tables}<!-- end of tables -->`,
-    'BLESS=1 writes them anew');
+  assert.equal(
+    between.exec(text)?.[0],
+    `<!-- tables -->\n${tables}<!-- end of tables -->`,
+    'BLESS=1 writes them anew',
+  );
 });

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
-import { START } from '../../www/app/state.js';
+import { START } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/line-labels.js';
 import { eventToNarrate } from '../../www/explain/general-narration.js';
 import { playbackSpeedAt, playbackSections } from '../../www/explain/playback-speed.js';
@@ -17,7 +17,7 @@ import { windowOf } from '../../www/views/log/view.js';
 import { parse, run as compute } from './core.js';
 import { REFUSED, goldens } from './gallery.js';
 
-/** @typedef {import('../../www/app/state.js').State} State */
+/** @typedef {import('../../www/store/state.js').State} State */
 
 /** @param {string} text */
 function open(text) {
@@ -38,19 +38,31 @@ function endOf(text) {
 
 // Seed row 18.
 test('each kind of end has its own sentence', () => {
-  assert.match(endOf('v=1&alg=om&n=7&t=2&rule=flat'),
-    /loyal commander ordered attack, but .* to retreat\. With OM\(2\) the decision would be a/);
-  assert.match(endOf('v=1&alg=om&n=4&t=1'),
-    /as the commander ordered\. General 1 heard attack twice and retreat once\.$/);
-  assert.match(endOf('v=1&alg=om&n=3&t=1'),
-    /General 1 heard attack once and retreat once\. A tie means retreat\.$/);
-  assert.match(endOf('v=1&alg=om&n=4&m=0&bad=0&adv=split'),
-    /General 1 heard only retreat\. General 2 heard only attack\.$/);
+  assert.match(
+    endOf('v=1&alg=om&n=7&t=2&rule=flat'),
+    /loyal commander ordered attack, but .* to retreat\. With OM\(2\) the decision would be a/,
+  );
+  assert.match(
+    endOf('v=1&alg=om&n=4&t=1'),
+    /as the commander ordered\. General 1 heard attack twice and retreat once\.$/,
+  );
+  assert.match(
+    endOf('v=1&alg=om&n=3&t=1'),
+    /General 1 heard attack once and retreat once\. A tie means retreat\.$/,
+  );
+  assert.match(
+    endOf('v=1&alg=om&n=4&m=0&bad=0&adv=split'),
+    /General 1 heard only retreat\. General 2 heard only attack\.$/,
+  );
   assert.match(endOf('v=1&alg=om&n=3&t=1'), /but General 1 decides to retreat/);
-  assert.match(endOf('v=1&alg=om&n=7&bad=0&m=2&adv=split'),
-    /The commander is a traitor\. If every .* they would disagree/);
-  const seeds = Array.from({ length: 20 },
-    (_, seed) => `v=1&alg=om&n=6&t=2&adv=random&seed=${seed}`);
+  assert.match(
+    endOf('v=1&alg=om&n=7&bad=0&m=2&adv=split'),
+    /The commander is a traitor\. If every .* they would disagree/,
+  );
+  const seeds = Array.from(
+    { length: 20 },
+    (_, seed) => `v=1&alg=om&n=6&t=2&adv=random&seed=${seed}`,
+  );
   const parted = seeds.find((text) => compute(text).report.verdict?.agreement === 'violated');
   assert.match(endOf(parted ?? ''), /disagree/);
   assert.match(endOf('v=1&alg=om&n=2&t=2'), /No loyal general/);
@@ -86,8 +98,10 @@ test('when a traitor has just sent a lie, the sentence is about the lie', () => 
 test('while the run plays, each sentence stays long enough to be read', () => {
   const { run, state } = open('v=1&alg=om&n=7&t=2');
   const second = 1000 * playbackSpeedAt(run.trace, 0);
-  const [one, other] = [9.1, 10.3].map((seconds) =>
-    narrationOf({ ...state, playing: true, t: Math.round(seconds * second) }, run, null).sentence);
+  const [one, other] = [9.1, 10.3].map(
+    (seconds) =>
+      narrationOf({ ...state, playing: true, t: Math.round(seconds * second) }, run, null).sentence,
+  );
   assert.equal(one, other);
 });
 
@@ -110,8 +124,11 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
   for (const { name, scenario } of runs) {
     const { trace } = open(scenario).run;
     const stretches = playbackSections(trace);
-    assert.deepEqual(stretches.map(({ from }) => from),
-      [0, ...stretches.slice(0, -1).map(({ to }) => to)], name);
+    assert.deepEqual(
+      stretches.map(({ from }) => from),
+      [0, ...stretches.slice(0, -1).map(({ to }) => to)],
+      name,
+    );
     assert.equal(stretches.at(-1)?.to, trace.header.ticks, name);
     for (const { from, to, pace } of stretches) {
       const ms = (to - from) / pace;
@@ -125,17 +142,20 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
 });
 
 test('labels stay at their marks and inside the line, and never touch', () => {
-  const labels = [0, 3, 10, 40, 95, 99].map((share, rank) =>
-    ({ x: share * 6, width: 30 + 12 * rank, rank }));
+  const labels = [0, 3, 10, 40, 95, 99].map((share, rank) => ({
+    x: share * 6,
+    width: 30 + 12 * rank,
+    rank,
+  }));
   for (const room of [120, 320, 600]) {
-    const wanted = labels.map((label) => ({ ...label, x: label.x * room / 600 }));
+    const wanted = labels.map((label) => ({ ...label, x: (label.x * room) / 600 }));
     const places = placeLabels(wanted, room);
     places.forEach((from, place) => {
       const { x, width } = wanted[place];
       assert.ok(from === null || (from <= x + 5 && from + width >= x), `${from} for ${x}`);
     });
-    const spans = places.flatMap((from, place) =>
-      (from === null ? [] : [[from, from + labels[place].width]]))
+    const spans = places
+      .flatMap((from, place) => (from === null ? [] : [[from, from + labels[place].width]]))
       .sort(([one], [other]) => one - other);
     assert.ok(spans.length > 0);
     assert.ok(spans.every(([from, to]) => from >= 0 && to <= room));
@@ -156,7 +176,8 @@ test('the log shows its first and its last row, however many there are', () => {
 test('every sentence about a general uses its given name', () => {
   const { run, state } = open('v=1&alg=om&n=4&t=1&names=.Bob');
   const texts = Array.from(run.trace.rows.time, (t) =>
-    plainText(narrationOf({ ...state, t }, run, null).sentence)).join(' ');
+    plainText(narrationOf({ ...state, t }, run, null).sentence),
+  ).join(' ');
   assert.match(texts, /the commander/i);
   assert.match(texts, /General Bob/);
   assert.doesNotMatch(texts, /General 1/);
@@ -165,7 +186,8 @@ test('every sentence about a general uses its given name', () => {
 
 test('with hidden traitors the end does not tell who they are', () => {
   const { run, state } = open('v=1&alg=om&n=7&t=2&rule=flat');
-  const text = plainText(narrationOf({ ...state, t: state.ticks, hideTraitors: true }, run, null)
-    .sentence);
+  const text = plainText(
+    narrationOf({ ...state, t: state.ticks, hideTraitors: true }, run, null).sentence,
+  );
   assert.equal(text, '2 generals decided to attack, 4 to retreat.');
 });

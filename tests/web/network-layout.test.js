@@ -8,22 +8,50 @@ import { layOutNetwork, layoutShown, layoutsOf } from '../../www/views/stage/net
 import { realIndex, smallIndex } from './network-run.js';
 
 /** @import { Placing } from '../../www/draw/network-layouts.js' */
-/** @import { Layout } from '../../www/app/state.js' */
+/** @import { Layout } from '../../www/store/state.js' */
 
 const ROOM = { x: 0, y: 0, width: 900, height: 480 };
-const SIZES = [[390, 480], [708, 440], [1100, 620]];
+const SIZES = [
+  [390, 480],
+  [708, 440],
+  [1100, 620],
+];
 const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=off';
 
 /** @param {Placing} placing @param {string} where */
 function apart({ spots, r }, where) {
-  spots.forEach((one, i) => spots.slice(0, i).forEach((other) => {
-    assert.ok(Math.hypot(one.x - other.x, one.y - other.y) >= 1.9 * r, where);
-  }));
+  spots.forEach((one, i) =>
+    spots.slice(0, i).forEach((other) => {
+      assert.ok(Math.hypot(one.x - other.x, one.y - other.y) >= 1.9 * r, where);
+    }),
+  );
 }
 
 test('hops are counted along the edges, and who is cut off is infinitely far', () => {
-  assert.deepEqual(hopsFrom(5, [[0, 1], [1, 2], [2, 3]], [0]), [0, 1, 2, 3, Infinity]);
-  assert.deepEqual(hopsFrom(4, [[0, 1], [1, 2], [2, 3]], [0, 3]), [0, 1, 1, 0]);
+  assert.deepEqual(
+    hopsFrom(
+      5,
+      [
+        [0, 1],
+        [1, 2],
+        [2, 3],
+      ],
+      [0],
+    ),
+    [0, 1, 2, 3, Infinity],
+  );
+  assert.deepEqual(
+    hopsFrom(
+      4,
+      [
+        [0, 1],
+        [1, 2],
+        [2, 3],
+      ],
+      [0, 3],
+    ),
+    [0, 1, 1, 0],
+  );
   assert.deepEqual(hopsFrom(3, [], [1]), [1, 0, 1]);
 });
 
@@ -32,7 +60,12 @@ test('by hops, peers that are farther away are farther out', () => {
   const placing = byHops(hops, ROOM);
   apart(placing, 'hops');
   const away = placing.spots.map(({ x, y }) => Math.hypot((x - 450) / 450, (y - 240) / 240));
-  for (const [one, other] of [[0, 1], [3, 4], [7, 8]]) assert.ok(away[one] < away[other]);
+  for (const [one, other] of [
+    [0, 1],
+    [3, 4],
+    [7, 8],
+  ])
+    assert.ok(away[one] < away[other]);
   assert.equal(placing.marks.rings?.length, 2);
 });
 
@@ -43,10 +76,12 @@ test('by place, every peer is in its own region, and no two regions touch', () =
     const placing = byPlace(place, places, ROOM);
     apart(placing, `${places} places`);
     const regions = placing.marks.regions ?? [];
-    placing.spots.forEach(({ x, y }, id) => regions.forEach((oval, region) => {
-      const inside = Math.hypot((x - oval.x) / oval.rx, (y - oval.y) / oval.ry) < 1;
-      assert.equal(inside, region === place[id], `${places} places, node ${id}`);
-    }));
+    placing.spots.forEach(({ x, y }, id) =>
+      regions.forEach((oval, region) => {
+        const inside = Math.hypot((x - oval.x) / oval.rx, (y - oval.y) / oval.ry) < 1;
+        assert.equal(inside, region === place[id], `${places} places, node ${id}`);
+      }),
+    );
   }
 });
 
@@ -63,7 +98,10 @@ test('by arrival, earlier peers are farther left, and peers without the item are
 });
 
 test('by arrival, hundreds of peers at one moment all have their place', () => {
-  const { spots, r } = byRace(Array.from({ length: 300 }, () => 5), ROOM);
+  const { spots, r } = byRace(
+    Array.from({ length: 300 }, () => 5),
+    ROOM,
+  );
   assert.equal(spots.length, 300);
   assert.ok(r > 0 && spots.every(({ x, y }) => Number.isFinite(x) && Number.isFinite(y)));
 });
@@ -78,8 +116,12 @@ test('every layout of a real run stands inside the stage, the same at every time
       const plan = layOutNetwork(trace, { width, height }, choice);
       const where = `${layout} in ${width} x ${height}`;
       apart(plan, where);
-      plan.spots.forEach(({ x, y }) => assert.ok(x >= plan.r && x <= width - plan.r
-        && y >= plan.r && y <= height - plan.edges.bottom, where));
+      plan.spots.forEach(({ x, y }) =>
+        assert.ok(
+          x >= plan.r && x <= width - plan.r && y >= plan.r && y <= height - plan.edges.bottom,
+          where,
+        ),
+      );
       assert.deepEqual(layOutNetwork(trace, { width, height }, { ...choice }).spots, plan.spots);
     }
   }
@@ -92,5 +134,8 @@ test('if a run does not allow a layout, it gets another one', () => {
   assert.equal(layoutShown(nowhere.trace.header, nowhere.net, 'place'), 'force');
   const layouts = /** @type {Layout[]} */ (['place', 'race']);
   const crowd = { ...trace.header, n: 1000 };
-  assert.deepEqual(layouts.map((layout) => layoutShown(crowd, net, layout)), ['force', 'force']);
+  assert.deepEqual(
+    layouts.map((layout) => layoutShown(crowd, net, layout)),
+    ['force', 'force'],
+  );
 });

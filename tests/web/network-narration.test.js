@@ -6,22 +6,23 @@ import { test } from 'node:test';
 import { networkEnding, networkSentence } from '../../www/ui/network-sentences.js';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { START } from '../../www/app/state.js';
+import { START } from '../../www/store/state.js';
 import { factsOf } from '../../www/explain/event-facts.js';
 import { networkNarrationAt } from '../../www/explain/network-narration.js';
 import { itemResults } from '../../www/explain/item-results.js';
 import { countItems, heldAt } from '../../www/explain/network-counts.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { describe, parse } from './core.js';
 import { ITEM, realIndex, smallIndex } from './network-run.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 
-const CRASHES = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=off'
-  + '&overdraft=original';
+const CRASHES =
+  'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=off' +
+  '&overdraft=original';
 const THEN = 'v=1&alg=gossip&n=9&produce_count=3&then=majority';
 const LOTTERY = 'v=1&alg=lottery&n=6&mine_mean=200000&produce_count=2&blocks=40';
 
@@ -39,7 +40,7 @@ test('before the first message the page says what to look for, and no sentence i
   for (const text of [CRASHES, THEN, LOTTERY]) {
     const run = realIndex(text);
     const { ticks } = run.trace.header;
-    /** @type {import('../../www/app/state.js').State} */
+    /** @type {import('../../www/store/state.js').State} */
     const state = { ...START, phase: 'ready', preview: parse(text), ticks };
     assert.equal(narrationOf(state, run, 'Look here.').sentence, 'Look here.');
     assert.match(plainText(narrationOf(state, run, null).sentence), /[Ww]atch w/);
@@ -56,11 +57,21 @@ test('before the first message the page says what to look for, and no sentence i
 
 test('for a followed item the page says who has it, or that it does not exist yet', () => {
   const run = small();
-  assert.deepEqual(networkNarrationAt(run, 3000, ITEM), { kind: 'wave',
-    item: run.index.items?.item(ITEM), made: true, got: 2,
-    counts: [{ letter: 'a', count: 1 }, { letter: 'b', count: 1 }], settled: [] });
-  assert.match(plainText(networkSentence(run, 4500, ITEM).sentence),
-    /^Payment 4_1 has reached 3 of 4 peers: A 1 · B 2\.$/);
+  assert.deepEqual(networkNarrationAt(run, 3000, ITEM), {
+    kind: 'wave',
+    item: run.index.items?.item(ITEM),
+    made: true,
+    got: 2,
+    counts: [
+      { letter: 'a', count: 1 },
+      { letter: 'b', count: 1 },
+    ],
+    settled: [],
+  });
+  assert.match(
+    plainText(networkSentence(run, 4500, ITEM).sentence),
+    /^Payment 4_1 has reached 3 of 4 peers: A 1 · B 2\.$/,
+  );
   assert.match(networkSentence(run, 900, ITEM).sentence, /has not made payment/);
   assert.match(networkSentence(run, 3500, null).kicker, /1 offline/);
 });
@@ -73,14 +84,17 @@ test('the sentence about the end has the numbers of the run', () => {
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(networkEnding(crashes), new RegExp(`received ${share}\\s%`));
-  assert.match(networkEnding(realIndex(THEN)),
-    /used a majority of all peers\. Now they agree on 3 of 3 payments\./);
+  assert.match(
+    networkEnding(realIndex(THEN)),
+    /used a majority of all peers\. Now they agree on 3 of 3 payments\./,
+  );
   assert.match(networkEnding(realIndex(LOTTERY)), /honest peers have the same chain of \d+ blocks/);
 });
 
 test('the sentence about the end agrees with the table for every way to decide', () => {
-  const text = 'v=1&alg=gossip&n=7&t=2&adv=honest&produce_count=2&loc=course&until=3000000'
-    + '&then=om&then_adv=equivocate';
+  const text =
+    'v=1&alg=gossip&n=7&t=2&adv=honest&produce_count=2&loc=course&until=3000000' +
+    '&then=om&then_adv=equivocate';
   const run = realIndex(text);
   const { ticks } = run.trace.header;
   assert.equal(itemResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
@@ -95,7 +109,10 @@ test('coverage never falls, and a verdict shows it', () => {
     assert.ok(rowAt(run, t).includes(strings.network.verdict.coverage(cells, all)));
     return cells;
   });
-  assert.deepEqual([...shares].sort((a, b) => a - b), shares);
+  assert.deepEqual(
+    [...shares].sort((a, b) => a - b),
+    shares,
+  );
 });
 
 test('in the second phase the verdicts are about the decisions', () => {
@@ -108,8 +125,7 @@ test('in the second phase the verdicts are about the decisions', () => {
 
 test('events that only long runs have also have sentences', () => {
   const { trace, index } = smallIndex();
-  const row = Array.from(trace.rows.kind).findIndex((kind) =>
-    trace.header.kinds[kind] === 'store');
+  const row = Array.from(trace.rows.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
   const run = { trace, index, report: realIndex(THEN).report };
   const facts = factsOf(run, row);
   for (const kind of ['reverse', 'ship', 'confirm', 'reorganise', 'part', 'join', 'cut']) {
@@ -117,14 +133,29 @@ test('events that only long runs have also have sentences', () => {
     assert.match(text, /^[A-Z].*\.$/);
     assert.doesNotMatch(text, /undefined|null|NaN/);
   }
-  assert.match(plainText(eventText({ ...facts, kind: 'reverse' }, run)),
-    /version A of payment 4_1 was final/);
+  assert.match(
+    plainText(eventText({ ...facts, kind: 'reverse' }, run)),
+    /version A of payment 4_1 was final/,
+  );
 });
 
 test('every type and every outcome of a message has a sentence', () => {
   const { trace } = realIndex(CRASHES);
-  for (const type of ['vote', 'hello', 'ping', 'pong', 'bye', 'item', 'known', 'news', 'request',
-    'response', 'block', 'block_request', ...trace.header.message_kinds.map(({ name }) => name)]) {
+  for (const type of [
+    'vote',
+    'hello',
+    'ping',
+    'pong',
+    'bye',
+    'item',
+    'known',
+    'news',
+    'request',
+    'response',
+    'block',
+    'block_request',
+    ...trace.header.message_kinds.map(({ name }) => name),
+  ]) {
     assert.ok(strings.network.messageTypes[type], type);
     assert.notEqual(strings.network.messageType(type), type);
   }

@@ -12,7 +12,7 @@ import { drawNetwork, networkAt } from '../../www/views/stage/network/draw.js';
 import { layOutNetwork } from '../../www/views/stage/network/layout.js';
 import { messageForm, pennantOf } from '../../www/views/stage/network/messages.js';
 import { bannerOf } from '../../www/views/stage/network/scene.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { ITEM, realIndex, smallIndex } from './network-run.js';
 
 /** @import { GossipScene } from '../../www/views/stage/network/scene.js' */
@@ -22,10 +22,24 @@ const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&va
 
 /** @param {Pick<ReturnType<typeof smallIndex>, 'trace' | 'index' | 'net'>} run
  * @param {object} [more] @returns {GossipScene} */
-const sceneOf = (run, more = {}) => ({ trace: run.trace, index: run.index, net: run.net,
-  votes: null, t: 0, paused: true, selection: null, hover: null, hideTraitors: false, names: [],
-  item: null, settlement: settlementOf(/** @type {any} */ (run)), layout: 'place', pace: 1,
-  words: strings.gossipStage, ...more });
+const sceneOf = (run, more = {}) => ({
+  trace: run.trace,
+  index: run.index,
+  net: run.net,
+  votes: null,
+  t: 0,
+  paused: true,
+  selection: null,
+  hover: null,
+  hideTraitors: false,
+  names: [],
+  item: null,
+  settlement: settlementOf(/** @type {any} */ (run)),
+  layout: 'place',
+  pace: 1,
+  words: strings.gossipStage,
+  ...more,
+});
 
 /** @param {GossipScene} scene @param {{ width: number, height: number }} [size] */
 function draw(scene, size = SIZE) {
@@ -41,12 +55,20 @@ test('every message of any type is drawn once while it is in transit', () => {
   for (const item of [null, run.net.list[4].id]) {
     for (let i = 1; i <= 30; i++) {
       const t = Math.floor((run.trace.header.ticks * i) / 31);
-      const expected = Array.from(departed, (_, id) => id)
-        .filter((id) => departed[id] <= t && t < arrived[id]);
+      const expected = Array.from(departed, (_, id) => id).filter(
+        (id) => departed[id] <= t && t < arrived[id],
+      );
       const { drawn, text } = draw(sceneOf(run, { t, item }));
-      assert.deepEqual([...drawn].sort((a, b) => a - b), expected);
+      assert.deepEqual(
+        [...drawn].sort((a, b) => a - b),
+        expected,
+      );
       const marks = Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id));
-      assert.deepEqual(marks.sort((a, b) => a - b), expected, `${item} at ${t}`);
+      assert.deepEqual(
+        marks.sort((a, b) => a - b),
+        expected,
+        `${item} at ${t}`,
+      );
       assert.doesNotMatch(text, /NaN|undefined|Infinity/);
     }
   }
@@ -64,13 +86,17 @@ test('in a small frame the network is drawn, and the parts below it are left out
         const where = `${layout} in ${width} x ${height}`;
         assert.doesNotMatch(text, /NaN|undefined|Infinity/, where);
         const { rings = [], regions = [] } = plan.marks;
-        assert.ok([...rings, ...regions].every(({ rx, ry }) => rx > 0 && ry > 0), where);
+        assert.ok(
+          [...rings, ...regions].every(({ rx, ry }) => rx > 0 && ry > 0),
+          where,
+        );
         assert.ok(plan.r > 0 && plan.edges.bottom < Math.max(60, height * 0.55), where);
       }
     }
   }
-  const texts = [120, 180, 300, 600].map((height) =>
-    draw(sceneOf(run, { t }), { width: 720, height }).text);
+  const texts = [120, 180, 300, 600].map(
+    (height) => draw(sceneOf(run, { t }), { width: 720, height }).text,
+  );
   const shown = (/** @type {string} */ words) => texts.map((text) => text.includes(words));
   assert.deepEqual(shown('data-tally'), [false, true, true, true]);
   assert.deepEqual(shown(strings.gossipStage.pie), [false, false, true, true]);
@@ -81,7 +107,8 @@ test('a node and a message are found where they are drawn', () => {
   const scene = sceneOf(smallIndex(), { t: 3300 });
   const { plan, drawn } = draw(scene);
   plan.spots.forEach(({ x, y }, id) =>
-    assert.deepEqual(networkAt(scene, plan, x, y), { kind: 'node', id }));
+    assert.deepEqual(networkAt(scene, plan, x, y), { kind: 'node', id }),
+  );
   assert.deepEqual([...drawn].sort(), [2, 4]);
   const { x, y } = plan.road(0, 2).at((3300 - 2100) / 2100);
   assert.deepEqual(networkAt(scene, plan, x, y), { kind: 'message', id: 4 });
@@ -92,7 +119,10 @@ test('an offline peer is struck through, and its label says so when it is select
   const run = smallIndex();
   const struck = (/** @type {object} */ more) =>
     Array.from(draw(sceneOf(run, more)).text.matchAll(/data-offline="(\d+)"/g), ([, id]) => id);
-  assert.deepEqual([3499, 3500, 6000].map((t) => struck({ t })), [[], ['3'], []]);
+  assert.deepEqual(
+    [3499, 3500, 6000].map((t) => struck({ t })),
+    [[], ['3'], []],
+  );
   const selection = { kind: 'node', id: 3 };
   assert.match(draw(sceneOf(run, { t: 4000, selection })).text, />offline<\/text>.*>offline</s);
 });
@@ -101,17 +131,20 @@ test('a peer shows its version of the followed item, or the number of items it h
   const run = smallIndex();
   const held = (/** @type {object} */ more) =>
     [0, 1, 2, 3].map((id) => bannerOf(sceneOf(run, more), id));
-  assert.deepEqual(held({ t: 3000, item: ITEM }),
-    [{ value: 'a' }, { value: 'b' }, null, null]);
+  assert.deepEqual(held({ t: 3000, item: ITEM }), [{ value: 'a' }, { value: 'b' }, null, null]);
   assert.deepEqual(held({ t: 3000 })[1], { count: 1, parts: [['b', 1]] });
   assert.deepEqual(held({ t: 500 })[1], { count: 0, parts: [] });
 });
 
 test('the tally counts the versions of the followed item, and the peers without one', () => {
   const run = smallIndex();
-  const counts = (/** @type {number} */ t) => Array.from(
-    draw(sceneOf(run, { t, item: ITEM })).text.matchAll(/data-tally="([^"]*)" data-count="(\d+)"/g),
-    ([, name, count]) => `${name} ${count}`);
+  const counts = (/** @type {number} */ t) =>
+    Array.from(
+      draw(sceneOf(run, { t, item: ITEM })).text.matchAll(
+        /data-tally="([^"]*)" data-count="(\d+)"/g,
+      ),
+      ([, name, count]) => `${name} ${count}`,
+    );
   assert.deepEqual(counts(1000), ['none 4 4']);
   assert.deepEqual(counts(4500), ['a 1', 'b 2', 'none 1 1']);
 });
@@ -132,8 +165,14 @@ test('a cut is drawn while it lasts', () => {
 
 test('an item has a flag; pings and items that are not followed are drawn faintly', () => {
   const scene = sceneOf(smallIndex());
-  assert.deepEqual([0, 4].map((id) => messageForm(scene, id)), ['flag', 'quiet']);
-  assert.deepEqual([0, 1].map((id) => pennantOf(scene, id)), ['a', 'b']);
+  assert.deepEqual(
+    [0, 4].map((id) => messageForm(scene, id)),
+    ['flag', 'quiet'],
+  );
+  assert.deepEqual(
+    [0, 1].map((id) => pennantOf(scene, id)),
+    ['a', 'b'],
+  );
   assert.equal(messageForm({ ...scene, item: 99 }, 0), 'quiet');
 });
 
@@ -143,7 +182,10 @@ test('the curves end at the values at the end of the run', () => {
   const { ticks } = run.trace.header;
   const held = run.net.loyal.reduce((sum, id) => sum + run.net.holds(ticks, id).count, 0);
   const { counts, all } = coverageSteps(scene, 0, ticks, 50);
-  assert.equal(counts.at(-1)?.reduce((sum, count) => sum + count, 0), held);
+  assert.equal(
+    counts.at(-1)?.reduce((sum, count) => sum + count, 0),
+    held,
+  );
   assert.equal(all, run.net.loyal.length * run.net.list.length);
   const { bins } = flowSteps(scene, 50);
   const sent = bins.flat().reduce((sum, count) => sum + count, 0);
@@ -173,8 +215,8 @@ test('thousands of peers are drawn as a field, and their messages in transit are
 for (const then of ['majority', 'om&t=2&then_adv=equivocate']) {
   test(`after the decision a peer shows the version it decided for: ${then}`, () => {
     const run = realIndex(`v=1&alg=gossip&n=9&produce_count=3&then=${then}`);
-    const shown = (/** @type {number} */ t) => run.net.loyal.map((id) =>
-      JSON.stringify(bannerOf(sceneOf(run, { t }), id)));
+    const shown = (/** @type {number} */ t) =>
+      run.net.loyal.map((id) => JSON.stringify(bannerOf(sceneOf(run, { t }), id)));
     const { ticks } = run.trace.header;
     assert.equal(run.report.verdict?.agreement, 'held');
     assert.equal(new Set(shown(ticks)).size, 1);

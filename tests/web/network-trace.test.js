@@ -4,7 +4,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  carriedBy, messageClassOf, itemsIn, messageTypeOf,
+  carriedBy,
+  messageClassOf,
+  itemsIn,
+  messageTypeOf,
 } from '../../www/trace/message-types.js';
 import { tallyWave } from '../../www/trace/waves.js';
 import { describe } from './core.js';
@@ -14,15 +17,23 @@ const CRASHES = 'v=1&alg=gossip&n=12&loc=course&downtime=random&bandwidth=free&v
 
 test('a node is offline from its crash until it returns, and at the end if it never does', () => {
   const { net } = smallIndex();
-  assert.deepEqual([3499, 3500, 5999, 6000, 7999, 8000, 9999].map((t) => net.offline(t, 3)),
-    [false, true, true, false, false, true, true]);
-  assert.deepEqual(net.offlinePeriods(3), [{ from: 3500, to: 6000 }, { from: 8000, to: Infinity }]);
+  assert.deepEqual(
+    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((t) => net.offline(t, 3)),
+    [false, true, true, false, false, true, true],
+  );
+  assert.deepEqual(net.offlinePeriods(3), [
+    { from: 3500, to: 6000 },
+    { from: 8000, to: Infinity },
+  ]);
   assert.deepEqual(net.offlinePeriods(0), []);
 });
 
 test('listening has a direction and an end', () => {
   const { net } = smallIndex();
-  assert.deepEqual([99, 100, 5600].map((t) => net.links.ways(t, 1, 2)), [0, 2, 1]);
+  assert.deepEqual(
+    [99, 100, 5600].map((t) => net.links.ways(t, 1, 2)),
+    [0, 2, 1],
+  );
   assert.deepEqual(net.links.listens(5600, 2), [1]);
   assert.deepEqual(net.links.listens(5600, 1), []);
 });
@@ -49,13 +60,31 @@ test('for each item it is known who got it from whom, and over how many hops', (
   const { net } = smallIndex();
   const wave = net.wave(ITEM);
   assert.ok(wave);
-  assert.deepEqual(wave.order.map(({ node, value, from, hop }) => [node, value, from, hop]),
-    [[0, 0, 4, 1], [1, 1, 4, 1], [2, 1, 1, 2]]);
+  assert.deepEqual(
+    wave.order.map(({ node, value, from, hop }) => [node, value, from, hop]),
+    [
+      [0, 0, 4, 1],
+      [1, 1, 4, 1],
+      [2, 1, 1, 2],
+    ],
+  );
   assert.equal(wave.by[3], null);
   assert.equal(wave.by[4]?.value, 1);
   assert.equal(wave.last, 4500);
-  assert.deepEqual([...tallyWave(wave, 4499, [0, 1, 2, 3])], [[0, 1], [1, 1]]);
-  assert.deepEqual([...tallyWave(wave, 4500, [0, 1, 2, 3])], [[0, 1], [1, 2]]);
+  assert.deepEqual(
+    [...tallyWave(wave, 4499, [0, 1, 2, 3])],
+    [
+      [0, 1],
+      [1, 1],
+    ],
+  );
+  assert.deepEqual(
+    [...tallyWave(wave, 4500, [0, 1, 2, 3])],
+    [
+      [0, 1],
+      [1, 2],
+    ],
+  );
   assert.equal(net.wave(7), null);
 });
 
@@ -68,7 +97,10 @@ test('what a node holds is counted by version, and a client holds what it made',
 
 test('a cut lasts from one tick to the other', () => {
   const { net } = smallIndex({ part: [0, 1], partFrom: 2000, partTo: 3000 });
-  assert.deepEqual([1999, 2000, 2999, 3000].map((t) => net.parted(t)), [false, true, true, false]);
+  assert.deepEqual(
+    [1999, 2000, 2999, 3000].map((t) => net.parted(t)),
+    [false, true, true, false],
+  );
   assert.equal(smallIndex().net.parted(0), false);
 });
 
@@ -77,8 +109,10 @@ test('every type of message belongs to a class, and its contents are known', () 
   assert.deepEqual(carriedBy(trace, 2), [{ item: ITEM, value: 1 }]);
   assert.deepEqual([carriedBy(trace, 4), itemsIn(trace, 4)], [[], []]);
   assert.equal(messageTypeOf(trace, 4), 'ping');
-  assert.deepEqual(['item', 'request', 'ping', 'block'].map((type) => messageClassOf(trace, type)),
-    ['carry', 'ask', 'upkeep', 'carry']);
+  assert.deepEqual(
+    ['item', 'request', 'ping', 'block'].map((type) => messageClassOf(trace, type)),
+    ['carry', 'ask', 'upkeep', 'carry'],
+  );
 });
 
 test('in a real run the inboxes and the items of each peer agree with the messages', () => {
@@ -87,10 +121,14 @@ test('in a real run the inboxes and the items of each peer agree with the messag
   const delivered = describe().outcomes.indexOf('delivered');
   for (let i = 1; i <= 40; i++) {
     const t = Math.floor((trace.header.ticks * i) / 41);
-    const waiting = Array.from(arrived, (_, id) => id)
-      .filter((id) => outcome[id] === delivered && arrived[id] <= t && t < handled[id]);
+    const waiting = Array.from(arrived, (_, id) => id).filter(
+      (id) => outcome[id] === delivered && arrived[id] <= t && t < handled[id],
+    );
     const found = [...net.inboxes(t)].flatMap(([node, ids]) => ids.map((id) => [id, node]));
-    assert.deepEqual(found.sort(([a], [b]) => a - b), waiting.map((id) => [id, to[id]]));
+    assert.deepEqual(
+      found.sort(([a], [b]) => a - b),
+      waiting.map((id) => [id, to[id]]),
+    );
     for (let node = 0; node < net.peers; node++) {
       const held = net.list.filter(({ id }) => (net.wave(id)?.by[node]?.t ?? Infinity) <= t);
       assert.equal(net.holds(t, node).count, held.length);

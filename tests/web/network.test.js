@@ -11,22 +11,44 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { drawNetwork, networkAt } from '../../www/views/stage/network/draw.js';
 import { layOutNetwork } from '../../www/views/stage/network/layout.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { run } from './core.js';
 
 /** @import { NetworkScene } from '../../www/views/stage/network/scene.js' */
 
-const SIZES = [[390, 420], [708, 480], [1100, 680]];
-const NETWORKS = ['topo=er', 'topo=ring', 'topo=grid', 'topo=star', 'topo=ws', 'topo=ba',
-  'topo=complete', 'topo=er&clients=3'];
+const SIZES = [
+  [390, 420],
+  [708, 480],
+  [1100, 680],
+];
+const NETWORKS = [
+  'topo=er',
+  'topo=ring',
+  'topo=grid',
+  'topo=star',
+  'topo=ws',
+  'topo=ba',
+  'topo=complete',
+  'topo=er&clients=3',
+];
 
 /** @param {string} text @returns {NetworkScene} */
 function sceneOf(text) {
   const trace = decode(run(text).buffer);
   const index = indexTrace(trace);
   const votes = /** @type {import('../../www/trace/votes.js').VoteHistory} */ (index.votes);
-  return { trace, index, votes, t: 0, paused: true, selection: null, hover: null,
-    hideTraitors: false, names: [], words: strings.networkStage };
+  return {
+    trace,
+    index,
+    votes,
+    t: 0,
+    paused: true,
+    selection: null,
+    hover: null,
+    hideTraitors: false,
+    names: [],
+    words: strings.networkStage,
+  };
 }
 
 /** @param {NetworkScene} scene @param {number} width @param {number} height */
@@ -58,17 +80,25 @@ test('the same network is laid out the same twice', () => {
 
 // Seed row 63.
 test('every message in flight is drawn once, and no other', () => {
-  for (const text of ['v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4', 'v=1&alg=benor&n=6&t=1',
-    'v=1&alg=neighbours&n=12&t=2&adv=silent&rounds=4']) {
+  for (const text of [
+    'v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4',
+    'v=1&alg=benor&n=6&t=1',
+    'v=1&alg=neighbours&n=12&t=2&adv=silent&rounds=4',
+  ]) {
     const scene = sceneOf(text);
     const { departed, arrived, outcome } = scene.trace.messages;
     const silent = scene.trace.header.outcomes.indexOf('withheld');
     for (let i = 0; i < 20; i++) {
       const t = Math.floor((scene.trace.header.ticks * i) / 19);
-      const expected = Array.from(departed, (_, id) => id).filter((id) =>
-        outcome[id] !== silent && departed[id] <= t && t < arrived[id]);
+      const expected = Array.from(departed, (_, id) => id).filter(
+        (id) => outcome[id] !== silent && departed[id] <= t && t < arrived[id],
+      );
       const { drawn } = draw({ ...scene, t }, 900, 600);
-      assert.deepEqual([...drawn].sort((a, b) => a - b), expected, `${text} at ${t}`);
+      assert.deepEqual(
+        [...drawn].sort((a, b) => a - b),
+        expected,
+        `${text} at ${t}`,
+      );
     }
   }
 });
@@ -76,9 +106,13 @@ test('every message in flight is drawn once, and no other', () => {
 test('the bar under the network says how many of the loyal hold each value', () => {
   const scene = sceneOf('v=1&alg=neighbours&n=25&t=5&values=4');
   const { text } = draw(scene, 900, 600);
-  const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g),
-    ([, , count]) => Number(count));
-  assert.deepEqual(shown, (scene.votes?.counts(0) ?? []).filter((count) => count > 0));
+  const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g), ([, , count]) =>
+    Number(count),
+  );
+  assert.deepEqual(
+    shown,
+    (scene.votes?.counts(0) ?? []).filter((count) => count > 0),
+  );
 });
 
 test('hidden traitors are drawn like everybody else', () => {
@@ -98,16 +132,15 @@ test('thousands of peers are a field of squares, and the picture says so', () =>
   assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
 });
 
-test('tens of thousands of votes are a matrix of senders and receivers, and the picture says so',
-  () => {
-    const scene = sceneOf('v=1&alg=majority&n=160&t=9&values=3&adv=equivocate');
-    const { text, drawn } = draw({ ...scene, t: 5000 }, 900, 600);
-    assert.ok(drawn.length > 20_000, String(drawn.length));
-    assert.match(text, /25,440 messages on the way: one row for each sender/);
-    assert.doesNotMatch(text, /NaN|undefined/);
-    // All cells of one colour and shade are one stroke, so there are few strokes.
-    assert.ok(text.length < 1_500_000 && text.split('<path').length < 2000, String(text.length));
-  });
+test('tens of thousands of votes are a matrix of senders and receivers, and the picture says so', () => {
+  const scene = sceneOf('v=1&alg=majority&n=160&t=9&values=3&adv=equivocate');
+  const { text, drawn } = draw({ ...scene, t: 5000 }, 900, 600);
+  assert.ok(drawn.length > 20_000, String(drawn.length));
+  assert.match(text, /25,440 messages on the way: one row for each sender/);
+  assert.doesNotMatch(text, /NaN|undefined/);
+  // All cells of one colour and shade are one stroke, so there are few strokes.
+  assert.ok(text.length < 1_500_000 && text.split('<path').length < 2000, String(text.length));
+});
 
 test('every value that can be voted about has a letter, a hue and a shape of its own', () => {
   const looks = [...'abcdefghu'].map(valueStyle);

@@ -12,7 +12,7 @@ import { call } from './core.js';
 import { load, storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 
 /** @param {string} text */
 const program = (text, settings = 'alg=program&n=2&t=0') =>
@@ -53,7 +53,9 @@ def end_round(me, round):
 `;
 
 test('the recorded states of a program are those of a replay', () => {
-  const { trace } = load(program(`
+  const { trace } = load(
+    program(
+      `
 def start(me):
     me.role, me.term, me.log, me.committed = 'follower', 0, [], 0
     me.broadcast(term=1)
@@ -61,7 +63,10 @@ def receive(me, message):
     me.log.append((message.term, message.sender))
     if len(me.log) in (3, 6):
         me.role, me.term, me.committed = me.toss(), me.term + 1, len(me.log)
-        me.broadcast(term=me.term + 1)`, 'alg=program&n=3&t=0'));
+        me.broadcast(term=me.term + 1)`,
+      'alg=program&n=3&t=0',
+    ),
+  );
   assert.equal(logOf(trace, Infinity, 2).entries.length, 9);
   for (const t of new Set(trace.changes.time)) {
     for (const node of [0, 1, 2]) {
@@ -80,22 +85,27 @@ test('the recorded values of built-in voters are those of the rows', () => {
     const { trace, index } = load(`v=1&${text}`);
     for (const [at, t] of trace.changes.time.entries()) {
       const node = trace.changes.node[at];
-      assert.equal(statesAt(trace, t, node)[0].fields.get('value'),
-        valueName(trace.header, index.valueHeld(t, node)));
+      assert.equal(
+        statesAt(trace, t, node)[0].fields.get('value'),
+        valueName(trace.header, index.valueHeld(t, node)),
+      );
     }
   }
 });
 
 test('a long log has all its entries', () => {
-  const { trace } = load(program(
-    "def start(me):\n    me.log, me.committed = [(i, 'x, [y') for i in range(200)], 7\n"));
+  const { trace } = load(
+    program("def start(me):\n    me.log, me.committed = [(i, 'x, [y') for i in range(200)], 7\n"),
+  );
   const { entries, committed } = logOf(trace, 0, 1);
   assert.deepEqual([entries.length, entries[199], committed], [200, "(199, 'x, [y')", 7]);
 });
 
 test('show chooses the fields, and may leave one out later', () => {
-  const run = load(program(`${COUNTING}def show(me):
-    return {'votes': me.votes} if len(me.votes) < 2 else {'all': range(2), 3: 2 ** 70}\n`));
+  const run = load(
+    program(`${COUNTING}def show(me):
+    return {'votes': me.votes} if len(me.votes) < 2 else {'all': range(2), 3: 2 ** 70}\n`),
+  );
   assert.equal(shown(run, 0), "votes=['a']");
   assert.equal(shown(run), 'all=range(0, 2), 3=1180591620717411303424');
 });
@@ -124,22 +134,36 @@ test('a program may have a helper with the name show', () => {
 test('a cancelled timer does not fire, and no round waits for it', () => {
   const { trace, report } = load(program(TIMERS));
   assert.equal(report.ticks, 40_000);
-  const ended = changeCells(trace).filter(([, node, , kind]) =>
-    node === 1 && /fired|cancelled/.test(`${kind}`)).map(([t, , , kind, name]) => [t, kind, name]);
-  assert.deepEqual(ended, [[10_000, 'timer_fired', 'beat'], [10_000, 'timer_cancelled', 'late'],
-    [10_000, 'timer_cancelled', 'late'], [30_000, 'timer_fired', 'beat'],
-    [40_000, 'timer_fired', 'late']]);
-  assert.deepEqual(statesAt(trace, 10_000, 0)[0].timers,
-    [{ name: 'beat', due: 30_000 }, { name: 'late', due: 40_000 }]);
+  const ended = changeCells(trace)
+    .filter(([, node, , kind]) => node === 1 && /fired|cancelled/.test(`${kind}`))
+    .map(([t, , , kind, name]) => [t, kind, name]);
+  assert.deepEqual(ended, [
+    [10_000, 'timer_fired', 'beat'],
+    [10_000, 'timer_cancelled', 'late'],
+    [10_000, 'timer_cancelled', 'late'],
+    [30_000, 'timer_fired', 'beat'],
+    [40_000, 'timer_fired', 'late'],
+  ]);
+  assert.deepEqual(statesAt(trace, 10_000, 0)[0].timers, [
+    { name: 'beat', due: 30_000 },
+    { name: 'late', due: 40_000 },
+  ]);
   assert.match(card(program(TIMERS), 0.5), /Timer “late”<\/dt>\s*<dd>fires in 20 ms/);
 });
 
 test('after gossip, a program has one state for each payment', () => {
-  const { trace } = load(program('def start(me): me.role = me.payment',
-    'alg=gossip&n=7&t=1&adv=honest&produce_count=2&then=program'));
+  const { trace } = load(
+    program(
+      'def start(me): me.role = me.payment',
+      'alg=gossip&n=7&t=1&adv=honest&produce_count=2&then=program',
+    ),
+  );
   const [gossip, ...votes] = statesAt(trace, Infinity, 0);
   assert.deepEqual([gossip.fields.get('payments'), gossip.timers], [2, []]);
-  assert.deepEqual(votes.map(({ fields }) => fields.get('role')), ['7_1', '7_2']);
+  assert.deepEqual(
+    votes.map(({ fields }) => fields.get('role')),
+    ['7_1', '7_2'],
+  );
 });
 
 test('too many changes end the recording, not the run', () => {
@@ -156,12 +180,18 @@ def wake(me, name):
 });
 
 test('a crash cancels the timers, and a restart forgets the fields', () => {
-  const run = load(program(`def start(me): me.role = 'leader'; me.wake_in(50, 'beat')
+  const run = load(
+    program(
+      `def start(me): me.role = 'leader'; me.wake_in(50, 'beat')
 def recover(me): me.term = 2; me.wake_in(50, 'again')
 def wake(me, name): me.decide('a')`,
-  'alg=program&n=2&t=0&inputs=a.a&do=5000-crash-0.9000-restart-0.12000-fire-0'));
+      'alg=program&n=2&t=0&inputs=a.a&do=5000-crash-0.9000-restart-0.12000-fire-0',
+    ),
+  );
   const timers = (/** @type {number} */ t) =>
-    statesAt(run.trace, t, 0)[0].timers.map(({ name }) => name).join();
+    statesAt(run.trace, t, 0)[0]
+      .timers.map(({ name }) => name)
+      .join();
   assert.deepEqual([4999, 5000, 9000, 12_000].map(timers), ['beat', '', 'again', '']);
   assert.equal(shown(run, 8999), "value='a', role='leader'");
   assert.equal(shown(run, 9000), "value='a', term=2");

@@ -3,27 +3,32 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isolateName } from '../../www/language/given-name.js';
+import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { addressOf } from '../../www/address/link.js';
-import { viewOptionsOf, readViewOptions } from '../../www/address/view-options.js';
+import { addressOf } from '../../www/store/address/link.js';
+import { viewOptionsOf, readViewOptions } from '../../www/store/address/view-options.js';
 import { reportOf } from '../../www/ui/problems.js';
 import { qrPath } from '../../www/ui/qr-code.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 
-/** @typedef {import('../../www/app/state.js').Action} Action */
-/** @typedef {import('../../www/app/state.js').State} State */
+/** @typedef {import('../../www/store/state.js').Action} Action */
+/** @typedef {import('../../www/store/state.js').State} State */
 
 const LINK = 'v=1&alg=om&n=4';
 const PREVIEW = /** @type {any} */ ({ valid: { algorithm: 'om', names: [] } });
 
-/** @param {State} state @param {import('../../www/app/state.js').Opened['from']} from
+/** @param {State} state @param {import('../../www/store/state.js').Opened['from']} from
  * @param {string} text */
 function opened(state, from, text) {
   const requested = reduce(state, { type: 'open', text, from });
-  return reduce(requested,
-    { type: 'read', preview: PREVIEW, scenario: text, notices: [], matchesLink: true });
+  return reduce(requested, {
+    type: 'read',
+    preview: PREVIEW,
+    scenario: text,
+    notices: [],
+    matchesLink: true,
+  });
 }
 
 /** @param {string} text @returns {Action} */
@@ -52,17 +57,25 @@ test('an unchanged text is not kept, nor one that the reader restored or discard
 test('an error report says what failed and how to repeat it, and nothing about the reader', () => {
   const state = { ...opened(START, 'link', LINK), description: /** @type {any} */ ({ engine: 1 }) };
   const notice = { code: 'CRASH', key: null, message: 'It broke.', detail: 'unreachable' };
-  assert.equal(reportOf(state, notice, 'A browser'),
-    `Bivouac, major version 1\nCRASH: unreachable\n${LINK}\nA browser`);
+  assert.equal(
+    reportOf(state, notice, 'A browser'),
+    `Bivouac, major version 1\nCRASH: unreachable\n${LINK}\nA browser`,
+  );
 });
 
 test('a link can say how the run is shown, and invalid values are ignored', () => {
-  const state = { ...START, tab: /** @type {const} */ ('graph'), followedItem: 3,
-    layout: /** @type {const} */ ('race') };
-  const link =
-    addressOf('https://host.example/?theme=dark&s=x&view=log', LINK, viewOptionsOf(state));
-  assert.equal(link,
-    `https://host.example/?theme=dark&view=graph&layout=race&follow=3#${LINK}`);
+  const state = {
+    ...START,
+    tab: /** @type {const} */ ('graph'),
+    followedItem: 3,
+    layout: /** @type {const} */ ('race'),
+  };
+  const link = addressOf(
+    'https://host.example/?theme=dark&s=x&view=log',
+    LINK,
+    viewOptionsOf(state),
+  );
+  assert.equal(link, `https://host.example/?theme=dark&view=graph&layout=race&follow=3#${LINK}`);
   assert.deepEqual(readViewOptions(link ?? ''), { tab: 'graph', layout: 'race', followedItem: 3 });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   for (const query of ['view=__proto__&layout=x', 'view=graph&beside=graph&follow=-1']) {

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createOpenRun } from '../../www/commands/open-run.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { describe, parse, run } from './core.js';
 
-/** @import { Opened } from '../../www/app/state.js' */
+/** @import { Opened } from '../../www/store/state.js' */
 
 const TEXT = 'v=1&alg=om&n=4&t=1';
 const { digest } = run(TEXT).report;
@@ -22,7 +22,15 @@ const engine = /** @type {any} */ ({
 
 function page() {
   const store = createStore(reduce, START, () => {});
-  return { store, ...createOpenRun(store, engine, async () => {}, () => {}) };
+  return {
+    store,
+    ...createOpenRun(
+      store,
+      engine,
+      async () => {},
+      () => {},
+    ),
+  };
 }
 
 /** @param {Partial<Opened>} how */
@@ -41,8 +49,9 @@ test('a replay with the digest of its link, or its beginning, is the shared run'
 });
 
 test('a replay that differs from its link says so, and is not the shared run', async () => {
-  const { phase, notices, codes, matchesLink } =
-    await opened({ text: `${TEXT}&seed=2&d=${digest}` });
+  const { phase, notices, codes, matchesLink } = await opened({
+    text: `${TEXT}&seed=2&d=${digest}`,
+  });
   assert.deepEqual([phase, codes, matchesLink], ['ready', ['E_DIGEST'], false]);
   assert.match(notices[0]?.message ?? '', /^This run is not the same/);
 });
@@ -75,8 +84,13 @@ test('of two scenarios that are opened at once the second is shown', async () =>
 test('the end of a run does not replace the text that the reader is writing', async () => {
   const { store, openRun } = page();
   await openRun(TEXT);
-  const draft = (/** @type {string} */ text) => store.dispatch({ type: 'draft', text, autoRun: true,
-    editedField: { key: 'title', value: text.slice(-1), base: TEXT } });
+  const draft = (/** @type {string} */ text) =>
+    store.dispatch({
+      type: 'draft',
+      text,
+      autoRun: true,
+      editedField: { key: 'title', value: text.slice(-1), base: TEXT },
+    });
   draft(`${TEXT}&title=a`);
   const older = openRun(`${TEXT}&title=a`, { from: 'settings' });
   draft(`${TEXT}&title=b`);
@@ -90,10 +104,20 @@ test('the end of a run does not replace the text that the reader is writing', as
 test('a link that a chat changed opens with a notice, and is the shared run', async () => {
   const link = 'v=1&alg=om&n=4&t_pm=250';
   const { scenario } = await opened({ text: link });
-  for (const text of [link.replace('_', '\\_'), `${link}»`, `${link}”`, `${link}**`,
-    link.replace('alg', 'a\u200blg'), link.replace('alg', 'a\nlg'), encodeURIComponent(link)]) {
+  for (const text of [
+    link.replace('_', '\\_'),
+    `${link}»`,
+    `${link}”`,
+    `${link}**`,
+    link.replace('alg', 'a\u200blg'),
+    link.replace('alg', 'a\nlg'),
+    encodeURIComponent(link),
+  ]) {
     const found = await opened({ text });
-    assert.deepEqual([found.scenario, found.codes, found.matchesLink],
-      [scenario, ['MENDED'], true], text);
+    assert.deepEqual(
+      [found.scenario, found.codes, found.matchesLink],
+      [scenario, ['MENDED'], true],
+      text,
+    );
   }
 });

@@ -12,8 +12,16 @@ import { storeAt } from './store.js';
 /** What the page leaves for the animation on screens of 1440 x 900, 1024 x 768, 390 x 844,
  * 844 x 390 and 320 x 568 px, in a small frame, and beside long texts on 390 x 664 and
  * 360 x 640 px. */
-const SIZES = [[920, 640], [708, 480], [390, 380], [584, 280], [320, 340], [340, 230], [390, 240],
-  [360, 212]];
+const SIZES = [
+  [920, 640],
+  [708, 480],
+  [390, 380],
+  [584, 280],
+  [320, 340],
+  [340, 230],
+  [390, 240],
+  [360, 212],
+];
 const FLIGHT = 0.42;
 
 for (const [name, text] of gallery()) {
@@ -24,7 +32,8 @@ for (const [name, text] of gallery()) {
         const drawn = picture(store, { width, height });
         assert.ok(drawn);
         // Messengers on their way may cover names.
-        return troublesOf(drawn).filter((one) => share !== FLIGHT || !one.endsWith('a messenger”'))
+        return troublesOf(drawn)
+          .filter((one) => share !== FLIGHT || !one.endsWith('a messenger”'))
           .map((one) => `${width} x ${height}: ${one}`);
       });
       assert.deepEqual(found, [], `at ${share}`);

@@ -4,12 +4,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse, pathMessages } from './core.js';
-import { createLoadPathMessages } from '../../www/commands/path-messages.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { createLoadPathMessages } from '../../www/store/commands/path-messages.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 
-const settle = () => new Promise((resolve) => { setImmediate(resolve); });
+const settle = () =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 const FAR = 'v=1&alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=split&order=a';
 
 test('for 175 million messages the core gives the decisions and the messages of one path', () => {
@@ -19,11 +22,18 @@ test('for 175 million messages the core gives the decisions and the messages of 
   assert.equal(valid.loyal_decisions.agreement, 'held');
   assert.deepEqual(valid.loyal_decisions.decisions.slice(13), ['r', null, null, null, null, null]);
   const order = pathMessages(FAR, [0]);
-  assert.deepEqual(order.rows.map((/** @type {any} */ { says }) => says).slice(0, 4),
-    ['r', 'a', 'r', 'a']);
+  assert.deepEqual(order.rows.map((/** @type {any} */ { says }) => says).slice(0, 4), [
+    'r',
+    'a',
+    'r',
+    'a',
+  ]);
   const last = pathMessages(FAR, [0, 1, 2, 3, 4, 5, 6]);
   assert.deepEqual([last.rows.length, last.messages, last.goes_on], [12, '160392960', false]);
-  assert.ok(last.rows.every((/** @type {any} */ { says }) => says === 'r'), 'loyal relays of r');
+  assert.ok(
+    last.rows.every((/** @type {any} */ { says }) => says === 'r'),
+    'loyal relays of r',
+  );
   assert.throws(() => pathMessages(FAR, [0, 0]), /no such path/);
 });
 

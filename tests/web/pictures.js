@@ -12,8 +12,8 @@ import { gallery } from './gallery.js';
 import { storeAt } from './store.js';
 
 /** @import { Picture } from '../../www/ui/picture.js' */
-/** @import { State } from '../../www/app/state.js' */
-/** @import { Run, Store } from '../../www/app/store.js' */
+/** @import { State } from '../../www/store/state.js' */
+/** @import { Run, Store } from '../../www/store/store.js' */
 
 /** Scenarios whose messages are too many to be traced, so they have no stage. */
 export const UNSENT = ['fifteen-ten'];
@@ -25,30 +25,81 @@ export const UNSENT = ['fifteen-ten'];
 /** One moment for each way of drawing that tests of the texts do not cover.
  * @type {Kept[]} */
 export const KEPT = [
-  { name: 'stage-generals', scenario: 'seven-two', view: stage.picture, size: [1000, 660],
-    share: 0.42, change: { selection: { kind: 'node', id: 3 } } },
-  { name: 'stage-votes', scenario: 'neighbours-sync', view: stage.picture, size: [1000, 660],
-    share: 0.42 },
-  { name: 'stage-places', scenario: 'then-majority', view: stage.picture, size: [1000, 660],
-    share: 0.42 },
-  { name: 'stage-blocks', scenario: 'lottery-forks', view: stage.picture, size: [1000, 660],
-    share: 0.42 },
-  { name: 'graph-notebook', scenario: 'notebook-4-2', view: graph.picture, size: [700, 720],
-    share: 1 },
-  { name: 'graph-bundled', scenario: 'seven-two', view: graph.picture, size: [700, 720],
-    share: 0.6 },
-  { name: 'spacetime', scenario: 'split-commander', view: spacetime.picture, size: [700, 820],
-    share: 0.2 },
-  { name: 'tree', scenario: 'seven-two', view: tree.picture, size: [1000, 620], share: 1,
-    change: { viewSettings: { by: 'events', zoom: 0, folded: 1 } } },
-  { name: 'tree-icicle', scenario: 'notebook-9-3', view: tree.picture, size: [1000, 620],
-    share: 0.7 },
+  {
+    name: 'stage-generals',
+    scenario: 'seven-two',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+    change: { selection: { kind: 'node', id: 3 } },
+  },
+  {
+    name: 'stage-votes',
+    scenario: 'neighbours-sync',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+  },
+  {
+    name: 'stage-places',
+    scenario: 'then-majority',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+  },
+  {
+    name: 'stage-blocks',
+    scenario: 'lottery-forks',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+  },
+  {
+    name: 'graph-notebook',
+    scenario: 'notebook-4-2',
+    view: graph.picture,
+    size: [700, 720],
+    share: 1,
+  },
+  {
+    name: 'graph-bundled',
+    scenario: 'seven-two',
+    view: graph.picture,
+    size: [700, 720],
+    share: 0.6,
+  },
+  {
+    name: 'spacetime',
+    scenario: 'split-commander',
+    view: spacetime.picture,
+    size: [700, 820],
+    share: 0.2,
+  },
+  {
+    name: 'tree',
+    scenario: 'seven-two',
+    view: tree.picture,
+    size: [1000, 620],
+    share: 1,
+    change: { viewSettings: { by: 'events', zoom: 0, folded: 1 } },
+  },
+  {
+    name: 'tree-icicle',
+    scenario: 'notebook-9-3',
+    view: tree.picture,
+    size: [1000, 620],
+    share: 0.7,
+  },
   { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
   { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },
-  { name: 'chain', scenario: 'lottery-forks', view: chain.picture, size: [760, 1000],
-    share: 0.5 },
-  { name: 'chain-robbed', scenario: 'double-spend', view: chain.picture, size: [760, 1000],
-    share: 1 },
+  { name: 'chain', scenario: 'lottery-forks', view: chain.picture, size: [760, 1000], share: 0.5 },
+  {
+    name: 'chain-robbed',
+    scenario: 'double-spend',
+    view: chain.picture,
+    size: [760, 1000],
+    share: 1,
+  },
 ];
 
 /** One element a line, so that a change can be read. @param {string} svg */
@@ -57,7 +108,15 @@ const lined = (svg) => `${svg.replaceAll('><', '>\n<')}\n`;
 /** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as an export of each view */
 export async function* pictures() {
   const texts = gallery();
-  for (const { name, scenario, view, size: [width, height], share, change, other } of KEPT) {
+  for (const {
+    name,
+    scenario,
+    view,
+    size: [width, height],
+    share,
+    change,
+    other,
+  } of KEPT) {
     const text = texts.get(scenario) ?? '';
     const store = storeAt(text, share, change, other ? texts.get(other) : null);
     const picture = view(store, { width, height });

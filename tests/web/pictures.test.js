@@ -18,11 +18,13 @@ const NUMBER = /-?\d+(?:\.\d+)?/g;
 function compare(name, now, kept) {
   const [lines, before] = [now.split('\n'), kept.split('\n')];
   lines.forEach((line, i) => {
-    const where = `${name}.svg, line ${i + 1}; if it is meant to differ: BLESS=1 node --test `
-      + 'tests/web/pictures.test.js, then look at it';
+    const where =
+      `${name}.svg, line ${i + 1}; if it is meant to differ: BLESS=1 node --test ` +
+      'tests/web/pictures.test.js, then look at it';
     const [one, other] = [line.match(NUMBER) ?? [], before[i]?.match(NUMBER) ?? []];
-    const near = one.length === other.length
-      && one.every((number, k) => Math.abs(Number(number) - Number(other[k])) < HAIR);
+    const near =
+      one.length === other.length &&
+      one.every((number, k) => Math.abs(Number(number) - Number(other[k])) < HAIR);
     if (!near) assert.equal(line, before[i], where);
     assert.equal(line.replace(NUMBER, '#'), before[i].replace(NUMBER, '#'), where);
   });
@@ -38,7 +40,10 @@ function keep(folder, { name, svg }) {
 }
 
 /** @param {URL} folder @returns {string[]} */
-const namesIn = (folder) => readdirSync(folder).map((file) => file.replace(/\.svg$/, '')).sort();
+const namesIn = (folder) =>
+  readdirSync(folder)
+    .map((file) => file.replace(/\.svg$/, ''))
+    .sort();
 
 test('the gallery has a picture of every scenario whose messages are sent', () => {
   const sent = [...gallery().keys()].filter((name) => !UNSENT.includes(name));
@@ -56,7 +61,8 @@ test('every view is drawn as in its approved picture', async () => {
 });
 
 test('the pictures are small enough to be kept as text', () => {
-  const bytes = readdirSync(VIEWS).map((file) => readFileSync(new URL(file, VIEWS)).length)
+  const bytes = readdirSync(VIEWS)
+    .map((file) => readFileSync(new URL(file, VIEWS)).length)
     .reduce((sum, one) => sum + one, 0);
   assert.ok(bytes < BYTES_MAX, `${bytes} bytes`);
 });

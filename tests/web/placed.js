@@ -15,16 +15,35 @@ import { overlap } from '../../www/draw/text-layout.js';
 /** Estimated widths are a little too wide, and lines may stand close. */
 const [WIDE, HIGH] = [0.9, 0.8];
 /** Texts of these styles are parts of a figure. */
-const INSIDE = ['flag-text', 'peer-letter', 'bar-text', 'peer-count', 'hop-text', 'pack-more',
-  'inbox-text'];
+const INSIDE = [
+  'flag-text',
+  'peer-letter',
+  'bar-text',
+  'peer-count',
+  'hop-text',
+  'pack-more',
+  'inbox-text',
+];
 /** Every other text is a `text`. @type {Record<string, Kind>} */
-const KINDS = { name: 'name', 'peer-name': 'name', label: 'label', 'label-lie': 'label',
-  'peer-letter': 'letter', 'peer-count': 'letter' };
+const KINDS = {
+  name: 'name',
+  'peer-name': 'name',
+  label: 'label',
+  'label-lie': 'label',
+  'peer-letter': 'letter',
+  'peer-count': 'letter',
+};
 /** What each kind may not cover. Messengers and their labels pass by counts and captions.
  * @type {Record<Kind, Kind[]>} */
 const CLASHES = {
-  name: ['name', 'label', 'text', 'peer', 'messenger'], label: ['label', 'camp', 'peer'],
-  text: ['text'], peer: [], messenger: [], camp: [], flag: ['flag', 'letter'], letter: [],
+  name: ['name', 'label', 'text', 'peer', 'messenger'],
+  label: ['label', 'camp', 'peer'],
+  text: ['text'],
+  peer: [],
+  messenger: [],
+  camp: [],
+  flag: ['flag', 'letter'],
+  letter: [],
 };
 /** The flag of a message between peers. */
 const FLAG = { x: 0, y: 0, width: 28, height: 18 };
@@ -42,8 +61,15 @@ function partsOf(picture) {
   /** The rectangle of a message that shows its kind. @type {Box | null} */
   let label = null;
   /** @param {Kind} kind @param {string} what @param {Box} box */
-  const add = (kind, what, box) => parts.push({ kind, what, x: now.x + box.x * now.scale,
-    y: now.y + box.y * now.scale, width: box.width * now.scale, height: box.height * now.scale });
+  const add = (kind, what, box) =>
+    parts.push({
+      kind,
+      what,
+      x: now.x + box.x * now.scale,
+      y: now.y + box.y * now.scale,
+      width: box.width * now.scale,
+      height: box.height * now.scale,
+    });
   /** @type {Partial<Pen>} */
   const own = {
     text(text, x, y, name, ink) {
@@ -53,8 +79,12 @@ function partsOf(picture) {
       const size = ink?.size ?? style.size ?? 12;
       const width = WIDE * textWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
-      add(KINDS[name] ?? 'text', text,
-        { x: x - left, y: y - HIGH * size, width, height: HIGH * size });
+      add(KINDS[name] ?? 'text', text, {
+        x: x - left,
+        y: y - HIGH * size,
+        width,
+        height: HIGH * size,
+      });
     },
     rect(x, y, width, height) {
       label = { x, y, width, height };
@@ -71,8 +101,12 @@ function partsOf(picture) {
       [radius, label] = [0, null];
       body();
       if (data?.node !== undefined && scale === 1) {
-        add('peer', `peer ${data.node}`,
-          { x: -radius, y: -radius, width: 2 * radius, height: 2 * radius });
+        add('peer', `peer ${data.node}`, {
+          x: -radius,
+          y: -radius,
+          width: 2 * radius,
+          height: 2 * radius,
+        });
       }
       [now, flies] = [before, flew];
     },
@@ -113,13 +147,23 @@ function straysOf(parts) {
 export function troublesOf(picture) {
   const { width, height } = picture.size;
   const parts = partsOf(picture);
-  const clipped = parts.filter(({ kind, x, y, ...box }) => ['name', 'text'].includes(kind)
-    && (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1))
+  const clipped = parts
+    .filter(
+      ({ kind, x, y, ...box }) =>
+        ['name', 'text'].includes(kind) &&
+        (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1),
+    )
     .map(({ what }) => `“${what}” is clipped`);
-  const covered = parts.flatMap((one, place) => parts
-    .filter((other, at) => CLASHES[one.kind].includes(other.kind) && overlap(one, other)
-      && (other.kind !== one.kind || at > place))
-    .map(({ what }) => `“${one.what}” and “${what}”`));
+  const covered = parts.flatMap((one, place) =>
+    parts
+      .filter(
+        (other, at) =>
+          CLASHES[one.kind].includes(other.kind) &&
+          overlap(one, other) &&
+          (other.kind !== one.kind || at > place),
+      )
+      .map(({ what }) => `“${one.what}” and “${what}”`),
+  );
   const strays = straysOf(parts).map(({ what }) => `“${what}” is at another peer`);
   return [...clipped, ...covered, ...strays];
 }

@@ -4,14 +4,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { workerCountFor, Pool } from '../../www/engine/pool.js';
-import { chunkFor, sampleAll } from '../../www/engine/sampler.js';
+import { workerCountFor, Pool } from '../../www/worker/pool.js';
+import { chunkFor, sampleAll } from '../../www/worker/sampler.js';
 import { codeOf, controlledWorkers, settle } from './controlled-workers.js';
 import { threads } from './workers.js';
 
 const CELLS = [
-  'v=1&alg=om&n=4&t=1&adv=random&seed=3', 'v=1&alg=om&n=6&t=2&adv=random&pick=random',
-  'v=1&alg=om&n=3&t=4', 'v=1&alg=benor&n=6&t=1&adv=split', 'v=1&alg=neighbours&n=12&t=2',
+  'v=1&alg=om&n=4&t=1&adv=random&seed=3',
+  'v=1&alg=om&n=6&t=2&adv=random&pick=random',
+  'v=1&alg=om&n=3&t=4',
+  'v=1&alg=benor&n=6&t=1&adv=split',
+  'v=1&alg=neighbours&n=12&t=2',
 ];
 
 /** @param {number} size @param {number} chunk @param {(worker: any) => void} [prepare] */
@@ -23,8 +26,10 @@ async function sampled(size, chunk, prepare = () => {}) {
     return worker;
   };
   try {
-    const outcomes = await sampleAll(new Pool({ ...environment, spawn }, size), CELLS,
-      { seeds: 130, chunk });
+    const outcomes = await sampleAll(new Pool({ ...environment, spawn }, size), CELLS, {
+      seeds: 130,
+      chunk,
+    });
     return { text: JSON.stringify(outcomes), workers: started.length };
   } finally {
     end();
@@ -96,8 +101,10 @@ test('a task at which three workers fail is given up, and the others go on', asy
     workers[index].ready();
     workers[index].crash('out of memory');
   }
-  await assert.rejects(failed, { code: 'CRASH',
-    message: '{"sample":{"text":"a","from":0,"to":5}} failed 3 times. out of memory' });
+  await assert.rejects(failed, {
+    code: 'CRASH',
+    message: '{"sample":{"text":"a","from":0,"to":5}} failed 3 times. out of memory',
+  });
   await settle();
   workers[3].answer('sample', 'B');
   assert.deepEqual(await other, ['B']);
@@ -114,7 +121,10 @@ test('a worker that does not start or stops answering is replaced', async () => 
     }
     assert.equal(await given, code);
   }
-  assert.deepEqual(workers.map(({ ended }) => ended), Array(6).fill(true));
+  assert.deepEqual(
+    workers.map(({ ended }) => ended),
+    Array(6).fill(true),
+  );
 });
 
 test('a stopped job ends at once, and so do busy workers unless they finish in time', async () => {
@@ -126,7 +136,10 @@ test('a stopped job ends at once, and so do busy workers unless they finish in t
   assert.equal(await stopped, 'STOPPED');
   workers[0].answer('sample', 'late');
   pass(100);
-  assert.deepEqual(workers.map(({ ended }) => ended), [false, true]);
+  assert.deepEqual(
+    workers.map(({ ended }) => ended),
+    [false, true],
+  );
   const next = pool.run(TASKS.slice(0, 2));
   await settle();
   assert.equal(workers.length, 3);
@@ -151,16 +164,26 @@ test('an error of the core ends its job with its code, and the next job runs', a
 
 test('if no worker can be made, the job fails at once', async () => {
   const { environment } = controlledWorkers();
-  const pool = new Pool({ ...environment,
-    spawn: () => { throw new Error('blocked by a policy'); } }, 2);
+  const pool = new Pool(
+    {
+      ...environment,
+      spawn: () => {
+        throw new Error('blocked by a policy');
+      },
+    },
+    2,
+  );
   await assert.rejects(pool.run(TASKS), { code: 'NO_START', message: /blocked by a policy/ });
   await assert.rejects(pool.run(TASKS), { code: 'NO_START' });
 });
 
 test('there is a worker for each core, at least one and not too many', () => {
-  const counts =
-    [undefined, 0, 1, 2, 64].map((cores) => workerCountFor({ hardwareConcurrency: cores }));
+  const counts = [undefined, 0, 1, 2, 64].map((cores) =>
+    workerCountFor({ hardwareConcurrency: cores }),
+  );
   assert.deepEqual(counts, [1, 1, 1, 2, 8]);
-  assert.deepEqual([chunkFor('fast', 4), chunkFor('medium', 11), chunkFor('fast', 10000),
-    chunkFor('slow', 25)], [64, 8, 1, 2]);
+  assert.deepEqual(
+    [chunkFor('fast', 4), chunkFor('medium', 11), chunkFor('fast', 10000), chunkFor('slow', 25)],
+    [64, 8, 1, 2],
+  );
 });

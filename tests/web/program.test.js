@@ -11,7 +11,7 @@ import { stepFrom } from '../../www/app/step.js';
 import { itemResults } from '../../www/explain/item-results.js';
 import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { errorText } from '../../www/language/core.js';
+import { errorText } from '../../www/i18n/core.js';
 import { eventText } from '../../www/ui/events.js';
 import { voteEnding } from '../../www/ui/vote-sentences.js';
 import { how } from '../../www/views/algorithm/view.js';
@@ -23,7 +23,7 @@ import { parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 /** @import { ViewServices } from '../../www/views/index.js' */
 
 const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({ galleryEntries: [] }));
@@ -33,8 +33,10 @@ const scenario = (lines, settings) =>
   `v=1&alg=program&${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
 
 /** @param {Run} run @returns {string[]} the sentences of the log */
-const log = (run) => Array.from({ length: run.trace.rows.length }, (_, row) =>
-  plainText(eventText(factsOf(run, row), run)));
+const log = (run) =>
+  Array.from({ length: run.trace.rows.length }, (_, row) =>
+    plainText(eventText(factsOf(run, row), run)),
+  );
 
 test('how many faulty peers a program copes with is an aim, not a fact', () => {
   const store = storeAt('v=1&alg=program&n=4&t=2', 1);
@@ -45,8 +47,9 @@ test('how many faulty peers a program copes with is an aim, not a fact', () => {
 });
 
 test('a lie is another value than the one to send, whatever the peer holds', () => {
-  const store = storeAt(scenario("me.broadcast('b')", 'n=4&t=1&adv=flip&inputs=a.a.a.a'), 0.5,
-    { selection: { kind: 'node', id: 3 } });
+  const store = storeAt(scenario("me.broadcast('b')", 'n=4&t=1&adv=flip&inputs=a.a.a.a'), 0.5, {
+    selection: { kind: 'node', id: 3 },
+  });
   const run = /** @type {Run} */ (store.run());
   assert.ok(log(run).some((text) => text.includes('This is a lie: it should say B.')));
   const drawn = picture(store, { width: 900, height: 700 });
@@ -71,8 +74,12 @@ test('a decision that is not valid stands beside what the peers started with', (
 });
 
 test('a function that nobody calls is named, and every one of the library is called', () => {
-  assert.deepEqual(uncalledIn('def start(me):\n    go()\ndef go():\n    pass\n'
-    + 'def recieve(me, message):\n    pass'), ['recieve']);
+  assert.deepEqual(
+    uncalledIn(
+      'def start(me):\n    go()\ndef go():\n    pass\n' + 'def recieve(me, message):\n    pass',
+    ),
+    ['recieve'],
+  );
   for (const { name, program } of LIBRARY) assert.deepEqual(uncalledIn(program), [], name);
 });
 
@@ -98,7 +105,13 @@ test('a commander need not decide, and the others hold no value before they do',
   const run = /** @type {Run} */ (store.run());
   const heldAfter = (/** @type {number} */ round) =>
     [0, 1, 2].map((node) => run.index.votes?.heldAfter(round, node));
-  assert.deepEqual([heldAfter(1), heldAfter(2)], [[1, null, null], [1, 1, 1]]);
+  assert.deepEqual(
+    [heldAfter(1), heldAfter(2)],
+    [
+      [1, null, null],
+      [1, 1, 1],
+    ],
+  );
   assert.deepEqual(run.index.votes?.counts(run.report.ticks), [0, 3]);
   assert.ok(log(run).includes('Peer 1 decides B in round 2.'));
   assert.match(plainText(voteEnding(run)), /agree on .*B.* Peer 0 started with B\./);
@@ -107,15 +120,20 @@ test('a commander need not decide, and the others hold no value before they do',
 test('the log has each printed line once, also if nothing else happens at its moment', () => {
   const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
   const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a.b'), 1).run());
-  assert.deepEqual(log(run), ['Peer 0 starts with value A. Peer 0 prints “early”.',
-    'Peer 1 starts with value B. Peer 1 prints “early”. Peer 0 prints “late”. '
-    + 'Peer 1 prints “late”.']);
+  assert.deepEqual(log(run), [
+    'Peer 0 starts with value A. Peer 0 prints “early”.',
+    'Peer 1 starts with value B. Peer 1 prints “early”. Peer 0 prints “late”. ' +
+      'Peer 1 prints “late”.',
+  ]);
 });
 
 test('after gossip, what peers only hold is no decision, and a step is one event', () => {
   const program = encodeURIComponent("def start(me):\n    me.value = 'a'\n    me.broadcast('a')");
   const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { tab: 'editor' });
   const run = /** @type {Run} */ (store.run());
-  assert.deepEqual(itemResults(run, run.report.ticks).map(({ state }) => state), ['open', 'open']);
+  assert.deepEqual(
+    itemResults(run, run.report.ticks).map(({ state }) => state),
+    ['open', 'open'],
+  );
   assert.equal(stepFrom(store, -1), run.index.previousTick(run.report.ticks));
 });

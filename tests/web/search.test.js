@@ -3,17 +3,20 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createSearch } from '../../www/commands/search.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
-import { searchText } from '../../www/language/core.js';
-import { strings } from '../../www/language/strings.js';
+import { createSearch } from '../../www/store/commands/search.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
+import { searchText } from '../../www/i18n/core.js';
+import { strings } from '../../www/i18n/strings.js';
 import { call } from './core.js';
 
 /** @import { SearchReport } from '../../www/pkg/types.js' */
 
-const settle = () => new Promise((resolve) => { setImmediate(resolve); });
+const settle = () =>
+  new Promise((resolve) => {
+    setImmediate(resolve);
+  });
 
 /** A store, and a search whose engine answers when the test says so. */
 function stage() {
@@ -22,10 +25,15 @@ function stage() {
    *   reject: (error: unknown) => void }[]} */
   const asked = [];
   const engine = {
-    search: (/** @type {string} */ text, /** @type {string} */ goal, /** @type {number} */ budget,
-      /** @type {any} */ work) => new Promise((resolve, reject) => {
-      asked.push({ text, goal, budget, ...work, resolve, reject });
-    }),
+    search: (
+      /** @type {string} */ text,
+      /** @type {string} */ goal,
+      /** @type {number} */ budget,
+      /** @type {any} */ work,
+    ) =>
+      new Promise((resolve, reject) => {
+        asked.push({ text, goal, budget, ...work, resolve, reject });
+      }),
   };
   const store = createStore(reduce, { ...START, scenario: 'alg=om' }, (notify) => notify());
   return { store, asked, search: createSearch(store, /** @type {any} */ (engine)) };
@@ -64,9 +72,14 @@ test('a stopped search says how many tables it tried, a refused one says why', a
 test('the page says what the search found, and for which cases that holds', () => {
   const said = (/** @type {string} */ text, /** @type {'most' | 'agreement'} */ goal) =>
     searchText(/** @type {SearchReport} */ (call({ search: { text, goal, budget: 9999 } })));
-  assert.equal(said('v=1&alg=om&n=6&t=2', 'agreement'), 'Lies: 6. Two loyal generals decide '
-    + 'differently. Fewer lies never do this. This holds for the traitors 4, 5 and a loyal '
-    + 'commander.');
-  assert.match(said('v=1&alg=om&n=7&t=2&m=1', 'most'),
-    /^No lies break this\. This holds for the traitors 5, 6 and a loyal commander\.$/);
+  assert.equal(
+    said('v=1&alg=om&n=6&t=2', 'agreement'),
+    'Lies: 6. Two loyal generals decide ' +
+      'differently. Fewer lies never do this. This holds for the traitors 4, 5 and a loyal ' +
+      'commander.',
+  );
+  assert.match(
+    said('v=1&alg=om&n=7&t=2&m=1', 'most'),
+    /^No lies break this\. This holds for the traitors 5, 6 and a loyal commander\.$/,
+  );
 });

@@ -19,31 +19,46 @@ const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
 
 /** @returns {Row[]} */
 export function rows() {
-  const lines = read('tests/seed-rows.tsv').split('\n').filter((line) => /^\d/.test(line));
+  const lines = read('tests/seed-rows.tsv')
+    .split('\n')
+    .filter((line) => /^\d/.test(line));
   return lines.map((line) => {
     const [number, what = '', shows = '', scenarios = ''] = line.split('\t');
     const leftOut = scenarios === LEFT_OUT;
-    return { number: Number(number), what, shows, leftOut,
-      scenarios: leftOut ? [] : scenarios.split(' ').filter(Boolean) };
+    return {
+      number: Number(number),
+      what,
+      shows,
+      leftOut,
+      scenarios: leftOut ? [] : scenarios.split(' ').filter(Boolean),
+    };
   });
 }
 
 /** @param {string} folder @param {RegExp} ending @returns {string[]} paths from the root */
 function files(folder, ending) {
-  return readdirSync(new URL(folder, ROOT), { withFileTypes: true }).flatMap((entry) => {
-    const path = `${folder}${entry.name}`;
-    if (entry.isDirectory()) return files(`${path}/`, ending);
-    return ending.test(entry.name) ? [path] : [];
-  }).sort();
+  return readdirSync(new URL(folder, ROOT), { withFileTypes: true })
+    .flatMap((entry) => {
+      const path = `${folder}${entry.name}`;
+      if (entry.isDirectory()) return files(`${path}/`, ending);
+      return ending.test(entry.name) ? [path] : [];
+    })
+    .sort();
 }
 
 /** Every file whose tests are run: those that Cargo lists, those beside the code, the page's. */
 export function testFiles() {
-  const listed = Array.from(read('crate/cli/Cargo.toml').matchAll(/path = "\.\.\/\.\.\/(.*\.rs)"/g),
-    ([, path]) => path);
+  const listed = Array.from(
+    read('crate/cli/Cargo.toml').matchAll(/path = "\.\.\/\.\.\/(.*\.rs)"/g),
+    ([, path]) => path,
+  );
   const beside = files('crate/', /\.rs$/).filter((path) => path.includes('/src/'));
-  return [...listed.filter((path) => existsSync(new URL(path, ROOT))), ...beside,
-    ...files('tests/web/', /\.test\.js$/), ...files('tests/browser/', /\.(spec|test)\.js$/)];
+  return [
+    ...listed.filter((path) => existsSync(new URL(path, ROOT))),
+    ...beside,
+    ...files('tests/web/', /\.test\.js$/),
+    ...files('tests/browser/', /\.(spec|test)\.js$/),
+  ];
 }
 
 /** The name of the test that begins at a line, if one does.
@@ -52,12 +67,16 @@ function testAt(lines, at, rust) {
   if (rust) {
     const named = /^\s*(?:async )?fn (\w+)/.exec(lines[at] ?? '');
     return named && lines.slice(at - 3, at).some((line) => line.trim() === '#[test]')
-      ? named[1].replaceAll('_', ' ') : null;
+      ? named[1].replaceAll('_', ' ')
+      : null;
   }
   if (!/^\s*test\(/.test(lines[at] ?? '')) return null;
   const opening = lines.slice(at, at + 2).join(' ');
-  return /test\(\s*(['`])((?:(?!\1).)*)\1/.exec(opening)?.[2]
-    ?? /test\(\s*(\w+),/.exec(opening)?.[1] ?? null;
+  return (
+    /test\(\s*(['`])((?:(?!\1).)*)\1/.exec(opening)?.[2] ??
+    /test\(\s*(\w+),/.exec(opening)?.[1] ??
+    null
+  );
 }
 
 /** @param {string} file @returns {Cited[]} @throws {Error} for a comment that belongs to no test */
@@ -82,11 +101,13 @@ const cell = (text) => text.replaceAll('|', '\\|').replace(/\$\{[^}]*\}/g, '…'
 
 /** @param {Row} row @param {Cited[]} tests */
 function lineOf({ number, what, shows, scenarios, leftOut }, tests) {
-  const shown = tests.filter((test) => test.rows.includes(number))
+  const shown = tests
+    .filter((test) => test.rows.includes(number))
     .map(({ file, name }) => `[${cell(name)}](../${file})`);
   const open = scenarios.map((name) => `[${name}](../www/scenarios/${name}.bivouac)`);
   return `| ${number} | ${cell(what)} | ${cell(shows)} | ${
-    leftOut ? 'left out' : shown.join('<br>')} | ${open.join(', ')} |`;
+    leftOut ? 'left out' : shown.join('<br>')
+  } | ${open.join(', ')} |`;
 }
 
 /** @param {Row[]} all @param {Cited[]} tests @returns {string} Markdown */

@@ -10,8 +10,10 @@ const ROWS = 64;
 const TABLE = new URL('docs/seed-rows.md', ROOT);
 
 test('the rows are numbered without a gap, and their scenarios are shipped', () => {
-  assert.deepEqual(rows().map(({ number }) => number),
-    Array.from({ length: ROWS }, (_, i) => i + 1));
+  assert.deepEqual(
+    rows().map(({ number }) => number),
+    Array.from({ length: ROWS }, (_, i) => i + 1),
+  );
   const shipped = gallery();
   for (const { number, what, shows, scenarios } of rows()) {
     assert.ok(what && shows, `row ${number} says what it is and how it shows`);
@@ -28,13 +30,19 @@ test('every row is shown by a test, unless it is left out, and every test names 
   }
   const shown = new Set(tests.flatMap((one) => one.rows));
   const unshown = rows().filter(({ number, leftOut }) => shown.has(number) === leftOut);
-  assert.deepEqual(unshown.map(({ number, what }) => `${number} ${what}`), []);
+  assert.deepEqual(
+    unshown.map(({ number, what }) => `${number} ${what}`),
+    [],
+  );
 });
 
 test('tests are found in all four folders', () => {
   const places = [/^tests\/\w+\.rs$/, /^crate\/core\/src\//, /^tests\/web\//, /^tests\/browser\//];
   for (const place of places) {
-    assert.ok(cited().some(({ file }) => place.test(file)), `${place} shows nothing`);
+    assert.ok(
+      cited().some(({ file }) => place.test(file)),
+      `${place} shows nothing`,
+    );
   }
   assert.ok(testFiles().length > 60);
 });
@@ -42,6 +50,9 @@ test('tests are found in all four folders', () => {
 test('the table in docs is the one that the tests make', () => {
   const made = table(rows(), cited());
   if (process.env.BLESS === '1') writeFileSync(TABLE, made);
-  assert.equal(readFileSync(TABLE, 'utf8'), made,
-    'BLESS=1 node --test tests/web/seed-rows.test.js writes it anew');
+  assert.equal(
+    readFileSync(TABLE, 'utf8'),
+    made,
+    'BLESS=1 node --test tests/web/seed-rows.test.js writes it anew',
+  );
 });

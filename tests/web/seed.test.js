@@ -16,7 +16,7 @@ import { storeAt } from './store.js';
 
 /** @import { Generals, Report } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
-/** @import { Run } from '../../www/app/store.js' */
+/** @import { Run } from '../../www/store/store.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 /** @import { Items } from '../../www/trace/items.js' */
 
@@ -33,7 +33,8 @@ const traceOf = (text) => decode(run(text).buffer);
 test('a random order is fair, and a loyal commander orders what is so', () => {
   const runs = 600;
   const orders = Array.from({ length: runs }, (_, seed) =>
-    generals(`v=1&alg=om&n=4&m=1&order=random&seed=${seed}`));
+    generals(`v=1&alg=om&n=4&m=1&order=random&seed=${seed}`),
+  );
   const attacks = orders.filter(({ order }) => order === 'a').length;
   assert.ok(Math.abs(attacks / runs - 0.5) < margin(runs), `${attacks} of ${runs}`);
   for (const { order, plan } of orders) assert.equal(plan, order);
@@ -57,8 +58,11 @@ test('the commander records nothing of what it hears', () => {
     const { nodes } = reportOf(`v=1&alg=om&n=6&t=${t}&m=3`);
     assert.deepEqual(nodes[0].heard, { a: 0, r: 0 });
     assert.equal(nodes[0].loyal, true);
-    assert.deepEqual(nodes.filter(({ loyal }) => !loyal).map(({ id }) => id),
-      [2, 3, 4, 5].slice(4 - t), 'the last ids are the traitors');
+    assert.deepEqual(
+      nodes.filter(({ loyal }) => !loyal).map(({ id }) => id),
+      [2, 3, 4, 5].slice(4 - t),
+      'the last ids are the traitors',
+    );
   }
 });
 
@@ -95,8 +99,10 @@ test('the course’s network: 25 peers, a client with five or six ties, 21 items
   const trace = traceOf(gallery().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
   const { list } = /** @type {Items} */ (indexTrace(trace).items);
-  assert.deepEqual(list.map(({ tick }) => tick),
-    Array.from({ length: 21 }, (_, i) => 1_000_000 + 200_000 * i));
+  assert.deepEqual(
+    list.map(({ tick }) => tick),
+    Array.from({ length: 21 }, (_, i) => 1_000_000 + 200_000 * i),
+  );
   for (const { counter, versions } of list) {
     assert.equal(list[counter - 1].counter, counter);
     for (const { hash, diff } of versions) {
@@ -115,8 +121,11 @@ test('the course’s network: 25 peers, a client with five or six ties, 21 items
 test('two peers in five are linked for every random seed', () => {
   const pairs = (25 * 24) / 2;
   const graphs = 60;
-  const edges = Array.from({ length: graphs }, (_, seed) =>
-    traceOf(`v=1&alg=gossip&n=25&clients=0&until=1000&seed=${seed}`).header.edges.length);
+  const edges = Array.from(
+    { length: graphs },
+    (_, seed) =>
+      traceOf(`v=1&alg=gossip&n=25&clients=0&until=1000&seed=${seed}`).header.edges.length,
+  );
   const share = edges.reduce((sum, count) => sum + count, 0) / (pairs * graphs);
   assert.ok(Math.abs(share - 0.4) < 4 * Math.sqrt(0.24 / (pairs * graphs)), String(share));
 });
@@ -125,13 +134,18 @@ test('two peers in five are linked for every random seed', () => {
  * @param {string} keys */
 function inboxTimes(keys) {
   const { messages, header } = traceOf(
-    `v=1&alg=gossip&n=12&gossip=push&bandwidth=free&until=2500000&overdraft=original&${keys}`);
+    `v=1&alg=gossip&n=12&gossip=push&bandwidth=free&until=2500000&overdraft=original&${keys}`,
+  );
   const item = header.message_kinds.findIndex(({ name }) => name === 'item');
   const delivered = header.outcomes.indexOf('delivered');
-  const read = Array.from({ length: messages.length }, (_, id) => id).filter((id) =>
-    messages.kind[id] === item && messages.outcome[id] === delivered);
-  return read.map((id) => ({ to: messages.to[id], handled: messages.handled[id],
-    waited: messages.handled[id] - messages.arrived[id] }));
+  const read = Array.from({ length: messages.length }, (_, id) => id).filter(
+    (id) => messages.kind[id] === item && messages.outcome[id] === delivered,
+  );
+  return read.map((id) => ({
+    to: messages.to[id],
+    handled: messages.handled[id],
+    waited: messages.handled[id] - messages.arrived[id],
+  }));
 }
 
 // Seed row 37.
@@ -153,8 +167,7 @@ test('a message is checked before it is handled: 1 ms its signature, 5 ms more i
 function meanRounds(keys) {
   const runs = 120;
   const text = `v=1&alg=neighbours&n=25&pick=random&update=sync&rounds=100&${keys}`;
-  const rounds = Array.from({ length: runs }, (_, seed) =>
-    reportOf(`${text}&seed=${seed}`).rounds);
+  const rounds = Array.from({ length: runs }, (_, seed) => reportOf(`${text}&seed=${seed}`).rounds);
   return rounds.reduce((sum, one) => sum + one, 0) / runs;
 }
 
@@ -194,8 +207,9 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
   const text = gallery().get('majority-same') ?? '';
   const wrong = ending(text);
   assert.deepEqual([wrong.agreement, wrong.validity], ['held', 'violated']);
-  const capped = ending('v=1&alg=majority&n=25&t=5&values=2&adv=equivocate&rule=two_thirds'
-    + '&rounds=2&seed=2');
+  const capped = ending(
+    'v=1&alg=majority&n=25&t=5&values=2&adv=equivocate&rule=two_thirds' + '&rounds=2&seed=2',
+  );
   assert.equal(capped.agreement, 'undecided');
   const split = ending('v=1&alg=benor&n=5&t=1&adv=split&jitter_pm=900&rounds=100&seed=0');
   assert.equal(split.agreement, 'violated');
@@ -204,8 +218,10 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
 });
 
 /** @param {Tree} tree @returns {Tree[]} itself and all under it */
-const within = (tree) => [tree, ...tree.children.flatMap((child) =>
-  (typeof child === 'string' ? [] : within(child)))];
+const within = (tree) => [
+  tree,
+  ...tree.children.flatMap((child) => (typeof child === 'string' ? [] : within(child))),
+];
 
 // Seed row 61.
 test('a decided peer has a badge on the stage, and the run ends when all have decided', () => {
@@ -214,12 +230,23 @@ test('a decided peer has a badge on the stage, and the run ends when all have de
     const { index } = /** @type {Run} */ (store.run());
     const { pen, tree } = svgPen({ width: 900, height: 600 }, LIGHT);
     stage.picture(store, { width: 900, height: 600 })?.draw(pen);
-    const ticked = within(tree).filter(({ attributes, children }) => attributes['data-node']
-      && children.some((child) => typeof child !== 'string'
-        && child.attributes.fill === 'none' && child.attributes.stroke === LIGHT.paper));
-    const decided = index.votes?.loyal.filter((node) =>
-      index.decision(store.state().t, node) !== null);
-    assert.deepEqual(ticked.map(({ attributes }) => Number(attributes['data-node'])), decided);
+    const ticked = within(tree).filter(
+      ({ attributes, children }) =>
+        attributes['data-node'] &&
+        children.some(
+          (child) =>
+            typeof child !== 'string' &&
+            child.attributes.fill === 'none' &&
+            child.attributes.stroke === LIGHT.paper,
+        ),
+    );
+    const decided = index.votes?.loyal.filter(
+      (node) => index.decision(store.state().t, node) !== null,
+    );
+    assert.deepEqual(
+      ticked.map(({ attributes }) => Number(attributes['data-node'])),
+      decided,
+    );
     if (share === 0 || share === 1) assert.equal(decided?.length, 9 * share);
   }
 });

@@ -2,14 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withoutLiesOf } from '../../www/address/interventions.js';
-import { START } from '../../www/app/state.js';
-import { withoutMethod } from '../../www/commands/methods.js';
+import { withoutLiesOf } from '../../www/store/address/interventions.js';
+import { START } from '../../www/store/state.js';
+import { withoutMethod } from '../../www/store/commands/methods.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
 import { methodsDialog } from '../../www/ui/dialogs/compare-methods.js';
 import { formFor } from '../../www/ui/settings/index.js';
 import { settingsOf } from '../../www/ui/settings/visible.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { describe, parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
@@ -32,33 +32,39 @@ test('every setting of a network has a name, and every choice too', () => {
       if (kind.type !== 'choice') continue;
       const of = key === 'then_adv' ? 'adv' : key;
       for (const option of kind.values) {
-        assert.ok(votesSettings.option[of]?.[option] ?? networkSettings.option[of]?.[option],
-          `${key}=${option}`);
+        assert.ok(
+          votesSettings.option[of]?.[option] ?? networkSettings.option[of]?.[option],
+          `${key}=${option}`,
+        );
       }
     }
   }
 });
 
-test('the drawer has a field for everything that a scenario can say, in a group that has a name',
-  () => {
-    const description = describe();
-    /** These keys have no field of their own: they are set by the choice of the algorithm, the
-     * boxes for faulty participants, a general's menu, the playhead, the editor, or the link. */
-    const elsewhere = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
-    for (const { name } of description.algorithms) {
-      const { main, rest } = settingsOf(description, name);
-      const found = new Set([...main, ...rest].map(({ key, group }) => {
+test('the drawer has a field for everything that a scenario can say, in a group that has a name', () => {
+  const description = describe();
+  /** These keys have no field of their own: they are set by the choice of the algorithm, the
+   * boxes for faulty participants, a general's menu, the playhead, the editor, or the link. */
+  const elsewhere = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
+  for (const { name } of description.algorithms) {
+    const { main, rest } = settingsOf(description, name);
+    const found = new Set(
+      [...main, ...rest].map(({ key, group }) => {
         assert.ok(Object.hasOwn(strings.settingGroup, group), group);
         return key;
-      }));
-      const all = description.params.filter((/** @type {any} */ { algorithms, kind }) =>
-        (algorithms.length === 0 || algorithms.includes(name))
-        && !(kind.type === 'choice' && kind.values.length < 2));
-      const missing = all.map((/** @type {any} */ { key }) => key)
-        .filter((/** @type {string} */ key) => !found.has(key) && !elsewhere.includes(key));
-      assert.deepEqual(missing, [], name);
-    }
-  });
+      }),
+    );
+    const all = description.params.filter(
+      (/** @type {any} */ { algorithms, kind }) =>
+        (algorithms.length === 0 || algorithms.includes(name)) &&
+        !(kind.type === 'choice' && kind.values.length < 2),
+    );
+    const missing = all
+      .map((/** @type {any} */ { key }) => key)
+      .filter((/** @type {string} */ key) => !found.has(key) && !elsewhere.includes(key));
+    assert.deepEqual(missing, [], name);
+  }
+});
 
 test('a setting shows only beside the choice that it needs', () => {
   const plain = shown('v=1&alg=gossip&n=9');
@@ -75,9 +81,10 @@ test('a setting shows only beside the choice that it needs', () => {
 
 test('what a setting needs is a choice that there is', () => {
   const { params } = describe();
-  const choices = (/** @type {string} */ key) => params
-    .filter((/** @type {any} */ one) => one.key === key)
-    .flatMap((/** @type {any} */ one) => one.kind.values ?? []);
+  const choices = (/** @type {string} */ key) =>
+    params
+      .filter((/** @type {any} */ one) => one.key === key)
+      .flatMap((/** @type {any} */ one) => one.kind.values ?? []);
   const needs = params.flatMap((/** @type {any} */ one) => one.needs);
   assert.ok(needs.length > 20);
   for (const [key, values] of needs) {
@@ -86,12 +93,16 @@ test('what a setting needs is a choice that there is', () => {
 });
 
 test('another behaviour or another number of peers drops the lies that were made before', () => {
-  const store = storeAt('v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b', 0,
-    { description: describe() });
+  const store = storeAt('v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b', 0, {
+    description: describe(),
+  });
   const after = (/** @type {Record<string, string>} */ changes) => {
     let text = '';
     const commands = /** @type {any} */ ({
-      editDraft: (/** @type {{ text: string }} */ draft) => { text = draft.text; } });
+      editDraft: (/** @type {{ text: string }} */ draft) => {
+        text = draft.text;
+      },
+    });
     formFor(store.state(), store, commands).change(changes);
     return text;
   };
@@ -112,8 +123,10 @@ test('the list loses the lies of a peer that is honest again', () => {
 
 test('a scenario that cannot run has a reason', () => {
   assert.match(refusalOf(parse('v=1&alg=gossip&n=25&then=om&then_adv=crash')), /^then_adv: /);
-  assert.match(refusalOf(parse('v=1&alg=om&n=15&t=10')),
-    /^This run needs 19,029,436,804 messages\. The page can compute [\d,]+\.$/);
+  assert.match(
+    refusalOf(parse('v=1&alg=om&n=15&t=10')),
+    /^This run needs 19,029,436,804 messages\. The page can compute [\d,]+\.$/,
+  );
 });
 
 test('an estimated number of messages is not said as a fact', () => {
@@ -129,18 +142,23 @@ test('nothing is said about how many messages a small run of a program needs', (
   assert.match(card('v=1&alg=benor&n=6'), /Usually about \d+ messages/);
 });
 
-test('an algorithm that cannot decide after gossip has a reason beside the conditions that hold',
-  () => {
-    for (const [text, reason] of /** @type {[string, RegExp][]} */ ([
-      ['v=1&alg=gossip&n=9&produce_count=1&then=om&then_adv=crash', /possible: then_adv: “crash”/],
-      ['v=1&alg=gossip&n=25&t=5&produce_count=6&then=om', /possible: This run .* can compute/],
-    ])) {
-      const methods = { ...START.methods, text: withoutMethod(text),
-        rows: [{ then: 'om', preview: parse(text), outcome: null }] };
-      const store = storeAt(text.split('&then=')[0], 0,
-        { description: describe(), methods, scenario: text });
-      const table = markupOf(methodsDialog(store, /** @type {any} */ ({})));
-      assert.match(table, reason);
-      assert.equal(table.match(/condition-holds/g)?.length, 2);
-    }
-  });
+test('an algorithm that cannot decide after gossip has a reason beside the conditions that hold', () => {
+  for (const [text, reason] of /** @type {[string, RegExp][]} */ ([
+    ['v=1&alg=gossip&n=9&produce_count=1&then=om&then_adv=crash', /possible: then_adv: “crash”/],
+    ['v=1&alg=gossip&n=25&t=5&produce_count=6&then=om', /possible: This run .* can compute/],
+  ])) {
+    const methods = {
+      ...START.methods,
+      text: withoutMethod(text),
+      rows: [{ then: 'om', preview: parse(text), outcome: null }],
+    };
+    const store = storeAt(text.split('&then=')[0], 0, {
+      description: describe(),
+      methods,
+      scenario: text,
+    });
+    const table = markupOf(methodsDialog(store, /** @type {any} */ ({})));
+    assert.match(table, reason);
+    assert.equal(table.match(/condition-holds/g)?.length, 2);
+  }
+});

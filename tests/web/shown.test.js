@@ -3,18 +3,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chordOf } from '../../www/app/keyboard.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { playInView } from '../../www/embed/shown.js';
 import { watchSharpness } from '../../www/ui/canvas-view.js';
 import { settle } from './controlled-workers.js';
 import { storeAt } from './store.js';
 
-/** @import { State } from '../../www/app/state.js' */
+/** @import { State } from '../../www/store/state.js' */
 
-/** @type {import('../../www/app/state.js').Action} */
+/** @type {import('../../www/store/state.js').Action} */
 const READY = { type: 'ready', n: 4, bad: [3], ticks: 900, at: 0 };
 
 /** @param {Partial<State>} state */
@@ -24,13 +24,20 @@ test('a frame begins when half of it is visible, and pauses when it leaves the w
   const store = storeWith({ phase: 'starting' });
   /** @type {(share: number) => void} */
   let see = () => {};
-  playInView(store, (seen) => {
-    see = (share) => seen(/** @type {any} */ ([{ intersectionRatio: share }]),
-      /** @type {any} */ (null));
-    return { observe() {} };
-  }, /** @type {any} */ (null));
+  playInView(
+    store,
+    (seen) => {
+      see = (share) =>
+        seen(/** @type {any} */ ([{ intersectionRatio: share }]), /** @type {any} */ (null));
+      return { observe() {} };
+    },
+    /** @type {any} */ (null),
+  );
   /** @param {number} share */
-  const playsAt = (share) => { see(share); return store.state().playing; };
+  const playsAt = (share) => {
+    see(share);
+    return store.state().playing;
+  };
   see(0);
   store.dispatch(READY);
   assert.equal(store.state().playing, false, 'out of sight');
@@ -41,8 +48,14 @@ test('a frame begins when half of it is visible, and pauses when it leaves the w
 
 test('a visible frame plays as soon as its run is there', () => {
   const store = storeWith({ phase: 'starting' });
-  playInView(store, (seen) => ({ observe: () => seen(/** @type {any} */ ([
-    { intersectionRatio: 1 }]), /** @type {any} */ (null)) }), /** @type {any} */ (null));
+  playInView(
+    store,
+    (seen) => ({
+      observe: () =>
+        seen(/** @type {any} */ ([{ intersectionRatio: 1 }]), /** @type {any} */ (null)),
+    }),
+    /** @type {any} */ (null),
+  );
   store.dispatch(READY);
   assert.equal(store.state().playing, true);
 });
@@ -72,19 +85,30 @@ test('a picture is drawn again each time the page moves to a sharper screen', ()
   const listeners = [];
   /** @type {string[]} */
   const queries = [];
-  const view = { devicePixelRatio: 1, matchMedia: (/** @type {string} */ query) => {
-    queries.push(query);
-    return { removeEventListener() {}, addEventListener:
-      (/** @type {string} */ _, /** @type {() => void} */ one) => listeners.push(one) };
-  } };
+  const view = {
+    devicePixelRatio: 1,
+    matchMedia: (/** @type {string} */ query) => {
+      queries.push(query);
+      return {
+        removeEventListener() {},
+        addEventListener: (/** @type {string} */ _, /** @type {() => void} */ one) =>
+          listeners.push(one),
+      };
+    },
+  };
   let drawn = 0;
-  watchSharpness(/** @type {any} */ (view), () => { drawn += 1; });
+  watchSharpness(/** @type {any} */ (view), () => {
+    drawn += 1;
+  });
   for (const ratio of [2, 3]) {
     view.devicePixelRatio = ratio;
     listeners.at(-1)?.();
   }
   assert.equal(drawn, 2);
-  assert.deepEqual(queries, [1, 2, 3].map((ratio) => `(resolution: ${ratio}dppx)`));
+  assert.deepEqual(
+    queries,
+    [1, 2, 3].map((ratio) => `(resolution: ${ratio}dppx)`),
+  );
 });
 
 test('shortcuts work under Caps Lock and on keyboards of other scripts', () => {

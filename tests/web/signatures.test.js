@@ -7,14 +7,14 @@ import { programIn } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
-import { strings } from '../../www/language/strings.js';
-import { votes as german } from '../../www/language/de/votes.js';
+import { strings } from '../../www/i18n/strings.js';
+import { votes as german } from '../../www/i18n/de/votes.js';
 import { eventText } from '../../www/ui/events.js';
 import { picture } from '../../www/views/stage/view.js';
 import { gallery } from './gallery.js';
 import { storeAt } from './store.js';
 
-/** @import { Store } from '../../www/app/store.js' */
+/** @import { Store } from '../../www/store/store.js' */
 
 const PROGRAM = programIn('alg=signed-messages');
 const SIGNED = `v=1&alg=program&n=4&t=0&f=1&promise=sender&py=${encodeURIComponent(PROGRAM)}`;
@@ -39,16 +39,22 @@ test('every message names those who signed it, in the order of signing', () => {
   const row = run.trace.rows.message.findIndex((id) => messages.from[id] === 2);
   const facts = factsOf(run, row);
   assert.match(eventText(facts, run), /The message is signed by peer 0, then by peer 2\.$/);
-  assert.match(german.event(facts, { commander: null, name: (node) => `Peer ${node}` }),
-    /Die Nachricht ist signiert von Peer 0, dann von Peer 2\.$/);
+  assert.match(
+    german.event(facts, { commander: null, name: (node) => `Peer ${node}` }),
+    /Die Nachricht ist signiert von Peer 0, dann von Peer 2\.$/,
+  );
 });
 
 test('the signatures stand beside the flag, and in words where a message is selected', () => {
   const text = drawn(storeAt(SIGNED, 0.75));
-  assert.deepEqual([1, 2, 3].map((id) => text.includes(`>0·${id}<`)), [true, true, true]);
+  assert.deepEqual(
+    [1, 2, 3].map((id) => text.includes(`>0·${id}<`)),
+    [true, true, true],
+  );
   assert.ok(text.includes(`>${strings.networkStage.signatures}<`));
-  const selected = storeAt(SIGNED, 0.75, ({ trace: { header }, index }) =>
-    ({ selection: { kind: 'message', id: index.inFlight(Math.round(header.ticks * 0.75))[0] } }));
+  const selected = storeAt(SIGNED, 0.75, ({ trace: { header }, index }) => ({
+    selection: { kind: 'message', id: index.inFlight(Math.round(header.ticks * 0.75))[0] },
+  }));
   assert.match(drawn(selected), /, signed by 0, then by \d</);
 });
 

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
@@ -25,8 +25,16 @@ const VOTE = 'v=1&alg=neighbours&n=9&t=2&adv=silent&loss_pm=200';
 /** @param {string} text */
 function sceneOf(text) {
   const trace = decode(run(text).buffer);
-  return { trace, index: indexTrace(trace), t: trace.header.ticks, selection: null, hover: null,
-    hideTraitors: false, past: null, words: { ...strings.spacetime, round: strings.round } };
+  return {
+    trace,
+    index: indexTrace(trace),
+    t: trace.header.ticks,
+    selection: null,
+    hover: null,
+    hideTraitors: false,
+    past: null,
+    words: { ...strings.spacetime, round: strings.round },
+  };
 }
 
 /** @param {ReturnType<typeof sceneOf>} scene @param {By} by @param {number} [zoom] */
@@ -63,7 +71,10 @@ test('by events every tick with a row is one step', () => {
   const scene = sceneOf(SEVEN);
   const ticks = [...new Set(scene.trace.rows.time)];
   const { height } = timeScaleOf(scene, 'events');
-  assert.deepEqual(ticks.map(height), ticks.map((_, i) => i));
+  assert.deepEqual(
+    ticks.map(height),
+    ticks.map((_, i) => i),
+  );
 });
 
 test('if the whole run is visible, every message has an arrow that goes downward', () => {
@@ -71,7 +82,10 @@ test('if the whole run is visible, every message has an arrow that goes downward
   for (const by of TIME_SCALES) {
     const plan = whole(scene, by);
     const ids = messagesIn(scene, plan) ?? [];
-    assert.deepEqual([...ids].sort((a, b) => a - b), Array.from({ length: 156 }, (_, id) => id));
+    assert.deepEqual(
+      [...ids].sort((a, b) => a - b),
+      Array.from({ length: 156 }, (_, id) => id),
+    );
     for (const id of ids) {
       const { x1, y1, x2, y2 } = lineOf(scene, plan, id);
       assert.ok(y2 > y1 && x1 !== x2);
@@ -114,11 +128,14 @@ test('lies, silence and loss are marked, and hidden roles also hide the lies', (
   assert.ok(!draw(hidden, whole(lies, 'time')).includes(LIGHT.violated));
   const lossy = sceneOf(VOTE);
   const { header, messages } = lossy.trace;
-  const count = (/** @type {string} */ name) => Array.from(messages.outcome)
-    .filter((outcome) => header.outcomes[outcome] === name).length;
+  const count = (/** @type {string} */ name) =>
+    Array.from(messages.outcome).filter((outcome) => header.outcomes[outcome] === name).length;
   assert.ok(count('lost') > 0 && count('withheld') > 0);
-  const plan = layOutSpacetime(lossy, { width: 520, height: 4000 },
-    { by: 'time', zoom: -1, scrolled: 0 });
+  const plan = layOutSpacetime(
+    lossy,
+    { width: 520, height: 4000 },
+    { by: 'time', zoom: -1, scrolled: 0 },
+  );
   const text = draw(lossy, plan);
   const drawn = new Set(Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id)));
   const all = Array.from(messages.outcome, (_, id) => id);
@@ -126,28 +143,28 @@ test('lies, silence and loss are marked, and hidden roles also hide the lies', (
   assert.ok(silent.slice(0, 50).every((id) => drawn.has(id)));
 });
 
-test('arrows and nodes are found where they are drawn, and keys move between arrows',
-  () => {
-    const scene = sceneOf(SEVEN);
-    const plan = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 1, scrolled: 0 });
-    for (const id of (messagesIn(scene, plan) ?? []).slice(0, 8)) {
-      const { x1, y1, x2, y2 } = lineOf(scene, plan, id);
-      const found = [0.3, 0.5, 0.7].map((u) =>
-        whatIsAt(scene, plan, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id);
-      assert.ok(found.includes(id), String(id));
-    }
-    assert.deepEqual(whatIsAt(scene, plan, plan.x(4), 20), { kind: 'node', id: 4 });
-    const start = nextMessage({ ...scene, t: 0 }, 1);
-    assert.equal(start, 0);
-    const walk = [Number(start)];
-    for (let i = 0; i < 155; i++) {
-      walk.push(Number(nextMessage({ ...scene, selection: { kind: 'message', id: walk[i] } }, 1)));
-    }
-    assert.equal(new Set(walk).size, 156);
-    const last = walk[155];
-    const back = nextMessage({ ...scene, selection: { kind: 'message', id: last } }, -1);
-    assert.equal(back, walk[154]);
-  });
+test('arrows and nodes are found where they are drawn, and keys move between arrows', () => {
+  const scene = sceneOf(SEVEN);
+  const plan = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 1, scrolled: 0 });
+  for (const id of (messagesIn(scene, plan) ?? []).slice(0, 8)) {
+    const { x1, y1, x2, y2 } = lineOf(scene, plan, id);
+    const found = [0.3, 0.5, 0.7].map(
+      (u) => whatIsAt(scene, plan, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
+    );
+    assert.ok(found.includes(id), String(id));
+  }
+  assert.deepEqual(whatIsAt(scene, plan, plan.x(4), 20), { kind: 'node', id: 4 });
+  const start = nextMessage({ ...scene, t: 0 }, 1);
+  assert.equal(start, 0);
+  const walk = [Number(start)];
+  for (let i = 0; i < 155; i++) {
+    walk.push(Number(nextMessage({ ...scene, selection: { kind: 'message', id: walk[i] } }, 1)));
+  }
+  assert.equal(new Set(walk).size, 156);
+  const last = walk[155];
+  const back = nextMessage({ ...scene, selection: { kind: 'message', id: last } }, -1);
+  assert.equal(back, walk[154]);
+});
 
 test('the bars, too, count only what led to a decision while the reader asks about it', () => {
   const scene = sceneOf('v=1&alg=om&n=11&t=3');
@@ -156,9 +173,13 @@ test('the bars, too, count only what led to a decision while the reader asks abo
   assert.equal(messagesIn(scene, plan), null);
   const past = causalPastOf(scene, decisionRow(scene, 2, header.ticks));
   assert.ok(past && past.count < scene.trace.messages.length / 2);
-  const bars = (/** @type {string} */ text) => Array.from(
-    text.matchAll(new RegExp(`<path d="([^"]*)" fill="(?:${LIGHT.attack}|${LIGHT.retreat})"`, 'g')),
-    ([, path]) => path.split('M').length - 1).reduce((sum, count) => sum + count, 0);
+  const bars = (/** @type {string} */ text) =>
+    Array.from(
+      text.matchAll(
+        new RegExp(`<path d="([^"]*)" fill="(?:${LIGHT.attack}|${LIGHT.retreat})"`, 'g'),
+      ),
+      ([, path]) => path.split('M').length - 1,
+    ).reduce((sum, count) => sum + count, 0);
   const all = bars(draw(scene, plan));
   const led = bars(draw({ ...scene, past }, plan));
   assert.ok(led > 0 && led < all, `${led} of ${all}`);

@@ -14,7 +14,7 @@ import { whatIsAt } from '../../www/views/stage/hit-test.js';
 import { formFor, progress } from '../../www/views/stage/scene.js';
 import { sentence } from '../../www/views/stage/accessible.js';
 import { picture } from '../../www/views/stage/view.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { run } from './core.js';
 import { storeAt } from './store.js';
 
@@ -26,8 +26,17 @@ const SEVEN = 'v=1&alg=om&n=7&m=2&bad=5.6&order=a';
 /** @param {string} text @returns {Scene} */
 function sceneOf(text) {
   const trace = decode(run(text).buffer);
-  return { trace, index: indexTrace(trace), t: 0, paused: true, selection: null, hover: null,
-    hideTraitors: false, names: [], words: strings.stage };
+  return {
+    trace,
+    index: indexTrace(trace),
+    t: 0,
+    paused: true,
+    selection: null,
+    hover: null,
+    hideTraitors: false,
+    names: [],
+    words: strings.stage,
+  };
 }
 
 /** @param {Scene} scene */
@@ -39,8 +48,11 @@ function draw(scene) {
 }
 
 /** @param {Scene} scene @param {number} count @returns {Scene[]} the scene at even moments */
-const moments = (scene, count) => Array.from({ length: count }, (_, i) =>
-  ({ ...scene, t: Math.floor((scene.trace.header.ticks * i) / (count - 1)) }));
+const moments = (scene, count) =>
+  Array.from({ length: count }, (_, i) => ({
+    ...scene,
+    t: Math.floor((scene.trace.header.ticks * i) / (count - 1)),
+  }));
 
 test('every message in flight is drawn once, and no other', () => {
   for (const adv of ['retreat', 'silent', 'split']) {
@@ -48,11 +60,18 @@ test('every message in flight is drawn once, and no other', () => {
       const { drawn, text } = draw(scene);
       const { departed, arrived, outcome } = scene.trace.messages;
       const silent = scene.trace.header.outcomes.indexOf('withheld');
-      const expected = Array.from(departed, (_, id) => id).filter((id) => outcome[id] !== silent
-        && departed[id] <= scene.t && scene.t < arrived[id]);
-      assert.deepEqual([...drawn].sort((a, b) => a - b), expected);
+      const expected = Array.from(departed, (_, id) => id).filter(
+        (id) => outcome[id] !== silent && departed[id] <= scene.t && scene.t < arrived[id],
+      );
+      assert.deepEqual(
+        [...drawn].sort((a, b) => a - b),
+        expected,
+      );
       const riders = Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id));
-      assert.deepEqual(riders.sort((a, b) => a - b), expected);
+      assert.deepEqual(
+        riders.sort((a, b) => a - b),
+        expected,
+      );
     }
   }
 });
@@ -104,8 +123,10 @@ test('while the run is paused, a lie shows what was heard and what is said', () 
 });
 
 test('given names are shortened to the available room, or replaced by numbers', () => {
-  const scene = { ...sceneOf(SEVEN), names: ['Theodosius Magnus Maximus', '', 'Ann',
-    'Maximilian Alexander'] };
+  const scene = {
+    ...sceneOf(SEVEN),
+    names: ['Theodosius Magnus Maximus', '', 'Ann', 'Maximilian Alexander'],
+  };
   const { text } = draw(scene);
   for (const name of ['>Theodosius', '…<', '>General 1<', '>Ann<', '>Maximilian']) {
     assert.ok(text.includes(name), name);
@@ -140,7 +161,8 @@ test('the number of messages in transit decides how they are drawn, and the stag
   assert.equal(form(20_001, 13), 'ribbons');
   assert.equal(form(20_001, 100), 'matrix');
   const scene = sceneOf('v=1&alg=om&n=10&m=3&bad=9&order=a&messengers=each');
-  const busiest = moments(scene, 60).map(draw)
+  const busiest = moments(scene, 60)
+    .map(draw)
     .reduce((a, b) => (a.drawn.length > b.drawn.length ? a : b));
   assert.equal(busiest.form, 'dots');
   assert.match(busiest.text, /on the way, one dot each/);

@@ -4,22 +4,26 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createFrame } from '../../www/app/animation-frame.js';
-import { reduce } from '../../www/app/reducer.js';
-import { SPEEDS, START } from '../../www/app/state.js';
-import { createStore } from '../../www/app/store.js';
+import { reduce } from '../../www/store/reducer.js';
+import { SPEEDS, START } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
 
-/** @typedef {import('../../www/app/state.js').Action} Action */
-/** @typedef {import('../../www/app/state.js').State} State */
+/** @typedef {import('../../www/store/state.js').Action} Action */
+/** @typedef {import('../../www/store/state.js').State} State */
 
 const READY = /** @type {State} */ (
-  reduce({ ...START, phase: 'running' }, { type: 'ready', ticks: 100, n: 4, bad: [3], at: 0 }));
+  reduce({ ...START, phase: 'running' }, { type: 'ready', ticks: 100, n: 4, bad: [3], at: 0 })
+);
 
 /** @param {State} state @param {Action[]} actions */
 const after = (state, ...actions) => actions.reduce(reduce, state);
 
 test('a state can be written as JSON and read again', () => {
-  const state = after(READY, { type: 'select', pick: { kind: 'node', id: 2 } },
-    { type: 'seek', t: 17 });
+  const state = after(
+    READY,
+    { type: 'select', pick: { kind: 'node', id: 2 } },
+    { type: 'seek', t: 17 },
+  );
   assert.deepEqual(JSON.parse(JSON.stringify(state)), state);
 });
 
@@ -32,7 +36,11 @@ test('an action that changes nothing returns the same object', () => {
 });
 
 test('the playhead is a whole tick inside the run', () => {
-  for (const [asked, got] of [[-5, 0], [12.4, 12], [1e9, 100]]) {
+  for (const [asked, got] of [
+    [-5, 0],
+    [12.4, 12],
+    [1e9, 100],
+  ]) {
     assert.equal(reduce(READY, { type: 'seek', t: asked }).t, got);
   }
 });
@@ -56,8 +64,11 @@ test('a link that names a moment opens there, without the large Play button', ()
 });
 
 test('a run that was requested with Play plays as soon as it arrives', () => {
-  const state = after(START, { type: 'open', text: 'x', from: 'settings', play: true },
-    { type: 'ready', ticks: 9, n: 3, bad: [], at: 0 });
+  const state = after(
+    START,
+    { type: 'open', text: 'x', from: 'settings', play: true },
+    { type: 'ready', ticks: 9, n: 3, bad: [], at: 0 },
+  );
   assert.deepEqual([state.playing, state.notStarted], [true, false]);
 });
 
@@ -70,7 +81,10 @@ test('the result of parsing an older draft is dropped', () => {
 
 test('normal speed is among the speeds, which ascend', () => {
   assert.ok(SPEEDS.includes(1));
-  assert.deepEqual([...SPEEDS].sort((one, other) => one - other), SPEEDS);
+  assert.deepEqual(
+    [...SPEEDS].sort((one, other) => one - other),
+    SPEEDS,
+  );
 });
 
 test('listeners are called once a frame, with the first state and the last', () => {
@@ -80,7 +94,9 @@ test('listeners are called once a frame, with the first state and the last', () 
   const store = createStore(reduce, READY, frame.paint);
   /** @type {number[][]} */
   const heard = [];
-  store.subscribe((state, before) => { heard.push([before.t, state.t]); });
+  store.subscribe((state, before) => {
+    heard.push([before.t, state.t]);
+  });
   store.dispatch({ type: 'seek', t: 1 });
   store.dispatch({ type: 'seek', t: 2 });
   assert.deepEqual([asked.length, heard], [1, []]);
@@ -105,8 +121,13 @@ test('a listener that another one removes is not called any more', () => {
   /** @type {string[]} */
   const told = [];
   let leave = () => {};
-  store.subscribe(() => { told.push('panel'); leave(); });
-  leave = store.subscribe(() => { told.push('view'); });
+  store.subscribe(() => {
+    told.push('panel');
+    leave();
+  });
+  leave = store.subscribe(() => {
+    told.push('view');
+  });
   store.dispatch({ type: 'tab', tab: 'log' });
   assert.deepEqual(told, ['panel']);
 });

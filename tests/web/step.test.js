@@ -9,7 +9,7 @@ import { narrationOf } from '../../www/views/narration/view.js';
 import { gallery } from './gallery.js';
 import { storeAt } from './store.js';
 
-/** @import { Store } from '../../www/app/store.js' */
+/** @import { Store } from '../../www/store/store.js' */
 
 /** @param {Store} store @param {number} t @returns {Store} */
 const at = (store, t) => ({ ...store, state: () => ({ ...store.state(), t }) });
@@ -17,8 +17,12 @@ const at = (store, t) => ({ ...store, state: () => ({ ...store.state(), t }) });
 /** @param {Store} store */
 const toldBy = (store) => narrationOf(store.state(), store.run(), null).sentence;
 
-for (const text of ['v=1&alg=benor&n=6&t=1', 'v=1&alg=majority&n=7&t=2&adv=equivocate',
-  'v=1&alg=om&n=4&t=1', 'v=1&alg=gossip&n=9&t=1&adv=tamper']) {
+for (const text of [
+  'v=1&alg=benor&n=6&t=1',
+  'v=1&alg=majority&n=7&t=2&adv=equivocate',
+  'v=1&alg=om&n=4&t=1',
+  'v=1&alg=gossip&n=9&t=1&adv=tamper',
+]) {
   test(`each step has a new sentence, and steps back visit the same moments: ${text}`, () => {
     const store = storeAt(text, 0);
     const stops = [0];
@@ -45,15 +49,27 @@ test('a network plays from its first payment, not from its first ping', () => {
     const updates = [];
     /** @type {Parameters<Store['subscribe']>[0]} */
     let listener = () => {};
-    const store = { ...still, state: () => state,
-      dispatch: (/** @type {any} */ { t }) => { state = { ...state, t: Math.round(t) }; },
-      subscribe: (/** @type {typeof listener} */ one) => { listener = one; return () => {}; } };
+    const store = {
+      ...still,
+      state: () => state,
+      dispatch: (/** @type {any} */ { t }) => {
+        state = { ...state, t: Math.round(t) };
+      },
+      subscribe: (/** @type {typeof listener} */ one) => {
+        listener = one;
+        return () => {};
+      },
+    };
     startPlayer(store, { update: (task) => updates.push(task), paint() {} }, () => false);
     listener(state, still.state());
     for (let now = 100; now <= 1100; now += 200) updates.pop()?.(now);
     const run = /** @type {NonNullable<ReturnType<Store['run']>>} */ (store.run());
     const types = Array.from(run.trace.messages.queued, (queued, id) =>
-      (queued <= state.t ? messageTypeOf(run.trace, id) : 'hello'));
-    assert.ok(types.some((type) => !GREETINGS.includes(type)), `${name} at ${state.t}`);
+      queued <= state.t ? messageTypeOf(run.trace, id) : 'hello',
+    );
+    assert.ok(
+      types.some((type) => !GREETINGS.includes(type)),
+      `${name} at ${state.t}`,
+    );
   }
 });

@@ -17,5 +17,8 @@ export function createStorage(quota = { characters: Infinity }) {
 }
 
 /** A tab that is not told what other tabs store. @param {Storage} localStorage @returns {Scope} */
-export const tabWith = (localStorage) =>
-  ({ localStorage, sessionStorage: createStorage(), addEventListener() {} });
+export const tabWith = (localStorage) => ({
+  localStorage,
+  sessionStorage: createStorage(),
+  addEventListener() {},
+});

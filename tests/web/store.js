@@ -2,12 +2,12 @@
 
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 import { parse, reportTree, run } from './core.js';
 
-/** @import { Run, Store } from '../../www/app/store.js' */
-/** @import { State } from '../../www/app/state.js' */
+/** @import { Run, Store } from '../../www/store/store.js' */
+/** @import { State } from '../../www/store/state.js' */
 
 /** @param {string} text @returns {Run} */
 export function load(text) {
@@ -28,17 +28,31 @@ export function storeAt(text, share = 0.5, change = {}, other = null) {
   const known = load(text);
   const { n, bad, ticks, commander } = known.trace.header;
   const t = Math.round(ticks * share);
-  let state = reduce(START, { type: 'read', preview: parse(text), scenario: text, notices: [],
-    matchesLink: true });
+  let state = reduce(START, {
+    type: 'read',
+    preview: parse(text),
+    scenario: text,
+    notices: [],
+    matchesLink: true,
+  });
   state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, bad, ticks, at: t });
   if (commander !== null && n > 1) {
     state = reduce(state, { type: 'answered', change: { reportTree: reportTree(t, 1) } });
   }
   if (other !== null) {
-    state = reduce(state, { type: 'compare',
-      change: { text: other, phase: 'ready', preview: parse(other) } });
+    state = reduce(state, {
+      type: 'compare',
+      change: { text: other, phase: 'ready', preview: parse(other) },
+    });
   }
   state = { ...state, ...(typeof change === 'function' ? change(known) : change) };
-  return { state: () => state, run: () => known, other: () => beside, dispatch() {}, attach() {},
-    attachOther() {}, subscribe: () => () => {} };
+  return {
+    state: () => state,
+    run: () => known,
+    other: () => beside,
+    dispatch() {},
+    attach() {},
+    attachOther() {},
+    subscribe: () => () => {},
+  };
 }

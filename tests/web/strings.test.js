@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { describe } from './core.js';
 import { tellEverything } from './sentences.js';
 
@@ -21,16 +21,19 @@ test('every event of every shipped run is a sentence', () => {
 });
 
 /** @param {{ kind: { type: string, values?: string[] } }} param @returns {string[]} */
-const choices = ({ kind }) => (kind.type === 'choice' ? kind.values ?? [] : []);
+const choices = ({ kind }) => (kind.type === 'choice' ? (kind.values ?? []) : []);
 
 test('every setting of the generals has a label and every choice a name', () => {
   /** @type {Record<string, string>} */
   const labels = strings.label;
   /** @type {Record<string, string>} */
   const options = strings.option;
-  const own = describe().params.filter((/** @type {any} */ { key, algorithms }) =>
-    !HIDDEN.includes(key) && key !== 'topo'
-    && (algorithms.length === 0 || algorithms.includes('om')));
+  const own = describe().params.filter(
+    (/** @type {any} */ { key, algorithms }) =>
+      !HIDDEN.includes(key) &&
+      key !== 'topo' &&
+      (algorithms.length === 0 || algorithms.includes('om')),
+  );
   for (const param of own) {
     assert.ok(labels[param.key], param.key);
     for (const option of choices(param)) assert.ok(options[option], `${param.key}=${option}`);
@@ -39,9 +42,11 @@ test('every setting of the generals has a label and every choice a name', () => 
 
 test('every setting of the votes has a label and every choice a name', () => {
   const { label, option: options } = strings.votesSettings;
-  const own = describe().params.filter((/** @type {any} */ { key, algorithms }) =>
-    !HIDDEN.includes(key) && (algorithms.length === 0
-    || VOTES.some((algorithm) => algorithms.includes(algorithm))));
+  const own = describe().params.filter(
+    (/** @type {any} */ { key, algorithms }) =>
+      !HIDDEN.includes(key) &&
+      (algorithms.length === 0 || VOTES.some((algorithm) => algorithms.includes(algorithm))),
+  );
   for (const param of own) {
     assert.ok(label[param.key], param.key);
     for (const option of choices(param)) {

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIBRARY } from '../../www/programs/index.js';
 import { python } from '@codemirror/lang-python';
 import { EditorState } from '@codemirror/state';
-import { encodeValue } from '../../www/address/params.js';
+import { encodeValue } from '../../www/store/address/params.js';
 import { strikeChanges } from '../../www/views/editor/struck-lines.js';
 import { call } from './core.js';
 
@@ -30,7 +30,9 @@ const PROGRAM = `def start(me):
 
 test('a removed line leaves a pass, and a header is removed with its block', () => {
   assert.equal(struck(PROGRAM, 10).split('\n')[9], "    pass  #~ me.decide('a')");
-  assert.equal(struck(PROGRAM, 3), `def start(me):
+  assert.equal(
+    struck(PROGRAM, 3),
+    `def start(me):
     # All tell their values.
     pass  #~ for other in me.neighbours:
 #~~ ${''}
@@ -40,14 +42,19 @@ test('a removed line leaves a pass, and a header is removed with its block', () 
             #~~ me.send(other,
                 #~~ None)
     me.decide('a')
-`);
+`,
+  );
 });
 
 test('a branch is removed alone, and a statement on several lines as a whole', () => {
   const without = struck(PROGRAM, 7).split('\n');
-  assert.deepEqual(without.slice(4, 9), ['        if other > 1:',
-    '            me.send(other, me.input)', '        #~ else:',
-    '            #~~ me.send(other,', '                #~~ None)']);
+  assert.deepEqual(without.slice(4, 9), [
+    '        if other > 1:',
+    '            me.send(other, me.input)',
+    '        #~ else:',
+    '            #~~ me.send(other,',
+    '                #~~ None)',
+  ]);
   assert.equal(struck(PROGRAM, 9), struck(PROGRAM, 8));
 });
 
@@ -63,8 +70,9 @@ test('every program is valid without any one of its lines, and each line can be 
       const text = `v=1&alg=program&n=4&py=${encodeValue(without)}`;
       const { errors } = call({ parse: { text, file: true } });
       // Without the line that gives a variable its value, nobody knows the variable.
-      const other = errors.filter(({ allowed }) =>
-        !(allowed.type === 'fault' && /_name$/.test(allowed.problem.type)));
+      const other = errors.filter(
+        ({ allowed }) => !(allowed.type === 'fault' && /_name$/.test(allowed.problem.type)),
+      );
       assert.deepEqual(other, [], `${name}, ${line}`);
       for (const [at, now] of without.split('\n').entries()) {
         if (/#~/.test(now)) assert.equal(struck(without, at + 1), program);

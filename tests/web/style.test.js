@@ -14,11 +14,16 @@ const PHYSICAL = [
 test('every style sheet uses logical properties', () => {
   const sheets = readdirSync(FOLDER).filter((name) => name.endsWith('.css'));
   assert.ok(sheets.length > 8, 'the style sheets are somewhere else');
-  const found = sheets.flatMap((name) => readFileSync(new URL(name, FOLDER), 'utf8').split('\n')
-    // Media queries have no logical properties, and rules for one direction may name a side.
-    .filter((line) => !line.includes('@media') && !line.includes('@container')
-      && !line.includes('[dir="rtl"]'))
-    .filter((line) => PHYSICAL.some((pattern) => pattern.test(line)))
-    .map((line) => `${name}: ${line.trim()}`));
+  const found = sheets.flatMap((name) =>
+    readFileSync(new URL(name, FOLDER), 'utf8')
+      .split('\n')
+      // Media queries have no logical properties, and rules for one direction may name a side.
+      .filter(
+        (line) =>
+          !line.includes('@media') && !line.includes('@container') && !line.includes('[dir="rtl"]'),
+      )
+      .filter((line) => PHYSICAL.some((pattern) => pattern.test(line)))
+      .map((line) => `${name}: ${line.trim()}`),
+  );
   assert.deepEqual(found, []);
 });

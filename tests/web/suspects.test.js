@@ -3,15 +3,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { judgeSuspects } from '../../www/explain/suspects.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { accuseText, liesText, textOfDay } from '../../www/lessons/game.js';
 import { parseLesson } from '../../www/lessons/parse.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { plainText } from '../../www/ui/colored-text.js';
@@ -34,12 +34,28 @@ function open(text) {
 function shown(text) {
   const run = open(text);
   const { n, bad, ticks } = run.trace.header;
-  const state = { ...START, phase: /** @type {const} */ ('ready'), preview: parse(text), n, bad,
-    ticks, scenario: text, hideTraitors: true };
+  const state = {
+    ...START,
+    phase: /** @type {const} */ ('ready'),
+    preview: parse(text),
+    n,
+    bad,
+    ticks,
+    scenario: text,
+    hideTraitors: true,
+  };
   return Array.from({ length: 9 }, (_, part) => {
     const t = Math.floor((ticks * part) / 8);
-    const scene = { ...run, t, paused: true, selection: null, hover: null, hideTraitors: true,
-      names: [], words: strings.stage };
+    const scene = {
+      ...run,
+      t,
+      paused: true,
+      selection: null,
+      hover: null,
+      hideTraitors: true,
+      names: [],
+      words: strings.stage,
+    };
     const { pen, tree } = svgPen(SIZE, LIGHT);
     drawStage(pen, scene, layOutStage(n, SIZE));
     const spoken = Array.from({ length: n }, (__, id) => sentence(scene, id));

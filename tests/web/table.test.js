@@ -4,12 +4,17 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
-import { reduce } from '../../www/app/reducer.js';
-import { START } from '../../www/app/state.js';
+import { reduce } from '../../www/store/reducer.js';
+import { START } from '../../www/store/state.js';
 import { tabsOf } from '../../www/views/index.js';
 import { itemResults } from '../../www/explain/item-results.js';
 import { settlementOf } from '../../www/explain/settlement.js';
-import { methodsOf, methodText, settledOf, withoutMethod } from '../../www/commands/methods.js';
+import {
+  methodsOf,
+  methodText,
+  settledOf,
+  withoutMethod,
+} from '../../www/store/commands/methods.js';
 import { wilsonInterval } from '../../www/explain/wilson-interval.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
@@ -19,10 +24,11 @@ import { verdictSentence } from '../../www/views/table/verdicts.js';
 import { describe, parse, run as compute, sample } from './core.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
-/** @import { TableSettings } from '../../www/app/state.js' */
+/** @import { TableSettings } from '../../www/store/state.js' */
 
-const BASE = 'v=1&alg=gossip&n=11&clients=1&loc=course&downtime=random&bandwidth=free&validate=off'
-  + '&until=3500000';
+const BASE =
+  'v=1&alg=gossip&n=11&clients=1&loc=course&downtime=random&bandwidth=free&validate=off' +
+  '&until=3500000';
 
 /** @param {string} text */
 function open(text) {
@@ -48,8 +54,9 @@ test('at every moment cells and sums agree with the rows', () => {
       assert.equal(row.nones, row.cells.filter(({ truth }) => truth === 'none').length);
       counted.falses += falses.length;
       counted.nones += row.nones;
-      row.cells.forEach(({ letter }, i) => assert.equal(letter,
-        { 0: 'a', 1: 'b' }[items.held(t, row.node, i)?.value ?? 9] ?? null));
+      row.cells.forEach(({ letter }, i) =>
+        assert.equal(letter, { 0: 'a', 1: 'b' }[items.held(t, row.node, i)?.value ?? 9] ?? null),
+      );
     }
     model.heads.forEach(({ falses, nones }, i) => {
       const cells = model.rows.map(({ cells: all }) => all[i].truth);
@@ -85,82 +92,107 @@ test('delays, balances and the order of arrival agree with the stores', () => {
   assert.equal(balances.record.at(-1)?.number, recorded, 'the client reckons as the core does');
   for (const row of cells('order').rows) {
     const ranks = row.cells.map(({ number }) => number).filter((number) => number !== null);
-    assert.deepEqual(ranks.toSorted((a, b) => Number(a) - Number(b)), ranks.map((_, i) => i + 1));
-    row.cells.forEach(({ number, late }, i) => assert.equal(late, number !== null
-      && row.cells.slice(i + 1).some((other) => other.number !== null && other.number < number)));
+    assert.deepEqual(
+      ranks.toSorted((a, b) => Number(a) - Number(b)),
+      ranks.map((_, i) => i + 1),
+    );
+    row.cells.forEach(({ number, late }, i) =>
+      assert.equal(
+        late,
+        number !== null &&
+          row.cells.slice(i + 1).some((other) => other.number !== null && other.number < number),
+      ),
+    );
   }
 });
 
 // Seed row 42.
 test('two stores side by side: what is in both, in which version, at which place', () => {
-  const { items, trace: { rows, header } } = open(BASE);
+  const {
+    items,
+    trace: { rows, header },
+  } = open(BASE);
   const [one, other] = [2, 9].map((node) =>
-    storeOf(items, header.ticks, node, rows.value, rows.time));
+    storeOf(items, header.ticks, node, rows.value, rows.time),
+  );
   const found = besides(one, other);
   const twins = one.filter(({ item }) => other.some((entry) => entry.item === item));
   assert.equal(found.both, twins.length);
   assert.equal(found.missing, one.length + other.length - 2 * twins.length);
-  assert.equal(found.versions, twins.filter(({ item, value }) =>
-    other.find((entry) => entry.item === item)?.value !== value).length);
+  assert.equal(
+    found.versions,
+    twins.filter(({ item, value }) => other.find((entry) => entry.item === item)?.value !== value)
+      .length,
+  );
   assert.equal(found.lines.length, Math.max(one.length, other.length));
-  assert.deepEqual(found.lines.map(([left]) => left?.rank).filter(Boolean),
-    one.map((_, i) => i + 1));
+  assert.deepEqual(
+    found.lines.map(([left]) => left?.rank).filter(Boolean),
+    one.map((_, i) => i + 1),
+  );
   assert.deepEqual(besides([], []).lines, []);
 });
 
 const METHODS = methodsOf(describe(), parse('v=1&alg=gossip&n=7').valid);
 for (const then of METHODS) {
   // Seed row 47.
-  test(`decisions by ${then} agree with the report, and each item has a sentence`,
-    () => {
-      const { run, items, trace, report } = open(`${BASE}&then=${then}`);
-      const { ticks, network } = trace.header;
-      const settlement = settlementOf(run);
-      const phase = /** @type {number} */ (network?.phase);
-      assert.ok(settlement && phase > 0 && (report.instances?.length ?? 0) > 0);
-      assert.equal(stageAt(run, phase - 1, settings()), 'before');
-      assert.equal(stageAt(run, phase, settings()), 'after');
-      assert.deepEqual(itemResults(run, phase - 1), []);
-      const found = itemResults(run, ticks);
-      assert.equal(found.length, items.list.length);
-      for (const { payment: about, decisions, verdict } of report.instances ?? []) {
-        const one = found.find(({ item }) => item.id === about);
-        assert.equal(one?.state === 'agreed', verdict?.agreement === 'held');
-        if (verdict?.agreement !== 'held') continue;
-        decisions.slice(0, 11).forEach((name, node) => {
-          const place = /** @type {number} */ (one?.item.place);
-          const value = settlement.settled(ticks, node, place)?.value;
-          assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
-        });
-      }
-      for (const one of found) {
-        const text = plainText(verdictSentence(one, true));
-        assert.match(text, /^(All|No agreement).*\.$/);
-        assert.doesNotMatch(text, /undefined|null|NaN|[{}]/);
-      }
-      const model = tableModel(run, ticks, settings());
-      const recorded = found.filter(({ state, value, item }) =>
-        state === 'agreed' && value === item.record).length;
-      assert.equal(model.cells - model.falses - model.nones >= 11 * recorded, true);
-    });
+  test(`decisions by ${then} agree with the report, and each item has a sentence`, () => {
+    const { run, items, trace, report } = open(`${BASE}&then=${then}`);
+    const { ticks, network } = trace.header;
+    const settlement = settlementOf(run);
+    const phase = /** @type {number} */ (network?.phase);
+    assert.ok(settlement && phase > 0 && (report.instances?.length ?? 0) > 0);
+    assert.equal(stageAt(run, phase - 1, settings()), 'before');
+    assert.equal(stageAt(run, phase, settings()), 'after');
+    assert.deepEqual(itemResults(run, phase - 1), []);
+    const found = itemResults(run, ticks);
+    assert.equal(found.length, items.list.length);
+    for (const { payment: about, decisions, verdict } of report.instances ?? []) {
+      const one = found.find(({ item }) => item.id === about);
+      assert.equal(one?.state === 'agreed', verdict?.agreement === 'held');
+      if (verdict?.agreement !== 'held') continue;
+      decisions.slice(0, 11).forEach((name, node) => {
+        const place = /** @type {number} */ (one?.item.place);
+        const value = settlement.settled(ticks, node, place)?.value;
+        assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
+      });
+    }
+    for (const one of found) {
+      const text = plainText(verdictSentence(one, true));
+      assert.match(text, /^(All|No agreement).*\.$/);
+      assert.doesNotMatch(text, /undefined|null|NaN|[{}]/);
+    }
+    const model = tableModel(run, ticks, settings());
+    const recorded = found.filter(
+      ({ state, value, item }) => state === 'agreed' && value === item.record,
+    ).length;
+    assert.equal(model.cells - model.falses - model.nones >= 11 * recorded, true);
+  });
 }
 
 test('before the decision an item is open, and its peers decide one by one', () => {
   const { run, trace } = open(`${BASE}&then=benor`);
   const { ticks, network } = trace.header;
   const begin = network?.phase ?? 0;
-  const moments = Array.from({ length: 40 },
-    (_, i) => begin + Math.floor((i * (ticks - begin)) / 39));
-  const agreed = moments.map((t) =>
-    itemResults(run, t).filter(({ state }) => state === 'agreed').length);
-  assert.ok(agreed.every((count, i) => i === 0 || count >= agreed[i - 1]), `${agreed}`);
+  const moments = Array.from(
+    { length: 40 },
+    (_, i) => begin + Math.floor((i * (ticks - begin)) / 39),
+  );
+  const agreed = moments.map(
+    (t) => itemResults(run, t).filter(({ state }) => state === 'agreed').length,
+  );
+  assert.ok(
+    agreed.every((count, i) => i === 0 || count >= agreed[i - 1]),
+    `${agreed}`,
+  );
   assert.ok(agreed[0] < agreed[39]);
   assert.equal(run.index.network?.loyal.length, 11);
 });
 
 test('a large table is shown in parts, and its sums cover all of it', () => {
-  const { run, trace, items } = open('v=1&alg=gossip&n=5&clients=1&produce_every=10000&gossip=flood'
-    + '&client=plain&balance=100000&until=3000000');
+  const { run, trace, items } = open(
+    'v=1&alg=gossip&n=5&clients=1&produce_every=10000&gossip=flood' +
+      '&client=plain&balance=100000&until=3000000',
+  );
   assert.ok(items.list.length > COLUMNS_MAX);
   const t = trace.header.ticks;
   const first = tableModel(run, t, settings());
@@ -183,8 +215,13 @@ test('a tab is offered only if it has something to show', () => {
 test('a new run shows its table from the start, in the chosen form', () => {
   const chosen = reduce(START, { type: 'table', change: { show: 'delays', column: 60 } });
   const preview = parse(BASE);
-  const { table } = reduce(chosen, { type: 'read', preview, scenario: BASE, notices: [],
-    matchesLink: true });
+  const { table } = reduce(chosen, {
+    type: 'read',
+    preview,
+    scenario: BASE,
+    notices: [],
+    matchesLink: true,
+  });
   assert.deepEqual([table.show, table.column], ['delays', 0]);
 });
 
@@ -214,17 +251,25 @@ test('many runs of a way to decide count its items, and shares have the core’s
 
 // Seed row 44.
 test('the page says what each way to decide needs, and where that is not given', () => {
-  const needs = (/** @type {string} */ more) => Object.fromEntries(
-    parse(`${BASE}&${more}`).valid.conditions.map((/** @type {any} */ { name, holds }) =>
-      [name, holds]));
+  const needs = (/** @type {string} */ more) =>
+    Object.fromEntries(
+      parse(`${BASE}&${more}`).valid.conditions.map((/** @type {any} */ { name, holds }) => [
+        name,
+        holds,
+      ]),
+    );
   assert.deepEqual(needs('then=om&t=3'), { 'n>=3m+1': true, 'm>=traitors': true });
   assert.deepEqual(needs('then=om&t=4'), { 'n>=3m+1': false, 'm>=traitors': true });
   assert.deepEqual(needs('then=benor&t=3'), { 'n>=5f+1': false, 'f>=faulty': true });
   assert.deepEqual(needs('then=majority&t=3'), { same_to_all: true });
   assert.deepEqual(needs('then=majority&t=3&then_adv=split'), { same_to_all: false });
   assert.deepEqual(needs('then=neighbours&t=3'), {});
-  assert.deepEqual(needs('then=lottery&t=3&mine_mean=9000'),
-    { 'honest_power>faulty_power': true, 'block_gap>=10*delay': false });
-  assert.deepEqual(needs('then=lottery&t=6&mine_mean=9000000'),
-    { 'honest_power>faulty_power': false, 'block_gap>=10*delay': true });
+  assert.deepEqual(needs('then=lottery&t=3&mine_mean=9000'), {
+    'honest_power>faulty_power': true,
+    'block_gap>=10*delay': false,
+  });
+  assert.deepEqual(needs('then=lottery&t=6&mine_mean=9000000'), {
+    'honest_power>faulty_power': false,
+    'block_gap>=10*delay': true,
+  });
 });

@@ -7,6 +7,10 @@ export function markupOf(value) {
   if (Array.isArray(value)) return value.map(markupOf).join('');
   if (value._$litDirective$) return markupOf(value.values);
   if (!value.strings) return String(value);
-  return value.strings.map((/** @type {string} */ text, /** @type {number} */ place) =>
-    text + markupOf(value.values[place])).join('');
+  return value.strings
+    .map(
+      (/** @type {string} */ text, /** @type {number} */ place) =>
+        text + markupOf(value.values[place]),
+    )
+    .join('');
 }

@@ -7,32 +7,105 @@
 /** @typedef {'u8' | 'u16' | 'u32' | 'i32'} Width */
 
 const WIDTHS = { u8: 1, u16: 2, u32: 4, i32: 4 };
-const KINDS = ['send', 'depart', 'arrive', 'lose', 'withhold', 'cut', 'silence', 'decide', 'hold',
-  'toss', 'unanimous', 'handle', 'refuse', 'miss', 'reject', 'crash', 'return', 'link', 'unlink',
-  'produce', 'store', 'mine', 'head', 'reorganise', 'confirm', 'reverse', 'ship', 'phase', 'part',
-  'join'];
+const KINDS = [
+  'send',
+  'depart',
+  'arrive',
+  'lose',
+  'withhold',
+  'cut',
+  'silence',
+  'decide',
+  'hold',
+  'toss',
+  'unanimous',
+  'handle',
+  'refuse',
+  'miss',
+  'reject',
+  'crash',
+  'return',
+  'link',
+  'unlink',
+  'produce',
+  'store',
+  'mine',
+  'head',
+  'reorganise',
+  'confirm',
+  'reverse',
+  'ship',
+  'phase',
+  'part',
+  'join',
+];
 const OUTCOMES = ['delivered', 'lost', 'withheld', 'cut', 'refused', 'missed', 'rejected'];
-const MESSAGE_KINDS = [{ name: 'ping', class: 'upkeep' }, { name: 'item', class: 'carry' },
-  { name: 'request', class: 'ask' }, { name: 'block', class: 'carry' }];
+const MESSAGE_KINDS = [
+  { name: 'ping', class: 'upkeep' },
+  { name: 'item', class: 'carry' },
+  { name: 'request', class: 'ask' },
+  { name: 'block', class: 'carry' },
+];
 /** @type {Record<string, Record<string, Width>>} */
 const TABLES = {
-  rows: { time: 'u32', kind: 'u8', node: 'u16', peer: 'u16', message: 'u32', cause: 'u32',
-    value: 'u8', round: 'u8' },
-  messages: { from: 'u16', to: 'u16', value: 'u8', held: 'u8', round: 'u8', phase: 'u8',
+  rows: {
+    time: 'u32',
+    kind: 'u8',
+    node: 'u16',
+    peer: 'u16',
+    message: 'u32',
+    cause: 'u32',
+    value: 'u8',
+    round: 'u8',
+  },
+  messages: {
+    from: 'u16',
+    to: 'u16',
+    value: 'u8',
+    held: 'u8',
+    round: 'u8',
+    phase: 'u8',
     queued: 'u32',
-    departed: 'u32', arrived: 'u32', outcome: 'u8', cause: 'u32', path: 'u32' },
+    departed: 'u32',
+    arrived: 'u32',
+    outcome: 'u8',
+    cause: 'u32',
+    path: 'u32',
+  },
   hops: { node: 'u16' },
 };
 /** Tables that are written only if the run has them. @type {typeof TABLES} */
 const CARRIED = {
   rows: { about: 'u32' },
-  messages: { kind: 'u8', about: 'u32', bytes: 'u32', handled: 'u32', contents: 'u32',
-    count: 'u16' },
+  messages: {
+    kind: 'u8',
+    about: 'u32',
+    bytes: 'u32',
+    handled: 'u32',
+    contents: 'u32',
+    count: 'u16',
+  },
   contents: { item: 'u32', value: 'u8' },
-  items: { tick: 'u32', id: 'u32', client: 'u16', counter: 'u32', versions: 'u8', diff_a: 'u32',
-    balance_a: 'i32', diff_b: 'u32', balance_b: 'i32' },
-  blocks: { tick: 'u32', id: 'u32', parent: 'u32', height: 'u32', miner: 'u16', payments: 'u32',
-    count: 'u16' },
+  items: {
+    tick: 'u32',
+    id: 'u32',
+    client: 'u16',
+    counter: 'u32',
+    versions: 'u8',
+    diff_a: 'u32',
+    balance_a: 'i32',
+    diff_b: 'u32',
+    balance_b: 'i32',
+  },
+  blocks: {
+    tick: 'u32',
+    id: 'u32',
+    parent: 'u32',
+    height: 'u32',
+    miner: 'u16',
+    payments: 'u32',
+    count: 'u16',
+  },
   payments: { item: 'u32', value: 'u8' },
   hashes: { letter: 'u8' },
 };
@@ -71,12 +144,32 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
       end = Math.ceil((end + WIDTHS[type] * list.length) / 8) * 8;
     }
   }
-  const text = new TextEncoder().encode(JSON.stringify({ version: 1, scenario: 'v=1',
-    digest: '00', n: 4, algorithm: 'om', clients: 0, commander: 0, edges: [], bad: [], ticks: 0,
-    traitors: /** @type {{ bad?: number[] }} */ (header).bad ?? [],
-    rounds: 1, round_spans: [], verdicts: [], interventions: [], values: ['r', 'a'], traits: {},
-    kinds: KINDS, outcomes: OUTCOMES, message_kinds: carried ? MESSAGE_KINDS : [],
-    ...header, tables }));
+  const text = new TextEncoder().encode(
+    JSON.stringify({
+      version: 1,
+      scenario: 'v=1',
+      digest: '00',
+      n: 4,
+      algorithm: 'om',
+      clients: 0,
+      commander: 0,
+      edges: [],
+      bad: [],
+      ticks: 0,
+      traitors: /** @type {{ bad?: number[] }} */ (header).bad ?? [],
+      rounds: 1,
+      round_spans: [],
+      verdicts: [],
+      interventions: [],
+      values: ['r', 'a'],
+      traits: {},
+      kinds: KINDS,
+      outcomes: OUTCOMES,
+      message_kinds: carried ? MESSAGE_KINDS : [],
+      ...header,
+      tables,
+    }),
+  );
   const start = Math.ceil((12 + text.length) / 8) * 8;
   const buffer = new ArrayBuffer(start + end);
   const view = new DataView(buffer);

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { lieutenantOf } from '../../www/explain/lieutenant.js';
-import { strings } from '../../www/language/strings.js';
+import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { drawTree } from '../../www/views/tree/draw.js';
@@ -26,8 +26,19 @@ function sceneOf(text, node, share = 1) {
   const { buffer, report } = run(text);
   const trace = decode(buffer);
   const reportTree = folded(Math.round(trace.header.ticks * share), node);
-  return { trace, index: indexTrace(trace), reportTree, folded: 0, selection: null, hover: null,
-    hideTraitors: false, why: null, rule: 'OM(2)', words: strings.tree, report };
+  return {
+    trace,
+    index: indexTrace(trace),
+    reportTree,
+    folded: 0,
+    selection: null,
+    hover: null,
+    hideTraitors: false,
+    why: null,
+    rule: 'OM(2)',
+    words: strings.tree,
+    report,
+  };
 }
 
 /** @param {TreeScene} scene */
@@ -43,22 +54,34 @@ const count = (text, part) => text.split(part).length - 1;
 
 // Seed row 13.
 test('the tree has a place for every report, each with its message and its sender', () => {
-  const { reportTree, trace: { messages } } = sceneOf(SEVEN, 3);
-  assert.deepEqual(reportTree.levels.map(({ from }) => from.length), [1, 5, 20]);
+  const {
+    reportTree,
+    trace: { messages },
+  } = sceneOf(SEVEN, 3);
+  assert.deepEqual(
+    reportTree.levels.map(({ from }) => from.length),
+    [1, 5, 20],
+  );
   assert.deepEqual(reportTree.levels[1].from, [1, 2, 4, 5, 6]);
-  reportTree.levels.forEach((level, depth) => level.message.forEach((id, place) => {
-    assert.ok(id !== null);
-    assert.equal(messages.to[id], 3);
-    assert.equal(messages.from[id], level.from[place]);
-    assert.equal(messages.round[id], depth + 1);
-    assert.equal('ra'[messages.value[id]], level.heard[place]);
-  }));
+  reportTree.levels.forEach((level, depth) =>
+    level.message.forEach((id, place) => {
+      assert.ok(id !== null);
+      assert.equal(messages.to[id], 3);
+      assert.equal(messages.from[id], level.from[place]);
+      assert.equal(messages.round[id], depth + 1);
+      assert.equal('ra'[messages.value[id]], level.heard[place]);
+    }),
+  );
 });
 
 // Seed row 14.
 test('the root answers what the run decides, the flat count what the notebook’s rule does', () => {
-  for (const text of [SEVEN, 'v=1&alg=om&n=9&t=3&tie=first', 'v=1&alg=om&n=5&bad=0.4&adv=split',
-    'v=1&alg=om&n=6&t=2&m=3&adv=silent']) {
+  for (const text of [
+    SEVEN,
+    'v=1&alg=om&n=9&t=3&tie=first',
+    'v=1&alg=om&n=5&bad=0.4&adv=split',
+    'v=1&alg=om&n=6&t=2&m=3&adv=silent',
+  ]) {
     const { n } = decode(run(text).buffer).header;
     for (let node = 1; node < n; node++) {
       const { reportTree, report } = sceneOf(text, node);
@@ -71,8 +94,9 @@ test('the root answers what the run decides, the flat count what the notebook’
 
 test('half-way some reports have arrived, and a node is certain only with all its reports', () => {
   const { reportTree } = sceneOf(SEVEN, 2, 0.5);
-  const heard =
-    reportTree.levels.map((level) => [...level.heard].filter((sign) => sign !== '-').length);
+  const heard = reportTree.levels.map(
+    (level) => [...level.heard].filter((sign) => sign !== '-').length,
+  );
   assert.equal(heard[0], 1);
   assert.ok(heard[1] > 0 && heard[2] < 20);
   assert.equal(reportTree.levels[0].complete, '0');
@@ -82,8 +106,9 @@ test('the picture has a node for every report and marks only the edges of lies',
   const scene = sceneOf(SEVEN, 3);
   const text = draw(scene);
   assert.equal(count(text, 'data-message='), 26);
-  const lies = scene.reportTree.levels.flatMap(({ message }, depth) => (depth === 0 ? []
-    : message.filter((id) => id !== null && scene.index.isLie(id)))).length;
+  const lies = scene.reportTree.levels.flatMap(({ message }, depth) =>
+    depth === 0 ? [] : message.filter((id) => id !== null && scene.index.isLie(id)),
+  ).length;
   assert.equal(count(text, 'stroke-dasharray="7 4"'), lies);
   assert.doesNotMatch(text, /NaN|undefined/);
   assert.equal(count(draw({ ...scene, hideTraitors: true }), 'stroke-dasharray="7 4"'), 0);
@@ -99,7 +124,8 @@ test('before the decision the inner nodes and the root’s bar are empty', () =>
 
 test('while the reader asks about a decision, the reports that decided it have a frame', () => {
   const scene = sceneOf('v=1&alg=om&n=4&m=1&bad=3&adv=split&order=a', 1);
-  const framed = scene.reportTree.levels.flatMap(({ alone }) => [...alone])
+  const framed = scene.reportTree.levels
+    .flatMap(({ alone }) => [...alone])
     .filter((flagged) => flagged === '1').length;
   const text = draw({ ...scene, why: 'alone' });
   assert.ok(text.includes(strings.tree.pivotal(framed, 1).slice(0, 12)));
@@ -119,7 +145,10 @@ test('a tree of thousands of reports is drawn with few cells', () => {
 });
 
 test('every node is found where it is drawn, and the keys reach every report', () => {
-  for (const [width, form] of /** @type {const} */ ([[900, 'down'], [330, 'right']])) {
+  for (const [width, form] of /** @type {const} */ ([
+    [900, 'down'],
+    [330, 'right'],
+  ])) {
     const { reportTree } = sceneOf(SEVEN, 3);
     const plan = layOutTree(reportTree, { width, height: 700 });
     assert.equal(plan.form, form);
@@ -146,7 +175,8 @@ test('every node is found where it is drawn, and the keys reach every report', (
     assert.equal(seen.size, 26);
     assert.deepEqual(
       spotOf(reportTree, { kind: 'message', id: Number(reportTree.levels[2].message[7]) }),
-      { depth: 2, place: 7 });
+      { depth: 2, place: 7 },
+    );
   }
 });
 
@@ -160,6 +190,8 @@ test('the tree is that of the selected general, or else of the first loyal one',
     lieutenantOf({ ...none, selection: { kind: 'node', id } }, known);
   assert.deepEqual([0, 1, 3].map(chosen), [2, 1, 3]);
   const last = trace.messages.length - 1;
-  assert.equal(lieutenantOf({ ...none, selection: { kind: 'message', id: last } }, known),
-    trace.messages.to[last]);
+  assert.equal(
+    lieutenantOf({ ...none, selection: { kind: 'message', id: last } }, known),
+    trace.messages.to[last],
+  );
 });

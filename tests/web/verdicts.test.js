@@ -15,12 +15,17 @@ function open(text) {
   const run = store.run() ?? assert.fail();
   const markup = (/** @type {number} */ t) => markupOf(verdicts({ ...store.state(), t }, run));
   return {
-    ...run, markup,
+    ...run,
+    markup,
     moments: [...new Set(run.trace.rows.time)],
     narration: (/** @type {number} */ t) => narrationOf({ ...store.state(), t }, run, null),
-    shown: (/** @type {number} */ t) => Object.fromEntries(Array.from(
-      markup(t).matchAll(/data-verdict-name="?(\w+)"?\s+data-verdict="?(\w+)/g),
-      ([, name, status]) => [name, status])),
+    shown: (/** @type {number} */ t) =>
+      Object.fromEntries(
+        Array.from(
+          markup(t).matchAll(/data-verdict-name="?(\w+)"?\s+data-verdict="?(\w+)/g),
+          ([, name, status]) => [name, status],
+        ),
+      ),
   };
 }
 
@@ -29,8 +34,9 @@ const program = (source, settings) =>
   `v=1&alg=program&${settings}&py=${encodeURIComponent(source)}`;
 
 test('the input of a node that crashes may be decided', () => {
-  const { moments, shown, report } =
-    open('v=1&alg=benor&mode=a&n=3&bad=2&f=1&adv=crash&inputs=a.a.b&seed=4');
+  const { moments, shown, report } = open(
+    'v=1&alg=benor&mode=a&n=3&bad=2&f=1&adv=crash&inputs=a.a.b&seed=4',
+  );
   assert.equal(report.decisions[0], 'b');
   for (const t of [77_659, ...moments]) assert.equal(shown(t).validity, 'vacuous', `at ${t}`);
 });
@@ -39,8 +45,9 @@ test('the input of a node that crashes may be decided', () => {
 test('IC1 and IC2 are shown at each moment as the decisions so far give them', () => {
   const seen = new Set();
   for (let seed = 1; seed <= 12; seed++) {
-    const { moments, shown, index, trace } =
-      open(`v=1&alg=om&n=5&m=1&bad=3.4&adv=random&seed=${seed}`);
+    const { moments, shown, index, trace } = open(
+      `v=1&alg=om&n=5&m=1&bad=3.4&adv=random&seed=${seed}`,
+    );
     for (const t of moments) {
       const values = [1, 2].flatMap((node) => index.decision(t, node) ?? []);
       const otherwise = values.length === 2 ? 'held' : 'undecided';
@@ -56,14 +63,27 @@ test('IC1 and IC2 are shown at each moment as the decisions so far give them', (
 });
 
 test('a program breaks validity at its first wrong decision, and the page names the node', () => {
-  const { shown, markup } = open(program('def start(me):\n    me.wake_in(me.id + 1)\n'
-    + "def wake(me, name):\n    me.decide('aba'[me.id])", 'n=3&inputs=a.a.a'));
-  assert.deepEqual([1999, 2000].map((t) => shown(t).validity), ['undecided', 'violated']);
+  const { shown, markup } = open(
+    program(
+      'def start(me):\n    me.wake_in(me.id + 1)\n' +
+        "def wake(me, name):\n    me.decide('aba'[me.id])",
+      'n=3&inputs=a.a.a',
+    ),
+  );
+  assert.deepEqual(
+    [1999, 2000].map((t) => shown(t).validity),
+    ['undecided', 'violated'],
+  );
   assert.match(markup(2000), /See peer 1\./);
 });
 
 test('among generals the heading names the first round that still has a message to come', () => {
-  const { moments, narration, trace: { messages }, index } = open('v=1&alg=om&n=7&t=2');
+  const {
+    moments,
+    narration,
+    trace: { messages },
+    index,
+  } = open('v=1&alg=om&n=7&t=2');
   for (const t of moments.slice(1, -1)) {
     const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= t));
     assert.match(narration(t).kicker, new RegExp(`^Round ${round} of 3`), `at ${t}`);
@@ -73,13 +93,25 @@ test('among generals the heading names the first round that still has a message 
 });
 
 test('in a vote the heading and the timeline name the round of the slowest node', () => {
-  const { moments, narration, trace: { messages }, index, report } =
-    open('v=1&alg=benor&n=6&f=1&t=0&inputs=a.a.a.b.b.b');
+  const {
+    moments,
+    narration,
+    trace: { messages },
+    index,
+    report,
+  } = open('v=1&alg=benor&n=6&f=1&t=0&inputs=a.a.a.b.b.b');
   assert.ok(report.rounds > 1);
   for (const t of moments.slice(1, -1)) {
-    const round = Math.min(report.rounds, ...[0, 1, 2, 3, 4, 5].map((node) => Math.max(
-      ...messages.round.filter((_, id) => messages.from[id] === node && messages.queued[id] <= t),
-    )));
+    const round = Math.min(
+      report.rounds,
+      ...[0, 1, 2, 3, 4, 5].map((node) =>
+        Math.max(
+          ...messages.round.filter(
+            (_, id) => messages.from[id] === node && messages.queued[id] <= t,
+          ),
+        ),
+      ),
+    );
     assert.match(narration(t).kicker, new RegExp(`^Round ${round} of`), `at ${t}`);
     assert.equal(index.roundBands().find(({ to }) => t < to)?.round, round);
   }

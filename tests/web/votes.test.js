@@ -16,11 +16,16 @@ import { describe, parse, run as compute } from './core.js';
 
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
-const RUNS = ['v=1&alg=majority&n=9&t=2&values=3&adv=equivocate',
-  'v=1&alg=neighbours&n=25&t=5&values=4', 'v=1&alg=neighbours&n=12&t=2&update=sync&clients=2',
-  'v=1&alg=neighbours&n=12&t=0&update=sync&topo=ring&values=2', 'v=1&alg=benor&n=6&t=1',
-  'v=1&alg=benor&n=5&t=1&adv=split&rounds=6', 'v=1&alg=majority&n=7&t=1&stop=local',
-  'v=1&alg=consistency&n=5&t=1&values=3'];
+const RUNS = [
+  'v=1&alg=majority&n=9&t=2&values=3&adv=equivocate',
+  'v=1&alg=neighbours&n=25&t=5&values=4',
+  'v=1&alg=neighbours&n=12&t=2&update=sync&clients=2',
+  'v=1&alg=neighbours&n=12&t=0&update=sync&topo=ring&values=2',
+  'v=1&alg=benor&n=6&t=1',
+  'v=1&alg=benor&n=5&t=1&adv=split&rounds=6',
+  'v=1&alg=majority&n=7&t=1&stop=local',
+  'v=1&alg=consistency&n=5&t=1&values=3',
+];
 
 /** @param {string} text */
 function open(text) {
@@ -46,8 +51,9 @@ for (const text of RUNS) {
         if (rows.kind[row] === hold) held[rows.node[row]] = rows.value[row];
       }
       held.forEach((value, node) => assert.equal(run.votes.held(t, node), value));
-      const counts = header.values.map((_, value) =>
-        run.votes.loyal.filter((node) => held[node] === value).length);
+      const counts = header.values.map(
+        (_, value) => run.votes.loyal.filter((node) => held[node] === value).length,
+      );
       assert.deepEqual(run.votes.counts(t), counts);
     }
   });
@@ -103,7 +109,10 @@ test('a peer that waits for all messages of a phase has heard nobody twice', () 
   for (const t of moments(run)) {
     const { total, counts } = lastHeard(run.run, t, 0);
     assert.ok(total <= 6);
-    assert.equal(counts.reduce((sum, { count }) => sum + count, 0), total);
+    assert.equal(
+      counts.reduce((sum, { count }) => sum + count, 0),
+      total,
+    );
   }
 });
 
@@ -115,8 +124,10 @@ test('a click on the chart goes to the tick that is drawn there', () => {
       assert.ok(Math.abs(layout.t(layout.x(t)) - t) <= 1, `${text} at ${t}`);
     }
     const middle = layout.stripTop + layout.cell / 2;
-    assert.deepEqual(votesAt(layout, layout.left + layout.step * 1.5, middle),
-      { t: votes.endOf(1), node: 0 });
+    assert.deepEqual(votesAt(layout, layout.left + layout.step * 1.5, middle), {
+      t: votes.endOf(1),
+      node: 0,
+    });
   }
 });
 
@@ -150,10 +161,25 @@ test('a change of algorithm keeps the number of participants, the faulty ones an
 });
 
 test('generals have an execution graph, peers have votes', () => {
-  assert.deepEqual(tabsOf({ preview: parse('v=1&alg=om&n=4') }),
-    ['inspector', 'graph', 'spacetime', 'tree', 'compare', 'map', 'log', 'algorithm']);
-  assert.deepEqual(tabsOf({ preview: parse(RUNS[0]) }),
-    ['inspector', 'votes', 'spacetime', 'compare', 'map', 'log', 'algorithm']);
+  assert.deepEqual(tabsOf({ preview: parse('v=1&alg=om&n=4') }), [
+    'inspector',
+    'graph',
+    'spacetime',
+    'tree',
+    'compare',
+    'map',
+    'log',
+    'algorithm',
+  ]);
+  assert.deepEqual(tabsOf({ preview: parse(RUNS[0]) }), [
+    'inspector',
+    'votes',
+    'spacetime',
+    'compare',
+    'map',
+    'log',
+    'algorithm',
+  ]);
 });
 
 test('the heading of Ben-Or’s algorithm never goes back in time', () => {
@@ -165,12 +191,17 @@ test('the heading of Ben-Or’s algorithm never goes back in time', () => {
     return 2 * Number(round) + Number(phase);
   });
   assert.ok(new Set(places).size > 3);
-  assert.deepEqual(places, [...places].sort((one, other) => one - other));
+  assert.deepEqual(
+    places,
+    [...places].sort((one, other) => one - other),
+  );
 });
 
 test('the last sentence follows the defaults of an algorithm of the library', () => {
   const { buffer, report } = compute('v=1&alg=pbft&n=4&inputs=a.b.a.b');
   const trace = decode(buffer);
-  assert.match(plainText(voteEnding({ trace, index: indexTrace(trace), report })),
-    /Peer 0 started with A\./);
+  assert.match(
+    plainText(voteEnding({ trace, index: indexTrace(trace), report })),
+    /Peer 0 started with A\./,
+  );
 });

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 
-/** @import { WorkerEnvironment, WorkerLike } from '../../www/engine/supervised-worker.js' */
+/** @import { WorkerEnvironment, WorkerLike } from '../../www/worker/supervised-worker.js' */
 
 const script = readFileSync(new URL('../../www/pkg/worker.iife.js', import.meta.url), 'utf8');
 const wasm = new URL('../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url);
@@ -23,7 +23,9 @@ function spawn() {
   /** @type {WorkerLike} */
   const worker = {
     postMessage: (message) => thread.postMessage(message),
-    terminate: () => { thread.terminate(); },
+    terminate: () => {
+      thread.terminate();
+    },
     onmessage: null,
     onerror: null,
   };
@@ -39,8 +41,17 @@ export function threads() {
   /** @type {WorkerEnvironment} */
   const environment = {
     loadCore: () => module,
-    spawn: () => { started.push(spawn()); return started[started.length - 1]; },
+    spawn: () => {
+      started.push(spawn());
+      return started[started.length - 1];
+    },
     setTimer: (task, ms) => setTimeout(task, ms).unref(),
   };
-  return { environment, started, end: () => { for (const worker of started) worker.terminate(); } };
+  return {
+    environment,
+    started,
+    end: () => {
+      for (const worker of started) worker.terminate();
+    },
+  };
 }

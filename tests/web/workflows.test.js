@@ -11,8 +11,9 @@ const FOLDER = new URL('../../.github/workflows/', import.meta.url);
 
 // It imports JSON in a way that only bundlers understand.
 const bundled = { resolve: { noExternal: [/@actions/] }, logLevel: /** @type {const} */ ('error') };
-const { module: { NoOperationTraceWriter, convertWorkflowTemplate, parseWorkflow } } =
-  /** @type {{ module: Parser }} */ (await runnerImport('@actions/workflow-parser', bundled));
+const {
+  module: { NoOperationTraceWriter, convertWorkflowTemplate, parseWorkflow },
+} = /** @type {{ module: Parser }} */ (await runnerImport('@actions/workflow-parser', bundled));
 
 for (const name of readdirSync(FOLDER)) {
   test(`${name} is a workflow without mistakes`, async () => {

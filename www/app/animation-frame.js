@@ -37,7 +37,13 @@ export function createFrame(request) {
   }
 
   return {
-    update(task) { updates.add(task); ask(); },
-    paint(task) { paints.add(task); ask(); },
+    update(task) {
+      updates.add(task);
+      ask();
+    },
+    paint(task) {
+      paints.add(task);
+      ask();
+    },
   };
 }

@@ -3,13 +3,13 @@
 
 import { html, nothing, render } from 'lit';
 import { readFile } from '../ui/open-file.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store } from './store.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 
 /** @param {DragEvent} event */
-const carriesFiles = ({ dataTransfer }) => [...dataTransfer?.types ?? []].includes('Files');
+const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].includes('Files');
 
 /**
  * @param {HTMLElement} el shows that a file can be dropped
@@ -43,12 +43,17 @@ export function mount(el, store, { commands, page, say }) {
   }
   /** The event also comes when the file moves from one element of the page to another.
    * @param {DragEvent} event */
-  const leave = ({ relatedTarget }) => { if (relatedTarget === null) show(false); };
+  const leave = ({ relatedTarget }) => {
+    if (relatedTarget === null) show(false);
+  };
 
   const stop = new AbortController();
   const { signal } = stop;
   page.addEventListener('dragover', over, { signal });
   page.addEventListener('dragleave', leave, { signal });
   page.addEventListener('drop', drop, { signal });
-  return () => { stop.abort(); render(null, el); };
+  return () => {
+    stop.abort();
+    render(null, el);
+  };
 }

@@ -3,26 +3,31 @@
 import { html, nothing } from 'lit';
 import { more } from './menu.js';
 import { scrollToPanel } from './panel.js';
-import { hasPart } from './state.js';
+import { hasPart } from '../store/state.js';
 import { titleOf } from '../ui/node-names.js';
 import { renderOnChange } from '../ui/template.js';
 import * as icons from '../ui/icons.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { HeaderServices } from './menu.js' */
-/** @import { Store } from './store.js' */
-/** @import { DialogName, State } from './state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { DialogName, State } from '../store/state.js' */
 
 /** @param {State} state @param {Store} store @param {HeaderServices} services */
 function header(state, store, services) {
   const open = (/** @type {DialogName} */ dialog) => () =>
     store.dispatch({ type: 'dialog', dialog });
-  const button = (/** @type {string} */ dialog, /** @type {unknown} */ icon,
-    /** @type {string} */ text, extra = '') => (hasPart(state, dialog)
-    ? html`<button class="ghost ${extra}" data-action=${dialog} aria-label=${text}
+  const button = (
+    /** @type {string} */ dialog,
+    /** @type {unknown} */ icon,
+    /** @type {string} */ text,
+    extra = '',
+  ) =>
+    hasPart(state, dialog)
+      ? html`<button class="ghost ${extra}" data-action=${dialog} aria-label=${text}
       title=${text}
       @click=${open(/** @type {DialogName} */ (dialog))}>${icon}<span>${text}</span></button>`
-    : nothing);
+      : nothing;
   const ownProgram = async () => {
     await services.commands.openProgram();
     scrollToPanel();
@@ -33,26 +38,38 @@ function header(state, store, services) {
       <button class="plain" @click=${open('gallery')}>${strings.scenarios}</button>
       <span aria-hidden="true">/</span>
       <h1 class="crumb-title"><bdi>${
-        titleOf(state) || (state.preview && strings.noScenario)}</bdi></h1>
+        titleOf(state) || (state.preview && strings.noScenario)
+      }</bdi></h1>
     </nav>
     <div class="header-tools">
       ${button('sweep', icons.dice, strings.sweepDialog.button, 'wide-only')}
-      ${hasPart(state, 'settings') ? html`<button class="ghost" data-action="settings"
+      ${
+        hasPart(state, 'settings')
+          ? html`<button class="ghost" data-action="settings"
         title=${strings.settings}
         aria-expanded=${state.settingsOpen ? 'true' : 'false'} aria-controls="settings-panel"
         @click=${() => store.dispatch({ type: 'settings', open: !state.settingsOpen })}>
-        ${icons.sliders}<span>${strings.settings}</span></button>` : nothing}
+        ${icons.sliders}<span>${strings.settings}</span></button>`
+          : nothing
+      }
       ${button('export', icons.take, strings.exportDialog.button, 'wide-only')}
       ${button('embed', icons.frame, strings.embedDialog.button, 'wide-only')}
       ${button('lessons', icons.book, strings.lessons.learn)}
       ${button('gallery', icons.tents, strings.scenarios)}
-      ${hasPart(state, 'ownProgram') ? html`<button class="ghost" data-action="own-program"
+      ${
+        hasPart(state, 'ownProgram')
+          ? html`<button class="ghost" data-action="own-program"
         aria-label=${strings.program.own} title=${strings.program.own}
-        @click=${ownProgram}>${icons.pencil}<span>${
-          strings.program.own}</span></button>` : nothing}
+        @click=${ownProgram}>${icons.pencil}<span>${strings.program.own}</span></button>`
+          : nothing
+      }
       ${more(state, store, services)}
-      ${hasPart(state, 'share') ? html`<button class="primary" data-action="share"
-        @click=${open('share')}>${strings.share}</button>` : nothing}
+      ${
+        hasPart(state, 'share')
+          ? html`<button class="primary" data-action="share"
+        @click=${open('share')}>${strings.share}</button>`
+          : nothing
+      }
     </div>`;
 }
 
@@ -65,7 +82,14 @@ function header(state, store, services) {
 export function mount(el, store, services) {
   // The link to the whole page holds the moment that is shown.
   const linked = /** @type {const} */ (['scenario', 't']);
-  return renderOnChange(el, store, (state, of) => header(state, of, services),
-    ['preview', 'theme', 'savePower', 'settingsOpen', 'hiddenParts', 'lesson', 'hideTraitors',
-      ...(hasPart(store.state(), 'openPage') ? linked : [])]);
+  return renderOnChange(el, store, (state, of) => header(state, of, services), [
+    'preview',
+    'theme',
+    'savePower',
+    'settingsOpen',
+    'hiddenParts',
+    'lesson',
+    'hideTraitors',
+    ...(hasPart(store.state(), 'openPage') ? linked : []),
+  ]);
 }

@@ -1,14 +1,14 @@
 // The keyboard shortcuts, in one table: the event handler and the help dialog read it.
 
 import { html } from 'lit';
-import { hasPart, SPEEDS } from './state.js';
+import { hasPart, SPEEDS } from '../store/state.js';
 import { tabsOf, VIEWS, viewTitle } from '../views/index.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { stepFrom } from './step.js';
 
-/** @import { Store } from './store.js' */
-/** @import { Commands } from '../commands/index.js' */
-/** @import { Action, State } from './state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Action, State } from '../store/state.js' */
 
 /**
  * @typedef {object} Key
@@ -38,38 +38,80 @@ function leaving({ why, selection }) {
 
 /** @type {Key[]} */
 export const KEYS = [
-  { keys: [' '], name: 'play',
-    act: (store) => store.dispatch({ type: 'play', on: !store.state().playing }) },
-  { keys: ['ArrowRight', 'PageDown'], name: 'on',
-    act: (store) => seek(store, () => stepFrom(store, 1)) },
-  { keys: ['ArrowLeft', 'PageUp'], name: 'back',
-    act: (store) => seek(store, () => stepFrom(store, -1)) },
+  {
+    keys: [' '],
+    name: 'play',
+    act: (store) => store.dispatch({ type: 'play', on: !store.state().playing }),
+  },
+  {
+    keys: ['ArrowRight', 'PageDown'],
+    name: 'on',
+    act: (store) => seek(store, () => stepFrom(store, 1)),
+  },
+  {
+    keys: ['ArrowLeft', 'PageUp'],
+    name: 'back',
+    act: (store) => seek(store, () => stepFrom(store, -1)),
+  },
   { keys: ['Home'], name: 'start', act: (store) => seek(store, () => 0) },
   { keys: ['End'], name: 'end', act: (store) => seek(store, ({ ticks }) => ticks) },
   { keys: ['-'], name: 'slower', act: (store) => changeSpeed(store, -1) },
   { keys: ['+', '='], name: 'faster', act: (store) => changeSpeed(store, 1) },
-  { keys: ['1', '2', '3', '4', '5', '6', '7', '8'], name: 'tab',
+  {
+    keys: ['1', '2', '3', '4', '5', '6', '7', '8'],
+    name: 'tab',
     act: (store, key) => {
       const tab = tabsOf(store.state())[Number(key) - 1];
       if (tab) store.dispatch({ type: 'tab', tab });
-    } },
-  { keys: ['Ctrl+z'], name: 'undo',
-    act: (store, _, { undo }) => { if (hasPart(store.state(), 'branches')) undo(); } },
-  { keys: ['Ctrl+Shift+z', 'Ctrl+y'], name: 'redo',
-    act: (store, _, { redo }) => { if (hasPart(store.state(), 'branches')) redo(); } },
-  { keys: ['g'], name: 'gallery',
-    act: (store) => store.dispatch({ type: 'dialog', dialog: 'gallery' }) },
-  { keys: ['e'], name: 'settingsPanel',
-    act: (store) => store.dispatch({ type: 'settings', open: !store.state().settingsOpen }) },
-  { keys: ['s'], name: 'share',
-    act: (store) => store.dispatch({ type: 'dialog', dialog: 'share' }) },
-  { keys: ['x'], name: 'export',
-    act: (store) => store.dispatch({ type: 'dialog', dialog: 'export' }) },
-  ...VIEWS.flatMap(({ name, key }) => (key ? [{ keys: [key], name,
-    act: (/** @type {Store} */ store) => store.dispatch({ type: 'tab', tab: name }) }] : [])),
+    },
+  },
+  {
+    keys: ['Ctrl+z'],
+    name: 'undo',
+    act: (store, _, { undo }) => {
+      if (hasPart(store.state(), 'branches')) undo();
+    },
+  },
+  {
+    keys: ['Ctrl+Shift+z', 'Ctrl+y'],
+    name: 'redo',
+    act: (store, _, { redo }) => {
+      if (hasPart(store.state(), 'branches')) redo();
+    },
+  },
+  {
+    keys: ['g'],
+    name: 'gallery',
+    act: (store) => store.dispatch({ type: 'dialog', dialog: 'gallery' }),
+  },
+  {
+    keys: ['e'],
+    name: 'settingsPanel',
+    act: (store) => store.dispatch({ type: 'settings', open: !store.state().settingsOpen }),
+  },
+  {
+    keys: ['s'],
+    name: 'share',
+    act: (store) => store.dispatch({ type: 'dialog', dialog: 'share' }),
+  },
+  {
+    keys: ['x'],
+    name: 'export',
+    act: (store) => store.dispatch({ type: 'dialog', dialog: 'export' }),
+  },
+  ...VIEWS.flatMap(({ name, key }) =>
+    key
+      ? [
+          {
+            keys: [key],
+            name,
+            act: (/** @type {Store} */ store) => store.dispatch({ type: 'tab', tab: name }),
+          },
+        ]
+      : [],
+  ),
   { keys: ['?'], name: 'help', act: (store) => store.dispatch({ type: 'dialog', dialog: 'help' }) },
-  { keys: ['Escape'], name: 'escape',
-    act: (store) => store.dispatch(leaving(store.state())) },
+  { keys: ['Escape'], name: 'escape', act: (store) => store.dispatch(leaving(store.state())) },
 ];
 
 /** Where text runs from right to left, the left arrow key leads forward. @param {string} key */
@@ -149,7 +191,9 @@ export function help(store) {
   const names = /** @type {Record<string, string>} */ (strings.keyName);
   const words = /** @type {Record<string, string>} */ (strings.keys);
   const known = KEYS.filter(({ name }) => hasPart(store.state(), name));
-  return html`<dl class="keys">${known.map(({ keys, name }) => html`<div>
+  return html`<dl class="keys">${known.map(
+    ({ keys, name }) => html`<div>
     <dt>${keys.map((key) => html`<kbd>${names[key] ?? key.toUpperCase()}</kbd>`)}</dt>
-    <dd>${words[name] ?? viewTitle(name)}</dd></div>`)}</dl>`;
+    <dd>${words[name] ?? viewTitle(name)}</dd></div>`,
+  )}</dl>`;
 }

@@ -1,9 +1,9 @@
 // Starts the page: creates the store and the engine, and mounts each part in its element.
 // app/site.js starts it as a site, embed/page.js as a frame in another page.
 
-import { Client } from '../engine/client.js';
-import { containedCore } from '../engine/fetch-core.js';
-import { workerCountFor, Pool } from '../engine/pool.js';
+import { Client } from '../worker/client.js';
+import { containedCore } from '../worker/fetch-core.js';
+import { workerCountFor, Pool } from '../worker/pool.js';
 import * as selectionLink from './selection-link.js';
 import * as settingsPanel from '../ui/settings/index.js';
 import * as drop from './file-drop.js';
@@ -14,8 +14,8 @@ import * as print from './print.js';
 import * as dialogs from '../ui/dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
 import { createFrame } from './animation-frame.js';
-import { createCommands } from '../commands/index.js';
-import { sameRun } from '../address/params.js';
+import { createCommands } from '../store/commands/index.js';
+import { sameRun } from '../store/address/params.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/node-names.js';
 import { copier } from '../ui/clipboard.js';
@@ -25,10 +25,10 @@ import { createSpeaker } from '../ui/speaker.js';
 import { allowTranslation } from '../ui/template.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
-import { reduce } from './reducer.js';
-import { hasPart, START } from './state.js';
-import { createStore } from './store.js';
-import { strings } from '../language/strings.js';
+import { reduce } from '../store/reducer.js';
+import { hasPart, START } from '../store/state.js';
+import { createStore } from '../store/store.js';
+import { strings } from '../i18n/strings.js';
 import { applyTheme } from './theme.js';
 import { viewNamed } from '../views/index.js';
 import * as branches from '../views/branches/view.js';
@@ -39,14 +39,14 @@ import * as stage from '../views/stage/view.js';
 import * as placeholder from '../views/placeholder/view.js';
 import * as timeline from '../views/timeline/view.js';
 
-/** @import { Store } from './store.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Frame } from './animation-frame.js' */
 /** @import { Lessons } from '../lessons/index.js' */
-/** @import { LanguageMenu } from '../language/preference.js' */
-/** @import { Engine } from '../engine/index.js' */
+/** @import { LanguageMenu } from '../i18n/preference.js' */
+/** @import { Engine } from '../worker/index.js' */
 /** @import { Documents } from '../platform/documents.js' */
-/** @import { State } from './state.js' */
+/** @import { State } from '../store/state.js' */
 
 /**
  * @typedef {object} PageOptions what differs between the site and a frame
@@ -104,34 +104,55 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
   const say = createSpeaker(place('live-region'), setTimer);
   const save = saver(document, setTimer);
   return {
-    unsaved: () => mountWarning(place('unsaved'),
-      { documents, save, unsavedAnswers: lessons.unsavedAnswers }),
+    unsaved: () =>
+      mountWarning(place('unsaved'), { documents, save, unsavedAnswers: lessons.unsavedAnswers }),
     keyboard: () => keys.listen(document, store, commands),
-    header: () => header.mount(place('header'), store,
-      { commands, languageMenu, href, lessons }),
+    header: () => header.mount(place('header'), store, { commands, languageMenu, href, lessons }),
     stage: () => stage.mount(place('stage'), store, { soon: frame.paint }),
     toolbar: () => stageToolbar.mount(place('stage-toolbar'), store),
     placeholder: () => placeholder.mount(place('placeholder'), store),
-    narration: () => narration.mount(place('narration'), store,
-      { commands, say, hintFor: createHintFinder(), copyText }),
+    narration: () =>
+      narration.mount(place('narration'), store, {
+        commands,
+        say,
+        hintFor: createHintFinder(),
+        copyText,
+      }),
     selectionLink: () => selectionLink.mount(place('selection-link'), store),
-    drop: () => drop.mount(place('file-drop'), store,
-      { commands, page: document, say }),
+    drop: () => drop.mount(place('file-drop'), store, { commands, page: document, say }),
     verdicts: () => verdicts.mount(place('verdicts'), store, { copyText, setTimer }),
     timeline: () => timeline.mount(place('timeline'), store),
     print: () => print.mount(place('print'), store),
     branches: () => branches.mount(place('branches'), store, { commands }),
-    panel: () => panel.mount(place('panel'), store,
-      { commands, galleryEntries: GALLERY },
-      { wide: matchMedia('(min-width: 1400px)'), wider: matchMedia('(min-width: 1740px)') }),
+    panel: () =>
+      panel.mount(
+        place('panel'),
+        store,
+        { commands, galleryEntries: GALLERY },
+        { wide: matchMedia('(min-width: 1400px)'), wider: matchMedia('(min-width: 1740px)') },
+      ),
     settings: () => settingsPanel.mount(place('settings-panel'), store, commands),
-    dialog: () => dialogs.mount(/** @type {HTMLDialogElement} */ (place('dialog')), store,
-      { commands, galleryEntries: GALLERY, thumbnails, href, copyText, document,
-        lessonList: lessons.list, documents, save,
-        openDraft: (draft) => (draft.kind === 'lesson' ? lessons.edit(draft)
-          : commands.openProgramDraft(draft).then(panel.scrollToPanel)),
+    dialog: () =>
+      dialogs.mount(/** @type {HTMLDialogElement} */ (place('dialog')), store, {
+        commands,
+        galleryEntries: GALLERY,
+        thumbnails,
+        href,
+        copyText,
+        document,
+        lessonList: lessons.list,
+        documents,
+        save,
+        openDraft: (draft) =>
+          draft.kind === 'lesson'
+            ? lessons.edit(draft)
+            : commands.openProgramDraft(draft).then(panel.scrollToPanel),
         saved: isSandboxed(window) ? strings.embedFrame.noDownload : '',
-        pause: () => new Promise((go) => { setTimer(() => go(), 0); }) }),
+        pause: () =>
+          new Promise((go) => {
+            setTimer(() => go(), 0);
+          }),
+      }),
   };
 }
 
@@ -141,7 +162,10 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
 export function start(options) {
-  const { engine: { client, environment }, first } = options;
+  const {
+    engine: { client, environment },
+    first,
+  } = options;
   const frame = createFrame(options.request ?? ((callback) => requestAnimationFrame(callback)));
   const store = createStore(options.reduce ?? reduce, { ...START, ...first }, frame.paint);
   client.onStall = (stalled) => store.dispatch({ type: 'stalled', stalled });
@@ -149,26 +173,44 @@ export function start(options) {
   applyTheme(store, window);
   allowTranslation();
   // The bundler sends this event for every `import()` that fails.
-  window.addEventListener('vite:preloadError', () => store.dispatch({ type: 'notice',
-    notice: { code: 'NO_MODULE', key: null, message: strings.moduleMissing } }));
+  window.addEventListener('vite:preloadError', () =>
+    store.dispatch({
+      type: 'notice',
+      notice: { code: 'NO_MODULE', key: null, message: strings.moduleMissing },
+    }),
+  );
   // The panel needs this view soon: it loads while the other parts are mounted.
-  viewNamed(store.state().tab).load().catch(() => {});
+  viewNamed(store.state().tab)
+    .load()
+    .catch(() => {});
   const documents = createDocuments(window);
-  const commands = createCommands({ store, client, setTimer, otherClient: new Client(environment),
+  const commands = createCommands({
+    store,
+    client,
+    setTimer,
+    otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
     // embed.html has no editor, so it shows the program of its run and never a draft.
     programDrafts: (containedCore(document) ? createDocuments(null) : documents).python,
     openAnswers: (file) => lessons.openAnswers(file),
-    openLesson: (text) => lessons.openText(text) });
+    openLesson: (text) => lessons.openText(text),
+  });
   startPlayer(store, frame, () => reducedMotion.matches);
   keepWindowTitle(store);
-  const lessons = createLessons(place('lesson'), store,
-    { commands, documents, href: options.href });
+  const lessons = createLessons(place('lesson'), store, {
+    commands,
+    documents,
+    href: options.href,
+  });
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
-    await Promise.race([firstRun,
-      new Promise((go) => { setTimer(() => go(null), FIRST_RUN_MS); })]);
+    await Promise.race([
+      firstRun,
+      new Promise((go) => {
+        setTimer(() => go(null), FIRST_RUN_MS);
+      }),
+    ]);
     const all = Object.entries(parts(store, commands, lessons, frame, documents, options));
     for (const [name, mountPart] of all) if (hasPart(store.state(), name)) mountPart();
     document.body.dataset.whole = '';

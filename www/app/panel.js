@@ -2,13 +2,13 @@
 // loaded when its tab is opened first.
 
 import { html, nothing, render } from 'lit';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import * as icons from '../ui/icons.js';
 import { whyBar } from '../ui/why.js';
 import { tabsOf, viewNamed, viewTitle } from '../views/index.js';
 
-/** @import { Store } from './store.js' */
-/** @import { State } from './state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 /** @import { ViewServices } from '../views/index.js' */
 
 /** @typedef {'tab' | 'secondTab'} Side the state's names of the two places for a view */
@@ -46,7 +46,8 @@ function moveFocus(store, side, event) {
   store.dispatch({ type: side, tab: next });
   const list = /** @type {HTMLElement} */ (event.currentTarget);
   /** @type {HTMLElement | null} */ (
-    list.querySelector(`#${PLACES[side].prefix}-${next}`))?.focus();
+    list.querySelector(`#${PLACES[side].prefix}-${next}`)
+  )?.focus();
 }
 
 /** @param {Store} store @param {Side} side @param {string} shown @param {unknown} [tool] */
@@ -55,10 +56,12 @@ function pane(store, side, shown, tool = null) {
   return html`<div class="pane pane-${prefix}"><div class="tab-row">
     <div class="tabs" role="tablist" aria-label=${label}
       @keydown=${(/** @type {KeyboardEvent} */ event) => moveFocus(store, side, event)}>
-      ${tabsOf(store.state()).map((name) => html`<button role="tab" id="${prefix}-${name}"
+      ${tabsOf(store.state()).map(
+        (name) => html`<button role="tab" id="${prefix}-${name}"
         aria-controls=${body}
         aria-selected=${name === shown ? 'true' : 'false'} tabindex=${name === shown ? 0 : -1}
-        @click=${() => store.dispatch({ type: side, tab: name })}>${viewTitle(name)}</button>`)}
+        @click=${() => store.dispatch({ type: side, tab: name })}>${viewTitle(name)}</button>`,
+      )}
     </div>${tool}</div>
     <div id=${body} role="tabpanel" aria-labelledby="${prefix}-${shown}"
       class="panel-body panel-${shown}" tabindex="0"></div></div>`;
@@ -81,15 +84,21 @@ function splitButton(store, two) {
 function mountView(name, body, store, services) {
   let removed = false;
   let unmount = () => {};
-  viewNamed(name).load().then((view) => {
-    if (!removed) unmount = view.mount(body, store, services);
-  }).catch((error) => {
-    if (removed) return;
-    render(html`<p class="quiet pad" role="alert">${strings.viewFailed}</p>`, body);
-    unmount = () => render(null, body);
-    console.error(error);
-  });
-  return () => { removed = true; unmount(); };
+  viewNamed(name)
+    .load()
+    .then((view) => {
+      if (!removed) unmount = view.mount(body, store, services);
+    })
+    .catch((error) => {
+      if (removed) return;
+      render(html`<p class="quiet pad" role="alert">${strings.viewFailed}</p>`, body);
+      unmount = () => render(null, body);
+      console.error(error);
+    });
+  return () => {
+    removed = true;
+    unmount();
+  };
 }
 
 /**
@@ -110,8 +119,10 @@ export function mount(el, store, services, room) {
     shown[side].unmount();
     const body = /** @type {HTMLElement | null} */ (el.querySelector(`#${PLACES[side].body}`));
     if (shown[side].name) body?.scrollTo(0, 0);
-    shown[side] = { name,
-      unmount: name && body ? mountView(name, body, store, services) : () => {} };
+    shown[side] = {
+      name,
+      unmount: name && body ? mountView(name, body, store, services) : () => {},
+    };
   }
 
   function draw() {
@@ -122,10 +133,13 @@ export function mount(el, store, services, room) {
     // The map may fill the whole page, until one of its runs is opened.
     const fullWidth = state.map.fullWidth && state.tab === 'map';
     el.parentElement?.classList.toggle('page-map', fullWidth);
-    render(html`<div class="why-place">${whyBar(store)}</div>
+    render(
+      html`<div class="why-place">${whyBar(store)}</div>
       <div class="panes ${second ? 'panes-two' : ''}">
         ${pane(store, 'tab', state.tab, fits ? splitButton(store, second !== null) : nothing)}
-        ${second ? pane(store, 'secondTab', second) : nothing}</div>`, el);
+        ${second ? pane(store, 'secondTab', second) : nothing}</div>`,
+      el,
+    );
     fill('tab', state.tab);
     fill('secondTab', second);
   }

@@ -3,7 +3,7 @@
 
 import { playbackSpeedAt, startOf } from '../explain/playback-speed.js';
 
-/** @import { Store } from './store.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { Frame } from './animation-frame.js' */
 
 /** After a longer gap between frames, for example in a hidden tab, time does not jump. */
@@ -27,7 +27,10 @@ export function startPlayer(store, frame, reducedMotion) {
   function update(now) {
     const state = store.state();
     const run = store.run();
-    if (!state.playing || !run) { last = 0; return; }
+    if (!state.playing || !run) {
+      last = 0;
+      return;
+    }
     if (last === 0 || Math.abs(exact - state.t) > 1) exact = state.t || startOf(run.trace);
     const passed = last === 0 ? 0 : now - last;
     const rate = playbackSpeedAt(run.trace, exact) * state.speed;

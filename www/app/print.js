@@ -8,7 +8,7 @@ import { VIEWS, viewNamed } from '../views/index.js';
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { ViewModule } from '../views/index.js' */
 /** @import { Tree } from '../draw/svg.js' */
-/** @import { Store } from './store.js' */
+/** @import { Store } from '../store/store.js' */
 
 const SPACE = 'http://www.w3.org/2000/svg';
 /** The height of a sheet as a share of its width, with room for its margins. */
@@ -39,7 +39,12 @@ export function mount(el, store) {
   const views = new Map();
   const load = (/** @type {string | null} */ name) => {
     if (name === null || views.has(name)) return;
-    viewNamed(name).load().then((view) => views.set(name, view), () => {});
+    viewNamed(name)
+      .load()
+      .then(
+        (view) => views.set(name, view),
+        () => {},
+      );
   };
 
   /** @param {string} name @returns {boolean} whether the view has a picture */
@@ -59,14 +64,22 @@ export function mount(el, store) {
 
   const life = new AbortController();
   const { signal } = life;
-  page.addEventListener('beforeprint', () => {
-    const { tab, secondTab } = store.state();
-    el.replaceChildren();
-    draw(STAGE);
-    const drawn = [tab, secondTab].filter((name) => name && draw(name));
-    el.classList.toggle('print-view', drawn.length > 0);
-  }, { signal });
+  page.addEventListener(
+    'beforeprint',
+    () => {
+      const { tab, secondTab } = store.state();
+      el.replaceChildren();
+      draw(STAGE);
+      const drawn = [tab, secondTab].filter((name) => name && draw(name));
+      el.classList.toggle('print-view', drawn.length > 0);
+    },
+    { signal },
+  );
   page.addEventListener('afterprint', () => el.replaceChildren(), { signal });
   const stop = store.subscribe(({ tab, secondTab }) => [STAGE, tab, secondTab].forEach(load));
-  return () => { stop(); life.abort(); el.replaceChildren(); };
+  return () => {
+    stop();
+    life.abort();
+    el.replaceChildren();
+  };
 }

@@ -6,10 +6,10 @@ import { nodeNamesOf, fullName } from '../ui/node-names.js';
 import * as icons from '../ui/icons.js';
 import { scrollToPanel } from './panel.js';
 import { renderOnChange } from '../ui/template.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Run, Store } from './store.js' */
-/** @import { State } from './state.js' */
+/** @import { Run, Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 /** @param {State} state @param {Run} run @returns {string | null} */
 function nameOf(state, { trace: { header, messages } }) {
@@ -17,8 +17,9 @@ function nameOf(state, { trace: { header, messages } }) {
   if (selection?.kind === 'node') return fullName(state, selection.id);
   if (selection?.kind !== 'message') return null;
   const { name } = nodeNamesOf(header);
-  return strings.capital(strings.message(name(messages.from[selection.id]),
-    name(messages.to[selection.id])));
+  return strings.capital(
+    strings.message(name(messages.from[selection.id]), name(messages.to[selection.id])),
+  );
 }
 
 /**
@@ -31,10 +32,18 @@ export function mount(el, store) {
     store.dispatch({ type: 'tab', tab: 'inspector' });
     scrollToPanel();
   };
-  return renderOnChange(el, store, (state) => {
-    const run = store.run();
-    const name = run && state.phase === 'ready' ? nameOf(state, run) : null;
-    return name === null ? nothing : html`<button data-action="closer" @click=${go}>${
-      strings.hints.closer(name)} ${icons.chevron}</button>`;
-  }, ['selection', 'phase', 'scenario', 'names']);
+  return renderOnChange(
+    el,
+    store,
+    (state) => {
+      const run = store.run();
+      const name = run && state.phase === 'ready' ? nameOf(state, run) : null;
+      return name === null
+        ? nothing
+        : html`<button data-action="closer" @click=${go}>${strings.hints.closer(
+            name,
+          )} ${icons.chevron}</button>`;
+    },
+    ['selection', 'phase', 'scenario', 'names'],
+  );
 }

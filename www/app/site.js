@@ -1,20 +1,20 @@
 // The page as a site of its own. The address names the scenario, and changes with it.
 
-import { languageMenuOf } from '../language/preference.js';
-import { followState } from '../address/browser-history.js';
-import { addressOf, LINK_MAX, linkText, readLink } from '../address/link.js';
-import { viewOptionsOf, readViewOptions } from '../address/view-options.js';
+import { languageMenuOf } from '../i18n/preference.js';
+import { followState } from '../store/address/browser-history.js';
+import { addressOf, LINK_MAX, linkText, readLink } from '../store/address/link.js';
+import { viewOptionsOf, readViewOptions } from '../store/address/view-options.js';
 import { isSupported, start } from './page.js';
 import { keepOffline } from '../platform/offline.js';
 import { lessonIn } from '../lessons/address.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { firstSavePower, firstTheme, rememberAppearance } from './theme.js';
 
-/** @import { Store } from './store.js' */
-/** @import { Commands } from '../commands/index.js' */
-/** @import { Engine } from '../engine/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { ScriptPolicy } from '../platform/trusted-types.js' */
 
@@ -35,14 +35,16 @@ async function openAddress({ openRun }, lessons) {
   const name = named || tooLong ? null : lessons.current();
   if (name) return lessons.open(name);
   const notice = tooLong
-    ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) } : null;
+    ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) }
+    : null;
   return openRun(named || GALLERY[0].text, { from: 'link', notice });
 }
 
 /** Whether a reload or Back has led to the text of a lesson. Its editor then opens again. */
 function isReturnToLesson() {
   const [entry] = /** @type {PerformanceNavigationTiming[]} */ (
-    performance.getEntriesByType('navigation'));
+    performance.getEntriesByType('navigation')
+  );
   return entry?.type !== 'navigate' && Boolean(lessonIn(readLink(href()).text)?.packed);
 }
 
@@ -67,12 +69,17 @@ export function open(engine, policy) {
   const { store, commands, lessons, documents, mount } = start({
     engine,
     first: { theme: firstTheme(window), savePower: firstSavePower(window), ...viewSettings },
-    href, thumbnails: THUMBNAILS,
+    href,
+    thumbnails: THUMBNAILS,
     languageMenu: languageMenuOf(window, () => here()),
   });
   rememberAppearance(store, window);
-  const writeAddress = followState(store, { href, setTimer, write: ({ href: next, text, isNew }) =>
-    (isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next)) });
+  const writeAddress = followState(store, {
+    href,
+    setTimer,
+    write: ({ href: next, text, isNew }) =>
+      isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
+  });
   if (followedItem !== null) followWhenReady(store, followedItem);
   if (!isReturnToLesson()) documents.lesson.select(null);
   const draft = documents.lesson.current();

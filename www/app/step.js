@@ -3,7 +3,7 @@
 import { startOf } from '../explain/playback-speed.js';
 import { narrationOf } from '../views/narration/view.js';
 
-/** @import { Store } from './store.js' */
+/** @import { Store } from '../store/store.js' */
 
 /** After so many ticks without anything new, a step stops all the same. */
 const TICKS_MAX = 2000;
@@ -16,17 +16,20 @@ export function stepFrom(store, by) {
   /** @type {Map<number, string>} */
   const known = new Map();
   const sentenceAt = (/** @type {number} */ t) => {
-    const sentence = known.get(t)
-      ?? narrationOf({ ...state, t, playing: false }, run, null).sentence;
+    const sentence =
+      known.get(t) ?? narrationOf({ ...state, t, playing: false }, run, null).sentence;
     known.set(t, sentence);
     return sentence;
   };
   // Beside the editor every event of the program is a step, because it runs other lines.
-  const programFrom = state.tab === 'editor' ? run.trace.header.network?.phase ?? 0 : Infinity;
-  const isNews = (/** @type {number} */ t) => t >= programFrom
-    || t === 0 || t === state.ticks || sentenceAt(t) !== sentenceAt(previousTick(t) ?? 0);
+  const programFrom = state.tab === 'editor' ? (run.trace.header.network?.phase ?? 0) : Infinity;
+  const isNews = (/** @type {number} */ t) =>
+    t >= programFrom ||
+    t === 0 ||
+    t === state.ticks ||
+    sentenceAt(t) !== sentenceAt(previousTick(t) ?? 0);
   const onward = (/** @type {number} */ t) =>
-    (by === 1 ? nextTick(t) ?? state.ticks : previousTick(t) ?? 0);
+    by === 1 ? (nextTick(t) ?? state.ticks) : (previousTick(t) ?? 0);
   const start = startOf(run.trace);
   if (by === 1 && state.t < start) return start;
   let t = onward(state.t);

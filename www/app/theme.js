@@ -1,15 +1,15 @@
 // The theme of the page, which is set on the root element, and whether the animation saves power.
 // Both are remembered if the browser allows that.
 
-/** @import { Store } from './store.js' */
-/** @import { Theme } from './state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Theme } from '../store/state.js' */
 
 const KEY = 'bivouac-theme';
 const POWER_KEY = 'bivouac-save-power';
 
 /** @param {unknown} value @returns {value is Theme} */
-const isTheme = (value) => typeof value === 'string'
-  && ['auto', 'light', 'dark', 'contrast', 'projector'].includes(value);
+const isTheme = (value) =>
+  typeof value === 'string' && ['auto', 'light', 'dark', 'contrast', 'projector'].includes(value);
 
 /** Reading `localStorage` throws in a sandbox.
  * @template T @param {() => T} work @returns {T | null} */

@@ -33,7 +33,12 @@ import { roadBetween } from './road.js';
  * heights above and below the ground, and its tally. The numbers below the tally do not scale.
  */
 export const CAMP = Object.freeze({
-  width: 168, half: 58, over: 98, under: 34, tally: 38, score: 80,
+  width: 168,
+  half: 58,
+  over: 98,
+  under: 34,
+  tally: 38,
+  score: 80,
 });
 const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
 const LARGEST = 1.2;
@@ -47,8 +52,12 @@ const LARGEST = 1.2;
 export function layOut(n, size, edges = { top: 0, right: 0, bottom: 0, left: 0 }) {
   const { ring, scale } = fit(n, size, edges);
   const spots = spread(n, ring);
-  const camps = spots.map(({ x, y }, id) =>
-    ({ id, x, y, side: x < ring.x - ring.rx * 0.02 ? -1 : 1 }));
+  const camps = spots.map(({ x, y }, id) => ({
+    id,
+    x,
+    y,
+    side: x < ring.x - ring.rx * 0.02 ? -1 : 1,
+  }));
   const gap = n > 1 ? Math.hypot(spots[0].x - spots[1].x, spots[0].y - spots[1].y) : Infinity;
   const city = { x: ring.x, y: ring.y + 18 * scale, scale: cityScale(ring, scale) };
   const rider = Math.min(1, Math.max(0.55, scale));
@@ -57,15 +66,20 @@ export function layOut(n, size, edges = { top: 0, right: 0, bottom: 0, left: 0 }
   /** @type {Map<number, Road>} */
   const roads = new Map();
   return {
-    size, ring, city, camps, scale,
+    size,
+    ring,
+    city,
+    camps,
+    scale,
     form: scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'mark',
     gap,
     every: Math.max(1, Math.ceil(26 / gap)),
     rider,
     road: (from, to) => {
       const key = from * n + to;
-      const road = roads.get(key)
-        ?? roadBetween(camps[from], camps[to], round(city), 58 * Math.max(scale, 0.1), name);
+      const road =
+        roads.get(key) ??
+        roadBetween(camps[from], camps[to], round(city), 58 * Math.max(scale, 0.1), name);
       roads.set(key, road);
       return road;
     },
@@ -108,8 +122,10 @@ function ringFor(scale, width, height, edges) {
   const rx = Math.max(20, width / 2 - across);
   const ry = Math.max(20, (height - over - under) / 2);
   return {
-    x: edges.left + width / 2, y: edges.top + over + ry,
-    rx: Math.min(rx, ry * 1.72), ry: Math.min(ry, rx * 1.3),
+    x: edges.left + width / 2,
+    y: edges.top + over + ry,
+    rx: Math.min(rx, ry * 1.72),
+    ry: Math.min(ry, rx * 1.3),
   };
 }
 
@@ -137,8 +153,10 @@ function cityScale({ rx, ry }, camp) {
  */
 function round({ x, y, scale }) {
   return {
-    x, y: y - ((CITY.over - CITY.under) / 2) * scale,
-    rx: (CITY.half + 30) * scale, ry: ((CITY.over + CITY.under) / 2 + 22) * scale,
+    x,
+    y: y - ((CITY.over - CITY.under) / 2) * scale,
+    rx: (CITY.half + 30) * scale,
+    ry: ((CITY.over + CITY.under) / 2 + 22) * scale,
   };
 }
 

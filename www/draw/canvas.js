@@ -120,7 +120,7 @@ function fontOf({ italic, weight = 400, size = 12, face = 'sans' }, palette, ink
  * @param {{text: string, x: number, y: number}} what
  */
 function write(context, palette, style, { text, x, y }) {
-  context.textAlign = style.anchor === 'middle' ? 'center' : style.anchor ?? 'start';
+  context.textAlign = style.anchor === 'middle' ? 'center' : (style.anchor ?? 'start');
   context.textBaseline = 'alphabetic';
   const alpha = context.globalAlpha;
   if (style.halo) {

@@ -16,7 +16,13 @@ export function city(pen, name) {
   roof(pen, 55, -30, 15, 20);
   pen.rect(-16, -52, 32, 26).paint('wall');
   pen.shape(DOME).paint('wall');
-  pen.move(-9, -46).line(-9, -36).move(0, -46).line(0, -36).move(9, -46).line(9, -36)
+  pen
+    .move(-9, -46)
+    .line(-9, -36)
+    .move(0, -46)
+    .line(0, -36)
+    .move(9, -46)
+    .line(9, -36)
     .paint('wall-line');
   pen.move(0, -80).line(0, -93).move(-4, -88.5).line(4, -88.5).paint('cross');
   wall(pen);
@@ -30,8 +36,16 @@ export function city(pen, name) {
 function wall(pen) {
   pen.rect(-68, -30, 136, 30).paint('wall');
   battlements(pen, -64, -30, 13, 10.6);
-  pen.move(-62, -20).line(-20, -20).move(20, -20).line(62, -20)
-    .move(-56, -10).line(-24, -10).move(24, -10).line(56, -10).paint('wall-faint');
+  pen
+    .move(-62, -20)
+    .line(-20, -20)
+    .move(20, -20)
+    .line(62, -20)
+    .move(-56, -10)
+    .line(-24, -10)
+    .move(24, -10)
+    .line(56, -10)
+    .paint('wall-faint');
 }
 
 /**
@@ -46,7 +60,10 @@ function tower(pen, x, foot, width, height) {
   const teeth = 3;
   const step = width / (teeth - 0.5);
   battlements(pen, x - width / 2, foot - height, teeth, step);
-  pen.move(x, foot - height + 11).line(x, foot - height + 19).paint('wall-line');
+  pen
+    .move(x, foot - height + 11)
+    .line(x, foot - height + 19)
+    .paint('wall-line');
 }
 
 /**
@@ -70,7 +87,11 @@ function battlements(pen, x, y, teeth, step) {
  */
 function roof(pen, x, foot, width, height) {
   const half = width / 2;
-  pen.rect(x - half, foot - height * 0.55, width, height * 0.55)
-    .move(x - half - 3, foot - height * 0.55).line(x, foot - height)
-    .line(x + half + 3, foot - height * 0.55).close().paint('wall');
+  pen
+    .rect(x - half, foot - height * 0.55, width, height * 0.55)
+    .move(x - half - 3, foot - height * 0.55)
+    .line(x, foot - height)
+    .line(x + half + 3, foot - height * 0.55)
+    .close()
+    .paint('wall');
 }

@@ -36,7 +36,9 @@ const GOLDEN = Math.PI * (3 - Math.sqrt(5));
 /** @param {Size} size @param {Edges} edges @returns {Room} */
 export function roomOf(size, { top, right, bottom, left }) {
   return {
-    x: left, y: top, width: Math.max(40, size.width - left - right),
+    x: left,
+    y: top,
+    width: Math.max(40, size.width - left - right),
     height: Math.max(40, size.height - top - bottom),
   };
 }
@@ -92,8 +94,12 @@ function regionsIn(count, room) {
   const { x, y, width, height } = room;
   const [half, ry] = [width / (2 * count), (height - NAME) / 2];
   if (ring[0].ry >= FLAT || half < ry) return ring;
-  return ring.map((_, i) => ({ rx: 0.94 * half, ry: Math.max(LEAST, 0.94 * ry),
-    x: x + half * (2 * i + 1), y: y + NAME + ry }));
+  return ring.map((_, i) => ({
+    rx: 0.94 * half,
+    ry: Math.max(LEAST, 0.94 * ry),
+    x: x + half * (2 * i + 1),
+    y: y + NAME + ry,
+  }));
 }
 
 /** @param {number} count @param {Room} room @returns {Oval[]} */
@@ -105,11 +111,15 @@ function ringIn(count, { x, y, width, height }) {
   });
   const [left, right] = [Math.min, Math.max].map((far) => far(...discs.map((disc) => disc.x)));
   const [over, under] = [Math.min, Math.max].map((far) => far(...discs.map((disc) => disc.y)));
-  const [wide, high] = [width / (right - left + 2 * radius),
-    (height - NAME) / (under - over + 2 * radius)];
+  const [wide, high] = [
+    width / (right - left + 2 * radius),
+    (height - NAME) / (under - over + 2 * radius),
+  ];
   return discs.map((disc) => ({
-    rx: wide * radius, ry: Math.max(LEAST, high * radius - NAME / 2),
-    x: x + wide * (disc.x - left + radius), y: y + NAME + high * (disc.y - over + radius),
+    rx: wide * radius,
+    ry: Math.max(LEAST, high * radius - NAME / 2),
+    x: x + wide * (disc.x - left + radius),
+    y: y + NAME + high * (disc.y - over + radius),
   }));
 }
 
@@ -153,8 +163,10 @@ const angleOf = (i, count, hop) =>
  */
 function named(ring, hop, hops) {
   const angle = angleOf(-0.5, hops.filter((one) => one === hop).length, hop);
-  return { ...ring, name: { x: ring.x + ring.rx * Math.cos(angle),
-    y: ring.y + ring.ry * Math.sin(angle) } };
+  return {
+    ...ring,
+    name: { x: ring.x + ring.rx * Math.cos(angle), y: ring.y + ring.ry * Math.sin(angle) },
+  };
 }
 
 /**
@@ -170,10 +182,14 @@ export function byHops(hops, room) {
   const count = far + (reached.length < hops.length ? 1 : 0);
   const most = largest(room);
   const middle = { x: room.x + room.width / 2, y: room.y + room.height / 2 };
-  const [rx, ry] = [room.width / 2 - most * 1.6 - NAME, room.height / 2 - most * 1.6]
-    .map((half) => Math.max(LEAST, half));
-  const rings = Array.from({ length: count }, (_, i) =>
-    ({ ...middle, rx: (rx * (i + 1)) / count, ry: (ry * (i + 1)) / count }));
+  const [rx, ry] = [room.width / 2 - most * 1.6 - NAME, room.height / 2 - most * 1.6].map((half) =>
+    Math.max(LEAST, half),
+  );
+  const rings = Array.from({ length: count }, (_, i) => ({
+    ...middle,
+    rx: (rx * (i + 1)) / count,
+    ry: (ry * (i + 1)) / count,
+  }));
   /** @type {Point[]} */
   const spots = new Array(hops.length);
   for (let hop = 0; hop <= count; hop++) {
@@ -182,12 +198,17 @@ export function byHops(hops, room) {
     ids.forEach((id, i) => {
       const angle = angleOf(i, ids.length, hop);
       const away = hop === 0 && ids.length === 1 ? 0 : 1;
-      spots[id] = { x: ring.x + away * ring.rx * Math.cos(angle),
-        y: ring.y + away * ring.ry * Math.sin(angle) };
+      spots[id] = {
+        x: ring.x + away * ring.rx * Math.cos(angle),
+        y: ring.y + away * ring.ry * Math.sin(angle),
+      };
     });
   }
-  return { spots, r: radiusFor(spots, most),
-    marks: { rings: rings.slice(0, far).map((ring, i) => named(ring, i + 1, hops)) } };
+  return {
+    spots,
+    r: radiusFor(spots, most),
+    marks: { rings: rings.slice(0, far).map((ring, i) => named(ring, i + 1, hops)) },
+  };
 }
 
 /**
@@ -203,8 +224,7 @@ export function byRace(ticks, room) {
   const missing = ticks.length - got.length;
   let r = largest(room);
   for (;;) {
-    const columns = missing === 0 ? 0
-      : Math.ceil(missing / Math.max(1, lanesIn(room, r)));
+    const columns = missing === 0 ? 0 : Math.ceil(missing / Math.max(1, lanesIn(room, r)));
     const never = room.x + room.width - columns * 2.6 * r;
     const [left, right] = [room.x + 2 * r, never - (columns > 0 ? 2.6 : 1.6) * r];
     const x = (/** @type {number} */ t) =>
@@ -251,8 +271,10 @@ function swarm(ticks, race, room, r) {
     const tick = ticks[id];
     if (tick === null) {
       const rows = Math.max(1, lanes);
-      spots[id] = { x: race.never + apart * (Math.floor(missing / rows) + 0.5),
-        y: middle + off(missing % rows) };
+      spots[id] = {
+        x: race.never + apart * (Math.floor(missing / rows) + 0.5),
+        y: middle + off(missing % rows),
+      };
       missing++;
       continue;
     }

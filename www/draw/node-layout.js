@@ -49,8 +49,17 @@ export function placeNodes({ n, edges, shape }) {
   if (shape === 'circle' || edges.length === 0) return circle;
   const nodes = circle.map(({ x, y }) => ({ x: 200 * x, y: 200 * y }));
   const links = edges.map(([source, target]) => ({ source, target }));
-  moveBy(nodes, [forceLink(links).distance(60), forceManyBody().strength(-260), forceCollide(26),
-    forceX(0).strength(0.07), forceY(0).strength(0.09)], STEPS);
+  moveBy(
+    nodes,
+    [
+      forceLink(links).distance(60),
+      forceManyBody().strength(-260),
+      forceCollide(26),
+      forceX(0).strength(0.07),
+      forceY(0).strength(0.09),
+    ],
+    STEPS,
+  );
   return framed(nodes);
 }
 
@@ -58,8 +67,9 @@ export function placeNodes({ n, edges, shape }) {
 function lattice(n, edges) {
   const below = edges.find(([one, two]) => one === 0 && two > 1);
   const width = below ? below[1] : n;
-  return framed(Array.from({ length: n }, (_, id) =>
-    ({ x: id % width, y: Math.floor(id / width) })));
+  return framed(
+    Array.from({ length: n }, (_, id) => ({ x: id % width, y: Math.floor(id / width) })),
+  );
 }
 
 /** @param {Point[]} points @returns {Point[]} scaled to the whole range */
@@ -84,7 +94,8 @@ export function planNetwork(network, unit, size, edges) {
   const width = Math.max(40, size.width - edges.left - edges.right);
   const height = Math.max(40, size.height - edges.top - edges.bottom);
   const middle = { x: edges.left + width / 2, y: edges.top + height / 2 };
-  const { spots, r } = field ? squares(network.n, { width, height }, middle)
+  const { spots, r } = field
+    ? squares(network.n, { width, height }, middle)
     : spread(unit, { width, height }, middle, network.shape);
   return planOf(size, edges, middle, { spots, r, field, marks: {} });
 }
@@ -101,11 +112,18 @@ export function planOf(size, edges, middle, { spots, r, field, marks }) {
   /** @type {Map<number, Road>} */
   const roads = new Map();
   return {
-    size, field, spots, r, middle, edges, marks,
+    size,
+    field,
+    spots,
+    r,
+    middle,
+    edges,
+    marks,
     road: (from, to) => {
       const key = from * spots.length + to;
-      const road = roads.get(key) ?? straightRoad(spots[from], spots[to],
-        { clear: r + 6, aside: Math.min(4, r / 3), middle });
+      const road =
+        roads.get(key) ??
+        straightRoad(spots[from], spots[to], { clear: r + 6, aside: Math.min(4, r / 3), middle });
       roads.set(key, road);
       return road;
     },
@@ -150,7 +168,9 @@ function squares(n, { width, height }, middle) {
   const top = middle.y - (side * (rows - 1)) / 2;
   return {
     r: side / 2,
-    spots: Array.from({ length: n }, (_, id) =>
-      ({ x: left + side * (id % columns), y: top + side * Math.floor(id / columns) })),
+    spots: Array.from({ length: n }, (_, id) => ({
+      x: left + side * (id % columns),
+      y: top + side * Math.floor(id / columns),
+    })),
   };
 }

@@ -5,11 +5,25 @@
 
 /** @type {Palette} */
 export const LIGHT = Object.freeze({
-  paper: '#faf7f1', surface: '#fffdf9', sunken: '#f2ece1', ink: '#211c30', 'ink-2': '#5d566e',
-  line: '#ddd4c5', 'line-2': '#c9bda9', accent: '#5b2a86', gold: '#9a6b12', attack: '#b4500a',
-  retreat: '#1d5c9e', 'value-c': '#0c7a4d', 'value-d': '#96358a', 'value-e': '#6b5b00',
-  'value-f': '#46424f', 'value-g': '#077587', 'value-h': '#7d4a2e',
-  violated: '#b3202a', held: '#0d6b62',
+  paper: '#faf7f1',
+  surface: '#fffdf9',
+  sunken: '#f2ece1',
+  ink: '#211c30',
+  'ink-2': '#5d566e',
+  line: '#ddd4c5',
+  'line-2': '#c9bda9',
+  accent: '#5b2a86',
+  gold: '#9a6b12',
+  attack: '#b4500a',
+  retreat: '#1d5c9e',
+  'value-c': '#0c7a4d',
+  'value-d': '#96358a',
+  'value-e': '#6b5b00',
+  'value-f': '#46424f',
+  'value-g': '#077587',
+  'value-h': '#7d4a2e',
+  violated: '#b3202a',
+  held: '#0d6b62',
   sans: 'system-ui, "Segoe UI", "Noto Sans", "DejaVu Sans", sans-serif',
   serif: '"Iowan Old Style", Palatino, Georgia, "DejaVu Serif", serif',
 });
@@ -22,8 +36,12 @@ let last = LIGHT;
  * @returns {Palette}  the same object until a colour changes, so that cached bitmaps stay
  */
 export function readPalette(style) {
-  const palette = Object.fromEntries(Object.entries(LIGHT).map(([token, value]) =>
-    [token, style.getPropertyValue(`--${token}`).trim() || value]));
+  const palette = Object.fromEntries(
+    Object.entries(LIGHT).map(([token, value]) => [
+      token,
+      style.getPropertyValue(`--${token}`).trim() || value,
+    ]),
+  );
   if (Object.keys(palette).some((token) => palette[token] !== last[token])) last = palette;
   return last;
 }

@@ -59,17 +59,27 @@ export function straightRoad(from, to, { clear, aside, middle }) {
   const [start, end] = [shifted(towards(from, to, clear)), shifted(towards(to, from, clear))];
   const bend = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 };
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
-  return { from: start, bend, to: end, at: (share) => {
-    const part = Math.min(Math.max(share, 0), 1);
-    return { x: start.x + part * (end.x - start.x), y: start.y + part * (end.y - start.y), angle };
-  } };
+  return {
+    from: start,
+    bend,
+    to: end,
+    at: (share) => {
+      const part = Math.min(Math.max(share, 0), 1);
+      return {
+        x: start.x + part * (end.x - start.x),
+        y: start.y + part * (end.y - start.y),
+        angle,
+      };
+    },
+  };
 }
 
 /** @param {Point} node @param {Point} middle @param {number} clear @returns {Road} */
 function loop(node, middle, clear) {
   const away = Math.atan2(node.y - middle.y, node.x - middle.x);
   const spot = (/** @type {number} */ turn, /** @type {number} */ distance) => ({
-    x: node.x + distance * Math.cos(away + turn), y: node.y + distance * Math.sin(away + turn),
+    x: node.x + distance * Math.cos(away + turn),
+    y: node.y + distance * Math.sin(away + turn),
   });
   const [start, bend, end] = [spot(-0.6, clear), spot(0, 4 * clear), spot(0.6, clear)];
   return { from: start, bend, to: end, at: measure(start, bend, end) };
@@ -84,8 +94,10 @@ function loop(node, middle, clear) {
  * @returns {Point}
  */
 function bendRound(from, to, city) {
-  const [a, b] = [from, to].map(({ x, y }) =>
-    ({ x: (x - city.x) / city.rx, y: (y - city.y) / city.ry }));
+  const [a, b] = [from, to].map(({ x, y }) => ({
+    x: (x - city.x) / city.rx,
+    y: (y - city.y) / city.ry,
+  }));
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = Math.hypot(dx, dy) || 1;
   const share = Math.min(0.85, Math.max(0.15, -(a.x * dx + a.y * dy) / (length * length)));
@@ -148,8 +160,10 @@ function measure(from, bend, to) {
     return {
       x: v * v * from.x + 2 * u * v * bend.x + u * u * to.x,
       y: v * v * from.y + 2 * u * v * bend.y + u * u * to.y,
-      angle: Math.atan2(v * (bend.y - from.y) + u * (to.y - bend.y),
-        v * (bend.x - from.x) + u * (to.x - bend.x)),
+      angle: Math.atan2(
+        v * (bend.y - from.y) + u * (to.y - bend.y),
+        v * (bend.x - from.x) + u * (to.x - bend.x),
+      ),
     };
   };
 }

@@ -25,8 +25,13 @@ import { valueStyle } from './values.js';
  * @param {number} count
  * @returns {Record<string, Style>}
  */
-const heats = (count) => Object.fromEntries(Array.from({ length: count }, (_, i) =>
-  [`table-heat-${i + 1}`, { fill: 'accent', opacity: [0.06, 0.13, 0.21, 0.3, 0.4][i] }]));
+const heats = (count) =>
+  Object.fromEntries(
+    Array.from({ length: count }, (_, i) => [
+      `table-heat-${i + 1}`,
+      { fill: 'accent', opacity: [0.06, 0.13, 0.21, 0.3, 0.4][i] },
+    ]),
+  );
 
 /** @type {Record<string, Style>} */
 const TABLE = {
@@ -112,8 +117,15 @@ const TABLE = {
   'peer-value': { fill: 'value' },
   'peer-letter': { fill: 'surface', size: 12, weight: 700, anchor: 'middle' },
   'peer-faulty': { fill: 'sunken', stroke: 'ink', width: 1.3 },
-  signature: { fill: 'ink', size: 11, weight: 600, face: 'serif', italic: true, anchor: 'start',
-    halo: 'paper' },
+  signature: {
+    fill: 'ink',
+    size: 11,
+    weight: 600,
+    face: 'serif',
+    italic: true,
+    anchor: 'start',
+    halo: 'paper',
+  },
   'peer-name': { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
   awning: { stroke: 'ink', width: 1.3 },
   'awning-stripe': { fill: 'gold' },
@@ -128,13 +140,25 @@ const TABLE = {
   'bar-title': { fill: 'ink-2', size: 12, anchor: 'start', halo: 'paper' },
   // networks that pass items on
   region: { fill: 'sunken', stroke: 'line-2', width: 1, opacity: 0.75 },
-  'region-name': { fill: 'ink', size: 13, weight: 600, face: 'serif', anchor: 'middle',
-    halo: 'paper' },
+  'region-name': {
+    fill: 'ink',
+    size: 13,
+    weight: 600,
+    face: 'serif',
+    anchor: 'middle',
+    halo: 'paper',
+  },
   'region-line': { stroke: 'ink-2', width: 1, dash: [1, 4] },
   'region-ride': { fill: 'ink-2', size: 12, weight: 600, anchor: 'middle', halo: 'paper' },
   'ground-text': { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
-  'ground-text-start': { fill: 'ink-2', size: 12, face: 'serif', italic: true, anchor: 'start',
-    halo: 'paper' },
+  'ground-text-start': {
+    fill: 'ink-2',
+    size: 12,
+    face: 'serif',
+    italic: true,
+    anchor: 'start',
+    halo: 'paper',
+  },
   'axis-text-start': { fill: 'ink-2', size: 11, anchor: 'start' },
   'hop-ring': { stroke: 'line-2', width: 1.2, dash: [2, 5] },
   'edge-link': { stroke: 'ink-2', width: 1, opacity: 0.3 },

@@ -24,8 +24,13 @@ const short = (number) => String(Math.round(number * 100) / 100);
  */
 export function svgPen({ width, height }, palette) {
   /** @type {Tree} */
-  const tree = branch('svg', { xmlns: SPACE, viewBox: `0 0 ${short(width)} ${short(height)}`,
-    width: short(width), height: short(height), direction: 'ltr' });
+  const tree = branch('svg', {
+    xmlns: SPACE,
+    viewBox: `0 0 ${short(width)} ${short(height)}`,
+    width: short(width),
+    height: short(height),
+    direction: 'ltr',
+  });
   let parent = tree;
   let path = '';
   /** @type {(verb: string, ...at: number[]) => Pen} */
@@ -111,7 +116,7 @@ function placed({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, data = {} 
  */
 function painted(style, palette, ink) {
   /** @type {Record<string, string>} */
-  const attributes = { fill: style.fill ? palette[style.fill] ?? 'none' : 'none' };
+  const attributes = { fill: style.fill ? (palette[style.fill] ?? 'none') : 'none' };
   if (style.opacity !== undefined) attributes.opacity = String(style.opacity);
   if (!style.stroke) return attributes;
   attributes.stroke = palette[style.stroke] ?? 'none';
@@ -140,8 +145,13 @@ function written(style, palette, ink) {
   if (style.italic) attributes['font-style'] = 'italic';
   if (style.opacity !== undefined) attributes.opacity = String(style.opacity);
   if (!style.halo) return attributes;
-  return { ...attributes, stroke: palette[style.halo], 'stroke-width': '3.5',
-    'stroke-linejoin': 'round', 'paint-order': 'stroke' };
+  return {
+    ...attributes,
+    stroke: palette[style.halo],
+    'stroke-width': '3.5',
+    'stroke-linejoin': 'round',
+    'paint-order': 'stroke',
+  };
 }
 
 /**
@@ -191,12 +201,25 @@ const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
  * @param {Tree} text @returns {string}
  */
 function outlined({ tag, attributes, children }) {
-  const { stroke, 'stroke-width': width, 'stroke-linejoin': join, 'paint-order': _, ...letters } =
-    attributes;
-  const outline = { ...letters, fill: stroke, stroke, 'stroke-width': width,
-    'stroke-linejoin': join, 'aria-hidden': 'true' };
-  return serialize({ tag, attributes: outline, children })
-    + serialize({ tag, attributes: letters, children });
+  const {
+    stroke,
+    'stroke-width': width,
+    'stroke-linejoin': join,
+    'paint-order': _,
+    ...letters
+  } = attributes;
+  const outline = {
+    ...letters,
+    fill: stroke,
+    stroke,
+    'stroke-width': width,
+    'stroke-linejoin': join,
+    'aria-hidden': 'true',
+  };
+  return (
+    serialize({ tag, attributes: outline, children }) +
+    serialize({ tag, attributes: letters, children })
+  );
 }
 
 /**
@@ -208,7 +231,8 @@ export function serialize(tree) {
   if (typeof tree === 'string') return escape(tree);
   if ('paint-order' in tree.attributes) return outlined(tree);
   const attributes = Object.entries(tree.attributes)
-    .map(([key, value]) => ` ${key}="${escape(value)}"`).join('');
+    .map(([key, value]) => ` ${key}="${escape(value)}"`)
+    .join('');
   const inside = tree.children.map(serialize).join('');
   return `<${tree.tag}${attributes}>${inside}</${tree.tag}>`;
 }

@@ -1,7 +1,7 @@
 // Reads what a frame should show: from its address, or, if it has none (srcdoc), from a meta
 // element in its head.
 
-import { readLink } from '../address/link.js';
+import { readLink } from '../store/address/link.js';
 
 /** @import { Results } from '../lessons/state.js' */
 
@@ -37,4 +37,4 @@ export function askedFor(href, meta) {
  * @returns {string | null} null if the frame has no address that others could open
  */
 export const homeOf = (href) =>
-  (['http:', 'https:', 'file:'].includes(new URL(href).protocol) ? href.split(/[?#]/, 1)[0] : null);
+  ['http:', 'https:', 'file:'].includes(new URL(href).protocol) ? href.split(/[?#]/, 1)[0] : null;

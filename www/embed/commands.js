@@ -5,15 +5,15 @@ import { readPalette } from '../draw/palette.js';
 import { failureText } from '../ui/program-failure.js';
 import { titleOf } from '../ui/node-names.js';
 import { asSvg } from '../ui/picture.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { csvOf } from '../trace/csv.js';
 import { stepFrom } from '../app/step.js';
 import { problemOf } from './port.js';
 
-/** @import { LanguageMenu } from '../language/preference.js' */
+/** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Command, Outcome, Problem, Status } from '../pkg/messages.js' */
-/** @import { Run, Store } from '../app/store.js' */
-/** @import { State } from '../app/state.js' */
+/** @import { Run, Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 /** @import { Results } from '../lessons/state.js' */
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Size } from '../draw/camp-layout.js' */
@@ -39,8 +39,13 @@ const done = (value = null) => ({ ok: true, value, problem: null });
 /** @param {Problem} problem @returns {Answer} */
 const failed = (problem) => ({ ok: false, value: null, problem });
 /** @param {string} key @param {string} got @param {string} allowed @returns {Answer} */
-const refused = (key, got, allowed) => failed({ code: 'E_VALUE', key, estimate: null,
-  message: strings.embedFrame.badValue({ key, got, allowed, used: null }) });
+const refused = (key, got, allowed) =>
+  failed({
+    code: 'E_VALUE',
+    key,
+    estimate: null,
+    message: strings.embedFrame.badValue({ key, got, allowed, used: null }),
+  });
 
 /** @param {State} state @param {Run | null} run @returns {Status} */
 export function statusOf(state, run) {
@@ -78,7 +83,7 @@ export function problemIn({ phase, preview, notices }) {
 /** @param {Store} store @param {Promise<boolean>} opening whether no other scenario was opened
  * @returns {Promise<Answer>} */
 async function opened(store, opening) {
-  if (!await opening) return failed(problemOf('E_SUPERSEDED', strings.embedFrame.superseded));
+  if (!(await opening)) return failed(problemOf('E_SUPERSEDED', strings.embedFrame.superseded));
   const problem = problemIn(store.state());
   return problem ? failed(problem) : done(statusOf(store.state(), store.run()));
 }
@@ -88,8 +93,12 @@ async function drawn({ store, document, picture }, run) {
   const made = picture(store, SNAPSHOT_SIZE);
   if (!made) throw new Error(strings.embedFrame.noRun);
   const { t, ticks } = store.state();
-  const caption = strings.exportDialog.caption({ title: titleOf(store.state()),
-    digest: run.report.digest, t: strings.number(t), ticks: strings.number(ticks) });
+  const caption = strings.exportDialog.caption({
+    title: titleOf(store.state()),
+    digest: run.report.digest,
+    t: strings.number(t),
+    ticks: strings.number(ticks),
+  });
   return asSvg(made, caption, readPalette(getComputedStyle(document.documentElement))).text();
 }
 
@@ -109,8 +118,12 @@ async function snapshot(services, form) {
   await untilReady(services.store);
   const run = services.store.run();
   if (!run) return failed(problemOf('E_PHASE', strings.embedFrame.noRun));
-  const text = form === 'svg' ? await drawn(services, run)
-    : form === 'csv' ? rows(run) : JSON.stringify(run.report);
+  const text =
+    form === 'svg'
+      ? await drawn(services, run)
+      : form === 'csv'
+        ? rows(run)
+        : JSON.stringify(run.report);
   if (new Blob([text]).size <= SNAPSHOT_MAX) return done(text);
   return failed(problemOf('E_LONG', strings.embedFrame.tooLarge(SNAPSHOT_MAX)));
 }
@@ -132,7 +145,10 @@ function setLanguage({ languageMenu: { all, now, change } }, lang) {
 function untilNotified(store, change) {
   return new Promise((resolve) => {
     const before = store.state();
-    const stop = store.subscribe(() => { stop(); resolve(); });
+    const stop = store.subscribe(() => {
+      stop();
+      resolve();
+    });
     change();
     if (store.state() !== before) return;
     stop();
@@ -176,14 +192,15 @@ export function commandsFor(services) {
     reset: () => opened(store, reset()),
     restore: async ({ results }) => {
       await services.restore(
-        Object.fromEntries(results.map(({ task, given, right }) => [task, { given, right }])));
-      return store.state().lesson ? done()
+        Object.fromEntries(results.map(({ task, given, right }) => [task, { given, right }])),
+      );
+      return store.state().lesson
+        ? done()
         : failed(problemOf('E_PHASE', strings.teaching.noLesson));
     },
     play: () => running(() => store.dispatch({ type: 'play', on: true })),
     pause: () => running(() => store.dispatch({ type: 'play', on: false })),
-    step: ({ by = 1 }) => running(() =>
-      store.dispatch({ type: 'seek', t: stepFrom(store, by) })),
+    step: ({ by = 1 }) => running(() => store.dispatch({ type: 'seek', t: stepFrom(store, by) })),
     seek: ({ t }) => running(() => store.dispatch({ type: 'seek', t })),
     select: async ({ node }) => {
       await untilReady(store);
@@ -191,8 +208,9 @@ export function commandsFor(services) {
       if (n && node !== null && (node < 0 || node >= n)) {
         return refused('node', String(node), `0–${n - 1}`);
       }
-      return running(() => store.dispatch({ type: 'select',
-        pick: node === null ? null : { kind: 'node', id: node } }));
+      return running(() =>
+        store.dispatch({ type: 'select', pick: node === null ? null : { kind: 'node', id: node } }),
+      );
     },
     speed: ({ speed }) => {
       store.dispatch({ type: 'speed', speed });

@@ -2,7 +2,7 @@
 // that it does not use go back to the slides, which reveal.js lets a frame turn.
 
 /** @import { Presentation } from '../pkg/messages.js' */
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 
 /** @type {Record<string, 1 | -1>} */
 const KEYS = { PageDown: 1, PageUp: -1 };

@@ -14,12 +14,16 @@ const ANSWER_MS = 30_000;
 const SIZE = { width: 720, height: 480 };
 /** Attributes that become commands. If any other attribute changes, the frame starts again. */
 const LIVE = /** @type {const} */ ({
-  scenario: { type: 'load', field: 'scenario' }, theme: { type: 'setTheme', field: 'theme' },
-  lang: { type: 'setLang', field: 'lang' }, speed: { type: 'speed', field: 'speed' },
+  scenario: { type: 'load', field: 'scenario' },
+  theme: { type: 'setTheme', field: 'theme' },
+  lang: { type: 'setLang', field: 'lang' },
+  speed: { type: 'speed', field: 'speed' },
 });
 /** embed.html lies in the folder above this script's own. */
-const HOME = new URL('../embed.html',
-  /** @type {HTMLScriptElement | null} */ (document.currentScript)?.src || document.baseURI).href;
+const HOME = new URL(
+  '../embed.html',
+  /** @type {HTMLScriptElement | null} */ (document.currentScript)?.src || document.baseURI,
+).href;
 
 /** Why a command was not carried out. */
 class BivouacError extends Error {
@@ -65,8 +69,18 @@ class Connection {
   ask(type, fields) {
     const id = ++this.#last;
     return new Promise((resolve, reject) => {
-      const late = () => this.#settle({ id, ok: false, value: null, problem: { code: 'E_SILENT',
-        message: 'The frame did not answer within 30 s.', key: null, estimate: null } });
+      const late = () =>
+        this.#settle({
+          id,
+          ok: false,
+          value: null,
+          problem: {
+            code: 'E_SILENT',
+            message: 'The frame did not answer within 30 s.',
+            key: null,
+            estimate: null,
+          },
+        });
       this.#pending.set(id, { resolve, reject, timer: setTimeout(late, ANSWER_MS) });
       this.#port.postMessage({ ...HEADER, type, id, ...fields });
     });
@@ -86,15 +100,26 @@ class Connection {
   close() {
     this.#port.close();
     for (const id of [...this.#pending.keys()]) {
-      this.#settle({ id, ok: false, value: null, problem: { code: 'E_GONE',
-        message: 'The frame is gone.', key: null, estimate: null } });
+      this.#settle({
+        id,
+        ok: false,
+        value: null,
+        problem: { code: 'E_GONE', message: 'The frame is gone.', key: null, estimate: null },
+      });
     }
   }
 }
 
 export class BivouacScene extends HTMLElement {
-  static observedAttributes = ['scenario', 'auto-height', 'width', 'height', 'title', 'src',
-    ...Object.keys(parameters)];
+  static observedAttributes = [
+    'scenario',
+    'auto-height',
+    'width',
+    'height',
+    'title',
+    'src',
+    ...Object.keys(parameters),
+  ];
 
   /** The text of embed.html, for pages that have no address to load it from.
    * @type {string | null} */
@@ -131,8 +156,10 @@ export class BivouacScene extends HTMLElement {
   /** @param {string} name @param {string | null} before @param {string | null} value */
   attributeChangedCallback(name, before, value) {
     if (!this.#frame || before === value) return;
-    const live = Object.hasOwn(LIVE, name) && value !== null && this.#connection
-      ? LIVE[/** @type {keyof typeof LIVE} */ (name)] : null;
+    const live =
+      Object.hasOwn(LIVE, name) && value !== null && this.#connection
+        ? LIVE[/** @type {keyof typeof LIVE} */ (name)]
+        : null;
     if (live) {
       const given = name === 'speed' ? Number(value) : value;
       this.#ask(live.type, { [live.field]: given }).catch(() => {});
@@ -140,7 +167,10 @@ export class BivouacScene extends HTMLElement {
       this.#applySize();
     } else if (!this.#isBuildPlanned) {
       this.#isBuildPlanned = true;
-      queueMicrotask(() => { this.#isBuildPlanned = false; if (this.isConnected) this.#build(); });
+      queueMicrotask(() => {
+        this.#isBuildPlanned = false;
+        if (this.isConnected) this.#build();
+      });
     }
   }
 
@@ -149,33 +179,61 @@ export class BivouacScene extends HTMLElement {
     return this.#ask('load', at === undefined ? { scenario } : { scenario, at });
   }
   /** @param {Result[]} results as in the event `lesson` @returns {Promise<null>} */
-  restore(results) { return this.#ask('restore', { results }); }
+  restore(results) {
+    return this.#ask('restore', { results });
+  }
   /** @returns {Promise<Status>} */
-  play() { return this.#ask('play'); }
+  play() {
+    return this.#ask('play');
+  }
   /** @returns {Promise<Status>} */
-  pause() { return this.#ask('pause'); }
+  pause() {
+    return this.#ask('pause');
+  }
   /** @param {1 | -1} [by] @returns {Promise<Status>} */
-  step(by = 1) { return this.#ask('step', { by }); }
+  step(by = 1) {
+    return this.#ask('step', { by });
+  }
   /** @param {number} t a tick @returns {Promise<Status>} */
-  seek(t) { return this.#ask('seek', { t }); }
+  seek(t) {
+    return this.#ask('seek', { t });
+  }
   /** @param {number | null} node its id @returns {Promise<Status>} */
-  select(node) { return this.#ask('select', { node }); }
+  select(node) {
+    return this.#ask('select', { node });
+  }
   /** @returns {Promise<Status>} */
-  reset() { return this.#ask('reset'); }
+  reset() {
+    return this.#ask('reset');
+  }
   /** @param {number} speed @returns {Promise<Status>} */
-  setSpeed(speed) { return this.#ask('speed', { speed }); }
+  setSpeed(speed) {
+    return this.#ask('speed', { speed });
+  }
   /** @returns {Promise<Status>} */
-  getState() { return this.#ask('getState'); }
-  getResult() { return this.#ask('getResult'); }
+  getState() {
+    return this.#ask('getState');
+  }
+  getResult() {
+    return this.#ask('getResult');
+  }
   /** @param {'svg' | 'csv' | 'json'} form @returns {Promise<string>} */
-  getSnapshot(form) { return this.#ask('getSnapshot', { form }); }
+  getSnapshot(form) {
+    return this.#ask('getSnapshot', { form });
+  }
   /** @param {string} theme @returns {Promise<null>} */
-  setTheme(theme) { return this.#ask('setTheme', { theme }); }
+  setTheme(theme) {
+    return this.#ask('setTheme', { theme });
+  }
   /** @param {string} lang @returns {Promise<null>} */
-  setLang(lang) { return this.#ask('setLang', { lang }); }
+  setLang(lang) {
+    return this.#ask('setLang', { lang });
+  }
 
   /** @param {Command['type']} type @param {object} [fields] @returns {Promise<any>} */
-  async #ask(type, fields = {}) { return (await this.#connected).ask(type, fields); }
+  async #ask(type, fields = {}) {
+    return (await this.#connected).ask(type, fields);
+  }
 
   /** @returns {Promise<Connection>} the next one; it fails if the frame does not start in time */
   #nextConnection() {
@@ -183,7 +241,10 @@ export class BivouacScene extends HTMLElement {
     const taken = new Promise((resolve, reject) => {
       const late = () => reject(trouble('E_SILENT', 'The frame did not start within 30 s.'));
       const timer = setTimeout(late, START_MS);
-      this.#setConnected = (connection) => { clearTimeout(timer); resolve(connection); };
+      this.#setConnected = (connection) => {
+        clearTimeout(timer);
+        resolve(connection);
+      };
     });
     taken.catch(() => {});
     return taken;

@@ -1,11 +1,11 @@
 // Sends events to the page around the frame: its state, the end of a run, notices and errors.
 
-import { HARMLESS } from '../commands/open-run.js';
+import { HARMLESS } from '../store/commands/open-run.js';
 import { failureOf, problemIn, outcomeOf, statusOf } from './commands.js';
 
 /** @import { News } from './port.js' */
-/** @import { Notice, State } from '../app/state.js' */
-/** @import { Run, Store } from '../app/store.js' */
+/** @import { Notice, State } from '../store/state.js' */
+/** @import { Run, Store } from '../store/store.js' */
 /** @import { LessonState } from '../lessons/state.js' */
 
 const STATE_MS = 100;

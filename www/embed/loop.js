@@ -1,6 +1,6 @@
 // Repeats a part of a run while it plays.
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 
 /**
  * @param {Store} store

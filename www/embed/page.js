@@ -2,15 +2,15 @@
 // and receives commands. It never changes its own address.
 
 import { mount as mountBar, mountPoster } from '../ui/embed-header.js';
-import { LANGUAGES } from '../language/preference.js';
-import { LINK_MAX, linkText } from '../address/link.js';
+import { LANGUAGES } from '../i18n/preference.js';
+import { LINK_MAX, linkText } from '../store/address/link.js';
 import { isSupported, start } from '../app/page.js';
 import { lessonIn } from '../lessons/address.js';
 import { DEFAULT } from '../scenarios/built-in.js';
 import { GALLERY } from '../scenarios/gallery.js';
-import { reduce } from '../app/reducer.js';
+import { reduce } from '../store/reducer.js';
 import { VIEWS, viewsOf } from '../views/index.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { picture } from '../views/stage/view.js';
 import { askedFor, homeOf, metaOf } from './address.js';
 import { followSlide } from './deck.js';
@@ -26,15 +26,15 @@ import { openPort } from './port.js';
 import { playInView } from './shown.js';
 import { readPresentation } from './parameters.js';
 
-/** @import { LanguageMenu } from '../language/preference.js' */
+/** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Presentation, Problem } from '../pkg/messages.js' */
-/** @import { Store } from '../app/store.js' */
-/** @import { Engine } from '../engine/index.js' */
-/** @import { Options } from '../commands/open-run.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Engine } from '../worker/index.js' */
+/** @import { Options } from '../store/commands/open-run.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { Results } from '../lessons/state.js' */
-/** @import { Notice } from '../app/state.js' */
+/** @import { Notice } from '../store/state.js' */
 /** @import { Asked } from './address.js' */
 /** @import { Tell } from './events.js' */
 
@@ -50,8 +50,12 @@ const asNotice = ({ key, message }) => ({ code: 'PARAMETER', key, message });
 function viewMissing({ view = 'stage' }, store) {
   const views = viewsOf(store.state()).map(({ name }) => name);
   if (views.includes(view)) return null;
-  const message = strings.embedFrame.badValue(
-    { key: 'view', got: view, allowed: views.join(', '), used: store.state().tab });
+  const message = strings.embedFrame.badValue({
+    key: 'view',
+    got: view,
+    allowed: views.join(', '),
+    used: store.state().tab,
+  });
   return { code: 'PARAMETER', key: 'view', message };
 }
 
@@ -90,7 +94,8 @@ function scenarios({ openRun }, lessons, look) {
   function open({ text, tooLong }) {
     const preset = GALLERY.find(({ file }) => file === look.preset) ?? GALLERY[0];
     const notice = tooLong
-      ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) } : null;
+      ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) }
+      : null;
     return load(text || (preset?.text ?? DEFAULT), { notice, defaultAt: look.from });
   }
   /** @param {Results} results */
@@ -101,19 +106,37 @@ function scenarios({ openRun }, lessons, look) {
 /** Another language reloads the frame, after it has answered the command.
  * @param {Window} scope @param {Store} store @returns {LanguageMenu} */
 const languageMenuOf = (scope, store) => ({
-  all: LANGUAGES, now: scope.document.documentElement.lang,
-  change: (lang) => setTimer(() => restart(scope, { lang, text: linkText(store.state()),
-    results: store.state().lesson?.results }), 0),
+  all: LANGUAGES,
+  now: scope.document.documentElement.lang,
+  change: (lang) =>
+    setTimer(
+      () =>
+        restart(scope, {
+          lang,
+          text: linkText(store.state()),
+          results: store.state().lesson?.results,
+        }),
+      0,
+    ),
 });
 
 /** Accepts commands from the page around the frame, as soon as the engine has named its version.
  * @param {Store} store @param {Presentation} look @param {ReturnType<typeof scenarios>} plays
  * @returns {Tell} */
 function answerParent(store, look, plays) {
-  const commands = commandsFor({ store, document, picture, reset: plays.reset,
-    load: plays.load, restore: plays.restore, languageMenu: languageMenuOf(window, store) });
+  const commands = commandsFor({
+    store,
+    document,
+    picture,
+    reset: plays.reset,
+    load: plays.load,
+    restore: plays.restore,
+    languageMenu: languageMenuOf(window, store),
+  });
   const { tell, announce } = openPort(window, {
-    origin: look.origin, slide: followSlide(store, window, look), setTimer,
+    origin: look.origin,
+    slide: followSlide(store, window, look),
+    setTimer,
     execute: async (command) => /** @type {any} */ (commands)[command.type](command),
   });
   const stop = store.subscribe(({ description, phase }) => {
@@ -127,27 +150,41 @@ function answerParent(store, look, plays) {
 /** @param {Engine} engine @param {Asked} asked */
 export function open(engine, asked) {
   if (!isSupported()) return;
-  const { look, problems } = readPresentation(asked.query,
-    { preset: GALLERY.map(({ file }) => file), lang: Object.keys(LANGUAGES),
-      view: VIEWS.map(({ name }) => name) });
+  const { look, problems } = readPresentation(asked.query, {
+    preset: GALLERY.map(({ file }) => file),
+    lang: Object.keys(LANGUAGES),
+    view: VIEWS.map(({ name }) => name),
+  });
   const { controls = 'full', view = 'stage' } = look;
   const home = look.links === 'on' ? homeOf(href()) : null;
   // Links out of a frame lead to this file by itself.
   const isWhole = window.parent === window && !asked.query.has('controls');
-  const hidden = [...(isWhole ? WHOLE_PAGE : hiddenParts(controls, view, home !== null)),
-    ...(look.graded === 'on' ? ['practice'] : [])];
+  const hidden = [
+    ...(isWhole ? WHOLE_PAGE : hiddenParts(controls, view, home !== null)),
+    ...(look.graded === 'on' ? ['practice'] : []),
+  ];
   applyAppearance(document.documentElement, look);
   const { store, commands, lessons, mount } = start({
-    engine, request: requestFrame,
-    first: { theme: look.theme, speed: look.speed,
-      hiddenParts: hidden, ...(view === 'stage' || hidden.includes(view) ? {} : { tab: view }) },
+    engine,
+    request: requestFrame,
+    first: {
+      theme: look.theme,
+      speed: look.speed,
+      hiddenParts: hidden,
+      ...(view === 'stage' || hidden.includes(view) ? {} : { tab: view }),
+    },
     reduce: look.seedlock === 'on' ? withSeedLocked(reduce) : reduce,
-    href: () => home ?? href(), thumbnails: {},
+    href: () => home ?? href(),
+    thumbnails: {},
     languageMenu: null,
   });
   const plays = scenarios(commands, lessons, look);
   const tell = answerParent(store, look, plays);
-  const recovers = () => engine.client.randomSeed().then(() => true, () => false);
+  const recovers = () =>
+    engine.client.randomSeed().then(
+      () => true,
+      () => false,
+    );
   tellEvents(store, { tell, setTimer, recovers });
   sayProblems(store, look, problems);
   if (look.to !== undefined) loopSection(store, look.from ?? 0, look.to);
@@ -155,8 +192,11 @@ export function open(engine, asked) {
   mount(plays.open(asked));
   if (asked.results) plays.restore(asked.results);
   if (look.autoplay === 'on' && !reducedMotion()) {
-    playInView(store, (seen) => new IntersectionObserver(seen, { threshold: 0.5 }),
-      place('frame-area'));
+    playInView(
+      store,
+      (seen) => new IntersectionObserver(seen, { threshold: 0.5 }),
+      place('frame-area'),
+    );
   }
   if (controls === 'basic') mountBar(place('header'), store, home);
   mountPoster(place('poster'), store, home);

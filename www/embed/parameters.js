@@ -2,7 +2,7 @@
 // notice, and the default is used.
 
 import { parameters } from '../pkg/messages.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { Parameter, Presentation, Problem } from '../pkg/messages.js' */
 
@@ -66,14 +66,14 @@ function valueOf(key, parameter, text, known) {
 function settle(look, problems) {
   if (look.to !== undefined && look.to <= (look.from ?? 0)) {
     problems.push(
-      badValue('to', String(look.to), strings.embedFrame.aNumber((look.from ?? 0) + 1)));
+      badValue('to', String(look.to), strings.embedFrame.aNumber((look.from ?? 0) + 1)),
+    );
     delete look.to;
   }
   if (look['min-height'] > look['max-height']) {
     const allowed = strings.embedFrame.aNumber(look['min-height']);
     problems.push(badValue('max-height', String(look['max-height']), allowed));
-    look['max-height'] = Math.max(look['min-height'],
-      Number(parameters['max-height'].default));
+    look['max-height'] = Math.max(look['min-height'], Number(parameters['max-height'].default));
   }
 }
 

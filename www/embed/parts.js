@@ -2,9 +2,24 @@
 // is asked for.
 
 /** Parts that only the whole page has, to which the frame links. */
-const ONLY_WHOLE_PAGE = ['lessons', 'lessonEditor', 'selectionLink', 'drop', 'branches', 'map',
-  'algorithm', 'sweep', 'methods', 'glossary', 'guides', 'search', 'embed', 'findInLog',
-  'ownProgram', 'drafts'];
+const ONLY_WHOLE_PAGE = [
+  'lessons',
+  'lessonEditor',
+  'selectionLink',
+  'drop',
+  'branches',
+  'map',
+  'algorithm',
+  'sweep',
+  'methods',
+  'glossary',
+  'guides',
+  'search',
+  'embed',
+  'findInLog',
+  'ownProgram',
+  'drafts',
+];
 /** What embed.html does not show when it is opened as a whole page: a link to itself, the dialog
  * that embeds a run, because its policy forbids frames, the editors and drafts, and the guides,
  * which are other files. */
@@ -15,8 +30,17 @@ const DIALOGS = ['gallery', 'help', 'share', 'export'];
 const HIDDEN = {
   full: [],
   basic: [...DIALOGS, 'header', 'panel', 'settings', 'unsaved'],
-  none: [...DIALOGS, 'header', 'panel', 'settings', 'toolbar', 'verdicts', 'timeline', 'keyboard',
-    'unsaved'],
+  none: [
+    ...DIALOGS,
+    'header',
+    'panel',
+    'settings',
+    'toolbar',
+    'verdicts',
+    'timeline',
+    'keyboard',
+    'unsaved',
+  ],
 };
 
 /**
@@ -26,8 +50,11 @@ const HIDDEN = {
  * @returns {string[]}
  */
 export function hiddenParts(controls, view, linked) {
-  const hidden = [...ONLY_WHOLE_PAGE, ...HIDDEN[controls],
-    ...(linked ? [] : ['openPage', 'share', 'export'])];
+  const hidden = [
+    ...ONLY_WHOLE_PAGE,
+    ...HIDDEN[controls],
+    ...(linked ? [] : ['openPage', 'share', 'export']),
+  ];
   if (controls === 'full' || view === 'stage') return hidden;
   return [...hidden.filter((part) => part !== 'panel'), 'stage', 'toolbar'];
 }

@@ -2,7 +2,7 @@
 // then sends commands and receives events through a port.
 
 import { isCommand, isHandshake } from '../pkg/messages.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { BYTES_MAX, counter, PER_SECOND, weigh } from './limits.js';
 
 /** @import { Command, Event as FrameEvent, Problem } from '../pkg/messages.js' */

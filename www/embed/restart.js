@@ -2,7 +2,7 @@
 // the window: a sandbox allows no other storage, and the browser would restore a changed address
 // when the page around the frame reloads.
 
-import { LINK_MAX } from '../address/link.js';
+import { LINK_MAX } from '../store/address/link.js';
 
 /** @import { Results } from '../lessons/state.js' */
 
@@ -23,8 +23,8 @@ export function takeRestart(scope) {
   scope.name = '';
   try {
     const { lang, text: scenario, results } = JSON.parse(text);
-    const sound = typeof lang === 'string' && typeof scenario === 'string'
-      && scenario.length <= LINK_MAX;
+    const sound =
+      typeof lang === 'string' && typeof scenario === 'string' && scenario.length <= LINK_MAX;
     return sound ? { lang, text: scenario, results } : null;
   } catch {
     return null;

@@ -1,8 +1,8 @@
 // Prevents that the reader changes the seed, if the parameter `seedlock` is on.
 
-import { paramOf, withParams } from '../address/params.js';
+import { paramOf, withParams } from '../store/address/params.js';
 
-/** @import { Action, State } from '../app/state.js' */
+/** @import { Action, State } from '../store/state.js' */
 
 /** @typedef {(state: State, action: Action) => State} Reduce */
 

@@ -1,6 +1,6 @@
 // Plays the run while half of the frame is visible, if the parameter `autoplay` is on.
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 
 /**
  * Starts when half of the frame is visible, pauses when it is not, and continues when it is again.

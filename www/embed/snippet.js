@@ -1,25 +1,37 @@
 // Writes the HTML that shows a run in another page: an iframe, or the element <bivouac-scene>.
 
-import { addressOf } from '../address/link.js';
+import { addressOf } from '../store/address/link.js';
 
-/** @import { EmbedSettings } from '../app/state.js' */
+/** @import { EmbedSettings } from '../store/state.js' */
 
 /** The defaults of a frame. They are left out of the HTML. @type {[string, string][]} */
 const USUAL = [
-  ['controls', 'full'], ['view', 'stage'], ['theme', 'auto'], ['mode', 'explore'],
-  ['autoplay', 'off'], ['narration', 'on'], ['links', 'on'], ['seedlock', 'off'], ['slide', 'play'],
+  ['controls', 'full'],
+  ['view', 'stage'],
+  ['theme', 'auto'],
+  ['mode', 'explore'],
+  ['autoplay', 'off'],
+  ['narration', 'on'],
+  ['links', 'on'],
+  ['seedlock', 'off'],
+  ['slide', 'play'],
 ];
 const SANDBOX = 'allow-scripts allow-popups allow-downloads';
 
 /** @param {string} text @returns {string} as the value of an attribute */
-const escaped = (text) => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
-  .replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escaped = (text) =>
+  text
+    .replaceAll('&', '&amp;')
+    .replaceAll('"', '&quot;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
 
 /** @param {EmbedSettings} settings @returns {[string, string][]} */
-const chosen = (settings) => USUAL.flatMap(([key, usual]) => {
-  const value = /** @type {Record<string, any>} */ (settings)[key];
-  return value === usual ? [] : [/** @type {[string, string]} */ ([key, value])];
-});
+const chosen = (settings) =>
+  USUAL.flatMap(([key, usual]) => {
+    const value = /** @type {Record<string, any>} */ (settings)[key];
+    return value === usual ? [] : [/** @type {[string, string]} */ ([key, value])];
+  });
 
 /**
  * @param {EmbedSettings} settings
@@ -37,20 +49,27 @@ export function frameAddress(settings, home, text) {
  * @param {string} title */
 function asIframe(settings, home, text, title) {
   const address = frameAddress(settings, home, text);
-  return address && `<iframe src="${escaped(address)}"
+  return (
+    address &&
+    `<iframe src="${escaped(address)}"
   title="${escaped(title)}" width="${settings.width}" height="${settings.height}" loading="lazy"
-  sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`;
+  sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`
+  );
 }
 
 /** @param {EmbedSettings} settings @param {string} home @param {string} text
  * @param {string} title */
 function asElement(settings, home, text, title) {
   if (frameAddress(settings, home, text) === null) return null;
-  const options = chosen(settings).map(([key, value]) => ` ${key}="${escaped(value)}"`).join('');
-  return `<script src="${escaped(new URL('v1/embed.js', home).href)}"></script>
+  const options = chosen(settings)
+    .map(([key, value]) => ` ${key}="${escaped(value)}"`)
+    .join('');
+  return (
+    `<script src="${escaped(new URL('v1/embed.js', home).href)}"></script>
 <bivouac-scene scenario="${escaped(text)}"
-  title="${escaped(title)}" width="${settings.width}" height="${settings.height}"${options}>`
-    + '</bivouac-scene>';
+  title="${escaped(title)}" width="${settings.width}" height="${settings.height}"${options}>` +
+    '</bivouac-scene>'
+  );
 }
 
 /**

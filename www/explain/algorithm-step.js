@@ -2,11 +2,11 @@
 // that belongs to one, or a more important step shortly before. Each algorithm declares its steps;
 // the language files describe them.
 
-import { paramOf } from '../address/params.js';
+import { paramOf } from '../store/address/params.js';
 import { upperBound } from '../trace/binary-search.js';
 import { messageTypeOf, present } from '../trace/message-types.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Algorithm, AlgorithmStep } from '../pkg/types.js' */
 
 /** @typedef {{ algorithm: string, step: string }} Step */
@@ -25,11 +25,13 @@ function belongingTo({ trace }, row) {
   const round = rows.round[row];
   const type = message === null ? '' : messageTypeOf(trace, message);
   const phase = message === null ? 0 : messages.phase[message];
-  return (step) => (step.kinds.length === 0 || step.kinds.includes(kind))
-    && (step.messages.length === 0 || step.messages.includes(type))
-    && step.rounds[0] <= round && round <= step.rounds[1]
-    && (step.phase === 0 || step.phase === phase)
-    && (!step.only_with || paramOf(header.scenario, step.only_with[0]) === step.only_with[1]);
+  return (step) =>
+    (step.kinds.length === 0 || step.kinds.includes(kind)) &&
+    (step.messages.length === 0 || step.messages.includes(type)) &&
+    step.rounds[0] <= round &&
+    round <= step.rounds[1] &&
+    (step.phase === 0 || step.phase === phase) &&
+    (!step.only_with || paramOf(header.scenario, step.only_with[0]) === step.only_with[1]);
 }
 
 /**

@@ -6,7 +6,7 @@ import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js
 import { valueName } from '../trace/votes.js';
 import { netFacts } from './network-facts.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 
 /**
  * @typedef {object} Facts
@@ -68,14 +68,15 @@ function plainFacts(run, row, hideTraitors) {
     node: rows.node[row],
     peer: present(rows.peer, row),
     message,
-    value, held,
+    value,
+    held,
     ...index.interventions.detail(row),
     letter: valueName(header, value),
     heldLetter: valueName(header, held),
     round: (kind === 'decide' && index.votes?.decidedIn(rows.node[row])) || rows.round[row],
     withoutRounds: index.votes?.hasRounds === false,
     phase: message === null ? 0 : trace.messages.phase[message],
-    about: message === null ? null : index.votes?.about(message) ?? null,
+    about: message === null ? null : (index.votes?.about(message) ?? null),
     lie: !hideTraitors && message !== null && index.isLie(message),
     path: message === null ? [] : index.path(message),
     signers: message === null ? [] : index.signers(message),

@@ -34,8 +34,10 @@ export const firstReportsOf = oncePer(find);
 export function orderReceived(trace, t, node) {
   const id = firstReportsOf(trace).order[node];
   const { messages, header } = trace;
-  const came = id !== null && messages.arrived[id] <= t
-    && header.outcomes[messages.outcome[id]] === 'delivered';
+  const came =
+    id !== null &&
+    messages.arrived[id] <= t &&
+    header.outcomes[messages.outcome[id]] === 'delivered';
   return came ? messages.value[id] : null;
 }
 

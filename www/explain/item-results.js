@@ -4,7 +4,7 @@
 import { VERSION } from '../trace/items.js';
 import { settlementOf } from './settlement.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Item } from '../trace/items.js' */
 
 /** @typedef {Record<'a' | 'b' | 'tampered' | 'none', number>} Counts  of honest peers */
@@ -19,7 +19,11 @@ import { settlementOf } from './settlement.js';
  */
 
 /** Their names by number. @type {Map<number, keyof Counts>} */
-const NAMES = new Map([[VERSION.a, 'a'], [VERSION.b, 'b'], [VERSION.tampered, 'tampered']]);
+const NAMES = new Map([
+  [VERSION.a, 'a'],
+  [VERSION.b, 'b'],
+  [VERSION.tampered, 'tampered'],
+]);
 
 /**
  * @param {Run} run
@@ -48,16 +52,23 @@ function resultOf(run, t, item) {
   const loyal = network?.loyal ?? [];
   const settlement = settlementOf(run);
   // During a vote, the version that a peer holds is no decision yet.
-  const isFinal = verdict(t, 'termination', item.id).status === 'reached'
-    || run.trace.header.network?.decisionsInReport || !settlement?.contested(item.place);
-  const values = loyal.map((node) => (isFinal ? settlement?.settled(t, node, item.place)?.value
-    : network?.decided(t, node, item.id)) ?? null);
-  const before = count(loyal.map((node) =>
-    items?.held(settlingFrom(run), node, item.place)?.value ?? null));
+  const isFinal =
+    verdict(t, 'termination', item.id).status === 'reached' ||
+    run.trace.header.network?.decisionsInReport ||
+    !settlement?.contested(item.place);
+  const values = loyal.map(
+    (node) =>
+      (isFinal
+        ? settlement?.settled(t, node, item.place)?.value
+        : network?.decided(t, node, item.id)) ?? null,
+  );
+  const before = count(
+    loyal.map((node) => items?.held(settlingFrom(run), node, item.place)?.value ?? null),
+  );
   const after = count(values);
   const { status } = verdict(t, 'agreement', item.id);
   const state = status === 'held' ? 'agreed' : status === 'violated' ? 'split' : 'open';
-  const value = state === 'agreed' ? values[0] ?? null : null;
+  const value = state === 'agreed' ? (values[0] ?? null) : null;
   const held = value === null ? null : shareOf(before, value);
   return { item, before, after, state, value, held };
 }
@@ -72,6 +83,7 @@ export function itemResults(run, t) {
   if (!items || !settlementOf(run) || run.trace.header.verdicts.length === 0) return [];
   const begin = settlingFrom(run);
   if (t < (run.trace.header.network?.phase ?? 0)) return [];
-  return items.list.slice(0, items.madeBy(Math.min(t, begin)))
+  return items.list
+    .slice(0, items.madeBy(Math.min(t, begin)))
     .map((item) => resultOf(run, t, item));
 }

@@ -3,8 +3,8 @@
 
 import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../app/store.js' */
-/** @import { Count } from '../language/en/votes.js' */
+/** @import { Run } from '../store/store.js' */
+/** @import { Count } from '../i18n/en/votes.js' */
 
 /**
  * @typedef {object} Heard
@@ -30,7 +30,10 @@ function latest({ trace, index }, t, node) {
     const id = rows.message[arrivals[i]];
     const at = 2 * messages.round[id] + messages.phase[id];
     if (staged && at < place - 2) break;
-    if (staged && at > place) { place = at; bySender.clear(); }
+    if (staged && at > place) {
+      place = at;
+      bySender.clear();
+    }
     const counts = !staged || at === place;
     if (counts && !bySender.has(messages.from[id])) bySender.set(messages.from[id], id);
     if (!staged && bySender.size >= trace.header.n) break;
@@ -47,11 +50,14 @@ export function lastHeard(run, t, node) {
   const ids = latest(run, t, node).filter((id) => countsIn(run, messages.from[id]));
   const names = [...header.values, 'u'];
   const said = ids.map((id) => valueName(header, messages.value[id]));
-  const counts = names.map((letter) =>
-    ({ letter, count: said.filter((one) => one === letter).length }));
+  const counts = names.map((letter) => ({
+    letter,
+    count: said.filter((one) => one === letter).length,
+  }));
   const newest = ids[0];
   return {
-    counts: counts.filter(({ count }) => count > 0), total: ids.length,
+    counts: counts.filter(({ count }) => count > 0),
+    total: ids.length,
     round: newest === undefined ? 0 : messages.round[newest],
     phase: newest === undefined ? 0 : messages.phase[newest],
   };
@@ -71,9 +77,17 @@ export function heardAbout({ trace: { header, messages, rows }, index }, t, node
     const id = rows.message[row];
     return { about: index.votes?.about(id) ?? messages.from[id], value: messages.value[id] };
   });
-  const counts = (/** @type {number} */ about) => header.values.map((letter, value) => ({ letter,
-    count: heard.filter((one) => one.about === about && one.value === value).length }));
-  return [...new Set(heard.map(({ about }) => about))].sort((a, b) => a - b).map((about) => ({
-    about, counts: counts(about).filter(({ count }) => count > 0)
-      .sort((a, b) => b.count - a.count) }));
+  const counts = (/** @type {number} */ about) =>
+    header.values.map((letter, value) => ({
+      letter,
+      count: heard.filter((one) => one.about === about && one.value === value).length,
+    }));
+  return [...new Set(heard.map(({ about }) => about))]
+    .sort((a, b) => a - b)
+    .map((about) => ({
+      about,
+      counts: counts(about)
+        .filter(({ count }) => count > 0)
+        .sort((a, b) => b.count - a.count),
+    }));
 }

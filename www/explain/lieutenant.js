@@ -1,7 +1,7 @@
 // Chooses the lieutenant whose report tree is shown: the selected one, or else the first loyal one.
 
-/** @import { State } from '../app/state.js' */
-/** @import { Run } from '../app/store.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Run } from '../store/store.js' */
 
 /**
  * @param {Pick<State, 'selection' | 'why' | 'reportTree'>} state
@@ -9,7 +9,9 @@
  * @returns {number | null}  null if there is no lieutenant
  */
 export function lieutenantOf(
-  { selection, why, reportTree }, { trace: { header, rows, messages } }) {
+  { selection, why, reportTree },
+  { trace: { header, rows, messages } },
+) {
   const { n, bad, commander } = header;
   if (commander === null || n < 2) return null;
   const all = Array.from({ length: n }, (_, node) => node).filter((node) => node !== commander);
@@ -19,6 +21,9 @@ export function lieutenantOf(
     selection?.kind === 'message' ? messages.to[selection.id] : null,
     reportTree?.node ?? null,
   ];
-  return requested.find((node) => node !== null && all.includes(node))
-    ?? all.find((node) => !bad.includes(node)) ?? all[0];
+  return (
+    requested.find((node) => node !== null && all.includes(node)) ??
+    all.find((node) => !bad.includes(node)) ??
+    all[0]
+  );
 }

@@ -2,7 +2,7 @@
 // chain, how many items are final, and how many have a certain verdict of the core.
 
 /** @import { Network } from '../trace/network.js' */
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Item } from '../trace/items.js' */
 /** @import { Status } from '../pkg/types.js' */
 
@@ -45,10 +45,15 @@ export function headsAt(run, t) {
   const { loyal } = netOf(run);
   if (!chain) return { same: loyal.length, peers: loyal.length, height: 0 };
   const best = chain.best(t);
-  return { same: loyal.filter((node) => chain.head(t, node) === best).length,
-    peers: loyal.length, height: chain.heightOf(best) };
+  return {
+    same: loyal.filter((node) => chain.head(t, node) === best).length,
+    peers: loyal.length,
+    height: chain.heightOf(best),
+  };
 }
 
 /** How many items every honest peer has confirmed. @param {Run} run @param {number} t */
-export const confirmedAt = (run, t) => madeBy(run, t).filter(({ place }) =>
-  netOf(run).loyal.every((node) => run.index.items?.settled(t, node, place))).length;
+export const confirmedAt = (run, t) =>
+  madeBy(run, t).filter(({ place }) =>
+    netOf(run).loyal.every((node) => run.index.items?.settled(t, node, place)),
+  ).length;

@@ -1,12 +1,12 @@
 // The meaning of a row of a network's trace as plain facts, from which each language makes a
 // sentence.
 
-import { isolateName } from '../language/given-name.js';
-import { paramOf } from '../address/params.js';
+import { isolateName } from '../i18n/given-name.js';
+import { paramOf } from '../store/address/params.js';
 import { itemsIn, present, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Facts } from './event-facts.js' */
 
 /**
@@ -55,17 +55,21 @@ export function netFacts({ trace, index }, row, facts) {
   const said = message === null ? null : present(messages.about, message);
   const about = present(rows.about, row) ?? said;
   const ofBlock = BLOCKS.includes(kind) || type === 'block' || type === 'block_request';
-  const item = about === null || ofBlock ? null : index.items?.item(about) ?? null;
-  const place = about !== null && ofBlock ? index.chain?.placeOf(about) ?? null : null;
+  const item = about === null || ofBlock ? null : (index.items?.item(about) ?? null);
+  const place = about !== null && ofBlock ? (index.chain?.placeOf(about) ?? null) : null;
   return {
-    ...facts, type, about,
+    ...facts,
+    type,
+    about,
     letter: facts.letter ?? (message === null ? null : valueName(header, messages.value[message])),
     item: item && `${namesIn(header)[item.client] || item.client}_${item.counter}`,
-    height: place === null ? null : index.chain?.heightOf(place) ?? null,
-    miner: place === null ? null : index.chain?.blocks[place]?.miner ?? null,
+    height: place === null ? null : (index.chain?.heightOf(place) ?? null),
+    miner: place === null ? null : (index.chain?.blocks[place]?.miner ?? null),
     count: message === null ? 0 : itemsIn(trace, message).length,
-    waited: message === null ? 0
-      : Math.max(0, rows.time[row] - (present(messages.arrived, message) ?? rows.time[row])),
+    waited:
+      message === null
+        ? 0
+        : Math.max(0, rows.time[row] - (present(messages.arrived, message) ?? rows.time[row])),
     versions: item?.versions.length ?? 0,
     diffs: item?.versions.map(({ diff }) => diff) ?? [],
     then: header.network?.then ?? '',

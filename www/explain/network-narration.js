@@ -8,7 +8,7 @@ import { settlementOf } from './settlement.js';
 import { valueName } from '../trace/votes.js';
 import { tallyWave } from '../trace/waves.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Facts } from './event-facts.js' */
 /** @import { Network } from '../trace/network.js' */
 /** @import { Item } from '../trace/items.js' */
@@ -25,8 +25,19 @@ import { tallyWave } from '../trace/waves.js';
 /** The events that deserve a sentence of their own, with their importance. @type {Record<string,
  * number>} */
 const WEIGHT = {
-  phase: 9, reverse: 8, ship: 7, part: 7, join: 7, reorganise: 6, mine: 5, reject: 4.5,
-  produce: 4, skip: 4, crash: 3, return: 3, decide: 3,
+  phase: 9,
+  reverse: 8,
+  ship: 7,
+  part: 7,
+  join: 7,
+  reorganise: 6,
+  mine: 5,
+  reject: 4.5,
+  produce: 4,
+  skip: 4,
+  crash: 3,
+  return: 3,
+  decide: 3,
 };
 /** For how many ticks, and how many rows back, an event still counts as current. */
 const SPAN = 90_000;
@@ -34,7 +45,10 @@ const REACH = 3000;
 
 /** @param {Run} run @param {number} t @param {number} span @returns {Facts | null} */
 function eventAt(run, t, span) {
-  const { header: { kinds }, rows } = run.trace;
+  const {
+    header: { kinds },
+    rows,
+  } = run.trace;
   const weights = kinds.map((kind) => WEIGHT[kind] ?? 0);
   const end = upperBound(rows.time, t);
   let best = -1;
@@ -51,8 +65,12 @@ function waveAt(run, t, item) {
   const net = /** @type {Network} */ (run.index.network);
   const wave = net.wave(item.id);
   const peers = Array.from({ length: net.peers }, (_, node) => node);
-  const counts = wave ? [...tallyWave(wave, t, peers)].map(([value, count]) =>
-    ({ letter: valueName(run.trace.header, value) ?? 'u', count })) : [];
+  const counts = wave
+    ? [...tallyWave(wave, t, peers)].map(([value, count]) => ({
+        letter: valueName(run.trace.header, value) ?? 'u',
+        count,
+      }))
+    : [];
   const got = counts.reduce((sum, { count }) => sum + count, 0);
   const settled = new Map();
   for (const node of net.loyal) {
@@ -60,8 +78,14 @@ function waveAt(run, t, item) {
     const letter = value === undefined ? null : valueName(run.trace.header, value);
     if (letter !== null) settled.set(letter, (settled.get(letter) ?? 0) + 1);
   }
-  return { kind: 'wave', item, made: item.tick <= t, got, counts,
-    settled: [...settled].sort().map(([letter, count]) => ({ letter, count })) };
+  return {
+    kind: 'wave',
+    item,
+    made: item.tick <= t,
+    got,
+    counts,
+    settled: [...settled].sort().map(([letter, count]) => ({ letter, count })),
+  };
 }
 
 /**
@@ -72,7 +96,7 @@ function waveAt(run, t, item) {
  */
 export function networkNarrationAt(run, t, followed) {
   const { index } = run;
-  const item = followed === null ? null : index.items?.item(followed) ?? null;
+  const item = followed === null ? null : (index.items?.item(followed) ?? null);
   if (item) return waveAt(run, t, item);
   const facts = eventAt(run, t, SPAN);
   if (facts) return { kind: 'event', facts };

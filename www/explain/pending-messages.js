@@ -1,10 +1,10 @@
 // The messages that a traitor will send after a moment, grouped by subject. Each has the value that
 // it will say if nobody intervenes, and its place in a list of scripted lies.
 
-import { paramOf } from '../address/params.js';
+import { paramOf } from '../store/address/params.js';
 import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 
 /**
  * `says` is the name of the value, or x for silence.
@@ -29,8 +29,9 @@ import { valueName } from '../trace/votes.js';
 export function pendingMessages({ trace, index }, scenario, node, t) {
   const { header, messages } = trace;
   const orders = header.commander !== null;
-  const script = new Set((paramOf(scenario, 'say') ?? '').split('.').map((lie) =>
-    lie.slice(0, lie.lastIndexOf('-'))));
+  const script = new Set(
+    (paramOf(scenario, 'say') ?? '').split('.').map((lie) => lie.slice(0, lie.lastIndexOf('-'))),
+  );
   const silent = header.outcomes.indexOf('withheld');
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
@@ -40,13 +41,14 @@ export function pendingMessages({ trace, index }, scenario, node, t) {
     const path = index.path(id);
     const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
     const key = orders ? path.join('-') : `${round}-${phase}-${node}`;
-    const says = messages.outcome[id] === silent ? 'x'
-      : valueName(header, messages.value[id]) ?? 'x';
+    const says =
+      messages.outcome[id] === silent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
     const place = `${key}-${to}`;
     const group = groups.get(key) ?? { key, round, phase, path, lines: [] };
     group.lines.push({ place, to, says, scripted: script.has(place) });
     groups.set(key, group);
   }
-  return [...groups.values()].sort((one, other) =>
-    one.round - other.round || one.phase - other.phase);
+  return [...groups.values()].sort(
+    (one, other) => one.round - other.round || one.phase - other.phase,
+  );
 }

@@ -60,8 +60,10 @@ export const playbackSections = oncePer((/** @type {Trace} */ trace) => {
   const first = trace.items.length > 0 ? trace.items.tick[0] : 0;
   const main = second === null || second >= ticks ? ticks : second;
   const most = main < ticks ? PART_MS : WHOLE_MS;
-  const rest = [section(trace, first < main ? first : 0, main, most),
-    ...(main < ticks ? [section(trace, main, ticks, PART_MS)] : [])];
+  const rest = [
+    section(trace, first < main ? first : 0, main, most),
+    ...(main < ticks ? [section(trace, main, ticks, PART_MS)] : []),
+  ];
   const [{ from, pace }] = rest;
   const prelude = from > 0 ? [{ from: 0, to: from, pace: Math.max(pace, from / PRELUDE_MS) }] : [];
   return [...prelude, ...rest];

@@ -4,7 +4,7 @@
 import { upperBound } from '../trace/binary-search.js';
 import { oncePer } from '../trace/memoize.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Printed } from '../pkg/types.js' */
 
 /** Assigns each line to its peer's first row at that tick. If there is none, it uses the last row
@@ -16,7 +16,7 @@ export const printedByRow = oncePer((/** @type {Run} */ { trace: { rows }, repor
     const [first, end] = [upperBound(rows.time, line.t - 1), upperBound(rows.time, line.t)];
     const own = rows.node.subarray(first, end).indexOf(line.node);
     const row = own < 0 ? Math.max(end - 1, 0) : first + own;
-    byRow.set(row, [...byRow.get(row) ?? [], line]);
+    byRow.set(row, [...(byRow.get(row) ?? []), line]);
   }
   return byRow;
 });

@@ -1,6 +1,6 @@
 // Why a run of generals ended as it did, that is, what they heard; and which change to try next.
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Valid, Verdict } from '../pkg/types.js' */
 
 /**
@@ -14,7 +14,8 @@
 export function loyalDeciders({ trace: { header }, report: { decisions } }) {
   const bad = new Set(header.bad);
   return decisions.flatMap((decision, id) =>
-    ((id === header.commander && decision === null) || bad.has(id) ? [] : [id]));
+    (id === header.commander && decision === null) || bad.has(id) ? [] : [id],
+  );
 }
 
 /**
@@ -25,7 +26,10 @@ export function loyalDeciders({ trace: { header }, report: { decisions } }) {
  *   receipts, and where messages are missing
  */
 export function reasonsOf(run) {
-  const { trace, report: { m = 0, decisions, nodes } } = run;
+  const {
+    trace,
+    report: { m = 0, decisions, nodes },
+  } = run;
   const [first, ...others] = loyalDeciders(run);
   if (first === undefined || m > 1 || trace.header.rounds > m + 1) return [];
   const other = others.find((id) => decisions[id] !== decisions[first]);

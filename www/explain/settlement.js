@@ -6,7 +6,7 @@
 import { VERSION } from '../trace/items.js';
 import { oncePer } from '../trace/memoize.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Items } from '../trace/items.js' */
 
 /** @type {Record<string, number>} */
@@ -24,7 +24,11 @@ export function settlementOf(run) {
 }
 
 const settle = oncePer((/** @type {Run} */ run) => {
-  const { trace: { header }, report, index } = run;
+  const {
+    trace: { header },
+    report,
+    index,
+  } = run;
   const items = /** @type {Items} */ (index.items);
   const phase = header.network?.phase ?? null;
   const reports = new Map(report.instances?.map((one) => [items.item(one.payment)?.place, one]));

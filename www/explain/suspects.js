@@ -2,7 +2,7 @@
 // heard, and a loyal commander sends its order. So whoever sent something else, or nothing, is a
 // traitor; a traitor who did what a loyal general does cannot be told from one.
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 
 /** @typedef {{ fits: boolean, fitting: number, all: number }} Judgement  how many choices of as
  *   many traitors fit, of how many */
@@ -30,6 +30,9 @@ function exposed({ trace: { header, messages }, index }) {
 export function judgeSuspects(run, accused) {
   const { n, bad } = run.trace.header;
   const liars = exposed(run);
-  return { fits: accused.length === bad.length && [...liars].every((id) => accused.includes(id)),
-    fitting: choose(n - liars.size, bad.length - liars.size), all: choose(n, bad.length) };
+  return {
+    fits: accused.length === bad.length && [...liars].every((id) => accused.includes(id)),
+    fitting: choose(n - liars.size, bad.length - liars.size),
+    all: choose(n, bad.length),
+  };
 }

@@ -8,9 +8,9 @@ import { valueName } from '../trace/votes.js';
 import { factsOf } from './event-facts.js';
 import { lastHeard } from './last-heard.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Facts } from './event-facts.js' */
-/** @import { Count, Turn } from '../language/en/votes.js' */
+/** @import { Count, Turn } from '../i18n/en/votes.js' */
 /** @import { VoteHistory } from '../trace/votes.js' */
 
 /**
@@ -100,13 +100,14 @@ function turn(run, t) {
   const id = newest(run, t);
   if (id === null || votes.complete || messages.round[id] < 2) return null;
   const node = messages.from[id];
-  const others = run.index.inFlight(messages.departed[id])
+  const others = run.index
+    .inFlight(messages.departed[id])
     .some((other) => messages.from[other] !== node);
   if (others) return null;
   const at = messages.departed[id];
   const name = (/** @type {number} */ tick) => valueName(header, votes.held(tick, node)) ?? 'u';
-  const who = node >= votes.peers ? 'client'
-    : run.index.interventions.traitor(at, node) ? 'faulty' : 'loyal';
+  const who =
+    node >= votes.peers ? 'client' : run.index.interventions.traitor(at, node) ? 'faulty' : 'loyal';
   const heard = lastHeard(run, at, node).counts;
   return { kind: 'turn', who, turn: { node, before: name(at - 1), now: name(at), heard } };
 }
@@ -119,8 +120,10 @@ function turn(run, t) {
 function proposalsOf(run, round) {
   const votes = votesOf(run);
   const said = votes.loyal.map((id) => valueName(run.trace.header, votes.proposal(round, id)));
-  return [...run.trace.header.values, 'u'].map((letter) =>
-    ({ letter, count: said.filter((one) => one === letter).length }));
+  return [...run.trace.header.values, 'u'].map((letter) => ({
+    letter,
+    count: said.filter((one) => one === letter).length,
+  }));
 }
 
 /**
@@ -141,8 +144,9 @@ export function voteNarrationAt(run, t, hideTraitors) {
   const counts = withLetters(run, votes.counts(t));
   const next = votes.endOf(over + 1) - votes.endOf(over);
   if (over > 0 && t - votes.endOf(over) < OVER * next) {
-    const changed = votes.loyal.filter((id) =>
-      votes.heldAfter(over, id) !== votes.heldAfter(over - 1, id)).length;
+    const changed = votes.loyal.filter(
+      (id) => votes.heldAfter(over, id) !== votes.heldAfter(over - 1, id),
+    ).length;
     return { kind: 'over', round: over, changed, counts };
   }
   return { kind: 'values', counts };

@@ -14,6 +14,10 @@ export function wilsonInterval(count, all) {
   const middle = share + Z ** 2 / (2 * all);
   const reach = Z * Math.sqrt((share * (1 - share)) / all + Z ** 2 / (4 * all ** 2));
   const whole = 1 + Z ** 2 / all;
-  return { count, share, low: count === 0 ? 0 : (middle - reach) / whole,
-    high: count === all ? 1 : (middle + reach) / whole };
+  return {
+    count,
+    share,
+    low: count === 0 ? 0 : (middle - reach) / whole,
+    high: count === all ? 1 : (middle + reach) / whole,
+  };
 }

@@ -28,7 +28,8 @@
   function search() {
     const words = input.value.toLowerCase().split(/\s+/).filter(Boolean);
     const hits = sections.filter(({ text }) =>
-      words.every((word) => text.toLowerCase().includes(word)));
+      words.every((word) => text.toLowerCase().includes(word)),
+    );
     found.replaceChildren(...hits.map((section) => item(section, words[0])));
     if (hits.length === 0) found.textContent = 'No section has all these words.';
     found.hidden = words.length === 0;

@@ -5,10 +5,10 @@ import { html, nothing } from 'lit';
 import { judgeSuspects } from '../explain/suspects.js';
 import { fullName } from '../ui/node-names.js';
 import * as icons from '../ui/icons.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { drawText } from './markdown.js';
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { Accusation } from './parse.js' */
 
 const words = strings.teaching.accuse;
@@ -32,14 +32,28 @@ export function accusePart(accusation, store) {
   const end = () => store.dispatch({ type: 'lesson', change: { phase: 'done' } });
   return html`<div class="lesson-question">${drawText(accusation.text)}</div>
     <p>${words.count(state.bad.length)}</p>
-    <ul class="answers suspects">${Array.from({ length: state.n }, (_, node) => html`<li>
+    <ul class="answers suspects">${Array.from(
+      { length: state.n },
+      (_, node) => html`<li>
       <button class="answer ${accused.includes(node) ? 'answer-chosen' : ''}" data-suspect=${node}
         aria-pressed=${accused.includes(node) ? 'true' : 'false'} ?disabled=${isOver}
-        @click=${() => turn(node)}>${fullName(state, node)}</button></li>`)}</ul>
-    ${isOver ? nothing : html`<div><button class="primary" data-action="accuse" @click=${end}
-      ?disabled=${accused.length !== state.bad.length}>${words.accuse}</button></div>`}
-    <div role="status">${isOver ? outcome(accusation, judgeSuspects(run, accused),
-      state.bad.map((node) => fullName(state, node))) : nothing}</div>`;
+        @click=${() => turn(node)}>${fullName(state, node)}</button></li>`,
+    )}</ul>
+    ${
+      isOver
+        ? nothing
+        : html`<div><button class="primary" data-action="accuse" @click=${end}
+      ?disabled=${accused.length !== state.bad.length}>${words.accuse}</button></div>`
+    }
+    <div role="status">${
+      isOver
+        ? outcome(
+            accusation,
+            judgeSuspects(run, accused),
+            state.bad.map((node) => fullName(state, node)),
+          )
+        : nothing
+    }</div>`;
 }
 
 /** @param {Accusation} accusation @param {import('../explain/suspects.js').Judgement} judgement
@@ -47,6 +61,8 @@ export function accusePart(accusation, store) {
 const outcome = ({ reached }, { fits, fitting, all }, traitors) => html`<div
   class="outcome ${fits ? 'outcome-right' : 'outcome-wrong'}">
   <p class="outcome-head">${fits ? icons.verdict.held : icons.verdict.violated}${
-    fits ? words.fits : words.doesNotFit}</p>
-  <p>${words.fitting(fitting, all)} ${words.were(traitors.join(', '))}</p>${
-    drawText(reached)}</div>`;
+    fits ? words.fits : words.doesNotFit
+  }</p>
+  <p>${words.fitting(fitting, all)} ${words.were(traitors.join(', '))}</p>${drawText(
+    reached,
+  )}</div>`;

@@ -19,6 +19,9 @@ export function lessonIn(text) {
   const found = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?$/.exec(text);
   if (!found) return null;
   const [, isText, value, step] = found;
-  return { name: isText ? '' : value, packed: isText ? value : '',
-    step: Math.max(Number(step ?? 1), 1) - 1 };
+  return {
+    name: isText ? '' : value,
+    packed: isText ? value : '',
+    step: Math.max(Number(step ?? 1), 1) - 1,
+  };
 }

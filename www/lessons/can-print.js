@@ -1,6 +1,6 @@
 // Which runs can be played on paper.
 
-/** @import { State } from '../app/state.js' */
+/** @import { State } from '../store/state.js' */
 
 /** With more generals, a class would need too much time to write the slips. */
 const GENERALS_MAX = 10;
@@ -10,6 +10,7 @@ const GENERALS_MAX = 10;
  * @param {Pick<State, 'preview' | 'hideTraitors'>} state */
 export function canPrint({ preview, hideTraitors }) {
   const valid = preview?.valid;
-  return Boolean(!hideTraitors && valid?.traits.commander && valid.values.m === '1'
-    && valid.n <= GENERALS_MAX);
+  return Boolean(
+    !hideTraitors && valid?.traits.commander && valid.values.m === '1' && valid.n <= GENERALS_MAX,
+  );
 }

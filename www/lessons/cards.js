@@ -3,10 +3,10 @@
 import { html, render } from 'lit';
 import { fullName } from '../ui/node-names.js';
 import { openWindow } from '../ui/second-window.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { State } from '../app/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 const words = strings.teaching.cards;
 /** @param {State} state @param {number} node */
@@ -17,7 +17,7 @@ function roleCard(state, node) {
   const task = node === 0 ? words.commander(order) : words.general;
   return html`<section class="paper-card"><h2>${fullName(state, node)}</h2>
     <p><b>${isTraitor ? words.traitor : words.loyal}</b></p>
-    <p>${isTraitor ? node === 0 ? words.lyingCommander : words.lyingGeneral : task}</p>
+    <p>${isTraitor ? (node === 0 ? words.lyingCommander : words.lyingGeneral) : task}</p>
     <p>${node === 0 ? words.commanderEnd : words.count}</p></section>`;
 }
 
@@ -33,14 +33,17 @@ function sheets(state) {
   const all = Array.from({ length: n }, (_, node) => node);
   const others = all.slice(1);
   const ways = all.flatMap((from) =>
-    others.filter((to) => to !== from).map((to) => ({ from, to })));
+    others.filter((to) => to !== from).map((to) => ({ from, to })),
+  );
   return html`<div class="paper-cards">${all.map((node) => roleCard(state, node))}</div>
     <div class="paper-cards">${ways.map(({ from, to }) => slip(state, from, to))}</div>
     <section class="paper-sheet"><h2>${words.answers}</h2><p>${words.win}</p><table>
       <tr><th></th><th>${strings.value(1)}</th><th>${strings.value(0)}</th>
         <th>${words.decision}</th></tr>
-      ${others.map((node) => html`<tr><th scope="row">${fullName(state, node)}</th>
-        <td></td><td></td><td></td></tr>`)}</table></section>`;
+      ${others.map(
+        (node) => html`<tr><th scope="row">${fullName(state, node)}</th>
+        <td></td><td></td><td></td></tr>`,
+      )}</table></section>`;
 }
 
 /** @param {Document} page @param {Store} store */
@@ -50,6 +53,10 @@ export function printCards(page, store) {
     const notice = { code: 'E_WINDOW', key: null, message: strings.teaching.noWindow };
     return store.dispatch({ type: 'notice', notice });
   }
-  render(html`<p class="paper-tools"><button class="primary" @click=${() => other.print()}>${
-    words.print}</button> ${words.how}</p>${sheets(store.state())}`, other.document.body);
+  render(
+    html`<p class="paper-tools"><button class="primary" @click=${() => other.print()}>${
+      words.print
+    }</button> ${words.how}</p>${sheets(store.state())}`,
+    other.document.body,
+  );
 }

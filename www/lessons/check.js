@@ -1,10 +1,10 @@
 // Asks the core whether a lesson works: every run can be computed, every question has its answer
 // among the choices, and every goal is reached by its solution and not before.
 
-import { withoutMoment } from '../address/moment.js';
-import { paramOf, withParams } from '../address/params.js';
-import { errorText } from '../language/core.js';
-import { strings } from '../language/strings.js';
+import { withoutMoment } from '../store/address/moment.js';
+import { paramOf, withParams } from '../store/address/params.js';
+import { errorText } from '../i18n/core.js';
+import { strings } from '../i18n/strings.js';
 import { LessonError, parseLesson } from './parse.js';
 import { isWithinReach, settingsIn, withSettings } from './settings.js';
 
@@ -80,7 +80,8 @@ export function reasonOf(cause) {
  * @returns {Promise<string | null>} */
 async function problemOfQuestion({ ask, answers }, scenario, core) {
   const { answer } = await core.ask(ask, scenario);
-  return answers.some(({ value }) => value === answer) ? null
+  return answers.some(({ value }) => value === answer)
+    ? null
     : words.answerMissing(answer, answers.map(({ value }) => value).join(', '));
 }
 
@@ -119,8 +120,9 @@ export async function problemsOfAnswers({ steps }, core) {
     const asked = question ?? goal;
     if (!asked) continue;
     try {
-      const problem = question ? await problemOfQuestion(question, scenario, core)
-        : goal && await problemOfGoal(goal, scenario, core);
+      const problem = question
+        ? await problemOfQuestion(question, scenario, core)
+        : goal && (await problemOfGoal(goal, scenario, core));
       if (problem) problems.push({ line: asked.line, problem });
     } catch (cause) {
       problems.push({ line: asked.line, problem: reasonOf(cause) });

@@ -1,14 +1,14 @@
 // What a reader can do in a lesson: open a step, answer a question, change a setting. This opens
 // the run of each step, and asks the core for the answers.
 
-import { withoutMoment } from '../address/moment.js';
-import { hasPart } from '../app/state.js';
+import { withoutMoment } from '../store/address/moment.js';
+import { hasPart } from '../store/state.js';
 import { reasonOf } from './check.js';
 import { settingsText, withSettings } from './settings.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { State } from '../app/state.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Opener } from './open.js' */
 /** @import { Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
@@ -23,8 +23,8 @@ function replay(store) {
 }
 
 /** Whether the run that shows the answer has ended, or cannot be shown. @param {State} state */
-const isShown = ({ lesson, phase, t, ticks }) => lesson?.phase === 'playing'
-  && lesson.answer !== null && (phase !== 'ready' || t >= ticks);
+const isShown = ({ lesson, phase, t, ticks }) =>
+  lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || t >= ticks);
 
 /** Whether the reader went to the end of the run. @param {State} state @param {number} from */
 const hasSkipped = ({ t, ticks }, from) => t !== from && t >= ticks;
@@ -57,7 +57,7 @@ async function solve(store, opener, progress, change) {
 /** @param {State} state @param {readonly string[]} names @returns {string | null} */
 function nextLesson(state, names) {
   const index = names.indexOf(state.lesson?.name ?? '');
-  return index >= 0 && hasPart(state, 'practice') ? names[index + 1] ?? null : null;
+  return index >= 0 && hasPart(state, 'practice') ? (names[index + 1] ?? null) : null;
 }
 
 /** Closes the lesson. Its run stays on the page.
@@ -117,8 +117,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (!goal) return;
     const settings = { ...state().settings, ...changes };
     // A run that plays now has older settings.
-    update({ settings, problem: '',
-      ...(state().phase === 'playing' ? { phase: 'trying' } : {}) });
+    update({ settings, problem: '', ...(state().phase === 'playing' ? { phase: 'trying' } : {}) });
     const tried = state();
     const changed = withSettings(withoutMoment(scenario).plain, settings);
     const found = await commands.ask(goal.want, changed).catch(reasonOf);
@@ -139,7 +138,11 @@ export function createControl(store, { commands, progress, opener, names, firstR
   });
 
   return {
-    ...opener, progress, answer, change, playAgain: () => replay(store),
+    ...opener,
+    progress,
+    answer,
+    change,
+    playAgain: () => replay(store),
     showSolution: () => solve(store, opener, progress, change),
     next: () => nextLesson(store.state(), names),
     close: () => close(store, commands, firstRun),

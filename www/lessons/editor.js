@@ -2,14 +2,14 @@
 // that somebody writes.
 
 import { html, nothing, render } from 'lit';
-import { addressOf } from '../address/link.js';
-import { pack } from '../address/packed-text.js';
-import { latest } from '../commands/latest.js';
+import { addressOf } from '../store/address/link.js';
+import { pack } from '../store/address/packed-text.js';
+import { latest } from '../store/commands/latest.js';
 import { snippet } from '../embed/snippet.js';
 import { copier } from '../ui/clipboard.js';
 import { draftsButton } from '../ui/drafts.js';
 import { fileName, saver } from '../ui/save-file.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { lessonAddress } from './address.js';
 import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
@@ -17,8 +17,8 @@ import { problemList } from './panel.js';
 import { lessonPackage } from './scorm.js';
 import { withoutNotes } from './source.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Draft, DraftEditor } from '../platform/documents.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Row } from './homework.js' */
@@ -33,8 +33,15 @@ const TYPING_MS = 500;
 const RUN = 'v=1&alg=om&n=4&t=1&messengers=each';
 /** The frame for a lesson: it has space for a run with a step beside it, and a clicker controls
  * it. */
-const FRAME = /** @type {const} */ ({ form: 'iframe', controls: 'basic', view: 'stage', width: 960,
-  height: 600, links: 'off', slide: 'hold' });
+const FRAME = /** @type {const} */ ({
+  form: 'iframe',
+  controls: 'basic',
+  view: 'stage',
+  width: 960,
+  height: 600,
+  links: 'off',
+  slide: 'hold',
+});
 
 /** The draft that a lesson on the page comes from. A link has no notes, so it may come from a draft
  * that has some. Other texts, such as a file with other notes, are new documents.
@@ -47,8 +54,9 @@ function draftOf(drafts, text, packed, isPreview) {
 
 /** @param {Lesson | null} lesson @param {string} codes @param {Commands} commands */
 const checkHomework = async (lesson, codes, commands) => ({
-  homework: lesson && await readHomework(codes, lesson, commands),
-  tasks: (lesson?.steps ?? []).filter(({ question, goal }) => question ?? goal)
+  homework: lesson && (await readHomework(codes, lesson, commands)),
+  tasks: (lesson?.steps ?? [])
+    .filter(({ question, goal }) => question ?? goal)
     .map(({ heading }) => heading),
 });
 
@@ -74,7 +82,13 @@ function createPreview(store, { control, commands, drafts }, field, report) {
     const lesson = control.lesson();
     report(found.length === 0 && lesson ? await problemsOfAnswers(lesson, commands) : found);
   });
-  return { show, isShown: () => control.text() === opened, reset() { seen = ''; } };
+  return {
+    show,
+    isShown: () => control.text() === opened,
+    reset() {
+      seen = '';
+    },
+  };
 }
 
 /** The step in which the writer is. @param {HTMLTextAreaElement} field @returns {number} */
@@ -104,8 +118,8 @@ function createExports(store, href, page) {
   const save = saver(page, (task, ms) => scope.setTimeout(task, ms));
 
   /** @param {string | null} text @returns {Promise<string>} */
-  const copy = async (text) => (text === null ? words.tooLong
-    : await copyText(text) ? words.copied : words.notCopied);
+  const copy = async (text) =>
+    text === null ? words.tooLong : (await copyText(text)) ? words.copied : words.notCopied;
   const addressFor = async (/** @type {string} */ text) =>
     lessonAddress({ name: '', packed: pack(withoutNotes(text)), step: 0 });
 
@@ -128,8 +142,8 @@ function createExports(store, href, page) {
       return '';
     },
     /** @param {string} text @param {Outline} lesson */
-    frame: async (text, { title }) => copy(
-      snippet({ ...store.state().embed, ...FRAME }, href(), await addressFor(text), title)),
+    frame: async (text, { title }) =>
+      copy(snippet({ ...store.state().embed, ...FRAME }, href(), await addressFor(text), title)),
   };
 
   /** Reads the text again, because the preview may still show an older one. A file is saved even if
@@ -152,13 +166,21 @@ export function createEditor(el, store, services) {
   const { control, commands, drafts, href } = services;
   const scope = /** @type {Window} */ (el.ownerDocument.defaultView);
   const exports = createExports(store, href, el.ownerDocument);
-  const view = { problems: /** @type {readonly Problem[]} */ ([]), said: '', run: RUN,
-    homework: /** @type {Row[] | null} */ (null), tasks: /** @type {string[]} */ ([]) };
+  const view = {
+    problems: /** @type {readonly Problem[]} */ ([]),
+    said: '',
+    run: RUN,
+    homework: /** @type {Row[] | null} */ (null),
+    tasks: /** @type {string[]} */ ([]),
+  };
   let timer = 0;
 
   const field = () => /** @type {HTMLTextAreaElement} */ (el.querySelector('textarea'));
-  const draw = () => render(
-    template(view, store, { typed, moved, begin: () => load(null), give, field, check }), el);
+  const draw = () =>
+    render(
+      template(view, store, { typed, moved, begin: () => load(null), give, field, check }),
+      el,
+    );
   const preview = createPreview(store, services, field, (problems) => {
     view.problems = problems;
     draw();
@@ -196,7 +218,10 @@ export function createEditor(el, store, services) {
     field().value = text;
     field().setSelectionRange(field().value.length, field().value.length);
     // The field can have the focus only when it is visible.
-    const stop = store.subscribe(() => { stop(); field().focus(); });
+    const stop = store.subscribe(() => {
+      stop();
+      field().focus();
+    });
     store.dispatch({ type: 'lesson', change: { editing: true } });
     preview.reset();
     preview.show();
@@ -216,12 +241,20 @@ export function createEditor(el, store, services) {
 }
 
 /** @param {Row[]} rows @param {string[]} tasks */
-const homeworkTable = (rows, tasks) => (rows.length === 0 ? html`<p>${words.noCodes}</p>`
-  : html`<table role="status"><tr><td></td>${tasks.map((one) =>
-    html`<th scope="col">${one}</th>`)}</tr>${rows.map(({ who, problem, marks }) => html`<tr>
-    <th scope="row">${who}</th>${problem ? html`<td colspan="9">${words.codeProblem[problem]}</td>`
-      : marks.map((mark) => html`<td class="mark-${mark}">${words.mark[mark]}</td>`)}</tr>`)}
-    </table>`);
+const homeworkTable = (rows, tasks) =>
+  rows.length === 0
+    ? html`<p>${words.noCodes}</p>`
+    : html`<table role="status"><tr><td></td>${tasks.map(
+        (one) => html`<th scope="col">${one}</th>`,
+      )}</tr>${rows.map(
+        ({ who, problem, marks }) => html`<tr>
+    <th scope="row">${who}</th>${
+      problem
+        ? html`<td colspan="9">${words.codeProblem[problem]}</td>`
+        : marks.map((mark) => html`<td class="mark-${mark}">${words.mark[mark]}</td>`)
+    }</tr>`,
+      )}
+    </table>`;
 
 /**
  * The template does not set the text, so drawing it again does not change what was typed.

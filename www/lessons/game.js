@@ -1,7 +1,7 @@
 // Writes the games “Find the traitor” and “Be the traitor” as texts of lessons. The same number
 // always gives the same game. So the date gives everybody the same puzzle of the day.
 
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 const { accuse, lies } = strings.teaching;
 
@@ -10,8 +10,9 @@ export function accuseText(number) {
   const n = 4 + (number % 3);
   const traitor = Math.floor(number / 3) % n;
   const order = number % 2 === 0 ? 'a' : 'r';
-  const run = `v=1&alg=om&n=${n}&m=1&bad=${traitor}&adv=random&order=${order}&seed=${number}`
-    + '&messengers=each';
+  const run =
+    `v=1&alg=om&n=${n}&m=1&bad=${traitor}&adv=random&order=${order}&seed=${number}` +
+    '&messengers=each';
   return accuse.game(run);
 }
 

@@ -2,8 +2,8 @@
 // core computes every answer again, so a code cannot claim a goal that its settings do not reach.
 // It cannot tell who gave the answers.
 
-import { base64url } from '../address/packed-text.js';
-import { checksum } from '../address/share-link.js';
+import { base64url } from '../store/address/packed-text.js';
+import { checksum } from '../store/address/share-link.js';
 import { isRight, lessonId, tasksOf } from './tasks.js';
 
 /** @import { Core } from './check.js' */
@@ -29,11 +29,15 @@ export function homeworkCode({ name, who, results }) {
 /** @param {string} body @returns {Homework | null} */
 function decoded(body) {
   try {
-    const bytes = Uint8Array.from(atob(body.replaceAll('-', '+').replaceAll('_', '/')),
-      (letter) => letter.charCodeAt(0));
+    const bytes = Uint8Array.from(atob(body.replaceAll('-', '+').replaceAll('_', '/')), (letter) =>
+      letter.charCodeAt(0),
+    );
     const [name, who, results] = JSON.parse(new TextDecoder().decode(bytes));
-    const isSound = typeof name === 'string' && typeof who === 'string'
-      && typeof results === 'object' && results !== null;
+    const isSound =
+      typeof name === 'string' &&
+      typeof who === 'string' &&
+      typeof results === 'object' &&
+      results !== null;
     return isSound ? { name, who, results } : null;
   } catch {
     return null;
@@ -67,7 +71,7 @@ export async function readHomework(text, lesson, core) {
     for (const { id, step } of problem ? [] : tasks) {
       const given = homework?.results[id]?.given;
       const key = JSON.stringify({ id, given });
-      const mark = known.get(key) ?? await markOf(lesson.steps[step], given, core);
+      const mark = known.get(key) ?? (await markOf(lesson.steps[step], given, core));
       known.set(key, mark);
       marks.push(mark);
     }

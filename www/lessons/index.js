@@ -1,14 +1,14 @@
 // The lessons of the page. Their texts, and what reads and draws them, are loaded when the first
 // lesson opens.
 
-import { pack, unpack } from '../address/packed-text.js';
+import { pack, unpack } from '../store/address/packed-text.js';
 import { GALLERY } from '../scenarios/gallery.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { createProgress } from './progress.js';
 import { withoutNotes } from './source.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
 /** @import { OpenedFile } from '../ui/open-file.js' */
 /** @import { LessonAddress } from './address.js' */
@@ -21,9 +21,14 @@ import { withoutNotes } from './source.js';
 /** Longer texts are damaged or hostile. The parser has its own, lower limit. */
 const TEXT_BYTES_MAX = 1024 * 1024;
 
-const loadModules = () => Promise.all([
-  import('./control.js'), import('./open.js'), import('./panel.js'), import('./present.js'),
-  import('./texts.js')]);
+const loadModules = () =>
+  Promise.all([
+    import('./control.js'),
+    import('./open.js'),
+    import('./panel.js'),
+    import('./present.js'),
+    import('./texts.js'),
+  ]);
 
 /** Shows the first run of the gallery, and why there is no lesson.
  * @param {Commands} commands @param {string} message */
@@ -39,7 +44,8 @@ function closeEditor({ state, dispatch }) {
 
 /** @param {Store} store @param {Progress} progress @param {OpenedFile} file */
 function openAnswers(store, progress, { name, text }) {
-  const [code, message] = progress.addAnswers(text) ? ['COPIED', strings.drafts.answersRead]
+  const [code, message] = progress.addAnswers(text)
+    ? ['COPIED', strings.drafts.answersRead]
     : ['E_FILE', strings.drafts.noAnswers(name)];
   store.dispatch({ type: 'notice', notice: { code, key: null, message } });
 }
@@ -51,8 +57,9 @@ function openAnswers(store, progress, { name, text }) {
  */
 function withOwnNotes(text, drafts) {
   const shared = withoutNotes(text);
-  const own = drafts.find((draft) =>
-    (text === shared ? withoutNotes(draft.text) : draft.text) === text);
+  const own = drafts.find(
+    (draft) => (text === shared ? withoutNotes(draft.text) : draft.text) === text,
+  );
   if (!own && text !== shared) {
     drafts.select(null);
     drafts.save(text, pack(shared));
@@ -91,10 +98,18 @@ export function createLessons(el, store, { commands, documents, href }) {
     const [{ createControl }, { createOpener }, panel, { createPresenter }, texts] =
       await loadModules();
     if (loaded) return loaded;
-    const opener = createOpener(store,
-      { commands, progress, loadLesson: (name) => texts.loadLesson(language, name) });
-    const control = createControl(store,
-      { commands, progress, opener, names: texts.LESSONS, firstRun: GALLERY[0].text });
+    const opener = createOpener(store, {
+      commands,
+      progress,
+      loadLesson: (name) => texts.loadLesson(language, name),
+    });
+    const control = createControl(store, {
+      commands,
+      progress,
+      opener,
+      names: texts.LESSONS,
+      firstRun: GALLERY[0].text,
+    });
     panel.mount(el, store, { ...control, edit: () => edit() });
     loaded = { ...control, ...createPresenter(page, store, control) };
     return loaded;
@@ -130,20 +145,24 @@ export function createLessons(el, store, { commands, documents, href }) {
   async function openAddress({ name, packed, step }) {
     if (name) return open(name, step);
     const text = await unpack(packed, TEXT_BYTES_MAX);
-    return text === null ? refuse(commands, strings.teaching.damaged)
+    return text === null
+      ? refuse(commands, strings.teaching.damaged)
       : openText(withoutNotes(text), step);
   }
 
   followLesson(store, page, documents);
   return {
-    open, openText, openAddress, edit,
+    open,
+    openText,
+    openAddress,
+    edit,
     restore: async (/** @type {Results} */ results) => (await load()).restore(results),
     printCards: async () => (await import('./cards.js')).printCards(page, store),
     openNotes: async () => loaded?.openNotes(),
     openAnswers: (/** @type {OpenedFile} */ file) => openAnswers(store, progress, file),
     unsavedAnswers: progress.unsavedAnswers,
     current: progress.current,
-    list: async () => (await import('./list.js'))
-      .lessonList(language, progress, { open, openText }),
+    list: async () =>
+      (await import('./list.js')).lessonList(language, progress, { open, openText }),
   };
 }

@@ -6,10 +6,10 @@ import { pendingMessages } from '../explain/pending-messages.js';
 import { nodeNamesOf } from '../ui/node-names.js';
 import { about } from '../ui/interventions/lies.js';
 import { valueNumber, valueWord } from '../ui/value.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { State } from '../app/state.js' */
-/** @import { Run, Store } from '../app/store.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Run, Store } from '../store/store.js' */
 /** @import { MessageGroup, PendingMessage } from '../explain/pending-messages.js' */
 /** @import { LessonControl } from './control.js' */
 
@@ -34,13 +34,16 @@ export function createLies(store, control) {
   /** @param {Run} now @param {string[]} told @param {MessageGroup} group */
   function messages(now, told, group) {
     const { name } = nodeNamesOf(now.trace.header);
-    return html`<fieldset class="lie-form"><legend>${
-        strings.capital(name(group.path[group.path.length - 1]))} · ${about(now, group)}</legend>
-      <ul class="answers">${group.lines.map((line) => html`<li>
+    return html`<fieldset class="lie-form"><legend>${strings.capital(
+      name(group.path[group.path.length - 1]),
+    )} · ${about(now, group)}</legend>
+      <ul class="answers">${group.lines.map(
+        (line) => html`<li>
         <button class="answer ${line.scripted ? 'answer-chosen' : ''}" data-lie=${line.place}
           aria-pressed=${line.scripted ? 'true' : 'false'} @click=${() => flip(told, line)}>
           <span>${strings.capital(name(line.to))}</span>
-          ${valueWord(valueNumber(line.says))}</button></li>`)}</ul></fieldset>`;
+          ${valueWord(valueNumber(line.says))}</button></li>`,
+      )}</ul></fieldset>`;
   }
 
   return (state) => {
@@ -50,7 +53,8 @@ export function createLies(store, control) {
     const { settings, answer } = state.lesson;
     const told = liesIn(settings.say);
     const groups = now.trace.header.bad.flatMap((node) =>
-      pendingMessages(now, now.trace.header.scenario, node, 0));
+      pendingMessages(now, now.trace.header.scenario, node, 0),
+    );
     return html`<div class="lies">${groups.map((group) => messages(now, told, group))}</div>
       <p class="small" data-figure="lies">${words.count(told.length, answer)}</p>`;
   };

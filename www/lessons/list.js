@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import * as icons from '../ui/icons.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { accuseText, anyNumber, liesText, textOfDay } from './game.js';
 import { LESSONS, loadLesson } from './texts.js';
 
@@ -11,14 +11,20 @@ import { LESSONS, loadLesson } from './texts.js';
 /** @param {string} language @param {Progress} progress
  * @param {{ open: (name: string, step: number) => void, openText: (text: string) => void }} acts */
 export async function lessonList(language, progress, { open, openText }) {
-  const { lessons, teaching: { accuse, lies, today } } = strings;
+  const {
+    lessons,
+    teaching: { accuse, lies, today },
+  } = strings;
   const all = await Promise.all(LESSONS.map((name) => loadLesson(language, name)));
   return html`<p class="dialog-intro">${lessons.intro}</p>
     <ol class="lesson-list">${all.map(({ title, hook, steps }, place) => {
       const name = LESSONS[place];
       const { step, finished } = progress.of(name);
-      const state = finished ? lessons.finished
-        : step > 0 ? lessons.place(step + 1, steps.length) : '';
+      const state = finished
+        ? lessons.finished
+        : step > 0
+          ? lessons.place(step + 1, steps.length)
+          : '';
       return html`<li><button class="lesson-card" data-lesson=${name}
         @click=${() => open(name, finished ? 0 : step)}>
         <span class="lesson-number">${finished ? icons.verdict.held : place + 1}</span>

@@ -15,15 +15,24 @@ export const drawText = (nodes) => nodes.map(drawNode);
 function drawNode(node) {
   const inner = () => ('children' in node ? drawText(node.children) : '');
   switch (node.type) {
-    case 'paragraph': return html`<p>${inner()}</p>`;
-    case 'strong': return html`<strong>${inner()}</strong>`;
-    case 'emphasis': return html`<em>${inner()}</em>`;
-    case 'inlineCode': return html`<code>${node.value}</code>`;
-    case 'list': return node.ordered ? html`<ol>${inner()}</ol>` : html`<ul>${inner()}</ul>`;
-    case 'listItem': return html`<li>${inner()}</li>`;
+    case 'paragraph':
+      return html`<p>${inner()}</p>`;
+    case 'strong':
+      return html`<strong>${inner()}</strong>`;
+    case 'emphasis':
+      return html`<em>${inner()}</em>`;
+    case 'inlineCode':
+      return html`<code>${node.value}</code>`;
+    case 'list':
+      return node.ordered ? html`<ol>${inner()}</ol>` : html`<ul>${inner()}</ul>`;
+    case 'listItem':
+      return html`<li>${inner()}</li>`;
     // A colon inside a sentence looks like a directive, too.
-    case 'textDirective': return VALUE.test(node.name)
-      ? html`<b class="value value-${node.name}">${inner()}</b>` : [`:${node.name}`, inner()];
-    default: return toString(node);
+    case 'textDirective':
+      return VALUE.test(node.name)
+        ? html`<b class="value value-${node.name}">${inner()}</b>`
+        : [`:${node.name}`, inner()];
+    default:
+      return toString(node);
   }
 }

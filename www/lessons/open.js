@@ -1,13 +1,13 @@
 // Opens a lesson, either one of the page's lessons or another text, and goes to its steps.
 
-import { withoutMoment } from '../address/moment.js';
-import { pack } from '../address/packed-text.js';
+import { withoutMoment } from '../store/address/moment.js';
+import { pack } from '../store/address/packed-text.js';
 import { fewestLies, readLesson, solutionOf } from './check.js';
 import { withoutNotes } from './source.js';
 import { isRight, lessonId, tasksOf } from './tasks.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 /** @import { LessonState, Results } from './state.js' */
@@ -61,9 +61,18 @@ export function createOpener(store, services) {
     if (!lesson) return;
     const place = Math.min(at, lesson.steps.length - 1);
     const { question, goal, accusation, scenario } = lesson.steps[place];
-    store.dispatch({ type: 'lesson', change: { ...change, step: place, guess: null, answer: null,
-      settings: {}, problem: '',
-      phase: question ? 'asking' : goal ? 'trying' : accusation ? 'accusing' : 'done' } });
+    store.dispatch({
+      type: 'lesson',
+      change: {
+        ...change,
+        step: place,
+        guess: null,
+        answer: null,
+        settings: {},
+        problem: '',
+        phase: question ? 'asking' : goal ? 'trying' : accusation ? 'accusing' : 'done',
+      },
+    });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     await commands.openRun(scenario, { from: 'lesson' });
     markPending();
@@ -77,8 +86,13 @@ export function createOpener(store, services) {
   /** Opens one of the page's lessons. @param {string} name @param {number} at */
   async function open(name, at) {
     lesson = await loadLesson(name);
-    await go(at, { name, packed: '', problems: [], tasks: tasksOf(lesson),
-      results: progress.of(name).results });
+    await go(at, {
+      name,
+      packed: '',
+      problems: [],
+      tasks: tasksOf(lesson),
+      results: progress.of(name).results,
+    });
   }
 
   /** Opens a text, or shows what is wrong with it. If it is a draft with mistakes, the lesson on
@@ -91,8 +105,13 @@ export function createOpener(store, services) {
     text = next;
     ({ lesson } = found);
     const name = lesson ? lessonId(lesson) : 'text';
-    const own = { name, packed: pack(withoutNotes(text)), problems,
-      tasks: lesson ? tasksOf(lesson) : [], results: progress.of(name).results };
+    const own = {
+      name,
+      packed: pack(withoutNotes(text)),
+      problems,
+      tasks: lesson ? tasksOf(lesson) : [],
+      results: progress.of(name).results,
+    };
     if (lesson) await go(at, own);
     else store.dispatch({ type: 'lesson', change: { ...own, step: 0, phase: 'done' } });
     return problems;
@@ -111,6 +130,15 @@ export function createOpener(store, services) {
     return go(0);
   }
 
-  return { open, openText, solution, go, startAgain, markPending, restore,
-    lesson: () => lesson, text: () => text };
+  return {
+    open,
+    openText,
+    solution,
+    go,
+    startAgain,
+    markPending,
+    restore,
+    lesson: () => lesson,
+    text: () => text,
+  };
 }

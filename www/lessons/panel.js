@@ -2,11 +2,11 @@
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { hasPart } from '../app/state.js';
+import { hasPart } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { renderOnChange } from '../ui/template.js';
-import { errorText } from '../language/core.js';
-import { strings } from '../language/strings.js';
+import { errorText } from '../i18n/core.js';
+import { strings } from '../i18n/strings.js';
 import { copier } from '../ui/clipboard.js';
 import { fullName } from '../ui/node-names.js';
 import { accusePart } from './accuse.js';
@@ -18,8 +18,8 @@ import { LESSONS } from './texts.js';
 
 const words = strings.teaching;
 
-/** @import { State } from '../app/state.js' */
-/** @import { Store } from '../app/store.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Choice, Goal, Problem, Question, Setting } from './parse.js' */
 /** @import { LessonState } from './state.js' */
@@ -30,18 +30,21 @@ function head({ name, packed, step }, title, steps, control) {
   const { lessons } = strings;
   return html`<header class="lesson-head">
     <p class="kicker">${packed ? title : lessons.numbered(LESSONS.indexOf(name) + 1)}</p>
-    <p class="lesson-place" role="img" aria-label=${lessons.place(step + 1, steps)}>${
-      Array.from({ length: steps }, (_, place) =>
-        html`<span class=${place <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`)
-    }</p>
+    <p class="lesson-place" role="img" aria-label=${lessons.place(step + 1, steps)}>${Array.from(
+      { length: steps },
+      (_, place) =>
+        html`<span class=${place <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`,
+    )}</p>
     <button class="plain icon-only" aria-label=${lessons.close} title=${lessons.close}
       data-action="close-lesson" @click=${control.close}>${icons.close}</button></header>`;
 }
 
 /** The mistakes in the text of a lesson. @param {readonly Problem[]} problems */
-export const problemList = (problems) => html`<ul class="lesson-problems">${
-  problems.map(({ line, problem }) => html`<li>
-    <b>${strings.teaching.line(line)}</b> ${problem}</li>`)}</ul>`;
+export const problemList = (problems) =>
+  html`<ul class="lesson-problems">${problems.map(
+    ({ line, problem }) => html`<li>
+    <b>${strings.teaching.line(line)}</b> ${problem}</li>`,
+  )}</ul>`;
 
 /** @param {Choice} choice @param {LessonState} lesson @param {LessonControl} control */
 function answerButton({ value, label }, { guess, phase }, control) {
@@ -49,7 +52,8 @@ function answerButton({ value, label }, { guess, phase }, control) {
   return html`<li><button class="answer ${chosen ? 'answer-chosen' : ''}" data-answer=${value}
     ?disabled=${phase !== 'asking' && !chosen} aria-pressed=${chosen ? 'true' : 'false'}
     @click=${() => control.answer(value)}><span>${drawText(label)}</span>${
-      chosen ? html`<small>${strings.lessons.yourGuess}</small>` : nothing}</button></li>`;
+      chosen ? html`<small>${strings.lessons.yourGuess}</small>` : nothing
+    }</button></li>`;
 }
 
 /** The explanation of the answer, after the run has shown it.
@@ -59,10 +63,10 @@ function verdictOn({ answers }, { guess, answer }) {
   const right = guess === null || guess === answer;
   return html`<div class="outcome ${right ? 'outcome-right' : 'outcome-wrong'}">
     <p class="outcome-head">${right ? icons.verdict.held : icons.verdict.violated}${
-      guess === null ? words.answerIs
-        : right ? strings.lessons.right : strings.lessons.wrong}</p>${
-    guess === null ? html`<p><b>${drawText(chosen?.label ?? [])}</b></p>` : nothing}${
-    drawText(chosen?.explanation ?? [])}</div>`;
+      guess === null ? words.answerIs : right ? strings.lessons.right : strings.lessons.wrong
+    }</p>${
+      guess === null ? html`<p><b>${drawText(chosen?.label ?? [])}</b></p>` : nothing
+    }${drawText(chosen?.explanation ?? [])}</div>`;
 }
 
 /** Small screens have no timeline to play a run with. @param {Store} store @param {string} look */
@@ -70,7 +74,8 @@ function playButton(store, look) {
   const { playing } = store.state();
   return html`<button class="${look} narrow-only" data-action="lesson-play"
     @click=${() => store.dispatch({ type: 'play', on: !playing })}>${
-      playing ? strings.pause : strings.play}</button>`;
+      playing ? strings.pause : strings.play
+    }</button>`;
 }
 
 /** Shown while a run plays to its end. @param {Store} store */
@@ -88,8 +93,9 @@ function questionPart(question, lesson, control, store) {
   const { lessons } = strings;
   const { phase } = lesson;
   return html`<div class="lesson-question" id="lesson-question">${drawText(question.text)}</div>
-    <ul class="answers" aria-labelledby="lesson-question">${
-      question.answers.map((one) => answerButton(one, lesson, control))}</ul>
+    <ul class="answers" aria-labelledby="lesson-question">${question.answers.map((one) =>
+      answerButton(one, lesson, control),
+    )}</ul>
     ${phase === 'asking' ? html`<p class="quiet small">${lessons.choose}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
@@ -104,8 +110,9 @@ function earlierResult(question, { tasks, results, step, phase, guess }) {
     return nothing;
   }
   const label = question?.answers.find(({ value }) => value === result.given)?.label ?? [];
-  return html`<p class="quiet small" data-figure="earlier">${result.given === null
-    ? words.wasShown : question ? words.firstCounts : words.wasReached}${drawText(label)}</p>`;
+  return html`<p class="quiet small" data-figure="earlier">${
+    result.given === null ? words.wasShown : question ? words.firstCounts : words.wasReached
+  }${drawText(label)}</p>`;
 }
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
@@ -123,12 +130,15 @@ function stepper({ key, range, label }, now, control) {
 }
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
-const choices = ({ key, choices: all }, now, control) => html`<ul class="answers">${
-  all.map(({ value, label }) => html`<li><button class="answer ${
-    value === now ? 'answer-chosen' : ''}" data-answer="${key}=${value}"
+const choices = ({ key, choices: all }, now, control) =>
+  html`<ul class="answers">${all.map(
+    ({ value, label }) => html`<li><button class="answer ${
+      value === now ? 'answer-chosen' : ''
+    }" data-answer="${key}=${value}"
     aria-pressed=${value === now ? 'true' : 'false'}
     @click=${() => control.change({ [key]: value })}>
-    <span>${drawText(label)}</span></button></li>`)}</ul>`;
+    <span>${drawText(label)}</span></button></li>`,
+  )}</ul>`;
 
 /** Who is faulty now, because this can change with the settings. @param {State} state */
 function faultyNow(state) {
@@ -136,8 +146,9 @@ function faultyNow(state) {
   if (phase !== 'ready' || bad.length === 0 || hideTraitors) return nothing;
   const names = bad.map((node) => fullName(state, node)).join(', ');
   const { traitors, faulty } = strings.lessons;
-  return html`<p class="quiet small" data-figure="faulty">${
-    (preview?.valid?.traits.commander ? traitors : faulty)(names)}</p>`;
+  return html`<p class="quiet small" data-figure="faulty">${(preview?.valid?.traits.commander
+    ? traitors
+    : faulty)(names)}</p>`;
 }
 
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson
@@ -150,15 +161,21 @@ function goalPart(goal, store, lesson, control, program) {
     lesson.settings[key] ?? preview?.valid?.values[key] ?? '';
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
     ${program}
-    ${goal.settings.filter(({ range, choices: all }) => range || all.length > 0)
+    ${goal.settings
+      .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, now(one.key), control))}
     ${tried && !goal.against ? faultyNow(store.state()) : nothing}
     ${lesson.phase === 'playing' ? watchPart(store) : nothing}
-    <div role="status">${lesson.phase === 'done' ? html`<div class="outcome outcome-right">
-        <p class="outcome-head">${icons.verdict.held}${lessons.reached}</p>${
-          drawText(goal.reached)}</div>`
-      : tried && lesson.phase === 'trying' ? html`<p class="outcome outcome-wrong">${
-        lesson.problem || lessons.notYet}</p>` : nothing}</div>`;
+    <div role="status">${
+      lesson.phase === 'done'
+        ? html`<div class="outcome outcome-right">
+        <p class="outcome-head">${icons.verdict.held}${lessons.reached}</p>${drawText(
+          goal.reached,
+        )}</div>`
+        : tried && lesson.phase === 'trying'
+          ? html`<p class="outcome outcome-wrong">${lesson.problem || lessons.notYet}</p>`
+          : nothing
+    }</div>`;
 }
 
 /** The code that a student sends to the lecturer. The page never writes into these fields.
@@ -168,7 +185,8 @@ function homeworkPart({ name, tasks, results }, startAgain, copyText) {
   const write = async (/** @type {Event} */ { currentTarget }) => {
     const form = /** @type {HTMLElement} */ (currentTarget).closest('.homework');
     const [who, code] = /** @type {NodeListOf<HTMLInputElement>} */ (
-      form?.querySelectorAll('input'));
+      form?.querySelectorAll('input')
+    );
     if (!who.value.trim()) return who.focus();
     code.value = homeworkCode({ name, who: who.value.trim(), results });
     code.select();
@@ -180,8 +198,11 @@ function homeworkPart({ name, tasks, results }, startAgain, copyText) {
     <button class="primary" data-action="homework-code" @click=${write}>${words.makeCode}</button>
     <label>${words.code} ${keyed(results, html`<input class="field" readonly>`)}</label>
     <p class="quiet small">${words.codeNote}</p>
-    ${startAgain && html`<button class="plain link" data-action="lesson-start-again"
-      @click=${startAgain}>${words.startAgain}</button>`}</div>`;
+    ${
+      startAgain &&
+      html`<button class="plain link" data-action="lesson-start-again"
+      @click=${startAgain}>${words.startAgain}</button>`
+    }</div>`;
 }
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
@@ -193,13 +214,25 @@ function foot({ step, phase }, steps, control, store) {
   const go = last ? () => next && control.open(next, 0) : () => control.go(step + 1);
   const text = last ? lessons.nextLesson : phase === 'done' ? lessons.next : lessons.skip;
   return html`<footer class="lesson-foot">
-    ${step > 0 ? html`<button class="ghost" data-action="lesson-back"
-      @click=${() => control.go(step - 1)}>${lessons.back}</button>` : nothing}
+    ${
+      step > 0
+        ? html`<button class="ghost" data-action="lesson-back"
+      @click=${() => control.go(step - 1)}>${lessons.back}</button>`
+        : nothing
+    }
     ${phase === 'trying' || phase === 'accusing' ? playButton(store, 'ghost') : nothing}
-    ${phase === 'done' ? html`<button class="ghost" data-action="lesson-again"
-      @click=${control.playAgain}>${lessons.again}</button>` : nothing}
-    ${last && !next ? nothing : html`<button data-action="lesson-next"
-      class=${phase === 'done' ? 'primary' : 'ghost'} @click=${go}>${text}</button>`}</footer>`;
+    ${
+      phase === 'done'
+        ? html`<button class="ghost" data-action="lesson-again"
+      @click=${control.playAgain}>${lessons.again}</button>`
+        : nothing
+    }
+    ${
+      last && !next
+        ? nothing
+        : html`<button data-action="lesson-next"
+      class=${phase === 'done' ? 'primary' : 'ghost'} @click=${go}>${text}</button>`
+    }</footer>`;
 }
 
 /**
@@ -220,7 +253,8 @@ export function mount(el, store, control) {
         <p class="lesson-text" role="alert">${strings.teaching.cannotOpen}</p>
         ${problemList(lesson.problems)}
         <div><button data-action="edit-lesson" @click=${control.edit}>${
-          strings.teaching.correct}</button></div></div>`;
+          strings.teaching.correct
+        }</button></div></div>`;
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
@@ -235,8 +269,17 @@ export function mount(el, store, control) {
       <div class="lesson-text">${drawText(body)}</div>
       ${goal ? nothing : program}
       ${question ? questionPart(question, lesson, control, store) : nothing}
-      ${goal ? goalPart(goal, store, { ...lesson, problem }, control,
-        goal.against ? lies(state) : program) : nothing}
+      ${
+        goal
+          ? goalPart(
+              goal,
+              store,
+              { ...lesson, problem },
+              control,
+              goal.against ? lies(state) : program,
+            )
+          : nothing
+      }
       ${accusation ? accusePart(accusation, store) : nothing}
       ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
       ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null, copyText) : nothing}

@@ -5,7 +5,7 @@ import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
 import { directive } from 'micromark-extension-directive';
 import { toString } from 'mdast-util-to-string';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { readSource } from './source.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
@@ -81,15 +81,30 @@ const words = strings.teaching.problems;
 const STEPS_MAX = 99;
 
 /** Links, pictures, quotes and HTML stay plain text. */
-const PLAIN = { disable: { null: ['autolink', 'blockQuote', 'codeIndented', 'definition',
-  'htmlFlow', 'htmlText', 'labelEnd', 'labelStartImage', 'labelStartLink', 'setextUnderline'] } };
+const PLAIN = {
+  disable: {
+    null: [
+      'autolink',
+      'blockQuote',
+      'codeIndented',
+      'definition',
+      'htmlFlow',
+      'htmlText',
+      'labelEnd',
+      'labelStartImage',
+      'labelStartLink',
+      'setextUnderline',
+    ],
+  },
+};
 
 /** @param {string} text @returns {Lesson} @throws {LessonError} */
 export function parseLesson(text) {
   const { markdown, scenarios, problems } = readSource(text);
   if (problems.length > 0) throw new LessonError(problems);
   const tree = fromMarkdown(markdown, {
-    extensions: [directive(), PLAIN], mdastExtensions: [directiveFromMarkdown()],
+    extensions: [directive(), PLAIN],
+    mdastExtensions: [directiveFromMarkdown()],
   });
   const note = (/** @type {Placed} */ node, /** @type {string} */ problem) =>
     problems.push({ line: lineOf(node), problem });
@@ -121,9 +136,18 @@ const lineOf = ({ position }) => position?.start.line ?? 1;
 
 /** A step shows the run of the step before it, unless it names one.
  * @param {Heading} node @param {Step} [before] @returns {Step} */
-const emptyStep = (node, before) => ({ heading: toString(node), line: lineOf(node), text: [],
-  scenario: before?.scenario ?? '', runLine: before?.runLine ?? 1, question: null, goal: null,
-  accusation: null, homework: false, notes: [] });
+const emptyStep = (node, before) => ({
+  heading: toString(node),
+  line: lineOf(node),
+  text: [],
+  scenario: before?.scenario ?? '',
+  runLine: before?.runLine ?? 1,
+  question: null,
+  goal: null,
+  accusation: null,
+  homework: false,
+  notes: [],
+});
 
 /** @typedef {(node: Placed, problem: string) => void} Note */
 
@@ -147,8 +171,14 @@ function addToStep(step, node, note) {
     step.goal = goalOf(node, note);
   } else if (node.name === 'lies' && node.type === 'containerDirective') {
     const against = attribute(node, 'against', note);
-    step.goal = { ...textsOf(node), against, want: `${against} is violated`, solution: '',
-      settings: [], line: lineOf(node) };
+    step.goal = {
+      ...textsOf(node),
+      against,
+      want: `${against} is violated`,
+      solution: '',
+      settings: [],
+      line: lineOf(node),
+    };
   } else if (node.name === 'accuse' && node.type === 'containerDirective') {
     step.accusation = textsOf(node);
   } else if (node.name === 'homework') {
@@ -183,21 +213,34 @@ function goalOf(node, note) {
   if (settings.length === 0) note(node, words.settings);
   const end = node.children.findIndex(({ type }) => type === 'thematicBreak');
   if (end < 0) note(node, words.reached);
-  return { want: attribute(node, 'want', note), solution: attribute(node, 'solution', note),
-    line: lineOf(node), text: beforeList(node), settings, reached: node.children.slice(end + 1),
-    against: '' };
+  return {
+    want: attribute(node, 'want', note),
+    solution: attribute(node, 'solution', note),
+    line: lineOf(node),
+    text: beforeList(node),
+    settings,
+    reached: node.children.slice(end + 1),
+    against: '',
+  };
 }
 
 /** The task, and what is said at the end. @param {ContainerDirective} node */
 function textsOf({ children }) {
   const end = children.findIndex(({ type }) => type === 'thematicBreak');
-  return end < 0 ? { text: children, reached: [] }
+  return end < 0
+    ? { text: children, reached: [] }
     : { text: children.slice(0, end), reached: children.slice(end + 1) };
 }
 
 /** @param {ContainerDirective} node @returns {RootContent[]} */
 const beforeList = ({ children }) =>
-  children.slice(0, Math.max(children.findIndex(({ type }) => type === 'list'), 0));
+  children.slice(
+    0,
+    Math.max(
+      children.findIndex(({ type }) => type === 'list'),
+      0,
+    ),
+  );
 
 /** The items of the directive's first list. Each begins with a value in backticks.
  * @param {ContainerDirective} node @param {Note} note @returns {Choice[]} */

@@ -1,12 +1,12 @@
 // Presents a lesson: the keys that a presenter's clicker sends, and a second window with the notes.
 
 import { html, nothing, render } from 'lit';
-import { hasPart } from '../app/state.js';
-import { strings } from '../language/strings.js';
+import { hasPart } from '../store/state.js';
+import { strings } from '../i18n/strings.js';
 import { openWindow } from '../ui/second-window.js';
 import { drawText } from './markdown.js';
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { LessonControl } from './control.js' */
 
 const words = strings.teaching;
@@ -15,8 +15,8 @@ const CLOCK_MS = 1000;
 const FIELDS = 'input, textarea, select, dialog[open]';
 
 /** In a text field, the keys write text. @param {KeyboardEvent} event */
-const isTyping = ({ target, ctrlKey, metaKey, altKey }) => ctrlKey || metaKey || altKey
-  || Boolean(/** @type {Element} */ (target)?.closest?.(FIELDS));
+const isTyping = ({ target, ctrlKey, metaKey, altKey }) =>
+  ctrlKey || metaKey || altKey || Boolean(/** @type {Element} */ (target)?.closest?.(FIELDS));
 
 /** What a presenter's clicker asks for. Forward shows the answer of a question and the solution of
  * a goal before it goes to the next step.
@@ -42,7 +42,10 @@ export function turn(store, { lesson, answer, showSolution, go }, by) {
  * @param {Store} store */
 function nextMark(store) {
   const { t, hideTraitors } = store.state();
-  const next = store.run()?.index.milestones().find((one) => one.t > t);
+  const next = store
+    .run()
+    ?.index.milestones()
+    .find((one) => one.t > t);
   if (next && !hideTraitors) store.dispatch({ type: 'seek', t: next.t });
 }
 
@@ -55,9 +58,13 @@ const keysFor = (page, store, control) => ({
   PageDown: () => turn(store, control, 1),
   PageUp: () => turn(store, control, -1),
   m: () => nextMark(store),
-  b: () => { page.body.classList.toggle('blank'); },
-  f: () => (page.fullscreenElement ? page.exitFullscreen()
-    : page.documentElement.requestFullscreen().catch(() => {})),
+  b: () => {
+    page.body.classList.toggle('blank');
+  },
+  f: () =>
+    page.fullscreenElement
+      ? page.exitFullscreen()
+      : page.documentElement.requestFullscreen().catch(() => {}),
   c: () => store.dispatch({ type: 'hideTraitors', on: !store.state().hideTraitors }),
 });
 
@@ -82,8 +89,10 @@ function notes(store, control, begun) {
   if (!lesson || !step) return html`<p>${words.noLesson}</p>`;
   const minutes = Math.floor((Date.now() - begun.getTime()) / 60_000);
   const next = steps[lesson.step + 1];
-  return html`<p class="kicker">${title} · ${
-      strings.lessons.place(lesson.step + 1, steps.length)}</p>
+  return html`<p class="kicker">${title} · ${strings.lessons.place(
+    lesson.step + 1,
+    steps.length,
+  )}</p>
     <h1>${step.heading}</h1>
     ${step.notes.length > 0 ? drawText(step.notes) : html`<p class="quiet">${words.noNotes}</p>`}
     <p>${next ? words.nextStep(next.heading) : words.lastStep}</p>
@@ -112,7 +121,10 @@ export function createPresenter(page, store, control) {
     const clock = scope.setInterval(draw, CLOCK_MS);
     draw();
     listen(other, page, store, control);
-    other.addEventListener('pagehide', () => { stop(); scope.clearInterval(clock); });
+    other.addEventListener('pagehide', () => {
+      stop();
+      scope.clearInterval(clock);
+    });
   }
   return { openNotes };
 }

@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { programIn } from '../programs/index.js';
 import { aroundGap, MISSING_LINE } from './settings.js';
 
@@ -23,7 +23,8 @@ export function programPart({ scenario, goal }, { name, step, tasks, settings },
   if (!program) return nothing;
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
     const listing = html`<div class="lesson-program">${code(program)}</div>`;
-    return program.split('\n').length <= LINES_SHOWN ? listing
+    return program.split('\n').length <= LINES_SHOWN
+      ? listing
       : html`<details><summary>${words.program}</summary>${listing}</details>`;
   }
   const [before, indent, after] = aroundGap(program);
@@ -36,10 +37,13 @@ export function programPart({ scenario, goal }, { name, step, tasks, settings },
     const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
     control.change({ [MISSING_LINE]: String(form.get(MISSING_LINE)) });
   };
-  return keyed(task, html`<form class="lesson-program" @submit=${submit}>${code(before)}
+  return keyed(
+    task,
+    html`<form class="lesson-program" @submit=${submit}>${code(before)}
     <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
       aria-label=${words.missingLine} placeholder=${words.missingLine} autocomplete="off"
       autocapitalize="off" spellcheck="false" .value=${line} @input=${typed}></div>
     ${code(after)}
-    <button class="primary" data-action="try-line">${words.tryLine}</button></form>`);
+    <button class="primary" data-action="try-line">${words.tryLine}</button></form>`,
+  );
 }

@@ -12,14 +12,20 @@
 const FIRST = 'three-generals';
 
 /** @param {string} lesson @param {LessonProgress} progress @returns {Answer[]} */
-const answersOf = (lesson, { results, lines }) => Object.keys({ ...results, ...lines })
-  .map((task) => ({ lesson, task, given: results[task]?.given, line: lines?.[task] }));
+const answersOf = (lesson, { results, lines }) =>
+  Object.keys({ ...results, ...lines }).map((task) => ({
+    lesson,
+    task,
+    given: results[task]?.given,
+    line: lines?.[task],
+  }));
 
 /** @param {string} json @returns {Answer[]} none if it is not a file of answers */
 function answersIn(json) {
   try {
     return JSON.parse(json).filter((/** @type {Answer} */ { lesson, task, given, line }) =>
-      [lesson, task, given ?? '', line ?? ''].every((text) => typeof text === 'string'));
+      [lesson, task, given ?? '', line ?? ''].every((text) => typeof text === 'string'),
+    );
   } catch {
     return [];
   }
@@ -28,8 +34,12 @@ function answersIn(json) {
 /** @param {Documents} documents */
 export function createProgress(documents) {
   /** @param {string} name @returns {LessonProgress} */
-  const of = (name) =>
-    ({ step: 0, finished: false, results: {}, ...documents.read('answers', name) });
+  const of = (name) => ({
+    step: 0,
+    finished: false,
+    results: {},
+    ...documents.read('answers', name),
+  });
   /** @param {string} name @param {Partial<LessonProgress>} change */
   const update = (name, change) => documents.write('answers', name, { ...of(name), ...change });
   /** @returns {{ open: string | null } | null} null at the first visit */
@@ -49,7 +59,9 @@ export function createProgress(documents) {
     update(name, { lines: { ...of(name).lines, [task]: line } });
 
   return {
-    of, record, saveLine,
+    of,
+    record,
+    saveLine,
     /** @returns {string | null} a file with the answers that the browser did not store */
     unsavedAnswers() {
       const names = documents.unsavedIds('answers').sort();
@@ -75,7 +87,7 @@ export function createProgress(documents) {
       const finished = of(name).finished || (phase === 'done' && step === steps - 1);
       update(name, { step, finished });
       // The text of another lesson is only in its own link.
-      setOpen(packed ? lastVisit()?.open ?? null : name);
+      setOpen(packed ? (lastVisit()?.open ?? null) : name);
     },
     /** Removes the answers to a lesson. @param {string} name */
     forget: (name) => documents.remove('answers', name),

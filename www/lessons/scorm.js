@@ -21,8 +21,9 @@ export async function lessonPackage(source, address, title) {
   const zipped = zipSync({
     ...files,
     'scenario.js': strToU8(`globalThis.BIVOUAC_SCENARIO = ${JSON.stringify(address)};\n`),
-    'imsmanifest.xml': strToU8(manifest.replace(/<title>.*?<\/title>/g,
-      () => `<title>${escaped(title)}</title>`)),
+    'imsmanifest.xml': strToU8(
+      manifest.replace(/<title>.*?<\/title>/g, () => `<title>${escaped(title)}</title>`),
+    ),
   });
   return new Blob([/** @type {Uint8Array<ArrayBuffer>} */ (zipped)], { type: 'application/zip' });
 }

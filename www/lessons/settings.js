@@ -2,7 +2,7 @@
 // them. The setting `line` is not a parameter of a scenario. It replaces the first `pass` in the
 // program of the run.
 
-import { withParams } from '../address/params.js';
+import { withParams } from '../store/address/params.js';
 import { programIn } from '../programs/index.js';
 
 /** @import { Goal } from './parse.js' */
@@ -11,15 +11,19 @@ export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
 
 /** @param {Record<string, string>} settings @returns {string} */
-export const settingsText = (settings) => Object.entries(settings)
-  .map(([key, value]) => `${key}=${key === MISSING_LINE ? encodeURIComponent(value) : value}`)
-  .join('&');
+export const settingsText = (settings) =>
+  Object.entries(settings)
+    .map(([key, value]) => `${key}=${key === MISSING_LINE ? encodeURIComponent(value) : value}`)
+    .join('&');
 
 /** @param {string} solution such as `n=7&m=2` @returns {Record<string, string>} */
-export const settingsIn = (solution) => Object.fromEntries(solution.split('&').map((pair) => {
-  const [key, value = ''] = pair.split(/=(.*)/s);
-  return [key, key === MISSING_LINE ? decodeURIComponent(value) : value];
-}));
+export const settingsIn = (solution) =>
+  Object.fromEntries(
+    solution.split('&').map((pair) => {
+      const [key, value = ''] = pair.split(/=(.*)/s);
+      return [key, key === MISSING_LINE ? decodeURIComponent(value) : value];
+    }),
+  );
 
 /** @param {string} program @returns {[string, string, string]} what stands before the missing line,
  *   its indentation, and what stands after it */
@@ -45,7 +49,10 @@ export function isWithinReach({ solution, settings, against }) {
     const setting = settings.find((one) => one.key === key);
     if (!setting) return false;
     const { range, choices } = setting;
-    return key === MISSING_LINE || choices.some((choice) => choice.value === value)
-      || (range && Number(value) >= range.min && Number(value) <= range.max);
+    return (
+      key === MISSING_LINE ||
+      choices.some((choice) => choice.value === value) ||
+      (range && Number(value) >= range.min && Number(value) <= range.max)
+    );
   });
 }

@@ -2,7 +2,7 @@
 // of the Markdown parser grows much faster than the depth of nesting and the size of a paragraph,
 // so these are checked first, in linear time.
 
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { Problem } from './parse.js' */
 
@@ -31,13 +31,18 @@ const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line
  * @param {number} line @returns {Problem[]} */
 function problemsOfSize(lines, limits, what, line) {
   const text = lines.join('\n');
-  const size = { characters: text.length, lines: lines.length,
+  const size = {
+    characters: text.length,
+    lines: lines.length,
     items: lines.flatMap((one) => markersOf(one).match(/\S+/g) ?? []).length,
-    markup: text.replace(/[^*_`[{]+/g, '').length };
+    markup: text.replace(/[^*_`[{]+/g, '').length,
+  };
   return /** @type {(keyof typeof size)[]} */ (Object.keys(size))
     .filter((unit) => size[unit] > limits[unit])
-    .map((unit) => ({ line,
-      problem: words.tooMany[what](size[unit], words.units[unit], limits[unit]) }));
+    .map((unit) => ({
+      line,
+      problem: words.tooMany[what](size[unit], words.units[unit], limits[unit]),
+    }));
 }
 
 /** @param {string[]} lines @returns {Problem[]} */
@@ -94,19 +99,27 @@ export function readSource(text) {
     return content.replace(scenario, '…');
   });
   const tooLarge = problemsOfSize(lines, TEXT_MAX, 'text', 1);
-  return { markdown: lines.join('\n'), scenarios, problems: tooLarge.length > 0 ? tooLarge
-    : [...problemsOfNesting(lines), ...problemsOfParagraphs(lines)] };
+  return {
+    markdown: lines.join('\n'),
+    scenarios,
+    problems:
+      tooLarge.length > 0
+        ? tooLarge
+        : [...problemsOfNesting(lines), ...problemsOfParagraphs(lines)],
+  };
 }
 
 /** The text that students get. This also works for a text with mistakes. @param {string} text */
 export function withoutNotes(text) {
   let fence = '';
-  return linesOf(text).flatMap((line) => {
-    if (fence) {
-      if (closes(line.trimStart(), fence)) fence = '';
-      return [];
-    }
-    fence = /^\s*(:{3,})\s*notes\b/i.exec(line)?.[1] ?? '';
-    return fence ? '' : line;
-  }).join('\n');
+  return linesOf(text)
+    .flatMap((line) => {
+      if (fence) {
+        if (closes(line.trimStart(), fence)) fence = '';
+        return [];
+      }
+      fence = /^\s*(:{3,})\s*notes\b/i.exec(line)?.[1] ?? '';
+      return fence ? '' : line;
+    })
+    .join('\n');
 }

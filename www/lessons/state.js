@@ -1,6 +1,6 @@
 // The state of the open lesson, and which parts of the page it hides.
 
-/** @import { Action, State } from '../app/state.js' */
+/** @import { Action, State } from '../store/state.js' */
 /** @import { Problem } from './parse.js' */
 /** @import { Task } from './tasks.js' */
 
@@ -34,8 +34,18 @@
 
 /** @type {LessonState} */
 const OPENING = Object.freeze({
-  name: '', packed: '', problems: [], editing: false, step: 0, phase: 'asking',
-  guess: null, answer: null, tasks: [], results: {}, settings: {}, problem: '',
+  name: '',
+  packed: '',
+  problems: [],
+  editing: false,
+  step: 0,
+  phase: 'asking',
+  guess: null,
+  answer: null,
+  tasks: [],
+  results: {},
+  settings: {},
+  problem: '',
 });
 
 /** Parts that the page hides while a lesson is open. */
@@ -52,8 +62,11 @@ export function withLesson({ lesson, hiddenParts, hideTraitors }, change) {
   }
   const next = { ...OPENING, ...lesson, ...change };
   const isOver = lesson?.phase === 'accusing';
-  return { lesson: next, hiddenParts: lesson ? hiddenParts : [...others, ...OUTSIDE],
-    hideTraitors: next.phase === 'accusing' || (hideTraitors && !isOver) };
+  return {
+    lesson: next,
+    hiddenParts: lesson ? hiddenParts : [...others, ...OUTSIDE],
+    hideTraitors: next.phase === 'accusing' || (hideTraitors && !isOver),
+  };
 }
 
 /** Actions that show more of a run than its start. */
@@ -65,5 +78,5 @@ const TELLING = ['play', 'seek', 'tick', 'select'];
  * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
  */
 export const isWithheld = ({ lesson }, { type }) =>
-  (lesson?.phase === 'asking' && TELLING.includes(type))
-  || (lesson?.phase === 'accusing' && type === 'hideTraitors');
+  (lesson?.phase === 'asking' && TELLING.includes(type)) ||
+  (lesson?.phase === 'accusing' && type === 'hideTraitors');

@@ -2,9 +2,9 @@
 // run, and a lesson by its tasks. So answers stay valid when sentences, notes, the language or the
 // order of the steps change.
 
-import { withoutMoment } from '../address/moment.js';
-import { runKey } from '../address/params.js';
-import { fnv1a } from '../address/share-link.js';
+import { withoutMoment } from '../store/address/moment.js';
+import { runKey } from '../store/address/params.js';
+import { fnv1a } from '../store/address/share-link.js';
 import { isWithinReach, settingsIn, withSettings } from './settings.js';
 
 /** @import { Core } from './check.js' */
@@ -21,8 +21,8 @@ export function tasksOf({ steps }) {
   const hashes = [];
   return steps.flatMap(({ question, goal, scenario }, step) => {
     if (!question && !goal) return [];
-    const offered = question?.answers.map(({ value }) => value)
-      ?? goal?.settings.map(({ key }) => key);
+    const offered =
+      question?.answers.map(({ value }) => value) ?? goal?.settings.map(({ key }) => key);
     const id = hash([question?.ask, goal?.want, offered?.sort(), runKey(scenario)]);
     const repeats = hashes.filter((other) => other === id).length;
     hashes.push(id);
@@ -32,7 +32,9 @@ export function tasksOf({ steps }) {
 
 /** A lesson without tasks is identified by its runs. @param {Lesson} lesson */
 export function lessonId(lesson) {
-  const ids = tasksOf(lesson).map(({ id }) => id).sort();
+  const ids = tasksOf(lesson)
+    .map(({ id }) => id)
+    .sort();
   return `text-${hash(ids.length > 0 ? ids : lesson.steps.map(({ scenario }) => scenario))}`;
 }
 

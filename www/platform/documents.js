@@ -32,8 +32,10 @@ function attempt(use) {
 }
 
 /** @param {Kind} kind @param {string[]} keys @returns {string[]} */
-const idsIn = (kind, keys) => keys.filter((key) => key.startsWith(keyOf(kind, '')))
-  .map((key) => key.slice(keyOf(kind, '').length));
+const idsIn = (kind, keys) =>
+  keys
+    .filter((key) => key.startsWith(keyOf(kind, '')))
+    .map((key) => key.slice(keyOf(kind, '').length));
 
 /** @param {Scope | null} scope */
 function createRecords(scope) {
@@ -43,7 +45,9 @@ function createRecords(scope) {
   /** @type {Set<() => void>} */
   const listeners = new Set();
   const storage = () => /** @type {Scope} */ (scope).localStorage;
-  const notify = () => { for (const listener of listeners) listener(); };
+  const notify = () => {
+    for (const listener of listeners) listener();
+  };
 
   /** Tries all unsaved records, because there may be space again. */
   function flush() {
@@ -60,8 +64,12 @@ function createRecords(scope) {
   scope?.addEventListener('storage', notify);
   return {
     /** @param {Kind} kind @param {string} id @returns {any} null if it is missing or damaged */
-    read: (kind, id) => attempt(() => JSON.parse(
-      unsaved.get(keyOf(kind, id))?.json ?? storage().getItem(keyOf(kind, id)) ?? 'null')),
+    read: (kind, id) =>
+      attempt(() =>
+        JSON.parse(
+          unsaved.get(keyOf(kind, id))?.json ?? storage().getItem(keyOf(kind, id)) ?? 'null',
+        ),
+      ),
     /** @param {Kind} kind @param {string} id @param {unknown} value
      * @param {string} [replacedId] this record is removed, but only once the new one is stored */
     write(kind, id, value, replacedId = id) {
@@ -87,16 +95,19 @@ function createRecords(scope) {
     /** @param {Kind} kind */
     unsavedIds: (kind) => idsIn(kind, [...unsaved.keys()]),
     /** @param {() => void} listener is called after each change, also by another tab */
-    subscribe(listener) { listeners.add(listener); },
+    subscribe(listener) {
+      listeners.add(listener);
+    },
   };
 }
 
 /** @param {Records} records @param {Draft['kind'][]} kinds @param {Records['ids']} [ids]
  * @returns {Draft[]} the newest first */
-const draftsOf = (records, kinds, ids = records.ids) => kinds
-  .flatMap((kind) => ids(kind).map((id) => records.read(kind, id)))
-  .filter((draft) => typeof draft?.text === 'string' && typeof draft.base === 'string')
-  .sort((one, other) => other.time - one.time);
+const draftsOf = (records, kinds, ids = records.ids) =>
+  kinds
+    .flatMap((kind) => ids(kind).map((id) => records.read(kind, id)))
+    .filter((draft) => typeof draft?.text === 'string' && typeof draft.base === 'string')
+    .sort((one, other) => other.time - one.time);
 
 /**
  * Saves the draft that is in an editor of this tab. `localStorage` has no locks, so a draft is
@@ -125,7 +136,9 @@ function createDraftEditor(scope, records, kind) {
   }
 
   return {
-    current, select, save,
+    current,
+    select,
+    save,
     /** Notes what the page shows now beside the draft, if there is one. @param {string} base */
     rebase(base) {
       const draft = current();

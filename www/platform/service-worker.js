@@ -31,7 +31,7 @@ async function answer(request) {
   const kept = await cache.match(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
   // A newer page needs the files of the newer version, which waits until this one is not used.
   const isAsset = request.url.startsWith(`${scope.registration.scope}assets/`);
-  if (!kept) return (isAsset && await caches.match(pathname)) || fetch(request);
+  if (!kept) return (isAsset && (await caches.match(pathname))) || fetch(request);
   return request.mode === 'navigate' ? fetch(request).catch(() => kept) : kept;
 }
 

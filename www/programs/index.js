@@ -1,7 +1,7 @@
 // The library: algorithms in Python, one in each folder beside this file. The build finds them.
 // CONTRIBUTING.md says what a folder contains.
 
-import { paramOf, withParams } from '../address/params.js';
+import { paramOf, withParams } from '../store/address/params.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
 /**
@@ -32,13 +32,14 @@ export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0])
   `v=1&alg=${name}&${scenarios[key].settings}`;
 
 /** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
-export const programIn = (scenario) => decodeURIComponent(paramOf(scenario, 'py') ?? '')
-  || (libraryAlgorithm(paramOf(scenario, 'alg'))?.program ?? '');
+export const programIn = (scenario) =>
+  decodeURIComponent(paramOf(scenario, 'py') ?? '') ||
+  (libraryAlgorithm(paramOf(scenario, 'alg'))?.program ?? '');
 
 /** @param {string} scenario @param {string} key
  * @returns {string | null} the value in the text, or else the default in the algorithm's folder */
-export const settingOf = (scenario, key) => paramOf(scenario, key)
-  ?? libraryAlgorithm(paramOf(scenario, 'alg'))?.defaults?.[key] ?? null;
+export const settingOf = (scenario, key) =>
+  paramOf(scenario, key) ?? libraryAlgorithm(paramOf(scenario, 'alg'))?.defaults?.[key] ?? null;
 
 /** The scenarios that have a card in the gallery. */
 export const CARDS = LIBRARY.flatMap((algorithm) =>
@@ -47,7 +48,8 @@ export const CARDS = LIBRARY.flatMap((algorithm) =>
     scenario: withParams(scenarioOf(algorithm, key), { title }),
     digest: algorithm.scenarios[key].digest,
     textsIn: (/** @type {string} */ language) => algorithm.texts[language].cards[key],
-  })));
+  })),
+);
 
 /** @param {string} language @returns {Record<string, Texts>} by algorithm */
 export const libraryTexts = (language) =>

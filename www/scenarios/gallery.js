@@ -2,8 +2,8 @@
 // beside this one, which the golden tests run, too. The language files say what to look for. The
 // algorithms of the library bring their own cards.
 
-import { paramOf } from '../address/params.js';
-import { strings } from '../language/strings.js';
+import { paramOf } from '../store/address/params.js';
+import { strings } from '../i18n/strings.js';
 import { CARDS } from '../programs/index.js';
 
 /**
@@ -20,13 +20,19 @@ const TEXTS = import.meta.glob('./*.bivouac', { query: '?raw', import: 'default'
 
 /** The files of each group, in order. @type {[GalleryEntry['group'], string][]} */
 const GROUPS = [
-  ['generals', 'seven-two four-one three-one forged-order split-commander three-m '
-    + 'three-m-plus-one notebook-4-2 notebook-9-3 seven-five fifteen-ten'],
+  [
+    'generals',
+    'seven-two four-one three-one forged-order split-commander three-m ' +
+      'three-m-plus-one notebook-4-2 notebook-9-3 seven-five fifteen-ten',
+  ],
   ['votes', 'majority-same majority-equivocate neighbours-cell neighbours-sync own-plans'],
   ['random', 'benor-cell benor-b'],
   ['program', ['own-program', ...CARDS.map(({ name }) => name)].join(' ')],
-  ['network', 'crash-gossip push-waves two-places partition tampering-relays then-majority '
-    + 'then-neighbours then-benor then-om then-lottery'],
+  [
+    'network',
+    'crash-gossip push-waves two-places partition tampering-relays then-majority ' +
+      'then-neighbours then-benor then-om then-lottery',
+  ],
   ['lottery', 'lottery lottery-forks slots double-spend no-rule'],
 ];
 
@@ -35,12 +41,13 @@ const titleIn = (text) => strings.titled(decodeURIComponent(paramOf(text, 'title
 
 /** @param {GalleryEntry['group']} group @param {string} file @returns {GalleryEntry[]} */
 function galleryEntry(group, file) {
-  const text = TEXTS[`./${file}.bivouac`]?.trim()
-    ?? CARDS.find(({ name }) => name === file)?.scenario;
+  const text =
+    TEXTS[`./${file}.bivouac`]?.trim() ?? CARDS.find(({ name }) => name === file)?.scenario;
   const sentence = strings.galleryTexts[file] ?? '';
   return text ? [{ file, title: titleIn(text), sentence, text, group }] : [];
 }
 
 /** @type {GalleryEntry[]} */
 export const GALLERY = GROUPS.flatMap(([group, files]) =>
-  files.split(' ').flatMap((file) => galleryEntry(group, file)));
+  files.split(' ').flatMap((file) => galleryEntry(group, file)),
+);

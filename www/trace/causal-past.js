@@ -54,8 +54,14 @@ export function decisionRow({ trace: { header, rows }, index }, node, t) {
 function findPast(trace, index, row) {
   const { header, rows, messages } = trace;
   const none = absent(rows.cause);
-  const past = { row, node: rows.node[row], rows: new Uint8Array(rows.length), count: 0,
-    messages: new Uint8Array(messages.length), nodes: new Uint8Array(header.n) };
+  const past = {
+    row,
+    node: rows.node[row],
+    rows: new Uint8Array(rows.length),
+    count: 0,
+    messages: new Uint8Array(messages.length),
+    nodes: new Uint8Array(header.n),
+  };
   const receiptsOf = receiptsBefore(trace, index);
   const open = [row];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
@@ -95,7 +101,8 @@ function receiptsBefore({ header, rows }, index) {
     let to = heard.length;
     while (to > from && heard[to - 1] > row) to--;
     given[node] = Math.max(to, from);
-    const silences = index.nodeEvents(node, 0, rows.time[row])
+    const silences = index
+      .nodeEvents(node, 0, rows.time[row])
       .filter((mark) => rows.kind[mark] === silent && mark < row);
     return [...heard.subarray(from, Math.max(to, from)), ...silences];
   };

@@ -80,8 +80,13 @@ export function chainOf(trace, kinds) {
   const headAt = (/** @type {number} */ row) => places.get(rows.about[row]) ?? GENESIS;
   /** @type {Chain['head']} */
   const head = (t, node) => {
-    const end =
-      upperBoundBy(byNode.items, rows.time, t, byNode.start[node], byNode.start[node + 1]);
+    const end = upperBoundBy(
+      byNode.items,
+      rows.time,
+      t,
+      byNode.start[node],
+      byNode.start[node + 1],
+    );
     return end > byNode.start[node] ? headAt(byNode.items[end - 1]) : GENESIS;
   };
   const heightOf = (/** @type {number} */ place) => blocks[place]?.height ?? 0;
@@ -93,22 +98,35 @@ export function chainOf(trace, kinds) {
   const paid = (/** @type {number} */ item) => placements.get(item) ?? [];
   const clashes = clashesOf(placements, blocks, within);
   return {
-    blocks, roots, head, heads, best, heightOf, within, minedBy,
-    placeOf: (id) => (id === GENESIS_ID ? GENESIS : places.get(id) ?? null),
+    blocks,
+    roots,
+    head,
+    heads,
+    best,
+    heightOf,
+    within,
+    minedBy,
+    placeOf: (id) => (id === GENESIS_ID ? GENESIS : (places.get(id) ?? null)),
     headRows: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
     orphaned: orphanedBy(blocks, within, best),
-    forks: (t) => [GENESIS, ...blocks.map(({ place }) => place)].filter((place) =>
-      childrenAt(place < 0 ? roots : blocks[place].children, blocks, t) > 1),
+    forks: (t) =>
+      [GENESIS, ...blocks.map(({ place }) => place)].filter(
+        (place) => childrenAt(place < 0 ? roots : blocks[place].children, blocks, t) > 1,
+      ),
     placements: paid,
     depthIn: (item, end) => {
       const found = paid(item).find(({ block }) => within(block, end));
       return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
     },
-    reorganisations: Array.from(kinds.rows('reorganise'), (row) =>
-      ({ t: rows.time[row], node: rows.node[row], left: rows.round[row], row })),
+    reorganisations: Array.from(kinds.rows('reorganise'), (row) => ({
+      t: rows.time[row],
+      node: rows.node[row],
+      left: rows.round[row],
+      row,
+    })),
     clashes,
-    twice: (end) => new Set(clashes.filter(({ block }) => within(block, end))
-      .map(({ item }) => item)),
+    twice: (end) =>
+      new Set(clashes.filter(({ block }) => within(block, end)).map(({ item }) => item)),
   };
 }
 
@@ -117,17 +135,26 @@ export function chainOf(trace, kinds) {
  * @returns {{blocks: Block[], roots: number[], places: Map<number, number>}}
  */
 function growTree({ blocks: table, payments }) {
-  const order = Array.from({ length: table.length }, (_, i) => i)
-    .sort((a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b);
+  const order = Array.from({ length: table.length }, (_, i) => i).sort(
+    (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
+  );
   const places = new Map(order.map((entry, place) => [table.id[entry], place]));
   const blocks = order.map((entry, place) => {
     const from = table.count[entry] > 0 ? table.payments[entry] : 0;
     const parent = places.get(table.parent[entry]) ?? GENESIS;
-    return { place, id: table.id[entry], parent: parent < place ? parent : GENESIS,
-      children: /** @type {number[]} */ ([]), height: table.height[entry],
-      miner: table.miner[entry], tick: table.tick[entry],
-      payments: Array.from({ length: table.count[entry] }, (_, i) =>
-        ({ item: payments.item[from + i], value: payments.value[from + i] })) };
+    return {
+      place,
+      id: table.id[entry],
+      parent: parent < place ? parent : GENESIS,
+      children: /** @type {number[]} */ ([]),
+      height: table.height[entry],
+      miner: table.miner[entry],
+      tick: table.tick[entry],
+      payments: Array.from({ length: table.count[entry] }, (_, i) => ({
+        item: payments.item[from + i],
+        value: payments.value[from + i],
+      })),
+    };
   });
   /** @type {number[]} */
   const roots = [];
@@ -157,8 +184,9 @@ function ancestry(blocks, roots) {
     path.push({ place: step.place, done: true });
     for (const place of blocks[step.place].children.toReversed()) path.push({ place, done: false });
   }
-  return (block, head) => block === GENESIS
-    || (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
+  return (block, head) =>
+    block === GENESIS ||
+    (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
 }
 
 /**
@@ -204,8 +232,12 @@ function orphanedBy(blocks, within, best) {
   let known = { t: -1, best: GENESIS };
   return (t, place) => {
     if (known.t !== t) known = { t, best: best(t) };
-    return place !== GENESIS && blocks[place].tick <= t
-      && !within(place, known.best) && !within(known.best, place);
+    return (
+      place !== GENESIS &&
+      blocks[place].tick <= t &&
+      !within(place, known.best) &&
+      !within(known.best, place)
+    );
   };
 }
 
@@ -233,8 +265,9 @@ function clashesOf(placements, blocks, within) {
   const found = [];
   for (const [item, list] of placements) {
     for (const { block, value } of list) {
-      const earlier = list.find((one) => one.value !== value && one.block < block
-        && within(one.block, block));
+      const earlier = list.find(
+        (one) => one.value !== value && one.block < block && within(one.block, block),
+      );
       if (earlier) found.push({ block, item, value, earlier: earlier.block });
       const twin = blocks[block].payments.filter((one) => one.item === item);
       if (!earlier && twin.length > 1 && twin[0].value !== value) {

@@ -34,10 +34,14 @@ export function firstDifference(here, there) {
 /** @param {Trace} here @param {Trace} there @param {number} row @returns {boolean} */
 function sameRow(here, there, row) {
   const [one, two] = [here.rows, there.rows];
-  return one.time[row] === two.time[row] && one.node[row] === two.node[row]
-    && one.peer[row] === two.peer[row] && one.round[row] === two.round[row]
-    && here.header.kinds[one.kind[row]] === there.header.kinds[two.kind[row]]
-    && nameOf(here, one.value[row]) === nameOf(there, two.value[row]);
+  return (
+    one.time[row] === two.time[row] &&
+    one.node[row] === two.node[row] &&
+    one.peer[row] === two.peer[row] &&
+    one.round[row] === two.round[row] &&
+    here.header.kinds[one.kind[row]] === there.header.kinds[two.kind[row]] &&
+    nameOf(here, one.value[row]) === nameOf(there, two.value[row])
+  );
 }
 
 /** @param {Trace} trace @param {number} value @returns {string | null} */
@@ -75,8 +79,13 @@ function receivedBy({ trace, index }, node, t) {
     const id = rows.message[row];
     if (id === absent(rows.message)) continue;
     const [way, round, phase] = [index.path(id), messages.round[id], messages.phase[id]];
-    found.set(`${round}.${phase}:${way.join('>')}`,
-      { way, round, phase, t: rows.time[row], value: nameOf(trace, messages.value[id]) ?? '' });
+    found.set(`${round}.${phase}:${way.join('>')}`, {
+      way,
+      round,
+      phase,
+      t: rows.time[row],
+      value: nameOf(trace, messages.value[id]) ?? '',
+    });
   }
   return found;
 }

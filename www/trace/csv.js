@@ -18,7 +18,8 @@ const LINES = 4000;
  */
 export function* csvOf(trace, name) {
   const table = trace[name];
-  const names = Object.keys(table).filter((key) => key !== 'length')
+  const names = Object.keys(table)
+    .filter((key) => key !== 'length')
     .concat(name === 'rows' ? ['message_kind', 'fields'] : ['fields']);
   const columns = /** @type {Record<string, Column>} */ (/** @type {unknown} */ (table));
   const writers = names.map((key) => writerOf(trace, name, key, columns[key]));
@@ -48,8 +49,8 @@ function writerOf(trace, table, key, column) {
   const none = absent(column);
   if (key === 'path' && table === 'messages') {
     if (header.commander === null) return () => '';
-    return (id) => Array.from(hops.node.subarray(column[id], column[id] + messages.round[id]))
-      .join('>');
+    return (id) =>
+      Array.from(hops.node.subarray(column[id], column[id] + messages.round[id])).join('>');
   }
   /** @type {Record<string, readonly string[]>} */
   const lists = { kind: header.kinds, outcome: header.outcomes };
@@ -81,7 +82,9 @@ function written(cell) {
 /** @param {Cells} cells @returns {Generator<string, void>} some lines at a time */
 export function* csvOfCells(cells) {
   for (let first = 0; first < cells.length; first += LINES) {
-    yield cells.slice(first, first + LINES)
-      .map((line) => `${line.map(written).join(',')}\n`).join('');
+    yield cells
+      .slice(first, first + LINES)
+      .map((line) => `${line.map(written).join(',')}\n`)
+      .join('');
   }
 }

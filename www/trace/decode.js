@@ -61,14 +61,31 @@
 const MAGIC = 'BIVOUAC1';
 const VERSION = 1;
 /** @type {Record<string, new (buffer: ArrayBuffer, at: number, length: number) => Column>} */
-const ARRAYS = { u8: Uint8Array, u16: Uint16Array, u32: Uint32Array, i32: Int32Array,
-  f64: Float64Array };
+const ARRAYS = {
+  u8: Uint8Array,
+  u16: Uint16Array,
+  u32: Uint32Array,
+  i32: Int32Array,
+  f64: Float64Array,
+};
 /** The size of a number of each type, in bytes. */
 const WIDTHS = /** @type {Record<string, number>} */ ({ u8: 1, u16: 2, u32: 4, i32: 4, f64: 8 });
 const NEEDED = {
   rows: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round'],
-  messages: ['from', 'to', 'value', 'held', 'round', 'phase', 'queued', 'departed', 'arrived',
-    'outcome', 'cause', 'path'],
+  messages: [
+    'from',
+    'to',
+    'value',
+    'held',
+    'round',
+    'phase',
+    'queued',
+    'departed',
+    'arrived',
+    'outcome',
+    'cause',
+    'path',
+  ],
   hops: ['node'],
 };
 /**
@@ -87,8 +104,17 @@ const OPTIONAL = {
   change_values: ['start', 'end'],
   change_values_utf8: ['byte'],
   contents: ['item', 'value'],
-  items: ['tick', 'id', 'client', 'counter', 'versions', 'diff_a', 'balance_a', 'diff_b',
-    'balance_b'],
+  items: [
+    'tick',
+    'id',
+    'client',
+    'counter',
+    'versions',
+    'diff_a',
+    'balance_a',
+    'diff_b',
+    'balance_b',
+  ],
   blocks: ['tick', 'id', 'parent', 'height', 'miner', 'payments', 'count'],
   payments: ['item', 'value'],
   hashes: ['letter'],
@@ -127,8 +153,9 @@ export function textAt({ length, start, end }, { byte }, at) {
  */
 export function decode(buffer) {
   const { header, start } = readHeader(buffer);
-  const tables = Object.fromEntries(Object.keys(OPTIONAL).map((name) =>
-    [name, readTable(buffer, header, start, name)]));
+  const tables = Object.fromEntries(
+    Object.keys(OPTIONAL).map((name) => [name, readTable(buffer, header, start, name)]),
+  );
   const trace = /** @type {Trace} */ (/** @type {unknown} */ ({ header, ...tables }));
   checkMessages(trace);
   checkCarried(trace);
@@ -183,8 +210,10 @@ function readTable(buffer, header, start, name) {
     if (!column && needed.includes(key)) {
       throw new TraceError(`the trace has no column "${name}.${key}"`);
     }
-    table[key] = column && place
-      ? readColumn(buffer, start, column, place.length, `${name}.${key}`) : new Uint32Array();
+    table[key] =
+      column && place
+        ? readColumn(buffer, start, column, place.length, `${name}.${key}`)
+        : new Uint32Array();
   }
   return table;
 }
@@ -229,9 +258,11 @@ function checkMessages({ header, messages, hops }) {
  * @param {Trace} trace
  */
 function checkCarried({ header, messages, contents, items, blocks, payments }) {
-  const cut = (/** @type {Column} */ start, /** @type {Column} */ count,
-    /** @type {number} */ length) =>
-    start.some((from, i) => count[i] > 0 && from + count[i] > length);
+  const cut = (
+    /** @type {Column} */ start,
+    /** @type {Column} */ count,
+    /** @type {number} */ length,
+  ) => start.some((from, i) => count[i] > 0 && from + count[i] > length);
   if (cut(messages.contents, messages.count, contents.length)) {
     throw new TraceError('the contents of a message are cut off');
   }

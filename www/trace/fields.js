@@ -54,4 +54,4 @@ export function dataText(data) {
 
 /** @param {string} text @param {number} most @returns {string} at most so many characters */
 export const clipped = (text, most) =>
-  (text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text);
+  text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text;

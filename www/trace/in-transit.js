@@ -43,7 +43,9 @@ export function inTransit({ header, messages }, kinds) {
     ...queues(header.n, sent, messages),
     withheld: (t, span) =>
       silences.subarray(
-        upperBoundBy(silences, queued, t - span), upperBoundBy(silences, queued, t)),
+        upperBoundBy(silences, queued, t - span),
+        upperBoundBy(silences, queued, t),
+      ),
     counts: (t) => ({
       queued: upperBoundBy(sent, queued, t),
       departed: upperBoundBy(left, departed, t),
@@ -77,10 +79,13 @@ function queues(n, sent, { from, queued, departed, arrived }) {
       const ids = items.subarray(first, Math.max(first, joined));
       return { count: ids.length, ids };
     },
-    returning: (t) => !shared ? [] : Array.from({ length: n }, (_, node) => {
-      const last = gone(t, node) - 1;
-      return last < start[node] ? -1 : items[last];
-    }).filter((id) => id >= 0 && isReturning(t, departed[id], arrived[id], never)),
+    returning: (t) =>
+      !shared
+        ? []
+        : Array.from({ length: n }, (_, node) => {
+            const last = gone(t, node) - 1;
+            return last < start[node] ? -1 : items[last];
+          }).filter((id) => id >= 0 && isReturning(t, departed[id], arrived[id], never)),
   };
 }
 

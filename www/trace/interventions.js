@@ -24,8 +24,22 @@ import { absent } from './decode.js';
  */
 
 /** @type {Kind[]} */
-const KINDS = ['corrupt', 'restore', 'cut_link', 'crash_stop', 'drop', 'delay', 'alter',
-  'restart', 'partition', 'heal', 'duplicate', 'inject', 'fire_early', 'request'];
+const KINDS = [
+  'corrupt',
+  'restore',
+  'cut_link',
+  'crash_stop',
+  'drop',
+  'delay',
+  'alter',
+  'restart',
+  'partition',
+  'heal',
+  'duplicate',
+  'inject',
+  'fire_early',
+  'request',
+];
 /** How many links of a partition are drawn at most. */
 const LINKS_MAX = 300;
 
@@ -36,11 +50,16 @@ const LINKS_MAX = 300;
  */
 export function interventionsOf({ header, rows }, kinds) {
   const known = (/** @type {Trace['rows']['peer']} */ column, /** @type {number} */ row) =>
-    (column[row] === absent(column) ? null : column[row]);
-  const of = (/** @type {Kind} */ kind) => Array.from(kinds.rows(kind), (row) => ({
-    row, kind, t: rows.time[row], node: rows.node[row],
-    peer: known(rows.peer, row), message: known(rows.message, row),
-  }));
+    column[row] === absent(column) ? null : column[row];
+  const of = (/** @type {Kind} */ kind) =>
+    Array.from(kinds.rows(kind), (row) => ({
+      row,
+      kind,
+      t: rows.time[row],
+      node: rows.node[row],
+      peer: known(rows.peer, row),
+      message: known(rows.message, row),
+    }));
   const all = KINDS.flatMap(of).sort((one, other) => one.row - other.row);
   const details = new Map(header.interventions.map(({ row, ...detail }) => [row, detail]));
   const crashes = all.filter(({ kind }) => kind === 'crash_stop' || kind === 'restart');
@@ -49,8 +68,9 @@ export function interventionsOf({ header, rows }, kinds) {
   const traitors = new Set(header.traitors);
   /** @type {Interventions['traitor']} */
   const traitor = (t, node) => {
-    const last =
-      sides.findLast((intervention) => intervention.node === node && intervention.t <= t);
+    const last = sides.findLast(
+      (intervention) => intervention.node === node && intervention.t <= t,
+    );
     return last ? last.kind === 'corrupt' : traitors.has(node);
   };
   const ever = new Set([...header.traitors, ...sides.map(({ node }) => node)]);
@@ -76,22 +96,26 @@ export function interventionsOf({ header, rows }, kinds) {
  */
 function cutsOf({ n, edges }, all, sideOf) {
   const heals = all.filter(({ kind }) => kind === 'heal');
-  const cuts = all.filter(({ kind }) => kind === 'cut_link' || kind === 'partition').map((cut) => {
-    const side = new Set(sideOf(cut.row));
-    /** @type {(one: number, two: number) => boolean} */
-    const separates = (one, two) => (cut.peer === null ? side.has(one) !== side.has(two)
-      : Math.min(one, two) === cut.node && Math.max(one, two) === cut.peer);
-    /** @type {[number, number][]} */
-    const links = cut.peer === null ? edges.filter((edge) => separates(...edge))
-      : [[cut.node, cut.peer]];
-    for (const one of edges.length === 0 ? side : []) {
-      for (let two = 0; two < n && links.length < LINKS_MAX; two++) {
-        if (!side.has(two)) links.push([one, two]);
+  const cuts = all
+    .filter(({ kind }) => kind === 'cut_link' || kind === 'partition')
+    .map((cut) => {
+      const side = new Set(sideOf(cut.row));
+      /** @type {(one: number, two: number) => boolean} */
+      const separates = (one, two) =>
+        cut.peer === null
+          ? side.has(one) !== side.has(two)
+          : Math.min(one, two) === cut.node && Math.max(one, two) === cut.peer;
+      /** @type {[number, number][]} */
+      const links =
+        cut.peer === null ? edges.filter((edge) => separates(...edge)) : [[cut.node, cut.peer]];
+      for (const one of edges.length === 0 ? side : []) {
+        for (let two = 0; two < n && links.length < LINKS_MAX; two++) {
+          if (!side.has(two)) links.push([one, two]);
+        }
       }
-    }
-    const until = heals.find(({ row }) => row > cut.row)?.t ?? Infinity;
-    return { from: cut.t, until, separates, links: links.slice(0, LINKS_MAX) };
-  });
+      const until = heals.find(({ row }) => row > cut.row)?.t ?? Infinity;
+      return { from: cut.t, until, separates, links: links.slice(0, LINKS_MAX) };
+    });
   const at = (/** @type {number} */ t) => cuts.filter(({ from, until }) => from <= t && t < until);
   return {
     partitioned: (t) => at(t).length > 0,

@@ -65,11 +65,12 @@ export function itemsOf(trace, kinds) {
   const list = Array.from({ length: items.length }, (_, place) => itemAt(trace, place));
   const places = new Map(list.map(({ id, place }) => [id, place]));
   const about = new Uint32Array(rows.length);
-  const known = (/** @type {Uint32Array} */ some) => some.filter((row) => {
-    const place = places.get(rows.about[row]);
-    about[row] = place ?? 0;
-    return place !== undefined;
-  });
+  const known = (/** @type {Uint32Array} */ some) =>
+    some.filter((row) => {
+      const place = places.get(rows.about[row]);
+      about[row] = place ?? 0;
+      return place !== undefined;
+    });
   const stores = known(kinds.rows('store'));
   const byNode = groupItems(stores, rows.node, header.n);
   const told = SETTLING.flatMap((kind) => [...kinds.rows(kind)]);
@@ -77,14 +78,19 @@ export function itemsOf(trace, kinds) {
   const clients = [...new Set(list.map(({ client }) => client))].sort((a, b) => a - b);
   const ticks = list.map(({ tick }) => tick);
   return {
-    peers, list, clients,
+    peers,
+    list,
+    clients,
     held: holder(trace, byNode, about, list.length),
     settled: settledHolding(trace, groupItems(settling, rows.node, header.n), about, list.length),
     settles: settling.length > 0,
     madeBy: (t) => upperBound(ticks, t),
     item: (id) => list[places.get(id) ?? -1] ?? null,
-    arrivals: (t, node) => byNode.items.subarray(byNode.start[node],
-      upperBoundBy(byNode.items, rows.time, t, byNode.start[node], byNode.start[node + 1])),
+    arrivals: (t, node) =>
+      byNode.items.subarray(
+        byNode.start[node],
+        upperBoundBy(byNode.items, rows.time, t, byNode.start[node], byNode.start[node + 1]),
+      ),
     stored: (t) => upperBoundBy(stores, rows.time, t),
     placeAt: (row) => about[row],
     spent: spending(trace, stores, about, list, clients),
@@ -100,14 +106,31 @@ function itemAt({ items, hashes }, place) {
     const codes = hashes.letter.subarray(start, start + 20);
     return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
   };
-  const versions = [{ value: VERSION.a, diff: items.diff_a[place],
-    balance: items.balance_a[place], hash: letters(0) }];
+  const versions = [
+    {
+      value: VERSION.a,
+      diff: items.diff_a[place],
+      balance: items.balance_a[place],
+      hash: letters(0),
+    },
+  ];
   if (items.versions[place] > 1) {
-    versions.push({ value: VERSION.b, diff: items.diff_b[place],
-      balance: items.balance_b[place], hash: letters(1) });
+    versions.push({
+      value: VERSION.b,
+      diff: items.diff_b[place],
+      balance: items.balance_b[place],
+      hash: letters(1),
+    });
   }
-  return { place, id: items.id[place], client: items.client[place], tick: items.tick[place],
-    counter: items.counter[place], record: versions.length - 1, versions };
+  return {
+    place,
+    id: items.id[place],
+    client: items.client[place],
+    tick: items.tick[place],
+    counter: items.counter[place],
+    record: versions.length - 1,
+    versions,
+  };
 }
 
 /** The kinds of row that say what a node settled on. @type {import('./rows-by-kind.js').Kind[]} */
@@ -127,8 +150,13 @@ function holder({ rows }, byNode, about, count) {
   const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
   return (t, who, place) => {
-    const from =
-      upperBoundBy(within.items, node, who - 1, within.start[place], within.start[place + 1]);
+    const from = upperBoundBy(
+      within.items,
+      node,
+      who - 1,
+      within.start[place],
+      within.start[place + 1],
+    );
     const to = upperBoundBy(within.items, node, who, from, within.start[place + 1]);
     const end = upperBoundBy(within.items, time, t, from, to);
     if (end === from) return null;
@@ -185,10 +213,16 @@ function spending({ header, rows }, stores, about, list, clients) {
  * @returns {Items['coverage']}
  */
 function covering({ rows }, stores, about, count, peers) {
-  const { start, items } = groupItems(stores.filter((row) => rows.node[row] < peers), about, count);
+  const { start, items } = groupItems(
+    stores.filter((row) => rows.node[row] < peers),
+    about,
+    count,
+  );
   const [a, b] = [VERSION.a, VERSION.b].map((version) => {
     const sums = new Uint32Array(items.length + 1);
-    items.forEach((row, i) => { sums[i + 1] = sums[i] + (rows.value[row] === version ? 1 : 0); });
+    items.forEach((row, i) => {
+      sums[i + 1] = sums[i] + (rows.value[row] === version ? 1 : 0);
+    });
     return sums;
   });
   return (t, place) => {

@@ -43,13 +43,26 @@ import { upperBoundBy, groupItems } from './binary-search.js';
  */
 export function ledgerOf({ header, rows }, kinds, items, chain) {
   const { network } = header;
-  if (!network || network.shop === null || network.shop === undefined || !chain
-    || !items?.list.length) return null;
+  if (
+    !network ||
+    network.shop === null ||
+    network.shop === undefined ||
+    !chain ||
+    !items?.list.length
+  )
+    return null;
   const { shop, ship } = network;
   const momentsOf = (/** @type {Parameters<Kinds['rows']>[0]} */ kind) =>
-    momentsByItem(rows, kinds.rows(kind).filter((row) => rows.node[row] === shop), items);
-  const [confirmed, shipped, reversed] =
-    [momentsOf('confirm'), momentsOf('ship'), momentsOf('reverse')];
+    momentsByItem(
+      rows,
+      kinds.rows(kind).filter((row) => rows.node[row] === shop),
+      items,
+    );
+  const [confirmed, shipped, reversed] = [
+    momentsOf('confirm'),
+    momentsOf('ship'),
+    momentsOf('reverse'),
+  ];
   const { inBlock, gone } = history(rows, shop, chain);
   /** @type {(t: number, item: Item) => Entry} */
   const entry = (t, item) => {
@@ -58,17 +71,20 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
     const sent = shipped.first(t, item.place);
     const paid = now !== null && sent !== null && now.value === sent.value;
     return {
-      item, seen: held && { t: held.since, value: held.value },
-      inBlock: inBlock(t, item.id), depth: now?.depth ?? 0, holds: now?.value ?? null,
-      confirmed: confirmed.first(t, item.place), shipped: sent,
+      item,
+      seen: held && { t: held.since, value: held.value },
+      inBlock: inBlock(t, item.id),
+      depth: now?.depth ?? 0,
+      holds: now?.value ?? null,
+      confirmed: confirmed.first(t, item.place),
+      shipped: sent,
       reversed: reversed.last(t, item.place) ?? (sent && gone(t, item.id, sent)),
-      lost: sent && !paid ? item.versions[sent.value]?.diff ?? 0 : 0,
+      lost: sent && !paid ? (item.versions[sent.value]?.diff ?? 0) : 0,
     };
   };
   const entries = (/** @type {number} */ t) =>
     items.list.slice(0, items.madeBy(t)).map((item) => entry(t, item));
-  return { shop, ship, entries,
-    lost: (t) => entries(t).reduce((sum, { lost }) => sum + lost, 0) };
+  return { shop, ship, entries, lost: (t) => entries(t).reduce((sum, { lost }) => sum + lost, 0) };
 }
 
 /**
@@ -96,14 +112,19 @@ function momentsByItem(rows, list, items) {
  * @param {Trace['rows']} rows @param {number} shop @param {Chain} chain
  */
 function history(rows, shop, chain) {
-  const heads = Array.from(chain.headRows(shop), (row) =>
-    ({ t: rows.time[row], head: chain.placeOf(rows.about[row]) ?? GENESIS }));
+  const heads = Array.from(chain.headRows(shop), (row) => ({
+    t: rows.time[row],
+    head: chain.placeOf(rows.about[row]) ?? GENESIS,
+  }));
   /** @param {(item: number, sent: Moment | null) => Moment | null} look */
   const kept = (look) => {
     /** @type {Map<number, Moment | null>} */
     const known = new Map();
-    return (/** @type {number} */ t, /** @type {number} */ item,
-      sent = /** @type {Moment | null} */ (null)) => {
+    return (
+      /** @type {number} */ t,
+      /** @type {number} */ item,
+      sent = /** @type {Moment | null} */ (null),
+    ) => {
       if (!known.has(item)) known.set(item, look(item, sent));
       const found = known.get(item) ?? null;
       return found && found.t <= t ? found : null;
@@ -117,8 +138,9 @@ function history(rows, shop, chain) {
       return found ? { t: found.t, value: valueIn(item, found.head) ?? 0 } : null;
     }),
     gone: kept((item, sent) => {
-      const found = heads.find(({ t, head }) => sent && t > sent.t
-        && valueIn(item, head) !== sent.value);
+      const found = heads.find(
+        ({ t, head }) => sent && t > sent.t && valueIn(item, head) !== sent.value,
+      );
       return found && sent ? { t: found.t, value: sent.value } : null;
     }),
   };

@@ -30,6 +30,8 @@ export const SECOND = 1000 * MS;
  * @returns {NetworkHeader | null}  null if the run is not a network of peers
  */
 export function networkHeaderOf(header) {
-  return /** @type {{network?: NetworkHeader | null}} */ (/** @type {unknown} */ (header)).network
-    ?? null;
+  return (
+    /** @type {{network?: NetworkHeader | null}} */ (/** @type {unknown} */ (header)).network ??
+    null
+  );
 }

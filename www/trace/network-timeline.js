@@ -13,10 +13,18 @@ import { TAMPERED } from './votes.js';
  * A milestone is the first row of one of these kinds; the second value is its name.
  * @type {[Kind, Milestone['kind']][]}
  */
-const FIRSTS = [['produce', 'first-item'], ['crash', 'first-crash'], ['part', 'part'],
-  ['join', 'join'], ['mine', 'first-block'], ['reorganise', 'first-reorganise'],
-  ['confirm', 'first-confirm'], ['ship', 'ship'], ['reverse', 'first-reverse'],
-  ['decide', 'first-decision']];
+const FIRSTS = [
+  ['produce', 'first-item'],
+  ['crash', 'first-crash'],
+  ['part', 'part'],
+  ['join', 'join'],
+  ['mine', 'first-block'],
+  ['reorganise', 'first-reorganise'],
+  ['confirm', 'first-confirm'],
+  ['ship', 'ship'],
+  ['reverse', 'first-reverse'],
+  ['decide', 'first-decision'],
+];
 
 /**
  * @param {Trace} trace
@@ -25,11 +33,19 @@ const FIRSTS = [['produce', 'first-item'], ['crash', 'first-crash'], ['part', 'p
  * @returns {Timeline}
  */
 export function networkTimeline(trace, kinds, { info }) {
-  const { header: { ticks }, rows: { time } } = trace;
+  const {
+    header: { ticks },
+    rows: { time },
+  } = trace;
   const turn = kinds.rows('phase')[0];
   const second = turn === undefined ? info.phase : time[turn];
-  const phases = second === null || second >= ticks ? [{ round: 1, from: 0, to: ticks }]
-    : [{ round: 1, from: 0, to: second }, { round: 2, from: second, to: ticks }];
+  const phases =
+    second === null || second >= ticks
+      ? [{ round: 1, from: 0, to: ticks }]
+      : [
+          { round: 1, from: 0, to: second },
+          { round: 2, from: second, to: ticks },
+        ];
   const bands = phases.map((phase) => ({ ...phase, earliest: phase.from }));
   const found = milestonesOf(trace, kinds);
   return {
@@ -42,13 +58,23 @@ export function networkTimeline(trace, kinds, { info }) {
 
 /** @param {Trace} trace @param {Kinds} kinds @returns {Milestone[]} */
 function milestonesOf({ rows }, kinds) {
-  const present = (/** @type {import('./decode.js').Column} */ column,
-    /** @type {number} */ row) => (column[row] === absent(column) ? null : column[row]);
+  const present = (
+    /** @type {import('./decode.js').Column} */ column,
+    /** @type {number} */ row,
+  ) => (column[row] === absent(column) ? null : column[row]);
   /** @param {Milestone['kind']} kind @param {number | undefined} row @returns {Milestone[]} */
-  const at = (kind, row) => (row === undefined ? [] : [{
-    kind, t: rows.time[row], node: present(rows.node, row),
-    message: present(rows.message, row), value: present(rows.value, row),
-  }]);
+  const at = (kind, row) =>
+    row === undefined
+      ? []
+      : [
+          {
+            kind,
+            t: rows.time[row],
+            node: present(rows.node, row),
+            message: present(rows.message, row),
+            value: present(rows.value, row),
+          },
+        ];
   const tampered = kinds.rows('store').find((row) => rows.value[row] === TAMPERED);
   return [
     ...FIRSTS.flatMap(([name, kind]) => at(kind, kinds.rows(name)[0])),

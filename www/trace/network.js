@@ -61,7 +61,8 @@ export function network(trace, kinds, info, items) {
   const bad = new Set(header.bad);
   const { partFrom, partTo, part } = info;
   return {
-    info, peers,
+    info,
+    peers,
     blocksOnly: header.traits.blocks && info.then === null,
     loyal: Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id)),
     ...downtime(trace, kinds),
@@ -127,8 +128,11 @@ function linksOf({ header, rows }, kinds) {
     pair.times.push(rows.time[row]);
     pair.on.push(!cut.has(row));
   }
-  const listening = (/** @type {number} */ t, /** @type {number} */ node,
-    /** @type {number} */ peer) => {
+  const listening = (
+    /** @type {number} */ t,
+    /** @type {number} */ node,
+    /** @type {number} */ peer,
+  ) => {
     const pair = pairs.get(node * n + peer);
     return pair !== undefined && (pair.on[upperBound(pair.times, t) - 1] ?? false);
   };
@@ -170,10 +174,13 @@ function inboxesOf({ messages, header }) {
  * @returns {Peers['undelivered']}
  */
 function undeliveredOf({ rows }, kinds) {
-  const all =
-    Uint32Array.from(UNDELIVERED_KINDS.flatMap((kind) => Array.from(kinds.rows(kind)))).sort();
-  return (t, span) => Array.from(all.subarray(upperBoundBy(all, rows.time, t - span),
-    upperBoundBy(all, rows.time, t)));
+  const all = Uint32Array.from(
+    UNDELIVERED_KINDS.flatMap((kind) => Array.from(kinds.rows(kind))),
+  ).sort();
+  return (t, span) =>
+    Array.from(
+      all.subarray(upperBoundBy(all, rows.time, t - span), upperBoundBy(all, rows.time, t)),
+    );
 }
 
 /**
@@ -185,9 +192,11 @@ function undeliveredOf({ rows }, kinds) {
 function decisionsOf({ rows, header }, kinds) {
   const reverse = header.kinds.indexOf('reverse');
   const taken = kinds.rows('reverse');
-  const list = ['decide', 'confirm', 'reverse'].flatMap((kind) =>
-    Array.from(kinds.rows(/** @type {import('./rows-by-kind.js').Kind} */ (kind)))).sort(
-      (a, b) => a - b);
+  const list = ['decide', 'confirm', 'reverse']
+    .flatMap((kind) =>
+      Array.from(kinds.rows(/** @type {import('./rows-by-kind.js').Kind} */ (kind))),
+    )
+    .sort((a, b) => a - b);
   /** @type {Map<string, number[]>} */
   const made = new Map();
   for (const row of list) {
@@ -196,13 +205,23 @@ function decisionsOf({ rows, header }, kinds) {
     if (known) known.push(row);
     else made.set(key, [row]);
   }
-  const seen = new Map(Array.from(kinds.rows('unanimous'), (row) =>
-    /** @type {[number, number]} */ ([rows.about[row], rows.time[row]])).reverse());
+  const seen = new Map(
+    Array.from(
+      kinds.rows('unanimous'),
+      (row) => /** @type {[number, number]} */ ([rows.about[row], rows.time[row]]),
+    ).reverse(),
+  );
   return {
     decided: (t, node, item) => {
-      const found = made.get(`${item} ${node}`)?.filter((row) => rows.time[row] <= t).at(-1);
-      return found === undefined || rows.kind[found] === reverse
-        || rows.value[found] >= header.values.length ? null : rows.value[found];
+      const found = made
+        .get(`${item} ${node}`)
+        ?.filter((row) => rows.time[row] <= t)
+        .at(-1);
+      return found === undefined ||
+        rows.kind[found] === reverse ||
+        rows.value[found] >= header.values.length
+        ? null
+        : rows.value[found];
     },
     unanimous: (t, item) => (seen.get(item) ?? Infinity) <= t,
     reversals: (t) => upperBoundBy(taken, rows.time, t),

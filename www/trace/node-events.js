@@ -17,8 +17,12 @@ import { upperBoundBy, groupItems } from './binary-search.js';
  * @returns {NodeEvents}
  */
 export function nodeEventsOf({ header, rows }, kinds) {
-  const lists = [kinds.rows('hold'), kinds.rows('toss'), kinds.rows('decide'),
-    kinds.rows('silence')];
+  const lists = [
+    kinds.rows('hold'),
+    kinds.rows('toss'),
+    kinds.rows('decide'),
+    kinds.rows('silence'),
+  ];
   const all = new Uint32Array(lists.reduce((sum, list) => sum + list.length, 0));
   let filled = 0;
   for (const list of lists) {
@@ -26,7 +30,9 @@ export function nodeEventsOf({ header, rows }, kinds) {
     filled += list.length;
   }
   const { start, items } = groupItems(all.sort(), rows.node, header.n);
-  return (node, from, until) => items.subarray(
-    upperBoundBy(items, rows.time, from - 0.5, start[node], start[node + 1]),
-    upperBoundBy(items, rows.time, until, start[node], start[node + 1]));
+  return (node, from, until) =>
+    items.subarray(
+      upperBoundBy(items, rows.time, from - 0.5, start[node], start[node + 1]),
+      upperBoundBy(items, rows.time, until, start[node], start[node + 1]),
+    );
 }

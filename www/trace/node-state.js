@@ -66,9 +66,11 @@ function stateAfter(trace, past) {
   const about = changes.about[past[0]];
   return {
     about: about === absent(changes.about) ? null : about,
-    fields: new Map([...fields].filter(([, json]) => json)
-      .map(([name, json]) => [name, JSON.parse(json)])),
-    timers: [...timers].flatMap(([name, ticks]) => ticks.map((due) => ({ name, due })))
+    fields: new Map(
+      [...fields].filter(([, json]) => json).map(([name, json]) => [name, JSON.parse(json)]),
+    ),
+    timers: [...timers]
+      .flatMap(([name, ticks]) => ticks.map((due) => ({ name, due })))
       .sort((one, two) => one.due - two.due),
   };
 }
@@ -77,8 +79,16 @@ function stateAfter(trace, past) {
 export function changeCells(trace) {
   const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
   const truncated = header.changes_truncated;
-  return [['time', 'node', 'instance', 'kind', 'name', 'value'],
-    ...names.map((name, at) => [changes.time[at], changes.node[at], changes.instance[at],
-      header.change_kinds[changes.kind[at]], name, values[at]]),
-    ...(truncated === null ? [] : [[truncated, null, null, 'truncated', null, null]])];
+  return [
+    ['time', 'node', 'instance', 'kind', 'name', 'value'],
+    ...names.map((name, at) => [
+      changes.time[at],
+      changes.node[at],
+      changes.instance[at],
+      header.change_kinds[changes.kind[at]],
+      name,
+      values[at],
+    ]),
+    ...(truncated === null ? [] : [[truncated, null, null, 'truncated', null, null]]),
+  ];
 }

@@ -41,7 +41,10 @@ function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'events') return stepped(eventTimes(trace.rows.time));
   if (by === 'rounds') return chain(roundKnots(index.roundBands(), ticks));
-  return chain([[0, 0], [Math.max(ticks, 1), 1]]);
+  return chain([
+    [0, 0],
+    [Math.max(ticks, 1), 1],
+  ]);
 }
 
 /** @param {ArrayLike<number>} time  sorted @returns {Float64Array} without repetition */

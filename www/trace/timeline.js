@@ -58,19 +58,33 @@ export function timeline(trace, kinds, lies, votes) {
  */
 function milestonesOf(trace, kinds, lies, votes) {
   const { header, rows, messages } = trace;
-  const decided = kinds.rows('decide').filter((row) => rows.value[row] !== absent(rows.value)
-    && !(votes && header.bad.includes(rows.node[row])));
+  const decided = kinds
+    .rows('decide')
+    .filter(
+      (row) =>
+        rows.value[row] !== absent(rows.value) && !(votes && header.bad.includes(rows.node[row])),
+    );
   /** @param {Milestone['kind']} kind @param {number | undefined} row @returns {Milestone[]} */
-  const at = (kind, row) => row === undefined ? [] : [{
-    kind,
-    t: rows.time[row],
-    node: rows.node[row] === absent(rows.node) ? null : rows.node[row],
-    message: rows.message[row] === absent(rows.message) ? null : rows.message[row],
-    value: rows.value[row] === absent(rows.value) ? null : rows.value[row],
-  }];
+  const at = (kind, row) =>
+    row === undefined
+      ? []
+      : [
+          {
+            kind,
+            t: rows.time[row],
+            node: rows.node[row] === absent(rows.node) ? null : rows.node[row],
+            message: rows.message[row] === absent(rows.message) ? null : rows.message[row],
+            value: rows.value[row] === absent(rows.value) ? null : rows.value[row],
+          },
+        ];
   /** @type {Milestone[]} */
-  const lied = Array.from(lies.subarray(0, 1), (id) => ({ kind: 'first-lie',
-    t: messages.departed[id], node: messages.from[id], message: id, value: messages.value[id] }));
+  const lied = Array.from(lies.subarray(0, 1), (id) => ({
+    kind: 'first-lie',
+    t: messages.departed[id],
+    node: messages.from[id],
+    message: id,
+    value: messages.value[id],
+  }));
   return [
     ...lied,
     ...at('first-silence', kinds.rows('withhold')[0]),
@@ -89,6 +103,7 @@ function milestonesOf(trace, kinds, lies, votes) {
  */
 function firstWrong({ header, rows }, decided) {
   const first = header.verdicts.find(({ status }) => status === 'violated');
-  return decided.findLast((row) =>
-    rows.time[row] === first?.t && first.nodes.includes(rows.node[row]));
+  return decided.findLast(
+    (row) => rows.time[row] === first?.t && first.nodes.includes(rows.node[row]),
+  );
 }

@@ -102,14 +102,28 @@ function* build(trace) {
   const chain = chainOf(trace, kinds);
   const net = about ? network(trace, kinds, about, items) : null;
   yield;
-  const parts = { votes, items, chain, network: net, ledger: ledgerOf(trace, kinds, items, chain),
-    traffic: trafficOf(trace) };
+  const parts = {
+    votes,
+    items,
+    chain,
+    network: net,
+    ledger: ledgerOf(trace, kinds, items, chain),
+    traffic: trafficOf(trace),
+  };
   const interventions = interventionsOf(trace, kinds);
   const lies = liesOf(trace, kinds.messages(net ? 'send' : 'depart'), kinds.messages('alter'));
   yield;
   const times = net ? networkTimeline(trace, kinds, net) : timeline(trace, kinds, lies.lies, votes);
-  return { ...lies, ...where, ...known, ...parts, nodeEvents: nodeEventsOf(trace, kinds),
-    interventions, verdict: verdictsOf(trace), ...times };
+  return {
+    ...lies,
+    ...where,
+    ...known,
+    ...parts,
+    nodeEvents: nodeEventsOf(trace, kinds),
+    interventions,
+    verdict: verdictsOf(trace),
+    ...times,
+  };
 }
 
 /**
@@ -121,15 +135,23 @@ function* build(trace) {
 function liesOf({ header, messages, hops, signatures }, left, forged) {
   const { value, held, outcome, path, round, from } = messages;
   const silent = header.outcomes.indexOf('withheld');
-  const isLie = (/** @type {number} */ id) => outcome[id] !== silent && value[id] !== held[id]
-    && !forged.includes(id);
+  const isLie = (/** @type {number} */ id) =>
+    outcome[id] !== silent && value[id] !== held[id] && !forged.includes(id);
   return {
     isLie,
     lies: left.filter(isLie),
-    path: (id) => (header.commander === null ? [from[id]]
-      : Array.from(hops.node.subarray(path[id], path[id] + round[id]))),
-    signers: (id) => (outcome[id] === silent ? []
-      : Array.from(signatures.node.subarray(upperBound(signatures.message, id - 1),
-        upperBound(signatures.message, id)))),
+    path: (id) =>
+      header.commander === null
+        ? [from[id]]
+        : Array.from(hops.node.subarray(path[id], path[id] + round[id])),
+    signers: (id) =>
+      outcome[id] === silent
+        ? []
+        : Array.from(
+            signatures.node.subarray(
+              upperBound(signatures.message, id - 1),
+              upperBound(signatures.message, id),
+            ),
+          ),
   };
 }

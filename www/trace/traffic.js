@@ -29,7 +29,11 @@ export function trafficOf(trace) {
   const names = header.message_kinds.map(typeOfKind);
   const firstOfType = names.map((name) => names.indexOf(name));
   const all = inOrder(messages.queued, messages.length);
-  const groups = groupItems(all, messages.kind.map((kind) => firstOfType[kind] ?? kind), 256);
+  const groups = groupItems(
+    all,
+    messages.kind.map((kind) => firstOfType[kind] ?? kind),
+    256,
+  );
   const sums = running(groups.items, messages.bytes);
   const total = running(all, messages.bytes);
   const count = (/** @type {number} */ type) => groups.start[type + 1] - groups.start[type];
@@ -46,14 +50,19 @@ export function trafficOf(trace) {
     return { messages: to - from, bytes: sums[to] - sums[from] };
   };
   return {
-    types: names.map((name, type) => ({ name, count: count(type) }))
-      .filter((one) => one.count > 0).sort((a, b) => b.count - a.count).map(({ name }) => name),
+    types: names
+      .map((name, type) => ({ name, count: count(type) }))
+      .filter((one) => one.count > 0)
+      .sort((a, b) => b.count - a.count)
+      .map(({ name }) => name),
     classOf: (type) => messageClassOf(trace, type),
     sent,
     rate: (t, span, name) => {
       const [now, before] = [sent(t, name), sent(t - span, name)];
-      return { messages: ((now.messages - before.messages) * SECOND) / span,
-        bytes: ((now.bytes - before.bytes) * SECOND) / span };
+      return {
+        messages: ((now.messages - before.messages) * SECOND) / span,
+        bytes: ((now.bytes - before.bytes) * SECOND) / span,
+      };
     },
   };
 }
@@ -73,6 +82,8 @@ function inOrder(queued, length) {
 /** @param {Uint32Array} items @param {ArrayLike<number>} size @returns {Float64Array} */
 function running(items, size) {
   const sums = new Float64Array(items.length + 1);
-  items.forEach((id, i) => { sums[i + 1] = sums[i] + size[id]; });
+  items.forEach((id, i) => {
+    sums[i + 1] = sums[i] + size[id];
+  });
   return sums;
 }

@@ -48,7 +48,7 @@ export const TAMPERED = 253;
  */
 export function valueName({ values }, value) {
   if (value === TAMPERED) return 't';
-  return value === UNSURE ? 'u' : values[value ?? -1] ?? null;
+  return value === UNSURE ? 'u' : (values[value ?? -1] ?? null);
 }
 
 /**
@@ -66,11 +66,15 @@ export function voteHistory(trace, kinds) {
   const commanders = !hasOrder ? [] : header.scenario.includes('&copies=2') ? [0, 3] : [0];
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
-  const { holds, rounds } = hasOrder ? ofLieutenants(trace, kinds, ends)
+  const { holds, rounds } = hasOrder
+    ? ofLieutenants(trace, kinds, ends)
     : { holds: kinds.rows('hold'), rounds: rows.round };
   const { start, items } = groupItems(holds, rows.node, header.n);
-  const upTo = (/** @type {Trace['rows']['time']} */ key, /** @type {number} */ limit,
-    /** @type {number} */ node) => {
+  const upTo = (
+    /** @type {Trace['rows']['time']} */ key,
+    /** @type {number} */ limit,
+    /** @type {number} */ node,
+  ) => {
     const end = upperBoundBy(items, key, limit, start[node], start[node + 1]);
     if (end > start[node]) return rows.value[items[end - 1]];
     return commanders.includes(node) ? header.inputs[node] : null;
@@ -80,11 +84,16 @@ export function voteHistory(trace, kinds) {
   // What the messages of a reader's own program mean, only the program knows.
   const phases = header.traits.proposals && !header.traits.editable ? 2 : 1;
   return {
-    peers, loyal, steps, phases, hasRounds, rounds: ends.length - 1,
+    peers,
+    loyal,
+    steps,
+    phases,
+    hasRounds,
+    rounds: ends.length - 1,
     deciders: loyal.filter((id) => !commanders.includes(id)),
     complete: header.complete,
-    about: (id) => (header.traits.relays && trace.messages.round[id] > 1
-      ? trace.messages.phase[id] - 1 : null),
+    about: (id) =>
+      header.traits.relays && trace.messages.round[id] > 1 ? trace.messages.phase[id] - 1 : null,
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),
@@ -92,7 +101,8 @@ export function voteHistory(trace, kinds) {
     counts: (t) => {
       const place = upperBound(steps.times, t) - 1;
       return Array.from({ length: width }, (_, value) =>
-        (place < 0 ? 0 : steps.counts[place * width + value]));
+        place < 0 ? 0 : steps.counts[place * width + value],
+      );
     },
     proposal: phases > 1 ? proposals(trace) : () => null,
     toss: byRound(trace, kinds.rows('toss')),
@@ -166,8 +176,9 @@ function proposals({ header, messages }) {
  * @returns {(round: number, node: number) => number | null}  their values
  */
 function byRound({ header, rows }, list) {
-  const found = new Map(Array.from(list,
-    (row) => [rows.round[row] * header.n + rows.node[row], rows.value[row]]));
+  const found = new Map(
+    Array.from(list, (row) => [rows.round[row] * header.n + rows.node[row], rows.value[row]]),
+  );
   return (round, node) => found.get(round * header.n + node) ?? null;
 }
 

@@ -49,8 +49,14 @@ export function waves(trace, kinds, items) {
     wave: (id) => {
       const item = byId.get(id);
       if (!item) return null;
-      const found = known.get(id) ?? waveOf(trace, item,
-        byItem.items.subarray(byItem.start[item.place], byItem.start[item.place + 1]), peers);
+      const found =
+        known.get(id) ??
+        waveOf(
+          trace,
+          item,
+          byItem.items.subarray(byItem.start[item.place], byItem.start[item.place + 1]),
+          peers,
+        );
       known.set(id, found);
       return found;
     },
@@ -68,8 +74,7 @@ export function waves(trace, kinds, items) {
 function waveOf({ header, rows }, item, stores, peers) {
   /** @type {(Kept | null)[]} */
   const by = new Array(header.n).fill(null);
-  by[item.client] =
-    { node: item.client, t: item.tick, value: item.record, from: null, hop: 0 };
+  by[item.client] = { node: item.client, t: item.tick, value: item.record, from: null, hop: 0 };
   /** @type {Kept[]} */
   const order = [];
   for (const row of stores) {
@@ -105,9 +110,15 @@ function holdings({ header, rows }, stores) {
   }
   return (t, node) => {
     const end = upperBoundBy(items, rows.time, t, start[node], start[node + 1]);
-    const values = new Map(Array.from(totals, ([value, total]) =>
-      /** @type {[number, number]} */ ([value, total[end] - total[start[node]]]))
-      .filter(([, count]) => count > 0).sort(([one], [other]) => one - other));
+    const values = new Map(
+      Array.from(
+        totals,
+        ([value, total]) =>
+          /** @type {[number, number]} */ ([value, total[end] - total[start[node]]]),
+      )
+        .filter(([, count]) => count > 0)
+        .sort(([one], [other]) => one - other),
+    );
     return { count: end - start[node], values };
   };
 }

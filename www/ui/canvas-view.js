@@ -22,7 +22,8 @@ export function paintCanvasView(canvas, size, draw) {
   const context = canvas.getContext('2d');
   if (!view || !context) return;
   const [width, height] = [size.width, size.height].map((side) =>
-    Math.max(1, Math.round(side * pixelRatio(view))));
+    Math.max(1, Math.round(side * pixelRatio(view))),
+  );
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width;
     canvas.height = height;
@@ -63,8 +64,9 @@ export function watchAppearance(el, changed) {
   for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
   const themed = new MutationObserver(changed);
   themed.observe(el.ownerDocument.documentElement, { attributes: true });
-  const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)']
-    .map((query) => view?.matchMedia(query));
+  const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) =>
+    view?.matchMedia(query),
+  );
   for (const query of queries) query?.addEventListener('change', changed);
   const forgetScreen = view ? watchSharpness(view, changed) : () => {};
   return () => {

@@ -3,8 +3,8 @@
 
 import { render } from 'lit';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { State, Pick } from '../app/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State, Pick } from '../store/state.js' */
 
 /** @param {EventTarget | null} target @param {string} name @returns {number | null} */
 function idAt(target, name) {
@@ -32,20 +32,35 @@ export function listenToCells(el, store) {
   const { dispatch } = store;
   const life = new AbortController();
   const { signal } = life;
-  el.addEventListener('click', ({ target }) => {
-    if (['node', 'item', 'block'].every((kind) => idAt(target, kind) === null)) return;
-    const peer = idAt(target, 'peer');
-    const item = idAt(target, 'item');
-    const cell = peer !== null && item !== null ? { node: peer, item } : null;
-    if (cell || store.state().table.cell) dispatch({ type: 'table', change: { cell } });
-    dispatch({ type: 'select', pick: pickOf(target, store.state().selection) });
-  }, { signal });
-  el.addEventListener('pointerover', ({ target }) => {
-    const peer = idAt(target, 'peer') ?? idAt(target, 'node');
-    const block = idAt(target, 'block');
-    dispatch({ type: 'hover', pick: peer !== null ? { kind: 'node', id: peer }
-      : block !== null ? { kind: 'block', id: block } : null });
-  }, { signal });
+  el.addEventListener(
+    'click',
+    ({ target }) => {
+      if (['node', 'item', 'block'].every((kind) => idAt(target, kind) === null)) return;
+      const peer = idAt(target, 'peer');
+      const item = idAt(target, 'item');
+      const cell = peer !== null && item !== null ? { node: peer, item } : null;
+      if (cell || store.state().table.cell) dispatch({ type: 'table', change: { cell } });
+      dispatch({ type: 'select', pick: pickOf(target, store.state().selection) });
+    },
+    { signal },
+  );
+  el.addEventListener(
+    'pointerover',
+    ({ target }) => {
+      const peer = idAt(target, 'peer') ?? idAt(target, 'node');
+      const block = idAt(target, 'block');
+      dispatch({
+        type: 'hover',
+        pick:
+          peer !== null
+            ? { kind: 'node', id: peer }
+            : block !== null
+              ? { kind: 'block', id: block }
+              : null,
+      });
+    },
+    { signal },
+  );
   el.addEventListener('pointerleave', () => dispatch({ type: 'hover', pick: null }), { signal });
   return () => life.abort();
 }
@@ -71,5 +86,9 @@ export function renderCells(el, store, template, stamp, reads) {
   const stop = store.subscribe((state, before) => {
     if (reads.some((key) => state[key] !== before[key]) || stamp(state, store) !== drawn) draw();
   });
-  return () => { stop(); stopListening(); render(null, el); };
+  return () => {
+    stop();
+    stopListening();
+    render(null, el);
+  };
 }

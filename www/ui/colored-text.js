@@ -2,7 +2,7 @@
 // the sentence is text and stays text.
 
 import { html } from 'lit';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;
 /** Marks without a text are the values of generals. @type {Record<string, number>} */
@@ -24,7 +24,8 @@ function pieces(sentence) {
 /** @param {string} sentence */
 export function coloredText(sentence) {
   return pieces(sentence).map(({ text, letter }) =>
-    (letter ? html`<b class="value value-${letter}">${text}</b>` : text));
+    letter ? html`<b class="value value-${letter}">${text}</b>` : text,
+  );
 }
 
 /** A sentence about a key. If the sentence begins with the key, the key is shown as code.
@@ -36,5 +37,7 @@ export function keyed(sentence, key) {
 
 /** @param {string} sentence @returns {string} */
 export function plainText(sentence) {
-  return pieces(sentence).map((piece) => piece.text).join('');
+  return pieces(sentence)
+    .map((piece) => piece.text)
+    .join('');
 }

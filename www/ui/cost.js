@@ -4,15 +4,17 @@ import { html } from 'lit';
 import * as icons from './icons.js';
 import { forecastOf } from './forecast.js';
 import { coloredText } from './colored-text.js';
-import { errorText } from '../language/core.js';
-import { strings } from '../language/strings.js';
+import { errorText } from '../i18n/core.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { Valid, Condition, Nearest, Preview } from '../pkg/types.js' */
 
 /** @param {Condition} condition */
 export function condition({ name, left, right, holds }) {
-  const known = /** @type {Record<string, typeof strings.condition.bound>} */ (
-    { ...strings.votesSettings.condition, ...strings.networkSettings.condition });
+  const known = /** @type {Record<string, typeof strings.condition.bound>} */ ({
+    ...strings.votesSettings.condition,
+    ...strings.networkSettings.condition,
+  });
   const texts = known[name] ?? strings.condition[name === 'n>=3m+1' ? 'bound' : 'traitors'];
   const say = holds ? texts.holds : texts.broken;
   const [one, other] = name === 'm>=traitors' ? [right, left] : [left, right];
@@ -47,10 +49,15 @@ export function refusalOf(preview) {
 /** @param {Nearest[]} nearest @param {(changes: Record<string, string | null>) => void} change */
 function offers(nearest, change) {
   if (nearest.length === 0) return null;
-  return html`<p>${strings.nearest}</p><p class="offers">${nearest.map((one) => html`
+  return html`<p>${strings.nearest}</p><p class="offers">${nearest.map(
+    (one) => html`
     <button type="button" class="ghost" data-nearest=${one.key}
-      @click=${() => change({ [one.key]: String(one.value) })}>${
-        strings.nearestValue(one.key, String(one.value), one.messages)}</button>`)}</p>`;
+      @click=${() => change({ [one.key]: String(one.value) })}>${strings.nearestValue(
+        one.key,
+        String(one.value),
+        one.messages,
+      )}</button>`,
+  )}</p>`;
 }
 
 /** @param {Valid} valid */
@@ -70,9 +77,16 @@ export function costCard(valid, change) {
   const unknown = traits.editable && !traits.payments && ['draw', 'run'].includes(cost.band);
   return html`<section class="cost cost-${cost.band}" aria-live="polite">
     ${unknown ? null : html`<p class="cost-count">${messageCount(cost)}</p>`}
-    ${refused ? html`<p>${strings.beyond}</p>
-      ${offers(cost.nearest, change)}${outlook(valid)}` : null}
+    ${
+      refused
+        ? html`<p>${strings.beyond}</p>
+      ${offers(cost.nearest, change)}${outlook(valid)}`
+        : null
+    }
     ${cost.band === 'ask' ? html`<p>${strings.askFirst}</p>` : null}
-    ${valid.values.rule === 'flat' ? html`<p class="small">${strings.noTheorem}</p>`
-      : conditionList(valid)}</section>`;
+    ${
+      valid.values.rule === 'flat'
+        ? html`<p class="small">${strings.noTheorem}</p>`
+        : conditionList(valid)
+    }</section>`;
 }

@@ -2,10 +2,10 @@
 // not store. Both offer each document as a file.
 
 import { html, nothing, render } from 'lit';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { fileName } from './save-file.js';
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
 /** @import { Save } from './save-file.js' */
 
@@ -54,21 +54,30 @@ export function draftsDialog(store, { documents, save, openDraft }, redraw) {
   /** @param {Draft} draft */
   const row = (draft) => html`<li>
     <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
-      <b>${titleOf(draft)}</b><span class="quiet small">${words.kinds[draft.kind]} · ${
-        new Date(draft.time).toLocaleString(document.documentElement.lang,
-          { dateStyle: 'medium', timeStyle: 'short' })}</span></button>
+      <b>${titleOf(draft)}</b><span class="quiet small">${words.kinds[draft.kind]} · ${new Date(
+        draft.time,
+      ).toLocaleString(document.documentElement.lang, {
+        dateStyle: 'medium',
+        timeStyle: 'short',
+      })}</span></button>
     <button class="ghost" data-action="save-draft" aria-label="${words.saveFile}: ${titleOf(draft)}"
       @click=${() => saveFile(save, draft)}>${words.saveFile}</button>
     <button class="ghost" data-action="delete-draft" aria-label="${words.remove}: ${titleOf(draft)}"
       @click=${() => remove(draft)}>${words.remove}</button></li>`;
 
-  documents.subscribe(() => { if (store.state().dialog === 'drafts') redraw(); });
+  documents.subscribe(() => {
+    if (store.state().dialog === 'drafts') redraw();
+  });
   return () => {
     const rows = documents.drafts().map(row);
     return html`<p class="dialog-intro">${words.intro}</p>
       ${rows.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${words.none}</p>`}
-      <p role="status">${removed.length === 0 ? nothing : html`${words.removed(titleOf(removed[0]))}
-        <button class="plain link" id="undo-delete" @click=${undo}>${words.undo}</button>`}</p>`;
+      <p role="status">${
+        removed.length === 0
+          ? nothing
+          : html`${words.removed(titleOf(removed[0]))}
+        <button class="plain link" id="undo-delete" @click=${undo}>${words.undo}</button>`
+      }</p>`;
   };
 }
 
@@ -81,17 +90,23 @@ export function mountWarning(el, { documents, save, unsavedAnswers }) {
   let unsaved = [];
   const textsInFiles = new Set();
   /** @param {Content} content */
-  const button = (content) => html`<button @click=${() => {
-    saveFile(save, content);
-    textsInFiles.add(content.text);
-  }}>${nameOf(content)}</button>`;
+  const button = (content) =>
+    html`<button @click=${() => {
+      saveFile(save, content);
+      textsInFiles.add(content.text);
+    }}>${nameOf(content)}</button>`;
 
   documents.subscribe(() => {
     unsaved = documents.drafts(documents.unsavedIds);
     const answers = unsavedAnswers();
     if (answers) unsaved.push({ kind: 'answers', text: answers });
-    render(unsaved.length === 0 ? nothing : html`<p class="notice">
-      <span role="alert">${words.unsaved}</span>${unsaved.map(button)}</p>`, el);
+    render(
+      unsaved.length === 0
+        ? nothing
+        : html`<p class="notice">
+      <span role="alert">${words.unsaved}</span>${unsaved.map(button)}</p>`,
+      el,
+    );
   });
   // A frame must not keep the reader on the page around it.
   if (window.parent !== window) return;

@@ -2,14 +2,14 @@
 // too small for a run shows only these.
 
 import { html } from 'lit';
-import { linkTo } from '../address/link.js';
+import { linkTo } from '../store/address/link.js';
 import { titleOf } from './node-names.js';
 import { renderOnChange } from './template.js';
 import * as icons from './icons.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { State } from '../app/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 /** The link to the whole page. @param {State} state @param {string | null} home */
 export function open(state, home) {
@@ -26,14 +26,24 @@ export function open(state, home) {
  * @returns {() => void} unmount
  */
 export function mount(el, store, home) {
-  return renderOnChange(el, store, (state) => html`<span class="frame-logo">${icons.logo}</span>
+  return renderOnChange(
+    el,
+    store,
+    (state) => html`<span class="frame-logo">${icons.logo}</span>
     <h1 class="frame-title"><bdi>${titleOf(state)}</bdi></h1>${open(state, home)}`,
-  ['preview', 'scenario', 't']);
+    ['preview', 'scenario', 't'],
+  );
 }
 
 /** @param {HTMLElement} el @param {Store} store @param {string | null} home */
 export function mountPoster(el, store, home) {
-  return renderOnChange(el, store, (state) => html`${icons.logo}<p class="poster-title"><bdi>${
-    titleOf(state)}</bdi></p>${open(state, home) ?? html`<p class="unseen">${
-      strings.embedFrame.poster}</p>`}`, ['preview', 'scenario', 't']);
+  return renderOnChange(
+    el,
+    store,
+    (state) =>
+      html`${icons.logo}<p class="poster-title"><bdi>${titleOf(state)}</bdi></p>${
+        open(state, home) ?? html`<p class="unseen">${strings.embedFrame.poster}</p>`
+      }`,
+    ['preview', 'scenario', 't'],
+  );
 }

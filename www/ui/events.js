@@ -5,23 +5,28 @@ import { nodeNamesOf } from './node-names.js';
 import { networkEvent } from './network-sentences.js';
 import { coloredText } from './colored-text.js';
 import { shape } from './value.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { Facts } from '../explain/event-facts.js' */
-/** @import { Run, Store } from '../app/store.js' */
+/** @import { Run, Store } from '../store/store.js' */
 
 /** @param {Facts} facts @param {Run} run @param {string} [when] said over it */
 export function eventSentence(facts, run, when) {
   const sentence = html`<span class="event-text">${coloredText(eventText(facts, run))}</span>`;
   return html`<span class="event-sign">${signOf(facts)}</span>
-    ${when ? html`<span class="event-dated"><span class="event-when">${when}</span>
-      ${sentence}</span>` : sentence}`;
+    ${
+      when
+        ? html`<span class="event-dated"><span class="event-when">${when}</span>
+      ${sentence}</span>`
+        : sentence
+    }`;
 }
 
 /** @param {Facts} facts @param {Run} run @returns {string} */
 export function eventText(facts, run) {
   const printed = (facts.printed ?? []).map(({ node, text }) =>
-    strings.capital(strings.program.prints(nodeNamesOf(run.trace.header).name(node), text)));
+    strings.capital(strings.program.prints(nodeNamesOf(run.trace.header).name(node), text)),
+  );
   return [whatHappened(facts, run), ...printed].join(' ');
 }
 
@@ -30,8 +35,8 @@ function whatHappened(facts, run) {
   if (facts.kind === 'hidden') return strings.verdictHidden;
   if (facts.kind in strings.interventions.events) return interventionText(facts, run);
   if (run.index.network) return networkEvent(run, facts);
-  if (facts.kind === 'miss') return strings.interventions.missedBy(
-    facts, nodeNamesOf(run.trace.header));
+  if (facts.kind === 'miss')
+    return strings.interventions.missedBy(facts, nodeNamesOf(run.trace.header));
   const tell = run.index.votes ? strings.votes.event : strings.event;
   return tell(facts, nodeNamesOf(run.trace.header));
 }
@@ -62,10 +67,14 @@ export function point(store, facts) {
 
 /** @param {Facts[]} events @param {Store} store @param {Run} run */
 export function eventList(events, store, run) {
-  return html`<ol class="events">${events.map((facts) => html`<li>
+  return html`<ol class="events">${events.map(
+    (facts) => html`<li>
     <button class="event ${facts.lie ? 'event-lie' : ''}"
       @pointerenter=${() => point(store, facts)} @pointerleave=${() => point(store, null)}
-      @click=${() => store.dispatch({ type: 'seek', t: facts.t })}>${
-        eventSentence(facts, run)}</button>
-  </li>`)}</ol>`;
+      @click=${() => store.dispatch({ type: 'seek', t: facts.t })}>${eventSentence(
+        facts,
+        run,
+      )}</button>
+  </li>`,
+  )}</ol>`;
 }

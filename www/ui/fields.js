@@ -4,13 +4,13 @@
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import * as icons from './icons.js';
-import { paramOf } from '../address/params.js';
+import { paramOf } from '../store/address/params.js';
 import { keyed } from './colored-text.js';
-import { core, errorText, helpOf } from '../language/core.js';
-import { strings } from '../language/strings.js';
+import { core, errorText, helpOf } from '../i18n/core.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { InputError, Param, Preview, RunTraits } from '../pkg/types.js' */
-/** @import { EditedField } from '../app/state.js' */
+/** @import { EditedField } from '../store/state.js' */
 
 /**
  * @typedef {object} SettingsForm what the controls read and how they write
@@ -39,8 +39,9 @@ const LIES = strings.advOption;
 
 /** @param {{ traits: RunTraits }} form @param {string} key */
 export function labelOf({ traits }, key) {
-  const own = traits.commander ? undefined
-    : strings.votesSettings.label[key] ?? strings.networkSettings.label[key];
+  const own = traits.commander
+    ? undefined
+    : (strings.votesSettings.label[key] ?? strings.networkSettings.label[key]);
   return own ?? LABELS[key] ?? key;
 }
 
@@ -52,8 +53,11 @@ export function optionName({ traits }, key, option) {
   if (!traits.commander) {
     // The options of `then_adv` have the same names as those of `adv`.
     const of = key === 'then_adv' ? 'adv' : key;
-    return strings.votesSettings.option[of]?.[option]
-      ?? strings.networkSettings.option[of]?.[option] ?? option;
+    return (
+      strings.votesSettings.option[of]?.[option] ??
+      strings.networkSettings.option[of]?.[option] ??
+      option
+    );
   }
   return (key === 'adv' ? LIES[option] : undefined) ?? OPTIONS[option] ?? option;
 }
@@ -74,15 +78,23 @@ export function shownValue({ text, preview }, key) {
 function choice(form, { key }, values) {
   const now = shownValue(form, key);
   if (values.length <= SEGMENTS_MAX) {
-    return html`<span class="segments">${values.map((option) => html`<label>
+    return html`<span class="segments">${values.map(
+      (option) => html`<label>
       <input type="radio" name=${key} .checked=${live(option === now)}
         @change=${() => form.change({ [key]: option })}>
-      <span>${optionName(form, key, option)}</span></label>`)}</span>`;
+      <span>${optionName(form, key, option)}</span></label>`,
+    )}</span>`;
   }
   return html`<select id="field-${key}" class="field"
     @change=${(/** @type {Event} */ event) => form.change({ [key]: valueIn(event) })}>
-    ${values.map((option) => html`<option value=${option} .selected=${option === now}>${
-      optionName(form, key, option)}</option>`)}</select>`;
+    ${values.map(
+      (option) =>
+        html`<option value=${option} .selected=${option === now}>${optionName(
+          form,
+          key,
+          option,
+        )}</option>`,
+    )}</select>`;
 }
 
 /** The text of the reader does not change until the reader leaves the field, even if it is empty.
@@ -117,8 +129,8 @@ function control(form, param) {
       <button class="tool" type="button" aria-label=${strings.roll} title=${strings.roll}
         @click=${() => form.rollSeed()}>${icons.dice}</button></span>`;
   }
-  const hint = param.default.type === 'derived' ? param.default.text
-    : strings.votesSettings.hint[kind.type];
+  const hint =
+    param.default.type === 'derived' ? param.default.text : strings.votesSettings.hint[kind.type];
   return textField(form, key, kind.type === 'int' ? 'numeric' : 'text', hint);
 }
 
@@ -134,13 +146,18 @@ export function fieldFor(form, param) {
   const wrong = errorOf(form, key);
   const few = kind.type === 'choice' && kind.values.length <= SEGMENTS_MAX;
   const bare = key === 'n' || key === 'm' || key === 'values';
-  const label = html`${labelOf(form, key)}${unit && !bare
-    ? html` <small>${core.units[unit]}</small>` : null}`;
+  const label = html`${labelOf(form, key)}${
+    unit && !bare ? html` <small>${core.units[unit]}</small>` : null
+  }`;
   return html`<div class="setting ${wrong ? 'setting-wrong' : ''}" data-key=${key}>
-    ${few ? html`<span class="setting-label">${label}</span>`
-      : html`<label class="setting-label" for="field-${key}">${label}</label>`}
+    ${
+      few
+        ? html`<span class="setting-label">${label}</span>`
+        : html`<label class="setting-label" for="field-${key}">${label}</label>`
+    }
     ${control(form, param)}
-    <p id="note-${key}" class="setting-note">${wrong ? wrongLine(wrong)
-      : helpOf(form.algorithm, key)}</p>
+    <p id="note-${key}" class="setting-note">${
+      wrong ? wrongLine(wrong) : helpOf(form.algorithm, key)
+    }</p>
   </div>`;
 }

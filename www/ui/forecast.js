@@ -2,7 +2,7 @@
 
 import { COMMANDER } from './node-names.js';
 import { valueNumber } from './value.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 
@@ -14,6 +14,8 @@ export function forecastOf(valid) {
   const node = heard.findIndex((_, id) => id !== COMMANDER && !valid.bad.includes(id));
   if (node < 0) return '';
   const fold = valueNumber(recursive.decisions[node]);
-  return strings.forecastText(heard[node].a, heard[node].r, valueNumber(heard[node].decision))
-    + (fold === null ? '' : ` ${strings.forecastFold(fold)}`);
+  return (
+    strings.forecastText(heard[node].a, heard[node].r, valueNumber(heard[node].decision)) +
+    (fold === null ? '' : ` ${strings.forecastFold(fold)}`)
+  );
 }

@@ -1,9 +1,9 @@
 // Turns [terms] in a sentence into buttons that open the glossary. Everything else stays text.
 
 import { html } from 'lit';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 
 const TERM = /\[(\w+)(?::([^\]]+))?\]/;
 
@@ -14,9 +14,12 @@ export function withGlossaryLinks(sentence, store) {
   for (let hit = TERM.exec(rest); hit; hit = TERM.exec(rest)) {
     const [whole, term, shown = term] = hit;
     found.push(
-      rest.slice(0, hit.index), html`<button class="term" title=${strings.algorithms.opens(shown)}
+      rest.slice(0, hit.index),
+      html`<button class="term" title=${strings.algorithms.opens(shown)}
       @click=${() => store.dispatch({ type: 'dialog', dialog: 'glossary', term })}>${
-      shown}</button>`);
+        shown
+      }</button>`,
+    );
     rest = rest.slice(hit.index + whole.length);
   }
   return [...found, rest];

@@ -2,10 +2,10 @@
 // traitors.
 
 import { html } from 'lit';
-import { hasPart } from '../app/state.js';
-import { strings } from '../language/strings.js';
+import { hasPart } from '../store/state.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 
 /** @param {Store} store */
 export function mapLink(store) {
@@ -17,5 +17,6 @@ export function mapLink(store) {
     page.getElementById('panel')?.scrollIntoView({ block: 'start' });
   };
   return html`<p class="map-link"><button class="plain link" data-action="map-ask" @click=${open}>${
-    strings.map.open}</button></p>`;
+    strings.map.open
+  }</button></p>`;
 }

@@ -4,13 +4,11 @@ import { nodeNamesOf } from './node-names.js';
 import { failureText } from './program-failure.js';
 import { networkNarrationAt } from '../explain/network-narration.js';
 import { namesIn } from '../explain/network-facts.js';
-import {
-  confirmedAt, countItems, headsAt, heldAt, settling,
-} from '../explain/network-counts.js';
-import { strings } from '../language/strings.js';
+import { confirmedAt, countItems, headsAt, heldAt, settling } from '../explain/network-counts.js';
+import { strings } from '../i18n/strings.js';
 import { itemName } from './item-names.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { Network } from '../trace/network.js' */
 /** @import { NetFacts } from '../explain/network-facts.js' */
 
@@ -47,10 +45,12 @@ export function networkSentence(run, t, followed, hideTraitors = false) {
   const { header } = run.trace;
   const off = Array.from({ length: header.n }, (_, id) => id).filter((id) => net.offline(t, id));
   const then = header.network?.then;
-  const what = then && settling(run, t) ? words.then(then)
-    : net.blocksOnly ? words.lottery : words.gossip;
-  return { kicker: words.kicker(what, t, off.length),
-    sentence: sentenceAt(run, t, followed, hideTraitors) };
+  const what =
+    then && settling(run, t) ? words.then(then) : net.blocksOnly ? words.lottery : words.gossip;
+  return {
+    kicker: words.kicker(what, t, off.length),
+    sentence: sentenceAt(run, t, followed, hideTraitors),
+  };
 }
 
 /** @param {Run} run @param {number} t @param {number | null} followed
@@ -58,7 +58,8 @@ export function networkSentence(run, t, followed, hideTraitors = false) {
 function sentenceAt(run, t, followed, hideTraitors) {
   const narration = networkNarrationAt(run, t, followed);
   switch (narration.kind) {
-    case 'event': return networkEvent(run, narration.facts);
+    case 'event':
+      return networkEvent(run, narration.facts);
     case 'heads': {
       const tell = hideTraitors ? words.tellHeadsHidden : words.tellHeads;
       return tell(narration.same, narration.peers, narration.height);
@@ -66,10 +67,13 @@ function sentenceAt(run, t, followed, hideTraitors) {
     case 'wave': {
       const name = itemName(namesIn(run.trace.header), narration.item);
       if (!narration.made) return words.tellBefore(name);
-      return words.tellWave(name, narration.got, netOf(run).peers, narration.counts)
-        + (hideTraitors ? '' : words.tellSettled(narration.settled));
+      return (
+        words.tellWave(name, narration.got, netOf(run).peers, narration.counts) +
+        (hideTraitors ? '' : words.tellSettled(narration.settled))
+      );
     }
-    default: return words.tellQuiet(narration.links);
+    default:
+      return words.tellQuiet(narration.links);
   }
 }
 
@@ -87,10 +91,13 @@ export function networkEnding(run) {
   const then = header.network?.then;
   if (run.index.chain) {
     const { same, peers, height } = headsAt(run, ticks);
-    return `${gossip} ${words.endLottery(same, peers, height)}${
-      words.endFinal(confirmedAt(run, ticks), items, net.reversals(ticks))}${
-      words.endTwice(run.report.measures.contradictions ?? 0)}${
-      words.endShop(run.index.ledger?.lost(ticks) ?? 0)}`.trim();
+    return `${gossip} ${words.endLottery(same, peers, height)}${words.endFinal(
+      confirmedAt(run, ticks),
+      items,
+      net.reversals(ticks),
+    )}${words.endTwice(run.report.measures.contradictions ?? 0)}${words.endShop(
+      run.index.ledger?.lost(ticks) ?? 0,
+    )}`.trim();
   }
   if (!then || !settling(run, ticks)) return gossip;
   return gossip + words.endThen(then, countItems(run, ticks, 'agreement', 'held'), items);

@@ -1,12 +1,12 @@
 // The names of generals and peers in sentences and headings.
 
 import { namesIn } from '../explain/network-facts.js';
-import { algorithmTitle } from '../language/core.js';
-import { strings } from '../language/strings.js';
+import { algorithmTitle } from '../i18n/core.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { State } from '../app/state.js' */
+/** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
-/** @import { NodeNames } from '../language/en/index.js' */
+/** @import { NodeNames } from '../i18n/en/index.js' */
 
 /** The commander is always the first general. */
 export const COMMANDER = 0;
@@ -20,16 +20,23 @@ export const COMMANDER = 0;
  */
 function namesOf({ commander, peers, given }) {
   const { peer, client } = strings.network;
-  return { commander, name: (node) => {
-    const called = given[node] || node;
-    if (commander === null) return (node >= peers ? client : peer)(called);
-    return node === commander && !given[node] ? strings.commander : strings.general(called);
-  } };
+  return {
+    commander,
+    name: (node) => {
+      const called = given[node] || node;
+      if (commander === null) return (node >= peers ? client : peer)(called);
+      return node === commander && !given[node] ? strings.commander : strings.general(called);
+    },
+  };
 }
 
 /** @param {Pick<Header, 'commander' | 'n' | 'clients' | 'scenario'>} header @returns {NodeNames} */
-export const nodeNamesOf = (header) => namesOf({ commander: header.commander,
-  peers: header.n - header.clients, given: namesIn(header) });
+export const nodeNamesOf = (header) =>
+  namesOf({
+    commander: header.commander,
+    peers: header.n - header.clients,
+    given: namesIn(header),
+  });
 
 /** @param {State} state @param {number} node @returns {string} its name for headings */
 export function fullName({ preview, names }, node) {

@@ -1,7 +1,7 @@
 // Reads a scenario, a program, a lesson or answers from a file.
 
 import { html } from 'lit';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers', name: string,
  *   text: string }} OpenedFile */

@@ -17,8 +17,12 @@ function camp(x, y, scale, { bad, first }) {
   const tent = `M${x} ${y - half}l${half} ${1.8 * half}h${-2 * half}z`;
   const crown = `M${x - 5} ${y - half - 2}l0-5 3 2.5 2-4 2 4 3-2.5 0 5z`;
   return svg`<g class=${bad ? 'ring-bad' : 'ring-loyal'}>
-    ${bad ? svg`<circle cx=${x} cy=${y} r=${half * 1.55} /><circle cx=${x} cy=${y}
-      r=${half * 1.85} />` : null}
+    ${
+      bad
+        ? svg`<circle cx=${x} cy=${y} r=${half * 1.55} /><circle cx=${x} cy=${y}
+      r=${half * 1.85} />`
+        : null
+    }
     <path class="ring-tent" d=${tent} />
     ${first ? svg`<path class="ring-crown" d=${crown} />` : null}</g>`;
 }
@@ -54,9 +58,15 @@ export function circle(n, bad) {
     return { x: x.toFixed(1), y: y.toFixed(1), bad: bad.includes(id) };
   });
   return html`<svg class="ring" viewBox="0 0 ${SIZE} ${SIZE}" aria-hidden="true">
-    ${spots.map(({ x, y }, id) => svg`<path class="ring-line" d="M${x} ${y}L${
-      spots[(id * 7 + 3) % shown].x} ${spots[(id * 7 + 3) % shown].y}" />`)}
-    ${spots.map(({ x, y, bad: faulty }) => svg`<g class=${faulty ? 'ring-bad' : 'ring-loyal'}>
+    ${spots.map(
+      ({ x, y }, id) =>
+        svg`<path class="ring-line" d="M${x} ${y}L${
+          spots[(id * 7 + 3) % shown].x
+        } ${spots[(id * 7 + 3) % shown].y}" />`,
+    )}
+    ${spots.map(
+      ({ x, y, bad: faulty }) => svg`<g class=${faulty ? 'ring-bad' : 'ring-loyal'}>
       ${faulty ? svg`<circle cx=${x} cy=${y} r=${r * 1.5} />` : null}
-      <circle class="ring-peer" cx=${x} cy=${y} r=${r} /></g>`)}</svg>`;
+      <circle class="ring-peer" cx=${x} cy=${y} r=${r} /></g>`,
+    )}</svg>`;
 }

@@ -60,5 +60,7 @@ export function asPng(picture, caption, palette, canvas) {
   if (!isReadable(context)) return Promise.resolve(null);
   context.setTransform(SHARP, 0, 0, SHARP, 0, 0);
   onPaper(canvasPen(context, palette), picture, caption);
-  return new Promise((resolve) => { canvas.toBlob(resolve, 'image/png'); });
+  return new Promise((resolve) => {
+    canvas.toBlob(resolve, 'image/png');
+  });
 }

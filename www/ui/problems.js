@@ -2,13 +2,13 @@
 // that was not run.
 
 import { html } from 'lit';
-import { shortened } from '../address/params.js';
+import { shortened } from '../store/address/params.js';
 import * as icons from './icons.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { Notice, State } from '../app/state.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Notice, State } from '../store/state.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 
 const words = strings.shareDialog;
 /** Codes of errors of the engine. For these there is a report. */
@@ -41,7 +41,7 @@ export function errorReport(state, store, notice, copyText) {
   if (!TROUBLES.includes(notice.code)) return null;
   const text = reportOf(state, notice, navigator.userAgent);
   const copy = async () => {
-    if (!await copyText(text)) return;
+    if (!(await copyText(text))) return;
     const copied = { code: 'COPIED', key: null, message: words.reportCopied };
     store.dispatch({ type: 'notice', notice: copied });
   };

@@ -1,10 +1,10 @@
 // What the page says in place of verdicts if the program of a run fails.
 
-import { errorText } from '../language/core.js';
-import { strings } from '../language/strings.js';
+import { errorText } from '../i18n/core.js';
+import { strings } from '../i18n/strings.js';
 import { nodeNamesOf } from './node-names.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 
 /** @param {Run} run @returns {string} the node, the tick and the error; empty without an error */
 export function failureText({ report, trace }) {

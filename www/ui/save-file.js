@@ -24,6 +24,9 @@ export function saver(document, setTimer) {
 
 /** @param {string} title @returns {string} the title as the first part of a file's name */
 export function fileName(title) {
-  const plain = title.normalize('NFKD').toLowerCase().replace(/[^a-z0-9]+/g, '-');
+  const plain = title
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-');
   return plain.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
 }

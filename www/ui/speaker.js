@@ -19,7 +19,13 @@ export function createSpeaker(region, setTimer) {
     spoken = newest;
     region.textContent = spoken;
     quiet = true;
-    setTimer(() => { quiet = false; speak(); }, STAND_MS);
+    setTimer(() => {
+      quiet = false;
+      speak();
+    }, STAND_MS);
   }
-  return (text) => { newest = text; speak(); };
+  return (text) => {
+    newest = text;
+    speak();
+  };
 }

@@ -6,7 +6,7 @@ import { show, svgPen } from '../draw/svg.js';
 
 /** @import { Size } from '../draw/camp-layout.js' */
 /** @import { Pen } from '../draw/pen.js' */
-/** @import { Store } from '../app/store.js' */
+/** @import { Store } from '../store/store.js' */
 
 const SPACE = 'http://www.w3.org/2000/svg';
 

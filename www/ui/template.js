@@ -2,8 +2,8 @@
 
 import { render } from 'lit';
 
-/** @import { Store } from '../app/store.js' */
-/** @import { State } from '../app/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 /**
  * A browser that translates the page replaces each text node by a `font` element. Lit updates a
@@ -12,7 +12,9 @@ import { render } from 'lit';
 export function allowTranslation() {
   Object.defineProperty(Object.getPrototypeOf(document.createElement('font')), 'data', {
     configurable: true,
-    set(text) { this.replaceWith(String(text)); },
+    set(text) {
+      this.replaceWith(String(text));
+    },
   });
 }
 
@@ -38,5 +40,8 @@ export function renderOnChange(el, store, template, reads, drawn = () => {}) {
   const stop = store.subscribe((state, before) => {
     if (reads.some((key) => state[key] !== before[key])) draw();
   });
-  return () => { stop(); render(null, el); };
+  return () => {
+    stop();
+    render(null, el);
+  };
 }

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { CORNERS, valueStyle } from '../draw/values.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
 /** @param {string} letter @returns {string} its shape as a path in a box of 10 */
 function outline(letter) {

@@ -4,12 +4,12 @@ import { nodeNamesOf } from './node-names.js';
 import { failureText } from './program-failure.js';
 import { settingOf } from '../programs/index.js';
 import { withLetters, stageAt, voteNarrationAt } from '../explain/vote-narration.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../app/store.js' */
+/** @import { Run } from '../store/store.js' */
 /** @import { VoteNarration } from '../explain/vote-narration.js' */
-/** @import { Count } from '../language/en/votes.js' */
+/** @import { Count } from '../i18n/en/votes.js' */
 
 const words = strings.votes;
 
@@ -23,8 +23,10 @@ export function holdings(run, t) {
 function startsOf(run) {
   const { votes } = run.index;
   const starts = votes?.loyal.map((id) => votes.heldAfter(0, id)) ?? [];
-  return withLetters(run, run.trace.header.values.map((_, value) =>
-    starts.filter((start) => start === value).length));
+  return withLetters(
+    run,
+    run.trace.header.values.map((_, value) => starts.filter((start) => start === value).length),
+  );
 }
 
 /** @param {Run} run @param {number} bad how many peers are faulty
@@ -45,7 +47,8 @@ function sentenceOf(narration, { trace, index }, hideTraitors) {
     case 'event': {
       const { facts, decided, loyal } = narration;
       if (hideTraitors) return words.event(facts, nodeNames);
-      return facts.kind === 'unanimous' ? words.unanimous(facts.letter, facts.round)
+      return facts.kind === 'unanimous'
+        ? words.unanimous(facts.letter, facts.round)
         : words.decides(facts, decided, loyal, nodeNames);
     }
     case 'turn':
@@ -54,13 +57,17 @@ function sentenceOf(narration, { trace, index }, hideTraitors) {
         ? words.turnFaulty(narration.turn.node, nodeNames)
         : words.turn(narration.turn, nodeNames);
     case 'over':
-      return hideTraitors ? words.tellHidden(narration.counts)
+      return hideTraitors
+        ? words.tellHidden(narration.counts)
         : words.roundOver(narration.changed, narration.round, narration.counts);
-    case 'relays': return words.passOn;
-    case 'proposals': return words.tellProposals(narration.counts);
+    case 'relays':
+      return words.passOn;
+    case 'proposals':
+      return words.tellProposals(narration.counts);
     default:
       if (hideTraitors) return words.tellHidden(narration.counts);
-      return trace.header.traits.editable ? words.tellHeld(narration.counts)
+      return trace.header.traits.editable
+        ? words.tellHeld(narration.counts)
         : words.tellValues(narration.counts, index.votes?.complete ?? true);
   }
 }
@@ -73,7 +80,8 @@ export function voteSentence(run, t, hideTraitors) {
   const { round, phase } = stageAt(run, t);
   return {
     kicker: run.index.votes?.hasRounds
-      ? words.roundLine(round, run.index.votes.rounds, phase) : words.running,
+      ? words.roundLine(round, run.index.votes.rounds, phase)
+      : words.running,
     sentence: strings.capital(sentenceOf(voteNarrationAt(run, t, hideTraitors), run, hideTraitors)),
   };
 }
@@ -126,7 +134,9 @@ export function voteEnding(run) {
   }
   if (agreement === 'undecided') return unfinished(run, counts) + after;
   const names = loyal.map((id) => report.decisions[id]);
-  const split = trace.header.values.map((letter) =>
-    ({ letter, count: names.filter((name) => name === letter).length }));
+  const split = trace.header.values.map((letter) => ({
+    letter,
+    count: names.filter((name) => name === letter).length,
+  }));
   return words.endSplit(words.several(split)) + after;
 }

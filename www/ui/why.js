@@ -7,10 +7,10 @@ import { coloredText, plainText } from './colored-text.js';
 import { valueStyle } from '../draw/values.js';
 import { decisionRow, causalPastOf } from '../trace/causal-past.js';
 import { valueName } from '../trace/votes.js';
-import { strings } from '../language/strings.js';
+import { strings } from '../i18n/strings.js';
 
-/** @import { Store, Run } from '../app/store.js' */
-/** @import { State } from '../app/state.js' */
+/** @import { Store, Run } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 const words = strings.why;
 const REPORTS_MAX = 8;
@@ -55,23 +55,29 @@ function pivots({ reportTree, preview, t }, store, run, row) {
   if (!reportTree || reportTree.node !== trace.rows.node[row]) return null;
   const column = preview?.valid?.values.rule === 'flat' ? 'flat' : 'alone';
   const ids = reportTree.levels.flatMap((level) =>
-    level.message.filter((id, place) => id !== null && level[column][place] === '1'));
+    level.message.filter((id, place) => id !== null && level[column][place] === '1'),
+  );
   const nodeNames = nodeNamesOf(trace.header);
   return html`<p class="small">${words.pivots(ids.length, trace.rows.time[row] <= t)}</p>
     <ul class="pivots">${ids.slice(0, REPORTS_MAX).map((found) => {
       const id = /** @type {number} */ (found);
       const value = valueName(trace.header, trace.messages.value[id]) ?? 'u';
-      const way =
-        [...run.index.path(id), trace.messages.to[id]].map((node) => nodeNames.name(node));
+      const way = [...run.index.path(id), trace.messages.to[id]].map((node) =>
+        nodeNames.name(node),
+      );
       const pick = /** @type {const} */ ({ kind: 'message', id });
       return html`<li><button class="plain pivot"
         @pointerenter=${() => store.dispatch({ type: 'hover', pick })}
         @pointerleave=${() => store.dispatch({ type: 'hover', pick: null })}
-        @click=${() => store.dispatch({ type: 'select', pick })}><span>${
-          coloredText(words.report(way, `{${value}}`))}</span></button></li>`;
+        @click=${() => store.dispatch({ type: 'select', pick })}><span>${coloredText(
+          words.report(way, `{${value}}`),
+        )}</span></button></li>`;
     })}</ul>
-    ${ids.length > REPORTS_MAX ? html`<p class="small quiet">${
-      words.more(ids.length - REPORTS_MAX)}</p>` : null}`;
+    ${
+      ids.length > REPORTS_MAX
+        ? html`<p class="small quiet">${words.more(ids.length - REPORTS_MAX)}</p>`
+        : null
+    }`;
 }
 
 /** The line above the views while they highlight what led to a decision. @param {Store} store */

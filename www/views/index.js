@@ -1,8 +1,8 @@
 // The one list of views. Tabs, the export, links, the embed's parameters and the keyboard read it.
 // A view is a folder: index.js declares it, and view.js draws it and is loaded when it is opened.
 
-import { hasPart } from '../app/state.js';
-import { strings } from '../language/strings.js';
+import { hasPart } from '../store/state.js';
+import { strings } from '../i18n/strings.js';
 import { algorithm } from './algorithm/index.js';
 import { chain } from './chain/index.js';
 import { compare } from './compare/index.js';
@@ -19,9 +19,9 @@ import { tree } from './tree/index.js';
 import { votes } from './votes/index.js';
 
 /** @import { Preview, RunTraits } from '../pkg/types.js' */
-/** @import { State } from '../app/state.js' */
-/** @import { Run, Store } from '../app/store.js' */
-/** @import { Commands } from '../commands/index.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Run, Store } from '../store/store.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Size } from '../draw/camp-layout.js' */
 /** @import { GalleryEntry } from '../scenarios/gallery.js' */
 /** @import { Cells } from '../trace/csv.js' */
@@ -78,8 +78,13 @@ export const VIEWS = [
 ];
 
 /** The views that there are before the core has read a scenario: those of generals. */
-const FIRST_RUN = { commander: true, votes: false, payments: false, blocks: false,
-  editable: false };
+const FIRST_RUN = {
+  commander: true,
+  votes: false,
+  payments: false,
+  blocks: false,
+  editable: false,
+};
 
 /** @typedef {{ preview: Preview | null, hiddenParts?: readonly string[] }} Shown */
 
@@ -87,20 +92,22 @@ const FIRST_RUN = { commander: true, votes: false, payments: false, blocks: fals
 export function viewsOf({ preview, hiddenParts = [] }) {
   const traits = preview?.valid?.traits ?? FIRST_RUN;
   const values = preview?.valid?.values ?? {};
-  return VIEWS.filter((view) =>
-    hasPart({ hiddenParts }, view.name) && view.applies(traits, values));
+  return VIEWS.filter(
+    (view) => hasPart({ hiddenParts }, view.name) && view.applies(traits, values),
+  );
 }
 
 /** @param {Shown} state @returns {string[]} the names of a run's tabs */
 export const tabsOf = (state) =>
-  viewsOf(state).filter(({ isMain }) => !isMain).map(({ name }) => name);
+  viewsOf(state)
+    .filter(({ isMain }) => !isMain)
+    .map(({ name }) => name);
 
 /** @param {string} name @returns {boolean} */
 export const isTab = (name) => VIEWS.some((view) => view.name === name && !view.isMain);
 
 /** @param {string} name @returns {View} */
-export const viewNamed = (name) =>
-  /** @type {View} */ (VIEWS.find((view) => view.name === name));
+export const viewNamed = (name) => /** @type {View} */ (VIEWS.find((view) => view.name === name));
 
 /** @param {string} name @returns {string} what the page calls a view */
 export const viewTitle = (name) => strings.views[name] ?? viewNamed(name).title ?? name;

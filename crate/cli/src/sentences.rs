@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use std::sync::LazyLock;
 
 static ENGLISH: LazyLock<Value> = LazyLock::new(|| {
-    let text = include_str!("../../../www/language/en/core.json");
+    let text = include_str!("../../../www/i18n/en/core.json");
     serde_json::from_str(text).expect("the sentences are JSON")
 });
 

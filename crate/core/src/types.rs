@@ -78,7 +78,7 @@ fn results(text: &mut Vec<String>) {
         crate::analysis::checks::Validity,
         crate::analysis::checks::Termination,
         run::Progress,
-        bivouac_program::Problem,
+        bivouac_interpreter::Problem,
         moment::Reply,
         moment::ProgramCall,
         moment::LineMoment,

@@ -9,8 +9,12 @@ const REVEAL = new URL('../../../node_modules/reveal.js/', import.meta.url);
 const ASKED = 'controls=basic&links=off#v=1&alg=om&n=4&t=2&rule=flat&tie=first';
 
 /** @param {string} text @returns {string} as the value of an attribute */
-const escaped = (text) => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
-  .replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escaped = (text) =>
+  text
+    .replaceAll('&', '&amp;')
+    .replaceAll('"', '&quot;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
 
 /** @param {URL} site the folder of the site, which has embed.html already */
 export function writeExamples(site) {
@@ -22,7 +26,9 @@ export function writeExamples(site) {
   const meta = `</title><meta name="bivouac" content="${escaped(ASKED)}">`;
   const page = readFileSync(new URL('embed.html', site), 'utf8').replace('</title>', () => meta);
   const file = new URL('jupyter.html', examples);
-  const notebook = readFileSync(file, 'utf8').replace('srcdoc="EMBED"',
-    () => `srcdoc="${escaped(page)}"`);
+  const notebook = readFileSync(file, 'utf8').replace(
+    'srcdoc="EMBED"',
+    () => `srcdoc="${escaped(page)}"`,
+  );
   writeFileSync(file, notebook);
 }

@@ -18,20 +18,32 @@ const FILES = ['notebooks/agreement.ipynb', 'speed.svg'];
 const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
 
 /** @param {string} text @returns {string} */
-const toHtml = (text) => micromark(text, { allowDangerousHtml: true, extensions: [gfmTable()],
-  htmlExtensions: [gfmTableHtml()] });
+const toHtml = (text) =>
+  micromark(text, {
+    allowDangerousHtml: true,
+    extensions: [gfmTable()],
+    htmlExtensions: [gfmTableHtml()],
+  });
 
 /** @type {Record<string, string>} */
 const SIGNS = { lt: '<', gt: '>', quot: '"', amp: '&' };
 
 /** The text of some HTML. @param {string} html @returns {string} */
-const plain = (html) => html.replace(/<\/?(code|em|strong|a)\b[^>]*>/g, '')
-  .replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ').trim()
-  .replace(/&(lt|gt|quot|amp);/g, (_, name) => SIGNS[name]);
+const plain = (html) =>
+  html
+    .replace(/<\/?(code|em|strong|a)\b[^>]*>/g, '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .replace(/&(lt|gt|quot|amp);/g, (_, name) => SIGNS[name]);
 
 /** The id of a heading, made as GitHub makes it, so that a link to it works in both places.
  * @param {string} title */
-export const idOf = (title) => title.toLowerCase().replace(/[^\w\s-]/g, '').replace(/\s/g, '-');
+export const idOf = (title) =>
+  title
+    .toLowerCase()
+    .replace(/[^\w\s-]/g, '')
+    .replace(/\s/g, '-');
 
 /** @param {string} name @param {string} about @returns {Guide} */
 function guide(name, about) {
@@ -40,11 +52,15 @@ function guide(name, about) {
   const html = toHtml(read(`docs/${name}.md`))
     .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
     .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
-    .split(/(?=<h[123]>)/).map((part) => part.replace(/<(h[123])>(.*?)<\/\1>/, (_, tag, title) => {
-      const id = idOf(plain(title));
-      sections.push({ id, title: plain(title), text: plain(part) });
-      return `<${tag} id="${id}">${title}</${tag}>`;
-    })).join('');
+    .split(/(?=<h[123]>)/)
+    .map((part) =>
+      part.replace(/<(h[123])>(.*?)<\/\1>/, (_, tag, title) => {
+        const id = idOf(plain(title));
+        sections.push({ id, title: plain(title), text: plain(part) });
+        return `<${tag} id="${id}">${title}</${tag}>`;
+      }),
+    )
+    .join('');
   return { name, title: sections[0].title, about, html, sections };
 }
 
@@ -66,8 +82,12 @@ const page = (all, title, body, here) => `<!doctype html>
 <a href="../index.html">Bivouac</a>
 <label>Search <input type="search" id="search" autocomplete="off"></label>
 <ul>
-${all.map(({ name, title: other }) => `<li><a href="${name}.html"${
-    name === here ? ' aria-current="page"' : ''}>${other}</a></li>`).join('\n')}
+${all
+  .map(
+    ({ name, title: other }) =>
+      `<li><a href="${name}.html"${name === here ? ' aria-current="page"' : ''}>${other}</a></li>`,
+  )
+  .join('\n')}
 </ul>
 </nav>
 <main>
@@ -87,10 +107,12 @@ export function writeGuides(site) {
     writeFileSync(new URL(name, folder), text);
   const rows = [...read('README.md').matchAll(/^\| \[docs\/(\w+)\.md\]\(.*?\) \| (.*) \|$/gm)];
   const guides = rows.map(([, name, about]) => guide(name, about));
-  const list = guides.map(({ name, title, about }) =>
-    `<dt><a href="${name}.html">${title}</a></dt><dd>${about}</dd>`);
+  const list = guides.map(
+    ({ name, title, about }) => `<dt><a href="${name}.html">${title}</a></dt><dd>${about}</dd>`,
+  );
   const sections = guides.flatMap(({ name, title: of, sections: parts }) =>
-    parts.map(({ id, title, text }) => ({ href: `${name}.html#${id}`, of, title, text })));
+    parts.map(({ id, title, text }) => ({ href: `${name}.html#${id}`, of, title, text })),
+  );
 
   mkdirSync(folder, { recursive: true });
   write('index.html', page(guides, 'Guides', `<h1>Guides</h1>\n<dl>${list.join('\n')}</dl>`));

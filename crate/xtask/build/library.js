@@ -2,7 +2,7 @@
 // into one for the page.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { LANGUAGES } from '../../../www/language/preference.js';
+import { LANGUAGES } from '../../../www/i18n/preference.js';
 
 const WWW = new URL('../../../www/', import.meta.url);
 
@@ -12,13 +12,21 @@ function algorithm(name) {
     readFileSync(new URL(`programs/${name}/${file}`, WWW), 'utf8').replaceAll('\r\n', '\n');
   const texts = Object.keys(LANGUAGES).map((code) => [code, JSON.parse(read(`${code}.json`))]);
   const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
-  return { name, program: read('program.py'), sources, defaults, scenarios,
-    texts: Object.fromEntries(texts) };
+  return {
+    name,
+    program: read('program.py'),
+    sources,
+    defaults,
+    scenarios,
+    texts: Object.fromEntries(texts),
+  };
 }
 
 /** Writes www/pkg/library.json. */
 export function writeLibrary() {
   const names = readdirSync(new URL('programs/', WWW), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory()).map(({ name }) => name).sort();
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort();
   writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(names.map(algorithm)));
 }

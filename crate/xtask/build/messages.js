@@ -10,8 +10,23 @@ const SOURCE = new URL('../../../www/embed/messages.schema.json', import.meta.ur
 const PACKAGE = new URL('../../../www/pkg/', import.meta.url);
 /** Each side validates the messages of the other. */
 const JUDGED = { isHandshake: 'handshake', isCommand: 'command', isEvent: 'event' };
-const WORDS = ['$ref', 'type', 'const', 'enum', 'oneOf', 'anyOf', 'minimum', 'maximum', 'maxLength',
-  'pattern', 'items', 'properties', 'required', 'description', 'default'];
+const WORDS = [
+  '$ref',
+  'type',
+  'const',
+  'enum',
+  'oneOf',
+  'anyOf',
+  'minimum',
+  'maximum',
+  'maxLength',
+  'pattern',
+  'items',
+  'properties',
+  'required',
+  'description',
+  'default',
+];
 
 const HEAD = `// Generated from www/embed/messages.schema.json: which messages are sound.
 const isObject = (x) => typeof x === 'object' && x !== null && !Array.isArray(x);
@@ -33,7 +48,8 @@ function judge(schema, x) {
   const either = schema.oneOf ?? schema.anyOf;
   if (either) return either.map((/** @type {Schema} */ one) => `(${judge(one, x)})`).join(' || ');
   if (Array.isArray(schema.type)) {
-    return schema.type.map((/** @type {string} */ type) => ofType({ ...schema, type }, x))
+    return schema.type
+      .map((/** @type {string} */ type) => ofType({ ...schema, type }, x))
       .join(' || ');
   }
   return ofType(schema, x);
@@ -45,18 +61,29 @@ function ofType(schema, x) {
   const all = (/** @type {(string | false | undefined)[]} */ ...parts) =>
     parts.filter(Boolean).join(' && ');
   switch (type) {
-    case 'integer': case 'number':
-      return all(type === 'integer' ? `Number.isInteger(${x})` : `Number.isFinite(${x})`,
+    case 'integer':
+    case 'number':
+      return all(
+        type === 'integer' ? `Number.isInteger(${x})` : `Number.isFinite(${x})`,
         minimum !== undefined && `${x} >= ${minimum}`,
-        maximum !== undefined && `${x} <= ${maximum}`);
+        maximum !== undefined && `${x} <= ${maximum}`,
+      );
     case 'string':
-      return all(`typeof ${x} === 'string'`, maxLength && `${x}.length <= ${maxLength}`,
-        pattern && `/${pattern}/.test(${x})`);
-    case 'boolean': return `typeof ${x} === 'boolean'`;
-    case 'null': return `${x} === null`;
-    case 'array': return `Array.isArray(${x}) && ${x}.every((y) => ${judge(items, 'y')})`;
-    case 'object': return all(`isObject(${x})`, ...fieldsOf(schema, x));
-    default: return 'true';
+      return all(
+        `typeof ${x} === 'string'`,
+        maxLength && `${x}.length <= ${maxLength}`,
+        pattern && `/${pattern}/.test(${x})`,
+      );
+    case 'boolean':
+      return `typeof ${x} === 'boolean'`;
+    case 'null':
+      return `${x} === null`;
+    case 'array':
+      return `Array.isArray(${x}) && ${x}.every((y) => ${judge(items, 'y')})`;
+    case 'object':
+      return all(`isObject(${x})`, ...fieldsOf(schema, x));
+    default:
+      return 'true';
   }
 }
 
@@ -75,12 +102,13 @@ const nameOf = ({ $ref }) => $ref.split('/').at(-1);
 
 /** Parts by whom other parts are used, and what is judged. @param {Schema} schema */
 function validators({ $defs }) {
-  const used = new Set([...JSON.stringify($defs).matchAll(/"#\/\$defs\/(\w+)"/g)]
-    .map(([, name]) => name));
-  const parts = [...used].map((name) =>
-    `const ${name} = (x) => ${judge($defs[name], 'x')};\n`);
-  const judged = Object.entries(JUDGED).map(([name, part]) =>
-    `export const ${name} = (x) => ${judge($defs[part], 'x')};\n`);
+  const used = new Set(
+    [...JSON.stringify($defs).matchAll(/"#\/\$defs\/(\w+)"/g)].map(([, name]) => name),
+  );
+  const parts = [...used].map((name) => `const ${name} = (x) => ${judge($defs[name], 'x')};\n`);
+  const judged = Object.entries(JUDGED).map(
+    ([name, part]) => `export const ${name} = (x) => ${judge($defs[part], 'x')};\n`,
+  );
   const parameters = JSON.stringify($defs.presentation.properties, null, 2);
   return [HEAD, ...parts, ...judged, `export const parameters = ${parameters};\n`].join('');
 }
@@ -99,7 +127,7 @@ function typeOf(schema) {
   }
   if (schema.type === 'array') return `Array<${typeOf(schema.items)}>`;
   if (schema.type === 'object') return `{\n${members(schema).join('\n')}\n}`;
-  return schema.type === 'integer' ? 'number' : schema.type ?? 'any';
+  return schema.type === 'integer' ? 'number' : (schema.type ?? 'any');
 }
 
 /** @param {Schema} schema @returns {string[]} */
@@ -115,10 +143,13 @@ const capital = (name) => name.charAt(0).toUpperCase() + name.slice(1);
 
 /** @param {Schema} schema @returns {string} a declaration file */
 function declarations({ $defs }) {
-  const types = Object.entries($defs).map(([name, schema]) =>
-    `/** ${schema.description ?? name} */\nexport type ${capital(name)} = ${typeOf(schema)};`);
-  const judges = Object.entries(JUDGED).map(([name, part]) =>
-    `export function ${name}(message: unknown): message is ${capital(part)};`);
+  const types = Object.entries($defs).map(
+    ([name, schema]) =>
+      `/** ${schema.description ?? name} */\nexport type ${capital(name)} = ${typeOf(schema)};`,
+  );
+  const judges = Object.entries(JUDGED).map(
+    ([name, part]) => `export function ${name}(message: unknown): message is ${capital(part)};`,
+  );
   return `${[...types, ...judges, PARAMETERS].join('\n')}\n`;
 }
 

@@ -20,17 +20,22 @@ const MANIFEST = {
   theme_color: '#faf7f1',
   icons: [
     { src: './icons/icon.svg', sizes: 'any', type: 'image/svg+xml' },
-    ...SIZES.map((size) => ({ src: `./icons/icon-${size}.png`, sizes: `${size}x${size}`,
-      type: 'image/png' })),
+    ...SIZES.map((size) => ({
+      src: `./icons/icon-${size}.png`,
+      sizes: `${size}x${size}`,
+      type: 'image/png',
+    })),
   ],
 };
 
 /** @param {URL} folder @param {string} [path] @returns {string[]} the files below, in order */
 function filesOf(folder, path = '') {
-  return readdirSync(new URL(path, folder)).sort().flatMap((name) => {
-    const file = path + name;
-    return statSync(new URL(file, folder)).isDirectory() ? filesOf(folder, `${file}/`) : [file];
-  });
+  return readdirSync(new URL(path, folder))
+    .sort()
+    .flatMap((name) => {
+      const file = path + name;
+      return statSync(new URL(file, folder)).isDirectory() ? filesOf(folder, `${file}/`) : [file];
+    });
 }
 
 /** @param {URL} site the folder of the site, complete but for this */
@@ -43,8 +48,10 @@ export function writeOffline(site) {
   const files = filesOf(site).filter((file) => !APART.test(file.replace(/^assets\//, '')));
   const hash = createHash('sha256');
   for (const file of files) hash.update(file).update(readFileSync(new URL(file, site)));
-  const known = { VERSION: hash.digest('hex').slice(0, 16),
-    FILES: files.map((file) => `./${file}`) };
+  const known = {
+    VERSION: hash.digest('hex').slice(0, 16),
+    FILES: files.map((file) => `./${file}`),
+  };
   const worker = readFileSync(new URL('platform/service-worker.js', SOURCE), 'utf8');
   writeFileSync(new URL('sw.js', site), `self.BIVOUAC = ${JSON.stringify(known)};\n${worker}`);
 }

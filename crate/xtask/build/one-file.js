@@ -30,21 +30,23 @@ const inElement = (code) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
 function together(page, { script, style }) {
   const bare = OUTSIDE.reduce((text, pattern) => text.replace(pattern, ''), page);
   // A browser that finds no icon asks the server for one.
-  const head = `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n`
-    + `<style>${style}</style>\n</head>`;
+  const head =
+    `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n` +
+    `<style>${style}</style>\n</head>`;
   const core = gzipSync(readFileSync(CORE), { level: 9 }).toString('base64');
-  const body = `<script type="text/plain" id="core">${core}</script>\n`
-    + `<script type="module">${script}</script>\n</body>`;
+  const body =
+    `<script type="text/plain" id="core">${core}</script>\n` +
+    `<script type="module">${script}</script>\n</body>`;
   // The replacements are functions, because in a string a dollar sign has a special meaning.
   return guarded(bare, embedPolicy(script, style))
-    .replace('</head>', () => head).replace('</body>', () => body);
+    .replace('</head>', () => head)
+    .replace('</body>', () => body);
 }
 
 /** @param {Rolldown.OutputBundle} bundle @param {string} ending
  * @returns {string | Uint8Array} what the only file with this ending holds */
 function contents(bundle, ending) {
-  const [file, ...more] = Object.values(bundle)
-    .filter(({ fileName }) => fileName.endsWith(ending));
+  const [file, ...more] = Object.values(bundle).filter(({ fileName }) => fileName.endsWith(ending));
   if (!file || more.length > 0) {
     throw new Error(`not one ${ending} in ${Object.keys(bundle).join(', ')}`);
   }
@@ -56,12 +58,15 @@ export const oneFile = (fileName) => ({
   name: 'bivouac-one-file',
   enforce: 'post',
   // This must run after Vite has changed the script's imports.
-  generateBundle: { order: 'post', handler(_, bundle) {
-    const source = together(String(contents(bundle, '.html')), {
-      script: inElement(String(contents(bundle, '.js'))),
-      style: String(contents(bundle, '.css')).trim(),
-    });
-    for (const name of Object.keys(bundle)) delete bundle[name];
-    this.emitFile({ type: 'asset', fileName, source });
-  } },
+  generateBundle: {
+    order: 'post',
+    handler(_, bundle) {
+      const source = together(String(contents(bundle, '.html')), {
+        script: inElement(String(contents(bundle, '.js'))),
+        style: String(contents(bundle, '.css')).trim(),
+      });
+      for (const name of Object.keys(bundle)) delete bundle[name];
+      this.emitFile({ type: 'asset', fileName, source });
+    },
+  },
 });

@@ -23,24 +23,24 @@ const PAGE = [
 ].join('; ');
 
 /** @param {string} text @returns {string} the source expression that allows exactly this text */
-const hashOf = (text) =>
-  `'sha256-${createHash('sha256').update(text, 'utf8').digest('base64')}'`;
+const hashOf = (text) => `'sha256-${createHash('sha256').update(text, 'utf8').digest('base64')}'`;
 
 /**
  * For the page in one file. It does not use 'self', because in a sandboxed frame WebKit would then
  * block the page's own script.
  * @param {string} script the only one that may run @param {string} style the only style sheet
  */
-export const embedPolicy = (script, style) => [
-  "default-src 'none'",
-  `script-src ${hashOf(script)} 'wasm-unsafe-eval'`,
-  'worker-src blob:',
-  `style-src ${hashOf(style)}`,
-  'img-src data: blob:',
-  "base-uri 'none'",
-  "form-action 'none'",
-  TRUSTED,
-].join('; ');
+export const embedPolicy = (script, style) =>
+  [
+    "default-src 'none'",
+    `script-src ${hashOf(script)} 'wasm-unsafe-eval'`,
+    'worker-src blob:',
+    `style-src ${hashOf(style)}`,
+    'img-src data: blob:',
+    "base-uri 'none'",
+    "form-action 'none'",
+    TRUSTED,
+  ].join('; ');
 
 const CHARSET = '<meta charset="utf-8">';
 const MANIFEST = '  <link rel="manifest" href="./manifest.webmanifest">\n';

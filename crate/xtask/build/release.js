@@ -23,18 +23,21 @@ const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 
 /** @param {string} name @param {Record<string, string>} files paths by their name in the archive */
 function zip(name, files, bits = 0o644) {
-  const entries = Object.keys(files).sort().map((key) => [key,
-    [readFileSync(files[key]), { level: 9, mtime: MADE, ...mode(bits) }]]);
+  const entries = Object.keys(files)
+    .sort()
+    .map((key) => [key, [readFileSync(files[key]), { level: 9, mtime: MADE, ...mode(bits) }]]);
   writeFileSync(join(FOLDER, name), zipSync(Object.fromEntries(entries)));
 }
 
 /** Every file below a folder, by its path from there. @param {string} folder */
 function below(folder) {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
-  const paths = entries.filter((entry) => entry.isFile())
+  const paths = entries
+    .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
-  return Object.fromEntries(paths.map((path) =>
-    [relative(folder, path).replaceAll('\\', '/'), path]));
+  return Object.fromEntries(
+    paths.map((path) => [relative(folder, path).replaceAll('\\', '/'), path]),
+  );
 }
 
 function npmPackage() {
@@ -59,11 +62,20 @@ function notes() {
 }
 
 zip(`bivouac-site-${version}.zip`, below(SITE));
-zip(`bivouac-${version}-${PLATFORM}.zip`,
-  { [basename(COMMAND)]: COMMAND, 'LICENSES.txt': join(dirname(COMMAND), 'LICENSES.txt') }, 0o755);
+zip(
+  `bivouac-${version}-${PLATFORM}.zip`,
+  { [basename(COMMAND)]: COMMAND, 'LICENSES.txt': join(dirname(COMMAND), 'LICENSES.txt') },
+  0o755,
+);
 npmPackage();
-const sums = readdirSync(FOLDER).sort().map((name) =>
-  `${createHash('sha256').update(readFileSync(join(FOLDER, name))).digest('hex')}  ${name}\n`);
+const sums = readdirSync(FOLDER)
+  .sort()
+  .map(
+    (name) =>
+      `${createHash('sha256')
+        .update(readFileSync(join(FOLDER, name)))
+        .digest('hex')}  ${name}\n`,
+  );
 writeFileSync(join(FOLDER, 'SHA256SUMS'), sums.join(''));
 writeFileSync(join(FOLDER, 'NOTES.md'), notes());
 console.log(`${sums.join('')}The files of the release are in ${FOLDER}`);

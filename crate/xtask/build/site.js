@@ -18,15 +18,19 @@ const SITE = pathToFileURL(`${process.argv[2]}/`);
 /** @param {import('vite').UserConfig} config @param {URL} folder @param {boolean} [empty] */
 async function bundle(config, folder, empty = false) {
   const outDir = fileURLToPath(folder);
-  await build({ ...config, configFile: false, logLevel: 'warn',
-    build: { ...config.build, outDir, emptyOutDir: empty } });
+  await build({
+    ...config,
+    configFile: false,
+    logLevel: 'warn',
+    build: { ...config.build, outDir, emptyOutDir: empty },
+  });
 }
 
 writeMessages();
 writeLibrary();
 // The code that draws needs the file of the library, so it is loaded only now.
 (await import('./thumbnails.js')).writeThumbnails();
-await bundle(script('engine/worker.js', 'worker.iife.js', 'bivouac'), new URL('pkg/', WWW));
+await bundle(script('worker/worker.js', 'worker.iife.js', 'bivouac'), new URL('pkg/', WWW));
 await bundle(page, SITE, true);
 await bundle(embed, SITE);
 await bundle(script('embed/element.js', 'embed.js', 'bivouacScene'), new URL('v1/', SITE));

@@ -3,7 +3,7 @@
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { START } from '../../../www/app/state.js';
+import { START } from '../../../www/store/state.js';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
@@ -21,34 +21,57 @@ const SIZE = { width: 432, height: 270 };
 /** The moment of each picture, as a share of the run; others are shown at 0.42.
  * @type {Record<string, number>} */
 const MOMENTS = {
-  'four-one': 0.55, 'three-one': 0.7, 'split-commander': 0.16, 'three-m': 0.565,
-  'three-m-plus-one': 0.69, 'notebook-4-2': 0.39, 'notebook-9-3': 0.3, 'seven-five': 0.25,
-  'majority-equivocate': 0.5, 'benor-cell': 0.6, 'push-waves': 0.36, partition: 0.5,
-  'double-spend': 0.08, lottery: 0.525, 'lottery-forks': 0.315, 'no-rule': 0.555,
-  'tampering-relays': 0.345, 'then-om': 0.99, 'then-benor': 0.97, 'then-majority': 0.5,
-  'then-lottery': 0.66, 'two-places': 0.33,
+  'four-one': 0.55,
+  'three-one': 0.7,
+  'split-commander': 0.16,
+  'three-m': 0.565,
+  'three-m-plus-one': 0.69,
+  'notebook-4-2': 0.39,
+  'notebook-9-3': 0.3,
+  'seven-five': 0.25,
+  'majority-equivocate': 0.5,
+  'benor-cell': 0.6,
+  'push-waves': 0.36,
+  partition: 0.5,
+  'double-spend': 0.08,
+  lottery: 0.525,
+  'lottery-forks': 0.315,
+  'no-rule': 0.555,
+  'tampering-relays': 0.345,
+  'then-om': 0.99,
+  'then-benor': 0.97,
+  'then-majority': 0.5,
+  'then-lottery': 0.66,
+  'two-places': 0.33,
 };
 
 /** @param {RegExp} rule @returns {Map<string, string>} the tokens of one rule of the page */
 function tokensOf(rule) {
   const [, body = ''] = rule.exec(readFileSync(TOKENS, 'utf8')) ?? [];
-  return new Map(Array.from(body.matchAll(/--([\w-]+):\s*([^;]+);/g), ([, name, value]) =>
-    [name, value]));
+  return new Map(
+    Array.from(body.matchAll(/--([\w-]+):\s*([^;]+);/g), ([, name, value]) => [name, value]),
+  );
 }
 
 /** Every colour by name. */
-export const NAMED = Object.fromEntries(Object.keys(LIGHT).map((name) =>
-  [name, ['sans', 'serif'].includes(name) ? LIGHT[name] : `var(--${name})`]));
+export const NAMED = Object.fromEntries(
+  Object.keys(LIGHT).map((name) => [
+    name,
+    ['sans', 'serif'].includes(name) ? LIGHT[name] : `var(--${name})`,
+  ]),
+);
 
 /** The colours that a picture uses, light and dark, as its own style sheet. @param {string} svg */
 export function themed(svg) {
   const dark = tokensOf(/:root\[data-theme="dark"\] \{([^}]*)\}/);
-  const used = [...new Set(Array.from(svg.matchAll(/var\(--([\w-]+)\)/g), ([, name]) => name))]
-    .sort();
+  const used = [
+    ...new Set(Array.from(svg.matchAll(/var\(--([\w-]+)\)/g), ([, name]) => name)),
+  ].sort();
   const rule = (/** @type {(name: string) => string | undefined} */ colour) =>
     `:root{${used.map((name) => `--${name}:${colour(name)}`).join(';')}}`;
-  const style = `<style>${rule((name) => LIGHT[name])}@media (prefers-color-scheme:dark){${
-    rule((name) => dark.get(name))}}</style>`;
+  const style = `<style>${rule((name) => LIGHT[name])}@media (prefers-color-scheme:dark){${rule(
+    (name) => dark.get(name),
+  )}}</style>`;
   return svg.replace(/^<svg[^>]*>/, (opening) => opening + style);
 }
 
@@ -60,8 +83,10 @@ function draw({ scenario: text, names }, share) {
   const { departed, arrived, length } = trace.messages;
   const middle = Math.floor(length / 2);
   // A program may wait for timers most of the time, so its picture shows a message on its way.
-  const t = trace.header.traits.editable && arrived[middle] > departed[middle]
-    ? (departed[middle] + arrived[middle]) / 2 : trace.header.ticks * share;
+  const t =
+    trace.header.traits.editable && arrived[middle] > departed[middle]
+      ? (departed[middle] + arrived[middle]) / 2
+      : trace.header.ticks * share;
   const state = { ...START, names, t: Math.round(Math.min(t, trace.header.ticks)) };
   const { pen, tree } = svgPen(SIZE, NAMED);
   pen.rect(0, 0, SIZE.width, SIZE.height).paint('paper');
@@ -75,8 +100,12 @@ export function writeThumbnails() {
   const [from, to] = [new URL('scenarios/', WWW), new URL('pkg/thumbnails/', WWW)];
   rmSync(to, { recursive: true, force: true });
   mkdirSync(to);
-  const files = readdirSync(from).filter((file) => file.endsWith('.bivouac')).map((file) =>
-    ({ name: basename(file, '.bivouac'), scenario: readFileSync(new URL(file, from), 'utf8') }));
+  const files = readdirSync(from)
+    .filter((file) => file.endsWith('.bivouac'))
+    .map((file) => ({
+      name: basename(file, '.bivouac'),
+      scenario: readFileSync(new URL(file, from), 'utf8'),
+    }));
   for (const { name, scenario } of [...files, ...CARDS]) {
     const { valid } = call({ parse: { text: scenario, file: true } });
     if (!valid) throw new Error(`the scenario ${name} is not valid: ${scenario}`);

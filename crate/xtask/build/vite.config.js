@@ -21,10 +21,14 @@ const preloadPage = {
   name: 'bivouac-preload-page',
   transformIndexHtml: {
     order: 'post',
-    handler: (_, { bundle }) => Object.values(bundle ?? {}).filter((chunk) =>
-      chunk.type === 'chunk' && ['site', 'library'].includes(chunk.name))
-      .map(({ fileName }) => ({ tag: 'link', injectTo: 'head',
-        attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` } })),
+    handler: (_, { bundle }) =>
+      Object.values(bundle ?? {})
+        .filter((chunk) => chunk.type === 'chunk' && ['site', 'library'].includes(chunk.name))
+        .map(({ fileName }) => ({
+          tag: 'link',
+          injectTo: 'head',
+          attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` },
+        })),
   },
 };
 
@@ -46,12 +50,18 @@ export const page = {
     license: { fileName: 'packages.json' },
     // The page starts with two files: one loads the sentences, the other needs them. Without these
     // groups there would be forty, because views that load later share parts with the start.
-    rollupOptions: { output: { codeSplitting: { groups: [
-      { name: 'main', test: /\/www\/main\.js$/, priority: 1 },
-      // The sentences import the library, so it must not be in the file that needs them.
-      { name: 'library', test: /\/www\/programs\/index\.js$/, priority: 1 },
-      { name: 'site', test: /\/www\/app\/site\.js$/ },
-    ] } } },
+    rollupOptions: {
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'main', test: /\/www\/main\.js$/, priority: 1 },
+            // The sentences import the library, so it must not be in the file that needs them.
+            { name: 'library', test: /\/www\/programs\/index\.js$/, priority: 1 },
+            { name: 'site', test: /\/www\/app\/site\.js$/ },
+          ],
+        },
+      },
+    },
   },
 };
 export default page;

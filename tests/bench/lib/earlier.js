@@ -4,5 +4,8 @@ import { resolve } from 'node:path';
 
 const checkout = resolve(process.env.EARLIER ?? 'target/earlier');
 
-export const earlier = { folder: `${checkout}/dist`, bench: `${checkout}/tests/bench`,
-  command: `${checkout}/target/release/bivouac` };
+export const earlier = {
+  folder: `${checkout}/dist`,
+  bench: `${checkout}/tests/bench`,
+  command: `${checkout}/target/release/bivouac`,
+};

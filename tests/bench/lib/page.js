@@ -9,7 +9,10 @@ import { join } from 'node:path';
 /** @import { PeerRow, Row } from './rows.js' */
 
 const [, , from, folder] = process.argv;
-const all = readFileSync(from, 'utf8').split('\n').filter(Boolean).map((line) => JSON.parse(line));
+const all = readFileSync(from, 'utf8')
+  .split('\n')
+  .filter(Boolean)
+  .map((line) => JSON.parse(line));
 /** @type {Row[]} */
 const rows = all.filter(({ what }) => what);
 /** @type {PeerRow[]} */
@@ -19,13 +22,18 @@ const peers = all.filter(({ peer }) => peer);
 const short = (number) => Number(number.toPrecision(number < 1 ? 2 : 3)).toLocaleString('en');
 
 /** @param {number} value @param {string} unit */
-const told = (value, unit) => (unit === '×' && value < 1.5 ? `${Math.round(100 * value)} %`
-  : unit === '×' ? `${short(value)} times`
-  : unit === 'ms' && value >= 1000 ? `${short(value / 1000)} s` : `${short(value)} ${unit}`);
+const told = (value, unit) =>
+  unit === '×' && value < 1.5
+    ? `${Math.round(100 * value)} %`
+    : unit === '×'
+      ? `${short(value)} times`
+      : unit === 'ms' && value >= 1000
+        ? `${short(value / 1000)} s`
+        : `${short(value)} ${unit}`;
 
 /** @param {Row} row */
-const verdict = ({ measured, limit, why = '' }) => (measured <= limit ? 'met'
-  : `missed by ${Math.round(100 * (measured / limit - 1))} %. ${why}`);
+const verdict = ({ measured, limit, why = '' }) =>
+  measured <= limit ? 'met' : `missed by ${Math.round(100 * (measured / limit - 1))} %. ${why}`;
 
 /** @param {string} program @param {string[]} words */
 const answer = (program, ...words) => execFileSync(program, words, { encoding: 'utf8' }).trim();
@@ -36,7 +44,7 @@ const [WIDTH, ROW, LABEL] = [720, 34, 290];
 const decades = Math.ceil(Math.log10(Math.max(...peers.map(({ ratio }) => ratio))));
 /** Where a ratio stands on the logarithmic scale. @param {number} ratio */
 const place = (ratio) =>
-  Math.round((WIDTH - LABEL - 70) * Math.max(Math.log10(ratio), 0) / decades);
+  Math.round(((WIDTH - LABEL - 70) * Math.max(Math.log10(ratio), 0)) / decades);
 
 /** @param {PeerRow} row @param {number} index */
 const bar = ({ peer, ratio }, index) => `<g transform="translate(0 ${ROW * index + 40})">
@@ -44,7 +52,9 @@ const bar = ({ peer, ratio }, index) => `<g transform="translate(0 ${ROW * index
 <rect x="${LABEL}" y="2" width="${place(ratio)}" height="22" rx="3"/>
 <text x="${LABEL + place(ratio) + 8}" y="17" class="ratio">${short(ratio)} ×</text></g>`;
 
-writeFileSync(join(folder, 'speed.svg'), `<svg xmlns="http://www.w3.org/2000/svg" \
+writeFileSync(
+  join(folder, 'speed.svg'),
+  `<svg xmlns="http://www.w3.org/2000/svg" \
 viewBox="0 0 ${WIDTH} ${ROW * peers.length + 50}">
 <style>text { fill: #211c30; font: 15px system-ui, sans-serif } rect { fill: #5b2a86 }
 text.ratio { font-weight: 600 }
@@ -52,19 +62,26 @@ text.ratio { font-weight: 600 }
 <text x="${LABEL}" y="20">Bivouac is so many times as fast as</text>
 ${peers.map(bar).join('\n')}
 </svg>
-`);
+`,
+);
 
 const met = rows.filter(({ measured, limit }) => measured <= limit).length;
-writeFileSync(join(folder, 'speed.md'), `# Speed
+writeFileSync(
+  join(folder, 'speed.md'),
+  `# Speed
 
-![Bivouac is ${peers.map(({ peer, ratio }) => `${short(ratio)} times as fast as ${peer}`)
+![Bivouac is ${peers
+    .map(({ peer, ratio }) => `${short(ratio)} times as fast as ${peer}`)
     .join(', ')}](speed.svg)
 
 The picture compares other ways to compute the same. Its scale is logarithmic: a bar that is longer
 by the same length stands for ten times as much.
 
-${rows.flatMap(({ say, measured, unit }) =>
-    (say ? [`* ${say.replace('{}', told(measured, unit))}`] : [])).join('\n')}
+${rows
+  .flatMap(({ say, measured, unit }) =>
+    say ? [`* ${say.replace('{}', told(measured, unit))}`] : [],
+  )
+  .join('\n')}
 
 ## All measurements
 
@@ -74,13 +91,23 @@ Times are medians; p95 marks the 95th percentile. ${met} of ${rows.length} goals
 
 | what | measured | goal | |
 |---|---|---|---|
-${rows.map((row) => `| ${row.what} | ${told(row.measured, row.unit)} | ≤ ${
-    told(row.limit, row.unit)} | ${verdict(row)} |`).join('\n')}
+${rows
+  .map(
+    (row) =>
+      `| ${row.what} | ${told(row.measured, row.unit)} | ≤ ${told(
+        row.limit,
+        row.unit,
+      )} | ${verdict(row)} |`,
+  )
+  .join('\n')}
 
 Measured on ${cpus()[0].model} with ${availableParallelism()} cores, at commit ${commit}, with ${
-  answer('rustc', '--version').split(' (')[0]}, Node ${process.version} and ${
-  answer(process.env.CHROMIUM ?? 'chromium', '--version').split(' built')[0]}.
+    answer('rustc', '--version').split(' (')[0]
+  }, Node ${process.version} and ${
+    answer(process.env.CHROMIUM ?? 'chromium', '--version').split(' built')[0]
+  }.
 In the last 15 minutes ${Math.round(loadavg()[2])} threads wanted to run at a time. With more than
 there are cores, times are too long.
-`);
+`,
+);
 console.log(`\n${met} of ${rows.length} goals are met; docs/speed.md has the table.`);

@@ -3,7 +3,10 @@
 
 const SCENARIO = 'v=1&alg=om&n=4&t=2&rule=flat&tie=first';
 const BRIEF = { ns: 'bivouac', v: 1 };
-const wait = (/** @type {number} */ ms) => new Promise((go) => { setTimeout(go, ms); });
+const wait = (/** @type {number} */ ms) =>
+  new Promise((go) => {
+    setTimeout(go, ms);
+  });
 
 /** @template T @param {() => T} find @returns {Promise<T>} what is found, once it is there */
 async function found(find) {
@@ -43,13 +46,22 @@ function connect(frame) {
 /** Sends messages before the embed is connected. @param {Window} target */
 function sendInvalidMessages(target) {
   const { port1, port2 } = new MessageChannel();
-  const strange = [null, 7, '<img src=x onerror=alert(1)>', [], { ns: 'bivouac' },
-    { ...BRIEF, type: 'hello' }, { ...BRIEF, type: 'load', id: 1, scenario: 'v=1&alg=om&n=9' },
-    JSON.parse('{"__proto__":{"type":"hello"},"constructor":1}'), new Map([['type', 'hello']])];
+  const strange = [
+    null,
+    7,
+    '<img src=x onerror=alert(1)>',
+    [],
+    { ns: 'bivouac' },
+    { ...BRIEF, type: 'hello' },
+    { ...BRIEF, type: 'load', id: 1, scenario: 'v=1&alg=om&n=9' },
+    JSON.parse('{"__proto__":{"type":"hello"},"constructor":1}'),
+    new Map([['type', 'hello']]),
+  ];
   for (const data of strange) target.postMessage(data, '*');
   target.postMessage({ ...BRIEF, type: 'hello', nonce: 'two' }, '*', [port1, port2]);
-  target.postMessage({ ...BRIEF, type: 'hello', nonce: 'x'.repeat(1e6) }, '*',
-    [new MessageChannel().port1]);
+  target.postMessage({ ...BRIEF, type: 'hello', nonce: 'x'.repeat(1e6) }, '*', [
+    new MessageChannel().port1,
+  ]);
 }
 
 /** Sends invalid messages on the embed's port. @param {MessagePort} port @param {any[]} heard */
@@ -57,15 +69,23 @@ async function misusePort(port, heard) {
   /** @type {any} */
   const circle = {};
   circle.circle = circle;
-  const strange = [null, 'play', circle, new ArrayBuffer(1e6), { ...BRIEF, type: 'eval', id: 1 },
+  const strange = [
+    null,
+    'play',
+    circle,
+    new ArrayBuffer(1e6),
+    { ...BRIEF, type: 'eval', id: 1 },
     { ...BRIEF, type: 'load', id: 2, scenario: 'a'.repeat(1e6) },
     { ...BRIEF, type: 'load', id: 3, scenario: { toString: 1 } },
     { ...BRIEF, type: 'setTheme', id: 4, theme: '<style>*{display:none}</style>' },
     { ...BRIEF, type: 'setLang', id: 5, lang: '"><script>' },
-    { ...BRIEF, type: 'seek', id: 6, t: -1 }, { ...BRIEF, type: 'speed', id: 7, speed: 1e9 },
+    { ...BRIEF, type: 'seek', id: 6, t: -1 },
+    { ...BRIEF, type: 'speed', id: 7, speed: 1e9 },
     { ...BRIEF, type: 'getSnapshot', id: 8, form: 'html' },
-    { ...BRIEF, type: 'constructor', id: 9 }, { ...BRIEF, type: '__proto__', id: 10 },
-    JSON.parse('{"ns":"bivouac","v":1,"type":"play","id":11,"__proto__":{"x":1}}')];
+    { ...BRIEF, type: 'constructor', id: 9 },
+    { ...BRIEF, type: '__proto__', id: 10 },
+    JSON.parse('{"ns":"bivouac","v":1,"type":"play","id":11,"__proto__":{"x":1}}'),
+  ];
   for (const data of strange) port.postMessage(data);
   await found(() => heard.some(({ id }) => id === 11));
   const flooded = () => heard.some(({ problem }) => problem?.code === 'E_RATE');
@@ -101,7 +121,8 @@ const replies = heard.filter(({ type }) => type === 'reply');
 document.title = JSON.stringify({
   digest,
   greeted: heard.filter(({ type }) => type === 'hello').map(({ nonce }) => nonce),
-  second: second.heard.length, refused: refused.heard.length,
+  second: second.heard.length,
+  refused: refused.heard.length,
   carriedOut: replies.filter(({ id, ok }) => ok && id < 100).map(({ id }) => id),
   flooded: replies.some(({ problem }) => problem?.code === 'E_RATE'),
 });

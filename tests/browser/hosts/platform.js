@@ -12,8 +12,12 @@ const WRITABLE = {
 };
 
 /** @type {Record<string, string>} */
-const data = { 'cmi.core.lesson_status': 'not attempted', 'cmi.suspend_data': '',
-  'cmi.core.lesson_location': '', 'cmi.interactions._count': '0' };
+const data = {
+  'cmi.core.lesson_status': 'not attempted',
+  'cmi.suspend_data': '',
+  'cmi.core.lesson_location': '',
+  'cmi.interactions._count': '0',
+};
 /** @type {string[]} */
 const calls = [];
 let state = 'before';
@@ -47,7 +51,8 @@ const API = {
     calls.push(`${name} = ${value}`);
     if (state !== 'running') return done('301');
     const isAllowed = /^cmi\.interactions\.\d+\.\w+$/.test(name)
-      ? (/** @type {string} */ text) => text.length <= 255 : WRITABLE[name];
+      ? (/** @type {string} */ text) => text.length <= 255
+      : WRITABLE[name];
     if (!isAllowed) return done('401');
     if (typeof value !== 'string' || !isAllowed(value)) return done('405');
     data[name] = value;

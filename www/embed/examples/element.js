@@ -1,10 +1,13 @@
 // An example: buttons that control the element, and a line that shows its events and answers.
 
 const scene = /** @type {import('../element.js').BivouacScene} */ (
-  document.getElementById('scene'));
+  document.getElementById('scene')
+);
 const told = /** @type {HTMLElement} */ (document.getElementById('told'));
 
-scene.addEventListener('bivouac-ready', () => { told.textContent = 'The scene is ready.'; });
+scene.addEventListener('bivouac-ready', () => {
+  told.textContent = 'The scene is ready.';
+});
 scene.addEventListener('bivouac-finish', (event) => {
   const { verdict, digest } = /** @type {CustomEvent} */ (event).detail;
   told.textContent = `The run is over: agreement ${verdict.agreement}, digest ${digest}.`;
@@ -14,11 +17,16 @@ scene.addEventListener('bivouac-finish', (event) => {
 async function command(name) {
   if (name === 'getResult') {
     const { verdict, messages, digest } = await scene.getResult();
-    return `Agreement ${verdict.agreement}, validity ${verdict.validity}, `
-      + `${messages.sent} messages, digest ${digest}.`;
+    return (
+      `Agreement ${verdict.agreement}, validity ${verdict.validity}, ` +
+      `${messages.sent} messages, digest ${digest}.`
+    );
   }
-  const { t, ticks } = await { play: () => scene.play(), pause: () => scene.pause(),
-    step: () => scene.step() }[/** @type {'play'} */ (name)]();
+  const { t, ticks } = await {
+    play: () => scene.play(),
+    pause: () => scene.pause(),
+    step: () => scene.step(),
+  }[/** @type {'play'} */ (name)]();
   return `Tick ${t} of ${ticks}.`;
 }
 

@@ -32,7 +32,8 @@ const PARTS = 20;
 const SEEN_LEAST = 15;
 
 const scene = /** @type {import('../element.js').BivouacScene} */ (
-  document.getElementById('scene'));
+  document.getElementById('scene')
+);
 const told = /** @type {HTMLElement} */ (document.getElementById('told'));
 
 /** @param {Window} from @returns {Api | null} the platform in this window or in one around it */
@@ -55,8 +56,8 @@ function findApi(from) {
  * @returns {boolean} whether the platform stored it */
 function report(api, name, value) {
   if (api.LMSSetValue(name, value) === 'true' && api.LMSCommit('') === 'true') return true;
-  told.textContent = `The learning platform did not store ${name} (error `
-    + `${api.LMSGetLastError()}).`;
+  told.textContent =
+    `The learning platform did not store ${name} (error ` + `${api.LMSGetLastError()}).`;
   return false;
 }
 
@@ -118,10 +119,13 @@ function follow(api) {
   });
   scene.addEventListener('bivouac-finish', () => {
     // The event with the last state comes a moment later.
-    scene.getState().then((state) => {
-      place = placeOf(state);
-      keep();
-    }, () => {});
+    scene.getState().then(
+      (state) => {
+        place = placeOf(state);
+        keep();
+      },
+      () => {},
+    );
   });
   leaveWith(api, keep);
 }
@@ -152,23 +156,33 @@ function tellResult(api, { task, given, right }, step) {
  * @param {number} step @param {Result[]} results @returns {string} */
 function suspendData(step, results) {
   for (let longest = DATA_MAX; ; longest >>= 1) {
-    const data = JSON.stringify({ step, results: results.map(({ task, given, right }) =>
-      [task, given && given.length > longest && right !== null ? '' : given, right]) });
+    const data = JSON.stringify({
+      step,
+      results: results.map(({ task, given, right }) => [
+        task,
+        given && given.length > longest && right !== null ? '' : given,
+        right,
+      ]),
+    });
     if (data.length <= DATA_MAX || longest === 0) return data;
   }
 }
 
 /** @param {Api} api @param {Suspended} before its results count */
 function followLesson(api, before) {
-  const results = new Map(before.results?.map(([task, given, right]) =>
-    [task, { task, given, right }]));
+  const results = new Map(
+    before.results?.map(([task, given, right]) => [task, { task, given, right }]),
+  );
   let done = OPEN.includes(api.LMSGetValue('cmi.core.lesson_status'));
   let kept = '';
   /** Opening a lesson does not change its score. A report that failed is tried again. */
   let isScoreDue = false;
   if (!done) report(api, 'cmi.core.lesson_status', 'incomplete');
-  scene.addEventListener('bivouac-ready', () => scene.restore([...results.values()])
-    .catch((error) => { told.textContent = error.message; }));
+  scene.addEventListener('bivouac-ready', () =>
+    scene.restore([...results.values()]).catch((error) => {
+      told.textContent = error.message;
+    }),
+  );
   scene.addEventListener('bivouac-lesson', (event) => {
     /** @type {import('../../pkg/messages.js').Lesson} */
     const { step, tasks, results: now } = /** @type {CustomEvent} */ (event).detail;
@@ -185,7 +199,7 @@ function followLesson(api, before) {
     const data = suspendData(step, all);
     if (data !== kept && report(api, 'cmi.suspend_data', data)) kept = data;
     const completes = !done && all.filter(({ right }) => right !== null).length === tasks.length;
-    const score = Math.round(100 * all.filter(({ right }) => right).length / tasks.length);
+    const score = Math.round((100 * all.filter(({ right }) => right).length) / tasks.length);
     if (isScoreDue || completes) isScoreDue = !report(api, 'cmi.core.score.raw', String(score));
     if (!completes || isScoreDue) return;
     done = report(api, 'cmi.core.lesson_status', 'completed');
@@ -209,8 +223,10 @@ const before = begun ? suspended(api) : {};
 /** @type {string} */
 const first = Reflect.get(globalThis, 'BIVOUAC_SCENARIO');
 const isLesson = first.startsWith('lesson');
-scene.setAttribute('scenario',
-  isLesson ? first.replace(/(\.\d+)?$/, `.${(before.step ?? 0) + 1}`) : first);
+scene.setAttribute(
+  'scenario',
+  isLesson ? first.replace(/(\.\d+)?$/, `.${(before.step ?? 0) + 1}`) : first,
+);
 if (before.t && !isLesson) scene.seek(before.t).catch(() => {});
 if (api && begun && isLesson) followLesson(api, before);
 else if (api && begun) follow(api);

@@ -11,18 +11,34 @@
  */
 export function sweepCells(all) {
   const rows = all.flatMap(({ cell, outcome }) => (outcome ? [{ ...outcome, cell }] : []));
-  const keys = (/** @type {'cell' | 'verdicts' | 'distributions'} */ part) =>
-    [...new Set(rows.flatMap((row) => Object.keys(row[part])))];
+  const keys = (/** @type {'cell' | 'verdicts' | 'distributions'} */ part) => [
+    ...new Set(rows.flatMap((row) => Object.keys(row[part]))),
+  ];
   const [cell, verdicts] = [keys('cell'), keys('verdicts')];
   const measures = keys('distributions').filter((key) => !['rounds', 'messages'].includes(key));
   return [
-    [...cell, 'runs', 'refused', 'errors', ...verdicts, 'rounds_mean', 'rounds_p90', 'rounds_max',
-      ...measures.map((key) => `${key}_mean`)],
-    ...rows.map((row) => [...cell.map((key) => row.cell[key] ?? null), row.runs, row.refused,
-      row.errors, ...verdicts.map((key) => row.verdicts[key]?.count ?? null),
-      row.distributions.rounds?.mean ?? null, row.distributions.rounds?.p90 ?? null,
+    [
+      ...cell,
+      'runs',
+      'refused',
+      'errors',
+      ...verdicts,
+      'rounds_mean',
+      'rounds_p90',
+      'rounds_max',
+      ...measures.map((key) => `${key}_mean`),
+    ],
+    ...rows.map((row) => [
+      ...cell.map((key) => row.cell[key] ?? null),
+      row.runs,
+      row.refused,
+      row.errors,
+      ...verdicts.map((key) => row.verdicts[key]?.count ?? null),
+      row.distributions.rounds?.mean ?? null,
+      row.distributions.rounds?.p90 ?? null,
       row.distributions.rounds?.max ?? null,
-      ...measures.map((key) => row.distributions[key]?.mean ?? null)]),
+      ...measures.map((key) => row.distributions[key]?.mean ?? null),
+    ]),
   ];
 }
 
@@ -30,12 +46,12 @@ export function sweepCells(all) {
 export const batchTables = {
   sweep: {
     has: (_, { sweep }) => sweep.rows.length > 0,
-    cells: ({ sweep }) => sweepCells(sweep.rows.map(({ n, t, outcome }) =>
-      ({ cell: { n, t }, outcome }))),
+    cells: ({ sweep }) =>
+      sweepCells(sweep.rows.map(({ n, t, outcome }) => ({ cell: { n, t }, outcome }))),
   },
   methods: {
     has: (_, { methods }) => methods.rows.some(({ outcome }) => outcome),
-    cells: ({ methods }) => sweepCells(methods.rows.map(({ then, outcome }) =>
-      ({ cell: { then }, outcome }))),
+    cells: ({ methods }) =>
+      sweepCells(methods.rows.map(({ then, outcome }) => ({ cell: { then }, outcome }))),
   },
 };

@@ -2,15 +2,15 @@
 
 import { html } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { LINK_MAX } from '../../address/link.js';
+import { LINK_MAX } from '../../store/address/link.js';
 import { titleOf } from '../node-names.js';
 import { frameAddress, snippet } from '../../embed/snippet.js';
-import { shareText } from '../../address/share-link.js';
+import { shareText } from '../../store/address/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { EmbedSettings } from '../../app/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { EmbedSettings } from '../../store/state.js' */
 
 /** @typedef {{ href: () => string, copyText: (text: string) => Promise<boolean> }} Place */
 
@@ -47,9 +47,9 @@ function choice(store, key, values, names) {
   const write = (/** @type {Event} */ { target }) =>
     change(store, { [key]: /** @type {HTMLSelectElement} */ (target).value });
   return html`<label class="setting"><span class="setting-label">${words[key]}</span>
-    <select class="field" data-embed-key=${key} @change=${write}>${
-      values.map((value) => html`<option value=${value} .selected=${value === now}>${
-        names[value]}</option>`)}</select></label>`;
+    <select class="field" data-embed-key=${key} @change=${write}>${values.map(
+      (value) => html`<option value=${value} .selected=${value === now}>${names[value]}</option>`,
+    )}</select></label>`;
 }
 
 /** @param {Store} store @param {typeof SWITCHES[number]} key */
@@ -79,8 +79,11 @@ function framed(store, home) {
   const state = store.state();
   const text = shareText({ ...state, t: state.embed.moment === 'on' ? state.t : 0 });
   const title = titleOf(state);
-  return { title, address: frameAddress(state.embed, home, text),
-    code: state.scenario ? snippet(state.embed, home, text, title) : null };
+  return {
+    title,
+    address: frameAddress(state.embed, home, text),
+    code: state.scenario ? snippet(state.embed, home, text, title) : null,
+  };
 }
 
 /** @param {Store} store @param {string} code @param {boolean | null} copied
@@ -92,16 +95,21 @@ function codePart(store, code, copied, copy) {
       data-embed-code></textarea>
     <p class="small quiet">${words.note}</p>
     <div class="embed-end"><button class="primary" data-action="copy-embed" @click=${copy}>${
-      strings.shareDialog.copy}</button>
+      strings.shareDialog.copy
+    }</button>
       <span role="status" class="small">${said}</span></div></div>`;
 }
 
 /** A new address gets a new frame. If a frame changes its address while it loads, it may keep the
  * old one, and each change would add an entry to the browser's history.
  * @param {EmbedSettings} embed @param {string | null} address @param {string} title */
-const preview = ({ width, height }, address, title) => keyed(address, html`<iframe
+const preview = ({ width, height }, address, title) =>
+  keyed(
+    address,
+    html`<iframe
   data-embed-preview title=${words.preview(title)} sandbox="allow-scripts" width=${width}
-  height=${height} src=${address}></iframe>`);
+  height=${height} src=${address}></iframe>`,
+  );
 
 /**
  * @param {Store} store
@@ -120,7 +128,9 @@ export function embedDialog(store, { href, copyText }, redraw) {
   }
 
   return {
-    forget() { last = null; },
+    forget() {
+      last = null;
+    },
     body() {
       const { embed, scenario } = store.state();
       const { title, address, code } = framed(store, href().split(/[?#]/, 1)[0]);

@@ -1,11 +1,11 @@
 // The export dialog: every view as a picture, the run as tables, and texts for a citation.
 
 import { html } from 'lit';
-import { addressOf } from '../../address/link.js';
-import { programOf, shortened } from '../../address/params.js';
-import { shareText } from '../../address/share-link.js';
+import { addressOf } from '../../store/address/link.js';
+import { programOf, shortened } from '../../store/address/params.js';
+import { shareText } from '../../store/address/share-link.js';
 import { readPalette } from '../../draw/palette.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { csvOf, csvOfCells } from '../../trace/csv.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { titleOf } from '../node-names.js';
@@ -13,7 +13,7 @@ import { asPng, asSvg } from '../picture.js';
 import { fileName } from '../save-file.js';
 import { batchTables } from './batch-tables.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
+/** @import { Store, Run } from '../../store/store.js' */
 /** @import { ExportTable, ViewModule } from '../../views/index.js' */
 /** @import { Save } from '../save-file.js' */
 
@@ -42,8 +42,15 @@ async function loadViews(store) {
 /** @param {Source} source @param {ViewModule} view @returns {string} the line under a picture */
 function captionOf({ store, run }, view) {
   const state = store.state();
-  return view.caption?.(state) ?? words.caption({ title: titleOf(state),
-    digest: run.report.digest, t: strings.number(state.t), ticks: strings.number(state.ticks) });
+  return (
+    view.caption?.(state) ??
+    words.caption({
+      title: titleOf(state),
+      digest: run.report.digest,
+      t: strings.number(state.t),
+      ticks: strings.number(state.ticks),
+    })
+  );
 }
 
 /** @param {Source} source @param {string} ending @param {Blob} blob @returns {string} a message */
@@ -56,13 +63,19 @@ function saveFile({ store, services }, ending, blob) {
 /** @param {Source} source @param {string} name @param {'svg' | 'png'} format
  * @returns {Promise<string>} a message */
 async function savePicture(source, name, format) {
-  const { store, views: { [name]: view }, services: { document } } = source;
+  const {
+    store,
+    views: { [name]: view },
+    services: { document },
+  } = source;
   const picture = view.picture?.(store, view.pictureSize ?? { width: 900, height: 700 });
   if (!picture) return words.nothing[name] ?? words.failed;
   const palette = readPalette(getComputedStyle(document.documentElement));
   const caption = captionOf(source, view);
-  const blob = format === 'svg' ? asSvg(picture, caption, palette)
-    : await asPng(picture, caption, palette, document.createElement('canvas'));
+  const blob =
+    format === 'svg'
+      ? asSvg(picture, caption, palette)
+      : await asPng(picture, caption, palette, document.createElement('canvas'));
   return blob ? saveFile(source, `-${name}.${format}`, blob) : words.noPng;
 }
 
@@ -82,8 +95,11 @@ async function saveText(source, ending, parts, type) {
  * @returns {Record<string, ExportTable>} */
 function tablesOf({ store, run, views }) {
   const all = Object.assign({}, ...Object.values(views).map(({ tables }) => tables), batchTables);
-  return Object.fromEntries(/** @type {[string, ExportTable][]} */ (Object.entries(all))
-    .filter(([, table]) => table.has(run, store.state())));
+  return Object.fromEntries(
+    /** @type {[string, ExportTable][]} */ (Object.entries(all)).filter(([, table]) =>
+      table.has(run, store.state()),
+    ),
+  );
 }
 
 /**
@@ -93,22 +109,52 @@ function tablesOf({ store, run, views }) {
  */
 function dataOf(source) {
   const { store, run, views } = source;
-  const csv = (/** @type {string} */ name, /** @type {() => Iterable<string>} */ parts) =>
-    ({
-      name, format: words.csv, save: () => saveText(source, `-${name}.csv`, parts(), 'text/csv') });
+  const csv = (/** @type {string} */ name, /** @type {() => Iterable<string>} */ parts) => ({
+    name,
+    format: words.csv,
+    save: () => saveText(source, `-${name}.csv`, parts(), 'text/csv'),
+  });
   return [
     ...Object.entries(tablesOf(source)).map(([name, { cells }]) =>
-      csv(name, () => csvOfCells(cells(store.state(), run)))),
+      csv(name, () => csvOfCells(cells(store.state(), run))),
+    ),
     csv('rows', () => csvOf(run.trace, 'rows')),
     csv('messages', () => csvOf(run.trace, 'messages')),
-    ...Object.entries(views).flatMap(([name, { text }]) => (text ? [{ name, format: words.text,
-      save: () => saveText(source, `-${name}.txt`, text(store, run), 'text/plain') }] : [])),
-    { name: 'trace', format: words.file, save: async () => saveFile(source, '.trace',
-      new Blob([/** @type {ArrayBuffer} */ (run.trace.rows.time.buffer)])) },
-    { name: 'scenario', format: words.file, save: () =>
-      saveText(source, '.bivouac', [`${store.state().scenario}\n`], 'text/plain') },
-    ...(programOf(store.state()) ? [{ name: 'python', format: words.python, save: () =>
-      saveText(source, '.py', [store.state().program.text], 'text/x-python') }] : []),
+    ...Object.entries(views).flatMap(([name, { text }]) =>
+      text
+        ? [
+            {
+              name,
+              format: words.text,
+              save: () => saveText(source, `-${name}.txt`, text(store, run), 'text/plain'),
+            },
+          ]
+        : [],
+    ),
+    {
+      name: 'trace',
+      format: words.file,
+      save: async () =>
+        saveFile(
+          source,
+          '.trace',
+          new Blob([/** @type {ArrayBuffer} */ (run.trace.rows.time.buffer)]),
+        ),
+    },
+    {
+      name: 'scenario',
+      format: words.file,
+      save: () => saveText(source, '.bivouac', [`${store.state().scenario}\n`], 'text/plain'),
+    },
+    ...(programOf(store.state())
+      ? [
+          {
+            name: 'python',
+            format: words.python,
+            save: () => saveText(source, '.py', [store.state().program.text], 'text/x-python'),
+          },
+        ]
+      : []),
   ];
 }
 
@@ -119,23 +165,36 @@ export function quotes({ store, run, services }) {
   const { digest } = run.report;
   const scenario = shortened(state.scenario);
   // A link that contains a program is too long for a citation.
-  const citation = words.cite({ title: titleOf(state), scenario, digest,
-    link: scenario === state.scenario ? link : '' }).trimEnd();
+  const citation = words
+    .cite({
+      title: titleOf(state),
+      scenario,
+      digest,
+      link: scenario === state.scenario ? link : '',
+    })
+    .trimEnd();
   return { link, digest, citation };
 }
 
 /** @param {Source} source
  * @param {(save: () => Promise<string>) => () => void} onClick */
 function pictureList(source, onClick) {
-  const names = Object.entries(source.views).filter(([, { picture, hasPicture }]) =>
-    picture && (hasPicture?.(source.store) ?? true)).map(([name]) => name);
+  const names = Object.entries(source.views)
+    .filter(([, { picture, hasPicture }]) => picture && (hasPicture?.(source.store) ?? true))
+    .map(([name]) => name);
   return html`<section class="export-part"><h3>${words.pictures}</h3>
     <p class="small quiet">${words.picturesNote}</p>
-    ${names.map((name) => html`<div class="export-line"><span>${viewTitle(name)}</span>
-      ${/** @type {const} */ (['svg', 'png']).map((format) => html`<button
+    ${names.map(
+      (name) => html`<div class="export-line"><span>${viewTitle(name)}</span>
+      ${
+        /** @type {const} */ (['svg', 'png']).map(
+          (format) => html`<button
         aria-label=${words.take(words[format], viewTitle(name))} data-take="${name}-${format}"
-        @click=${onClick(() => savePicture(source, name, format))}>${words[format]}</button>`)}
-    </div>`)}</section>`;
+        @click=${onClick(() => savePicture(source, name, format))}>${words[format]}</button>`,
+        )
+      }
+    </div>`,
+    )}</section>`;
 }
 
 /** @param {Source} source
@@ -147,18 +206,24 @@ function dataList(source, onClick) {
       const title = words.table[name] ?? name;
       return html`<div class="export-line"><span>${title}</span><button
         aria-label=${words.take(format, title)} data-take=${name} @click=${onClick(save)}>${
-          format}</button></div>`;
+          format
+        }</button></div>`;
     })}</section>`;
 }
 
 /** @param {ReturnType<typeof quotes>} texts @param {(text: string) => () => void} copy */
 function quoteList(texts, copy) {
   return html`<section class="export-part"><h3>${words.words}</h3>
-    ${/** @type {const} */ (['link', 'digest', 'citation']).filter((name) => texts[name])
-      .map((name) => html`<div class="export-line"><span>${words[name]}
+    ${
+      /** @type {const} */ (['link', 'digest', 'citation'])
+        .filter((name) => texts[name])
+        .map(
+          (name) => html`<div class="export-line"><span>${words[name]}
         <span class="export-text">${texts[name]}</span></span><button
         aria-label="${words.copy}: ${words[name]}" data-copy=${name}
-        @click=${copy(texts[name])}>${words.copy}</button></div>`)}</section>`;
+        @click=${copy(texts[name])}>${words.copy}</button></div>`,
+        )
+    }</section>`;
 }
 
 /**
@@ -204,11 +269,18 @@ export function exportDialog(store, services, redraw) {
       const source = { store, run, views, services };
       // The data show who the traitors are.
       const hidden = store.state().hideTraitors;
-      return html`${pictureList(source, saving)}${hidden ? html`<p>${words.hidden}</p>`
-        : html`${dataList(source, saving)}${quoteList(quotes(source), copying)}`}
+      return html`${pictureList(source, saving)}${
+        hidden
+          ? html`<p>${words.hidden}</p>`
+          : html`${dataList(source, saving)}${quoteList(quotes(source), copying)}`
+      }
         <p role="status" class="small export-said">${last.status}</p>
-        ${last.text ? html`<textarea class="field" readonly rows="3" .value=${last.text}
-          aria-label=${words.notCopied}></textarea>` : null}`;
+        ${
+          last.text
+            ? html`<textarea class="field" readonly rows="3" .value=${last.text}
+          aria-label=${words.notCopied}></textarea>`
+            : null
+        }`;
     },
   };
 }

@@ -1,11 +1,11 @@
 // The gallery dialog: a card for each scenario, with a picture and what to look for.
 
 import { html } from 'lit';
-import { paramOf } from '../../address/params.js';
+import { paramOf } from '../../store/address/params.js';
 import { circle, ring } from '../participants.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
 
 /** The number of nodes, and the ids of the faulty ones, for the small picture. @param {string} text
@@ -25,7 +25,8 @@ function thumbnail({ text, group }, address) {
   }
   const { n, bad } = participantsOf(text);
   return html`<span class="gallery-ring">${
-    group === 'generals' ? ring(n, bad) : circle(n, bad)}</span>`;
+    group === 'generals' ? ring(n, bad) : circle(n, bad)
+  }</span>`;
 }
 
 /** @param {Commands} commands @param {GalleryEntry} galleryEntry
@@ -45,8 +46,12 @@ function card({ openRun }, galleryEntry, address) {
 export function gallery(commands, galleryEntries, thumbnails) {
   const groups = new Set(galleryEntries.map(({ group }) => group));
   return html`<p class="dialog-intro">${strings.galleryIntro}</p>
-    ${Array.from(groups, (group) => html`
+    ${Array.from(
+      groups,
+      (group) => html`
       <h3 class="gallery-heading">${strings.galleryGroup[group]}</h3>
-      <ul class="gallery-cards">${galleryEntries.filter((one) => one.group === group)
-        .map((one) => card(commands, one, thumbnails[one.file]))}</ul>`)}`;
+      <ul class="gallery-cards">${galleryEntries
+        .filter((one) => one.group === group)
+        .map((one) => card(commands, one, thumbnails[one.file]))}</ul>`,
+    )}`;
 }

@@ -4,7 +4,7 @@ import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { draftsDialog } from '../drafts.js';
 import * as icons from '../icons.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { embedDialog } from './embed.js';
 import { exportDialog } from './export.js';
 import { gallery } from './gallery.js';
@@ -14,8 +14,8 @@ import { sweepDialog } from './sweep.js';
 import { methodsDialog } from './compare-methods.js';
 import { shareDialog } from './share.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
 /** @import { DraftServices } from '../drafts.js' */
 /** @import { ExportServices } from './export.js' */
@@ -23,11 +23,16 @@ import { shareDialog } from './share.js';
 
 /** @type {Record<string, string>} */
 const TITLES = {
-  gallery: strings.galleryTitle, help: strings.helpTitle, share: strings.shareTitle,
+  gallery: strings.galleryTitle,
+  help: strings.helpTitle,
+  share: strings.shareTitle,
   export: strings.exportDialog.title,
-  sweep: strings.sweepDialog.title, methods: strings.methodsDialog.title,
-  glossary: strings.glossary.title, embed: strings.embedDialog.title,
-  lessons: strings.lessons.title, drafts: strings.drafts.title,
+  sweep: strings.sweepDialog.title,
+  methods: strings.methodsDialog.title,
+  glossary: strings.glossary.title,
+  embed: strings.embedDialog.title,
+  lessons: strings.lessons.title,
+  drafts: strings.drafts.title,
 };
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
@@ -39,9 +44,15 @@ const READS = /** @type {const} */ (['sweep', 'methods', 'embed', 'phase', 'scen
  * @param {HTMLDialogElement} el @param {() => boolean} isShown whether a dialog should be open
  * @param {() => void} close @returns {() => void} stop */
 function onLeaving(el, isShown, close) {
-  const onCancel = (/** @type {Event} */ event) => { if (event.target === el) close(); };
-  const onClose = () => { if (!el.open && isShown()) close(); };
-  const onClick = (/** @type {MouseEvent} */ event) => { if (event.target === el) close(); };
+  const onCancel = (/** @type {Event} */ event) => {
+    if (event.target === el) close();
+  };
+  const onClose = () => {
+    if (!el.open && isShown()) close();
+  };
+  const onClick = (/** @type {MouseEvent} */ event) => {
+    if (event.target === el) close();
+  };
   el.addEventListener('cancel', onCancel);
   el.addEventListener('close', onClose);
   el.addEventListener('click', onClick);
@@ -89,10 +100,13 @@ export function mount(el, store, services) {
       glossary: () => glossary(store),
       lessons: () => until(services.lessonList(), nothing),
     };
-    render(html`<div class="dialog-inner dialog-${dialog}"><header class="dialog-head">
+    render(
+      html`<div class="dialog-inner dialog-${dialog}"><header class="dialog-head">
       <h2 id="dialog-title">${TITLES[dialog]}</h2>
       <button class="plain icon-only" aria-label=${strings.close} @click=${close}>${icons.close}
-      </button></header>${bodies[dialog]()}</div>`, el);
+      </button></header>${bodies[dialog]()}</div>`,
+      el,
+    );
   }
 
   function show() {

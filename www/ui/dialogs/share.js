@@ -2,18 +2,18 @@
 // link is copied when the dialog opens, if the browser allows it.
 
 import { html } from 'lit';
-import { addressOf, LINK_MAX, linkText } from '../../address/link.js';
-import { viewOptionsOf } from '../../address/view-options.js';
-import { programOf, withParams } from '../../address/params.js';
+import { addressOf, LINK_MAX, linkText } from '../../store/address/link.js';
+import { viewOptionsOf } from '../../store/address/view-options.js';
+import { programOf, withParams } from '../../store/address/params.js';
 import { titleOf } from '../node-names.js';
 import { QR_MAX, qrPicture } from '../qr-code.js';
 import { fileName } from '../save-file.js';
-import { shareText } from '../../address/share-link.js';
-import { hasPart } from '../../app/state.js';
-import { strings } from '../../language/strings.js';
+import { shareText } from '../../store/address/share-link.js';
+import { hasPart } from '../../store/state.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Save } from '../save-file.js' */
 
 /**
@@ -38,22 +38,25 @@ export function shareDialog(store, place, redraw) {
   let withViewOptions = false;
   let code = false;
 
-  const link =
-    () => addressOf(place.href(), text, withViewOptions ? viewOptionsOf(store.state()) : {});
+  const link = () =>
+    addressOf(place.href(), text, withViewOptions ? viewOptionsOf(store.state()) : {});
 
   async function copy() {
     const shown = link();
-    copied = shown !== null && await place.copyText(shown);
+    copied = shown !== null && (await place.copyText(shown));
     redraw();
   }
 
   /** Saves the scenario as plain text, unless that would name hidden traitors. */
   function saveFile() {
     const state = store.state();
-    const whole = state.hideTraitors ? text
+    const whole = state.hideTraitors
+      ? text
       : withParams(state.scenario, { at: state.t > 0 ? String(state.t) : null });
-    place.save(`${fileName(titleOf(state))}.bivouac`,
-      new Blob([`${whole}\n`], { type: 'text/plain' }));
+    place.save(
+      `${fileName(titleOf(state))}.bivouac`,
+      new Blob([`${whole}\n`], { type: 'text/plain' }),
+    );
   }
 
   return {
@@ -66,21 +69,44 @@ export function shareDialog(store, place, redraw) {
     body() {
       const shown = link();
       const look = Object.keys(viewOptionsOf(store.state())).length > 0;
-      return html`${shown === null ? html`<p>${words.tooLong(LINK_MAX)}</p>`
-        : html`${linkPart(shown, copied, copy)}${unsharedEdits(store.state())}
-          ${look ? choice(
-            words.withView, withViewOptions, (on) => { withViewOptions = on; copy(); }) : null}
-          ${codePart(shown, code, () => { code = !code; redraw(); })}`}
-        ${store.state().lesson ? null : html`<div class="share-line">
+      return html`${
+        shown === null
+          ? html`<p>${words.tooLong(LINK_MAX)}</p>`
+          : html`${linkPart(shown, copied, copy)}${unsharedEdits(store.state())}
+          ${
+            look
+              ? choice(words.withView, withViewOptions, (on) => {
+                  withViewOptions = on;
+                  copy();
+                })
+              : null
+          }
+          ${codePart(shown, code, () => {
+            code = !code;
+            redraw();
+          })}`
+      }
+        ${
+          store.state().lesson
+            ? null
+            : html`<div class="share-line">
           <button data-action="save-file" @click=${saveFile}>
-          ${words.file}</button><span class="small quiet">${words.fileNote}</span></div>`}
+          ${words.file}</button><span class="small quiet">${words.fileNote}</span></div>`
+        }
         <p class="small quiet">${words.left}</p>
-        <button class="plain link" @click=${() => store.dispatch({ type: 'dialog',
-          dialog: 'export' })}>${strings.exportDialog.fromShare}</button>
-        ${hasPart(store.state(), 'embed') ? html`<button class="plain link"
+        <button class="plain link" @click=${() =>
+          store.dispatch({
+            type: 'dialog',
+            dialog: 'export',
+          })}>${strings.exportDialog.fromShare}</button>
+        ${
+          hasPart(store.state(), 'embed')
+            ? html`<button class="plain link"
           data-action="embed-from-share"
           @click=${() => store.dispatch({ type: 'dialog', dialog: 'embed' })}>
-          ${strings.embedDialog.fromShare}</button>` : null}`;
+          ${strings.embedDialog.fromShare}</button>`
+            : null
+        }`;
     },
   };
 }
@@ -90,7 +116,8 @@ export function shareDialog(store, place, redraw) {
 function unsharedEdits(state) {
   const program = programOf(state);
   return program && !state.lesson && program !== state.program.text
-    ? html`<p role="alert"><b>${strings.drafts.notShared}</b></p>` : null;
+    ? html`<p role="alert"><b>${strings.drafts.notShared}</b></p>`
+    : null;
 }
 
 /** @param {string} link @param {boolean} copied @param {() => void} again */
@@ -98,7 +125,8 @@ function linkPart(link, copied, again) {
   const select = (/** @type {Event} */ event) =>
     /** @type {HTMLInputElement} */ (event.target).select();
   return html`<p role="status" data-share=${copied ? 'copied' : 'field'}>${
-    copied ? words.done : words.lieForms}</p>
+    copied ? words.done : words.lieForms
+  }</p>
     <div class="copy-row"><input class="field" readonly .value=${link}
       aria-label=${words.link} @focus=${select}>
       <button class="primary" @click=${again}>${words.copy}</button></div>
@@ -116,6 +144,7 @@ function choice(label, on, change) {
 function codePart(link, shown, turn) {
   if (link.length > QR_MAX) return html`<p class="small quiet">${words.noCode}</p>`;
   return html`<div><button data-action="qr" aria-expanded=${shown} @click=${turn}>${
-    shown ? words.hideCode : words.showCode}</button></div>
+    shown ? words.hideCode : words.showCode
+  }</button></div>
     ${shown ? qrPicture(link, words.code) : null}`;
 }

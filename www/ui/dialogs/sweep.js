@@ -2,18 +2,24 @@
 // name of a case opens one of its runs.
 
 import { html } from 'lit';
-import { behaviourOf } from '../../app/algorithms.js';
+import { behaviourOf } from '../../store/algorithms.js';
 import {
-  casesOf, caseText, CASES_MAX, hasResults, readCases, RUNS_MAX, sweepText,
-} from '../../commands/cases.js';
+  casesOf,
+  caseText,
+  CASES_MAX,
+  hasResults,
+  readCases,
+  RUNS_MAX,
+  sweepText,
+} from '../../store/commands/cases.js';
 import { labelOf, optionName } from '../fields.js';
 import { behaviourLine, fewHonest, programFault } from '../many-runs.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Sweep } from '../../app/batch-state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Sweep } from '../../store/batch-state.js' */
 /** @import { Distribution, Outcome } from '../../pkg/types.js' */
 /** @import { TemplateResult } from 'lit' */
 
@@ -26,11 +32,14 @@ const valueIn = (event) => /** @type {HTMLInputElement} */ (event.target).value;
 function share({ verdicts, runs, errors }, name) {
   const known = verdicts[name];
   const rule = /^(.*)(valid|agreed_but_wrong)$/.exec(name)?.[1];
-  const of = rule === undefined ? runs - errors
-    : (verdicts[`${rule}valid`] ?? verdicts[`${rule}invalid`])?.of ?? 0;
+  const of =
+    rule === undefined
+      ? runs - errors
+      : ((verdicts[`${rule}valid`] ?? verdicts[`${rule}invalid`])?.of ?? 0);
   if (of === 0) return html`—`;
   return html`<span title=${words.interval(known)}>${words.share(known)}${
-    of < runs ? ` ${words.judged(of)}` : ''}</span>`;
+    of < runs ? ` ${words.judged(of)}` : ''
+  }</span>`;
 }
 
 /** @param {Distribution | undefined} spread */
@@ -39,11 +48,15 @@ const mean = (spread) => (spread?.mean == null ? '—' : words.number(spread.mea
 /** @param {Outcome} row @returns {TemplateResult} how often which plan was agreed on */
 function plan(row) {
   const count = (/** @type {string} */ name) => row.verdicts[name]?.count ?? 0;
-  const parts = [['plan_attack', strings.value(1)], ['plan_retreat', strings.value(0)],
-    ['plan_none', words.none]];
+  const parts = [
+    ['plan_attack', strings.value(1)],
+    ['plan_retreat', strings.value(0)],
+    ['plan_none', words.none],
+  ];
   const held = parts.filter(([name]) => count(name ?? '') > 0);
-  const text = held.map(([name, value]) =>
-    (held.length === 1 ? value : `${value} ${count(name ?? '')}`)).join(', ');
+  const text = held
+    .map(([name, value]) => (held.length === 1 ? value : `${value} ${count(name ?? '')}`))
+    .join(', ');
   return html`${text || '—'}`;
 }
 
@@ -52,8 +65,11 @@ function plan(row) {
 const COLUMNS = {
   generals: [
     [words.columns.plan, plan],
-    [words.columns.heard, ({ distributions }) => html`${mean(distributions.heard_attack)} / ${
-      mean(distributions.heard_retreat)}`],
+    [
+      words.columns.heard,
+      ({ distributions }) =>
+        html`${mean(distributions.heard_attack)} / ${mean(distributions.heard_retreat)}`,
+    ],
     [words.columns.agreed, (row) => share(row, 'agreed')],
     [words.columns.om, (row) => share(row, 'recursive_valid')],
     [words.columns.flat, (row) => share(row, 'flat_valid')],
@@ -62,8 +78,11 @@ const COLUMNS = {
     [words.columns.agreed, (row) => share(row, 'agreed')],
     [words.columns.wrong, (row) => share(row, 'agreed_but_wrong')],
     [words.columns.undecided, (row) => share(row, 'undecided')],
-    [words.columns.rounds, ({ distributions: { rounds } }) => html`${mean(rounds)}, ${
-      rounds?.p90 ?? '—'}, ${rounds?.max ?? '—'}`],
+    [
+      words.columns.rounds,
+      ({ distributions: { rounds } }) =>
+        html`${mean(rounds)}, ${rounds?.p90 ?? '—'}, ${rounds?.max ?? '—'}`,
+    ],
   ],
 };
 
@@ -76,13 +95,17 @@ function table({ rows, text, commander }, { openRun }) {
     <caption class="unseen">${words.caption}</caption>
     <thead><tr><th scope="col">${words.columns.case}</th><th scope="col">${words.columns.runs}</th>
       ${columns.map(([name]) => html`<th scope="col">${name}</th>`)}</tr></thead>
-    <tbody>${rows.map(({ n, t, outcome }) => html`<tr data-case=${`${n},${t}`}><th scope="row"
+    <tbody>${rows.map(
+      ({ n, t, outcome }) => html`<tr data-case=${`${n},${t}`}><th scope="row"
         data-label=${words.columns.case}>
         <div><button class="plain" aria-label=${words.open({ n, t })} @click=${() =>
-          openRun(caseText(text, { n, t }))}>${words.caseName({ n, t })}</button>${
-          fewHonest({ n, t })}</div></th><td data-label=${words.columns.runs}><div>${
-      outcome?.runs ?? '…'}</div></td>${
-      cells(outcome, columns)}</tr>`)}</tbody></table></div>
+          openRun(caseText(text, { n, t }))}>${words.caseName({ n, t })}</button>${fewHonest({
+          n,
+          t,
+        })}</div></th><td data-label=${words.columns.runs}><div>${
+          outcome?.runs ?? '…'
+        }</div></td>${cells(outcome, columns)}</tr>`,
+    )}</tbody></table></div>
     ${broken?.fault ? programFault({ n: broken.n, t: broken.t }, broken.fault) : null}
     ${commander ? null : html`<p class="small quiet">${words.note}</p>`}`;
 }
@@ -96,8 +119,14 @@ function behaviour(state, choose) {
     field: html`<label>${labelOf(valid, 'adv')}<select class="field" name="adv"
       ?disabled=${state.sweep.phase === 'running'}
       @change=${(/** @type {Event} */ event) => choose(valueIn(event))}>
-      ${choices.map((one) => html`<option value=${one} .selected=${one === now}>${
-        optionName(valid, 'adv', one)}</option>`)}</select></label>`,
+      ${choices.map(
+        (one) =>
+          html`<option value=${one} .selected=${one === now}>${optionName(
+            valid,
+            'adv',
+            one,
+          )}</option>`,
+      )}</select></label>`,
     line: behaviourLine(valid, now),
   };
 }
@@ -105,8 +134,9 @@ function behaviour(state, choose) {
 /** @param {Outcome | null} outcome @param {[string, (row: Outcome) => TemplateResult][]} columns */
 function cells(outcome, columns) {
   if (outcome && outcome.runs > 0) {
-    return columns.map(([name, cell]) =>
-      html`<td data-label=${name}><div>${cell(outcome)}</div></td>`);
+    return columns.map(
+      ([name, cell]) => html`<td data-label=${name}><div>${cell(outcome)}</div></td>`,
+    );
   }
   return html`<td colspan=${columns.length}>${outcome ? words.refused : '…'}</td>`;
 }
@@ -144,7 +174,8 @@ export function sweepDialog(store, commands) {
       ${field}
       <button class="primary" data-action="run-sweep">${busy ? words.stop : words.run}</button>
     </form>
-    <p role="status" data-sweep=${now.phase}>${wrong || now.message
-      || (busy ? words.left(now.left) : '')}</p>
+    <p role="status" data-sweep=${now.phase}>${
+      wrong || now.message || (busy ? words.left(now.left) : '')
+    }</p>
     ${hasResults(state) ? html`${line}${table(now, commands)}` : null}`;
 }

@@ -3,14 +3,14 @@
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { say } from '../../address/interventions.js';
+import { say } from '../../store/address/interventions.js';
 import { nodeNamesOf } from '../node-names.js';
 import { saidWord } from './name.js';
 import { pendingMessages } from '../../explain/pending-messages.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Run } from '../../app/store.js' */
-/** @import { Branch, RunMoment } from '../../address/interventions.js' */
+/** @import { Run } from '../../store/store.js' */
+/** @import { Branch, RunMoment } from '../../store/address/interventions.js' */
 /** @import { MessageGroup, PendingMessage } from '../../explain/pending-messages.js' */
 
 const words = strings.interventions;
@@ -18,7 +18,12 @@ const words = strings.interventions;
 const LINES_SHOWN = 24;
 
 /** @param {RunMoment} now @returns {string[]} what can be said, by name */
-function possibleValues({ run: { trace: { header } }, valid }) {
+function possibleValues({
+  run: {
+    trace: { header },
+  },
+  valid,
+}) {
   return [...header.values, ...(valid.traits.proposals ? ['u'] : []), 'x'];
 }
 
@@ -63,12 +68,18 @@ function choice(now, id, label, { chosen, alone }, choose) {
     <select id=${id} class="field" @change=${(/** @type {Event} */ event) => {
       const { value } = /** @type {HTMLSelectElement} */ (event.target);
       choose(value === '' ? null : value);
-    }}>${chosen === 'none' ? html`<option value="none" disabled selected>${
-      strings.comparison.choose}</option>` : nothing}
+    }}>${
+      chosen === 'none'
+        ? html`<option value="none" disabled selected>${strings.comparison.choose}</option>`
+        : nothing
+    }
       <option value="" .selected=${live(chosen === '')}>${
-        alone ? words.strategySays(saidWord(now.run, alone)) : words.strategy}</option>
-      ${possibleValues(now).map((value) => html`<option value=${value}
-        .selected=${live(value === chosen)}>${word(now, value)}</option>`)}</select>`;
+        alone ? words.strategySays(saidWord(now.run, alone)) : words.strategy
+      }</option>
+      ${possibleValues(now).map(
+        (value) => html`<option value=${value}
+        .selected=${live(value === chosen)}>${word(now, value)}</option>`,
+      )}</select>`;
 }
 
 /**
@@ -78,18 +89,32 @@ function choice(now, id, label, { chosen, alone }, choose) {
  */
 function table(now, group, tell) {
   const nodeNames = nodeNamesOf(now.run.trace.header);
-  const line =
-    (/** @type {PendingMessage} */ said) => html`<li class="lie-line" data-line=${said.place}>
-    ${choice(now, `lie-${said.place}`, strings.capital(nodeNames.name(said.to)),
+  const line = (
+    /** @type {PendingMessage} */ said,
+  ) => html`<li class="lie-line" data-line=${said.place}>
+    ${choice(
+      now,
+      `lie-${said.place}`,
+      strings.capital(nodeNames.name(said.to)),
       said.scripted ? { chosen: said.says } : { chosen: '', alone: said.says },
-      (value) => tell([said], value))}</li>`;
+      (value) => tell([said], value),
+    )}</li>`;
   const [first] = group.lines;
   const alike = group.lines.every(({ says, scripted }) => scripted && says === first.says);
   return html`<fieldset class="lie-form" data-group=${group.key}>
     <legend>${about(now.run, group)}</legend>
-    <ul>${group.lines.length < 2 ? nothing : html`<li class="lie-line lie-all">
-      ${choice(now, `lie-all-${group.key}`, words.toAll,
-        { chosen: alike ? first.says : 'none' }, (value) => tell(group.lines, value))}</li>`}
+    <ul>${
+      group.lines.length < 2
+        ? nothing
+        : html`<li class="lie-line lie-all">
+      ${choice(
+        now,
+        `lie-all-${group.key}`,
+        words.toAll,
+        { chosen: alike ? first.says : 'none' },
+        (value) => tell(group.lines, value),
+      )}</li>`
+    }
       ${group.lines.map(line)}</ul></fieldset>`;
 }
 
@@ -104,7 +129,13 @@ export function lieForms(now, node, openBranch) {
   const parts = shown(groups);
   const rest = groups.slice(parts.length).reduce((sum, { lines }) => sum + lines.length, 0);
   const tell = (/** @type {PendingMessage[]} */ lines, /** @type {string | null} */ value) =>
-    openBranch(say(now, node, lines.map(({ place }) => ({ place, from: node, value }))));
+    openBranch(
+      say(
+        now,
+        node,
+        lines.map(({ place }) => ({ place, from: node, value })),
+      ),
+    );
   return html`<details class="lie-forms" data-lies=${node}><summary>${words.hand}</summary>
     <p class="small quiet">${groups.length === 0 ? words.handNone : words.handIntro}</p>
     ${parts.map((group) => table(now, group, tell))}

@@ -2,17 +2,17 @@
 // nothing, the list says why.
 
 import { html, nothing } from 'lit';
-import { takeBack } from '../../address/interventions.js';
+import { takeBack } from '../../store/address/interventions.js';
 import { eventText } from '../events.js';
 import { momentOf } from './node.js';
 import { plainText } from '../colored-text.js';
 import { factsOf } from '../../explain/event-facts.js';
-import { missedText } from '../../language/core.js';
-import { strings } from '../../language/strings.js';
+import { missedText } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { InterventionReport } from '../../pkg/types.js' */
 
 const words = strings.interventions;
@@ -36,9 +36,11 @@ export function interventionList(state, store, run, { openBranch }) {
   const end = run.trace.rows.length;
   const byRow = [...list.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
   return html`<section class="part interventions" data-interventions="list"><h3>${words.done}</h3>
-    <ol class="intervention-list">${byRow.map(([index, done]) => html`<li
+    <ol class="intervention-list">${byRow.map(
+      ([index, done]) => html`<li
       data-intervention=${done.text}>${what(store, run, done)}
       <button class="small" data-take-back=${index}
-        @click=${() => openBranch(takeBack(now, index))}>${words.takeBack}</button></li>`)}
+        @click=${() => openBranch(takeBack(now, index))}>${words.takeBack}</button></li>`,
+    )}
     </ol></section>`;
 }

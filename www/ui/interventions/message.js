@@ -1,16 +1,16 @@
 // The interventions on a message that is on its way: drop, duplicate, delay or alter it.
 
 import { html, nothing } from 'lit';
-import { alter, delay, drop, duplicate, isUnderWay } from '../../address/interventions.js';
+import { alter, delay, drop, duplicate, isUnderWay } from '../../store/address/interventions.js';
 import { canIntervene, momentOf } from './node.js';
 import { voteWord } from '../value.js';
 import { valueName } from '../../trace/votes.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { RunMoment } from '../../address/interventions.js' */
-/** @import { Commands } from '../../commands/index.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { RunMoment } from '../../store/address/interventions.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
 
 const words = strings.interventions;
 
@@ -26,7 +26,14 @@ function otherValues({ run: { trace }, valid }, id) {
 
 /** How long a message takes. This is the suggested delay.
  * @param {RunMoment} now @param {number} id */
-function transitTicks({ run: { trace: { messages } } }, id) {
+function transitTicks(
+  {
+    run: {
+      trace: { messages },
+    },
+  },
+  id,
+) {
   return Math.max(1, messages.arrived[id] - Math.max(messages.departed[id], messages.queued[id]));
 }
 
@@ -35,7 +42,8 @@ function delayForm(now, { openBranch }, id) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const field = /** @type {HTMLInputElement} */ (
-      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('ticks'));
+      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('ticks')
+    );
     openBranch(delay(now, id, Math.max(1, Math.round(Number(field.value)))));
   };
   return html`<form class="intervention-form" @submit=${submit}>
@@ -52,16 +60,21 @@ function acts(now, commands, id) {
   const others = otherValues(now, id);
   return html`<p class="small quiet">${words.intro}</p>
     <div class="intervention-row"><button data-intervene="drop" @click=${() =>
-      openBranch(drop(now, id))}>${
-      words.drop}</button>
+      openBranch(drop(now, id))}>${words.drop}</button>
       <button data-intervene="duplicate" @click=${() =>
         openBranch(duplicate(now, id, transitTicks(now, id)))}>${words.duplicate}</button></div>
     ${delayForm(now, commands, id)}
-    ${others.length === 0 ? html`<p class="small quiet">${words.noValue}</p>`
-      : html`<div class="intervention-row" role="group" aria-label=${words.sayInstead}>
-        <span>${words.sayInstead}</span>${others.map((value) => html`<button
-          data-intervene="alter-${value}" @click=${() => openBranch(alter(now, id, value))}>${
-            voteWord(value)}</button>`)}</div>`}`;
+    ${
+      others.length === 0
+        ? html`<p class="small quiet">${words.noValue}</p>`
+        : html`<div class="intervention-row" role="group" aria-label=${words.sayInstead}>
+        <span>${words.sayInstead}</span>${others.map(
+          (value) => html`<button
+          data-intervene="alter-${value}" @click=${() => openBranch(alter(now, id, value))}>${voteWord(
+            value,
+          )}</button>`,
+        )}</div>`
+    }`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} id
@@ -77,10 +90,13 @@ export function messageInterventions(state, store, run, id, commands) {
     if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>`;
     const sentAt = Math.max(messages.queued[id], messages.departed[id]);
     const wasSent = isUnderWay(run, id, sentAt);
-    return html`<p class="small quiet">${words.notUnderWay} ${wasSent ? html`<button
+    return html`<p class="small quiet">${words.notUnderWay} ${
+      wasSent
+        ? html`<button
       class="plain link" data-intervene="go" @click=${() =>
-        store.dispatch({ type: 'seek', t: sentAt })}>${
-        words.toSending}</button>` : nothing}</p>`;
+        store.dispatch({ type: 'seek', t: sentAt })}>${words.toSending}</button>`
+        : nothing
+    }</p>`;
   };
   return html`<section class="part interventions" data-interventions="message">
     <h3>${words.title}</h3>

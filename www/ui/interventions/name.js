@@ -1,10 +1,10 @@
 // The name of a branch: a short text about the intervention that made it.
 
 import { nodeNamesOf } from '../node-names.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Intervention } from '../../address/interventions.js' */
-/** @import { Run } from '../../app/store.js' */
+/** @import { Intervention } from '../../store/address/interventions.js' */
+/** @import { Run } from '../../store/store.js' */
 
 const words = strings.interventions;
 
@@ -12,7 +12,8 @@ const words = strings.interventions;
 export function saidWord({ trace: { header } }, value) {
   if (value === 'x') return words.silence;
   if (value === 'u') return words.noProposal;
-  return header.commander === null ? value.toUpperCase()
+  return header.commander === null
+    ? value.toUpperCase()
     : words.order(header.values.indexOf(value));
 }
 

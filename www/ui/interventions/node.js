@@ -3,19 +3,19 @@
 
 import { html, nothing } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { cut, heal, onNode, request, turn } from '../../address/interventions.js';
+import { cut, heal, onNode, request, turn } from '../../store/address/interventions.js';
 import { nodeNamesOf } from '../node-names.js';
 import { lieForms } from './lies.js';
 import { voteWord } from '../value.js';
 import { programKindOf } from '../../trace/fields.js';
 import { messageTypeOf } from '../../trace/message-types.js';
 import { valueName } from '../../trace/votes.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { NodeVerb, RunMoment } from '../../address/interventions.js' */
-/** @import { Commands } from '../../commands/index.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { NodeVerb, RunMoment } from '../../store/address/interventions.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
 
 const words = strings.interventions;
 const WAYS_MAX = 8;
@@ -34,8 +34,9 @@ export const canIntervene = ({ t, ticks }) => t < ticks || t === 0;
 function neighboursOf({ trace: { header } }, node) {
   const all = Array.from({ length: header.n }, (_, id) => id).filter((id) => id !== node);
   if (header.edges.length === 0) return all;
-  return all.filter((id) => header.edges.some(([one, two]) =>
-    (one === node && two === id) || (one === id && two === node)));
+  return all.filter((id) =>
+    header.edges.some(([one, two]) => (one === node && two === id) || (one === id && two === node)),
+  );
 }
 
 /** @param {State} state @param {boolean} traitor @param {boolean} general */
@@ -48,19 +49,24 @@ function turnWord({ t }, traitor, general) {
 /** @param {RunMoment} now @param {Commands} commands @param {number} node */
 function cutForm(now, { openBranch }, node) {
   const nodeNames = nodeNamesOf(now.run.trace.header);
-  const peers = neighboursOf(now.run, node).filter((peer) =>
-    !now.run.index.interventions.isCut(now.t, node, peer));
+  const peers = neighboursOf(now.run, node).filter(
+    (peer) => !now.run.index.interventions.isCut(now.t, node, peer),
+  );
   if (peers.length === 0) return nothing;
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const field = /** @type {HTMLSelectElement} */ (
-      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('peer'));
+      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('peer')
+    );
     openBranch(cut(now, node, Number(field.value)));
   };
   return html`<form class="intervention-form" @submit=${submit}>
     <label for="cut-peer">${words.cutTo}</label>
-    <select id="cut-peer" name="peer" class="field">${repeat(peers, (peer) => peer,
-      (peer) => html`<option value=${peer}>${nodeNames.name(peer)}</option>`)}</select>
+    <select id="cut-peer" name="peer" class="field">${repeat(
+      peers,
+      (peer) => peer,
+      (peer) => html`<option value=${peer}>${nodeNames.name(peer)}</option>`,
+    )}</select>
     <button data-intervene="cut">${words.cut}</button></form>`;
 }
 
@@ -91,20 +97,28 @@ function says({ trace, index }, id) {
 function messagesUnderWay({ run, t }, store, node) {
   const { messages, header } = run.trace;
   const nodeNames = nodeNamesOf(header);
-  const ids = [...run.index.inFlight(t), ...run.index.waiting(t, node).ids]
-    .filter((id) => messages.from[id] === node || messages.to[id] === node);
+  const ids = [...run.index.inFlight(t), ...run.index.waiting(t, node).ids].filter(
+    (id) => messages.from[id] === node || messages.to[id] === node,
+  );
   if (ids.length === 0) return nothing;
-  const word = (/** @type {number} */ id) => (messages.from[id] === node
-    ? words.underWayTo(nodeNames.name(messages.to[id]))
-    : words.underWayFrom(nodeNames.name(messages.from[id])));
+  const word = (/** @type {number} */ id) =>
+    messages.from[id] === node
+      ? words.underWayTo(nodeNames.name(messages.to[id]))
+      : words.underWayFrom(nodeNames.name(messages.from[id]));
   return html`<p class="small quiet" id="under-way">${words.underWay}</p>
     <ul class="chips" aria-labelledby="under-way">${ids.slice(0, WAYS_MAX).map(
       (id) => html`<li><button
       class="chip" data-under-way=${id}
-      @click=${() => store.dispatch({ type: 'select', pick: { kind: 'message', id } })}>${
-        says(run, id)} <span>${word(id)}</span></button></li>`)}</ul>
-    ${ids.length > WAYS_MAX ? html`<p class="small quiet">${
-      words.more(ids.length - WAYS_MAX)}</p>` : nothing}`;
+      @click=${() => store.dispatch({ type: 'select', pick: { kind: 'message', id } })}>${says(
+        run,
+        id,
+      )} <span>${word(id)}</span></button></li>`,
+    )}</ul>
+    ${
+      ids.length > WAYS_MAX
+        ? html`<p class="small quiet">${words.more(ids.length - WAYS_MAX)}</p>`
+        : nothing
+    }`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} node
@@ -128,18 +142,23 @@ export function nodeInterventions(state, store, run, node, commands) {
     if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>${form}`;
     const traitor = interventions.traitor(state.t, node);
     return html`<p class="small quiet">${words.intro}</p>
-      <div class="intervention-row">${client || state.hideTraitors ? nothing
-        : html`<button data-intervene="turn"
-        @click=${() => openBranch(turn(now, node))}>${turnWord(
-          state, traitor, general)}</button>`}
+      <div class="intervention-row">${
+        client || state.hideTraitors
+          ? nothing
+          : html`<button data-intervene="turn"
+        @click=${() => openBranch(turn(now, node))}>${turnWord(state, traitor, general)}</button>`
+      }
         ${button('crash')}${timers || payments ? button('fire') : nothing}
         ${button('partition')}
-        ${interventions.partitioned(state.t) ? html`<button data-intervene="heal"
-          @click=${() => openBranch(heal(now))}>${words.heal}</button>` : nothing}</div>
+        ${
+          interventions.partitioned(state.t)
+            ? html`<button data-intervene="heal"
+          @click=${() => openBranch(heal(now))}>${words.heal}</button>`
+            : nothing
+        }</div>
       ${cutForm(now, commands, node)}${form}${messagesUnderWay(now, store, node)}
       ${traitor && !state.hideTraitors ? lieForms(now, node, openBranch) : nothing}`;
   };
   return html`<section class="part interventions" data-interventions="node">
-    <h3>${words.title}</h3>${
-    body()}</section>`;
+    <h3>${words.title}</h3>${body()}</section>`;
 }

@@ -2,28 +2,28 @@
 // the scenario as text.
 
 import { html, nothing } from 'lit';
-import { unusedWith } from '../../app/algorithms.js';
+import { unusedWith } from '../../store/algorithms.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { costCard } from '../cost.js';
 import { fieldFor, shownValue, wrongLine } from '../fields.js';
 import { nodeNamesOf } from '../node-names.js';
-import { LINK_MAX } from '../../address/link.js';
+import { LINK_MAX } from '../../store/address/link.js';
 import { fileChoice } from '../open-file.js';
 import { forAlgorithm, settingsOf } from './visible.js';
 import { renderOnChange } from '../template.js';
 import * as icons from '../icons.js';
-import { withoutLiesOf } from '../../address/interventions.js';
-import { LISTED, ofOneRun, withoutList } from '../../address/many-runs.js';
-import { paramOf, sameRun, withParams } from '../../address/params.js';
-import { isOwnTitle } from '../../app/history.js';
-import { algorithmTitle } from '../../language/core.js';
-import { strings } from '../../language/strings.js';
+import { withoutLiesOf } from '../../store/address/interventions.js';
+import { LISTED, ofOneRun, withoutList } from '../../store/address/many-runs.js';
+import { paramOf, sameRun, withParams } from '../../store/address/params.js';
+import { isOwnTitle } from '../../store/history.js';
+import { algorithmTitle } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Algorithm, Description, Param, Preview } from '../../pkg/types.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { SettingsForm } from '../fields.js' */
 
 /** The field that holds the whole text; no parameter has such a key. */
@@ -36,8 +36,8 @@ const BOXES_MAX = 30;
 const SHORT = 3;
 
 /** @param {State} state @returns {Preview | null} the core's reading of the text in the panel */
-const reading =
-  (state) => (state.draft === null ? state.preview : state.draftPreview ?? state.preview);
+const reading = (state) =>
+  state.draft === null ? state.preview : (state.draftPreview ?? state.preview);
 
 /** The text that the panel shows. If the opened text is wrong, it is this text, so that each error
  * is shown next to its field.
@@ -72,8 +72,16 @@ function completed(text, changes) {
     ...changes,
     // A run of another size has other messages, so lies and interventions do not fit. Only two
     // generals send receipts.
-    ...ofOneRun(text), receipts: null,
-    ...(paramOf(text, 'bad') ? { bad: badIn(text).filter((id) => id < n).join('.') || null } : {}),
+    ...ofOneRun(text),
+    receipts: null,
+    ...(paramOf(text, 'bad')
+      ? {
+          bad:
+            badIn(text)
+              .filter((id) => id < n)
+              .join('.') || null,
+        }
+      : {}),
     ...(depth > Math.max(n - 2, 0) ? { m: null } : {}),
   };
 }
@@ -98,19 +106,29 @@ export function formFor(state, store, commands) {
   const { algorithms } = /** @type {Description} */ (state.description);
   const { traits } = algorithms.find(({ name }) => name === algorithm) ?? algorithms[0];
   return {
-    text, preview, algorithm, traits, editedField: state.editedField,
+    text,
+    preview,
+    algorithm,
+    traits,
+    editedField: state.editedField,
     change(changes) {
       const now = store.state();
-      commands.editDraft({ autoRun: true, editedField: null,
-        text: changedText(now, textOf(now), changes) });
+      commands.editDraft({
+        autoRun: true,
+        editedField: null,
+        text: changedText(now, textOf(now), changes),
+      });
     },
     // While a number is typed, it can be too small for a moment. So every change starts from the
     // text before the first one.
     edit(key, value) {
       const now = store.state();
       const base = now.editedField?.key === key ? now.editedField.base : textOf(now);
-      commands.editDraft({ autoRun: true, editedField: { key, value, base },
-        text: changedText(now, base, { [key]: value || null }) });
+      commands.editDraft({
+        autoRun: true,
+        editedField: { key, value, base },
+        text: changedText(now, base, { [key]: value || null }),
+      });
     },
     leave: () => store.dispatch({ type: 'leaveField' }),
     async rollSeed() {
@@ -126,13 +144,19 @@ export function formFor(state, store, commands) {
 /** @param {SettingsForm} form @param {Algorithm[]} algorithms @param {Commands} commands */
 function algorithmChoice({ text, algorithm }, algorithms, { editDraft }) {
   const words = strings.votesSettings;
-  const choose = (/** @type {Event} */ event) => editDraft({ autoRun: true, editedField: null,
-    text: forAlgorithm(text, /** @type {HTMLSelectElement} */ (event.target).value) });
+  const choose = (/** @type {Event} */ event) =>
+    editDraft({
+      autoRun: true,
+      editedField: null,
+      text: forAlgorithm(text, /** @type {HTMLSelectElement} */ (event.target).value),
+    });
   return html`<div class="setting" data-key="alg">
     <label class="setting-label" for="field-alg">${words.algorithm}</label>
     <select id="field-alg" class="field" aria-describedby="note-alg" @change=${choose}>
-      ${algorithms.map(({ name }) => html`<option value=${name}
-        .selected=${name === algorithm}>${algorithmTitle(name)}</option>`)}
+      ${algorithms.map(
+        ({ name }) => html`<option value=${name}
+        .selected=${name === algorithm}>${algorithmTitle(name)}</option>`,
+      )}
     </select><p id="note-alg" class="setting-note">${words.algorithmHelp}</p></div>`;
 }
 
@@ -148,12 +172,20 @@ function traitors({ text, preview, change, traits }) {
     const others = faulty.filter((one) => one !== id);
     const next = others.length < faulty.length ? others : [...others, id];
     const bad = next.sort((one, other) => one - other).join('.') || null;
-    change({ bad, t: null, t_pm: null,
-      ...(next.includes(id) ? {} : withoutLiesOf(id, text, valid)) });
+    change({
+      bad,
+      t: null,
+      t_pm: null,
+      ...(next.includes(id) ? {} : withoutLiesOf(id, text, valid)),
+    });
   };
   const peers = !traits.commander;
-  const nodeNames = nodeNamesOf({ commander: peers ? null : 0, n: valid.n, clients: 0,
-    scenario: valid.scenario });
+  const nodeNames = nodeNamesOf({
+    commander: peers ? null : 0,
+    n: valid.n,
+    clients: 0,
+    scenario: valid.scenario,
+  });
   const words = strings.votesSettings;
   const isBad = peers ? words.isFaulty : strings.isTraitor;
   const short = (/** @type {number} */ id) => {
@@ -161,25 +193,34 @@ function traitors({ text, preview, change, traits }) {
     return name.length > 0 && name.length <= SHORT ? name : id;
   };
   return html`<fieldset class="setting traitors"><legend class="setting-label">${
-    peers ? words.faultyAre : strings.traitorsAre}</legend>
-    <div class="boxes">${Array.from({ length: valid.n }, (_, id) => html`<label class="box">
+    peers ? words.faultyAre : strings.traitorsAre
+  }</legend>
+    <div class="boxes">${Array.from(
+      { length: valid.n },
+      (_, id) => html`<label class="box">
       <input type="checkbox" aria-label=${isBad(nodeNames.name(id))}
         .checked=${live(faulty.includes(id))} @change=${() => toggle(id)}>
-      <span>${id === nodeNames.commander ? icons.crown : nothing}${short(
-        id)}</span></label>`)}</div>
+      <span>${id === nodeNames.commander ? icons.crown : nothing}${short(id)}</span></label>`,
+    )}</div>
     ${wrong ? html`<p class="setting-note">${wrongLine(wrong)}</p>` : nothing}</fieldset>`;
 }
 
 /** `repeat` keeps the element of each field, and so the focus, when other fields appear.
  * @param {SettingsForm} form @param {Param[]} params */
 const fields = (form, params) =>
-  repeat(params, ({ key }) => key, (param) => fieldFor(form, param));
+  repeat(
+    params,
+    ({ key }) => key,
+    (param) => fieldFor(form, param),
+  );
 
 /** @param {SettingsForm} form @param {Param[]} params */
 function groups(form, params) {
   return Object.entries(strings.settingGroup).map(([group, name]) => {
     const own = params.filter((param) => param.group === group);
-    return own.length === 0 ? nothing : html`<fieldset class="setting-group">
+    return own.length === 0
+      ? nothing
+      : html`<fieldset class="setting-group">
       <legend>${name}</legend><div class="settings">${fields(form, own)}</div></fieldset>`;
   });
 }
@@ -226,7 +267,11 @@ function settingsPanel(state, store, commands) {
   const form = formFor(state, store, commands);
   const { description } = state;
   const { main, rest } = settingsOf(
-    description, form.algorithm, (key) => shownValue(form, key), state.hideTraitors);
+    description,
+    form.algorithm,
+    (key) => shownValue(form, key),
+    state.hideTraitors,
+  );
   const count = description.params.filter(({ key }) => key === 't');
   const crowded = (form.preview?.valid?.n ?? 0) > BOXES_MAX;
   const { run, button } = decide(state, store, commands);
@@ -238,23 +283,36 @@ function settingsPanel(state, store, commands) {
     </header>
     <div class="settings">
       ${algorithmChoice(form, description.algorithms, commands)}
-      ${fields(form, main.slice(0, 2))}${crowded ? fields(form, count)
-        : state.hideTraitors ? html`<p class="setting-note">${strings.traitorsHidden}</p>`
-          : traitors(form)}
+      ${fields(form, main.slice(0, 2))}${
+        crowded
+          ? fields(form, count)
+          : state.hideTraitors
+            ? html`<p class="setting-note">${strings.traitorsHidden}</p>`
+            : traitors(form)
+      }
       ${fields(form, main.slice(2))}
       <details class="more"><summary>${strings.more}</summary>
         ${groups(form, crowded ? rest.filter(({ key }) => key !== 't') : rest)}</details>
       <div class="setting">
         <label class="setting-label" for="draft-text">${strings.draftText}</label>
-        ${state.hideTraitors ? html`<p class="setting-note">${strings.verdictHidden}</p>`
-          : draftText(state, store, commands)}
+        ${
+          state.hideTraitors
+            ? html`<p class="setting-note">${strings.verdictHidden}</p>`
+            : draftText(state, store, commands)
+        }
         ${fileChoice(commands.openFile, (message) =>
-          store.dispatch({ type: 'notice', notice: { code: 'E_FILE', key: null, message } }))}
-        ${otherErrors(form.preview, 
-          [...[...main, ...rest].map(({ key }) => key), 'bad', 't', 't_pm'])}</div>
+          store.dispatch({ type: 'notice', notice: { code: 'E_FILE', key: null, message } }),
+        )}
+        ${otherErrors(form.preview, [
+          ...[...main, ...rest].map(({ key }) => key),
+          'bad',
+          't',
+          't_pm',
+        ])}</div>
     </div>
-    <footer class="settings-foot">${valid ? costCard(valid, form.change)
-      : nothing}${button}</footer>
+    <footer class="settings-foot">${
+      valid ? costCard(valid, form.change) : nothing
+    }${button}</footer>
   </form>`;
 }
 
@@ -284,13 +342,25 @@ function focusMover(el) {
 export function mount(el, store, commands) {
   const moveFocus = focusMover(el);
   let wasOpen = false;
-  return renderOnChange(el, store, (state) => settingsPanel(state, store, commands),
-    ['settingsOpen', 'draft', 'draftPreview', 'editedField', 'description', 'preview', 'scenario',
-      'hideTraitors'],
+  return renderOnChange(
+    el,
+    store,
+    (state) => settingsPanel(state, store, commands),
+    [
+      'settingsOpen',
+      'draft',
+      'draftPreview',
+      'editedField',
+      'description',
+      'preview',
+      'scenario',
+      'hideTraitors',
+    ],
     (state) => {
       const open = state.settingsOpen && state.description !== null;
       el.classList.toggle('settings-open', open);
       if (open !== wasOpen && state.phase === 'ready') moveFocus(open);
       wasOpen = open;
-    });
+    },
+  );
 }

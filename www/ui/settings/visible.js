@@ -1,7 +1,6 @@
 // Chooses the settings that the panel shows: those of the algorithm that have an effect together
 // with the other values.
 
-
 /** @import { Description, Param } from '../../pkg/types.js' */
 
 /** Keys that have a control of their own, or that readers do not change. */
@@ -19,21 +18,26 @@ const TELLING = ['pick', 'say'];
  * @returns {{ main: Param[], rest: Param[] }}
  */
 export function settingsOf({ algorithms, params }, algorithm, value, hideTraitors = false) {
-  const own = params.filter(({ algorithms }) =>
-    algorithms.length === 0 || algorithms.includes(algorithm));
+  const own = params.filter(
+    ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
+  );
   const has = (/** @type {string} */ key) => own.some((param) => param.key === key);
   /** Whether it has an effect together with the present values. @param {Param} param */
-  const matters = ({ needs }) => value === undefined
-    || needs.every(([key, choices]) => !has(key) || choices.includes(value(key)));
+  const matters = ({ needs }) =>
+    value === undefined ||
+    needs.every(([key, choices]) => !has(key) || choices.includes(value(key)));
   const single = (/** @type {Param} */ { kind }) =>
     kind.type === 'choice' && kind.values.length < 2;
   const hidden = hideTraitors ? [...HIDDEN, ...TELLING] : HIDDEN;
-  const shown = own.filter((param) => !hidden.includes(param.key) && !single(param)
-    && matters(param));
+  const shown = own.filter(
+    (param) => !hidden.includes(param.key) && !single(param) && matters(param),
+  );
   const first = algorithms.find(({ name }) => name === algorithm)?.settings ?? [];
   const graph = shown.filter(({ needs }) => needs.some(([key]) => key === 'topo'));
   const main = first.flatMap((key) => [
-    ...shown.filter((param) => param.key === key), ...(key === 'topo' ? graph : [])]);
+    ...shown.filter((param) => param.key === key),
+    ...(key === 'topo' ? graph : []),
+  ]);
   return { main, rest: shown.filter((param) => !main.includes(param)) };
 }
 

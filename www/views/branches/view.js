@@ -5,15 +5,15 @@ import { html, nothing } from 'lit';
 import { interventionName } from '../../ui/interventions/name.js';
 import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
-import { redoStep, undoStep, branchesOf, current } from '../../app/history.js';
+import { redoStep, undoStep, branchesOf, current } from '../../store/history.js';
 import { tabsOf } from '../index.js';
-import { strings } from '../../language/strings.js';
-import { linkText } from '../../address/link.js';
+import { strings } from '../../i18n/strings.js';
+import { linkText } from '../../store/address/link.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
-/** @import { History, Step } from '../../app/history.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { History, Step } from '../../store/history.js' */
 
 const words = strings.interventions;
 
@@ -21,7 +21,8 @@ const words = strings.interventions;
 function nameOf(store, step) {
   const run = store.run();
   const { hideTraitors } = store.state();
-  return step.intervention && run ? interventionName(step.intervention, run, hideTraitors)
+  return step.intervention && run
+    ? interventionName(step.intervention, run, hideTraitors)
     : words.trunk;
 }
 
@@ -40,11 +41,16 @@ function branch(state, store, commands, { step, depth }) {
   const others = !here && tabsOf(state).includes('compare');
   return html`<li class="branch" data-branch=${step.id} data-depth=${depth}>
     <button class="chip" aria-pressed=${here ? 'true' : 'false'} title=${
-      step.intervention ? words.at(name, step.intervention.t) : name}
+      step.intervention ? words.at(name, step.intervention.t) : name
+    }
       @click=${() => commands.openStep(step.id)}>${name}</button>
-    ${others ? html`<button class="chip-tool" data-compare=${step.id}
+    ${
+      others
+        ? html`<button class="chip-tool" data-compare=${step.id}
       aria-label=${words.compare(name)} title=${words.compare(name)}
-      @click=${() => compare(store, commands, step)}>${icons.split}</button>` : nothing}</li>`;
+      @click=${() => compare(store, commands, step)}>${icons.split}</button>`
+        : nothing
+    }</li>`;
 }
 
 /** @param {string} label @param {unknown} icon @param {boolean} on @param {() => void} act
@@ -68,10 +74,20 @@ function bar(state, store, commands) {
   const branches = branchesOf(history);
   return html`<div class="branch-tools">
       ${button(words.undo, icons.undo, undoStep(history) !== null, commands.undo, 'Control+Z')}
-      ${button(words.redo, icons.redo, redoStep(history) !== null, commands.redo,
-        'Control+Shift+Z')}</div>
-    ${branches.length < 2 ? nothing : html`<ul class="branch-list" aria-label=${words.branches}>${
-      branches.map((one) => branch(state, store, commands, one))}</ul>`}`;
+      ${button(
+        words.redo,
+        icons.redo,
+        redoStep(history) !== null,
+        commands.redo,
+        'Control+Shift+Z',
+      )}</div>
+    ${
+      branches.length < 2
+        ? nothing
+        : html`<ul class="branch-list" aria-label=${words.branches}>${branches.map((one) =>
+            branch(state, store, commands, one),
+          )}</ul>`
+    }`;
 }
 
 /**
@@ -81,7 +97,13 @@ function bar(state, store, commands) {
  * @returns {() => void} unmount
  */
 export function mount(el, store, { commands }) {
-  return renderOnChange(el, store, (state) => bar(state, store, commands),
+  return renderOnChange(
+    el,
+    store,
+    (state) => bar(state, store, commands),
     ['history', 'phase', 'preview', 'hideTraitors'],
-    ({ history }) => { el.classList.toggle('branches-shown', isShown(history)); });
+    ({ history }) => {
+      el.classList.toggle('branches-shown', isShown(history));
+    },
+  );
 }

@@ -3,11 +3,11 @@
 import { html } from 'lit';
 import { itemName, nodeName, versionLetter, versionWord } from '../../ui/item-names.js';
 import { valueStyle } from '../../draw/values.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { GENESIS } from '../../trace/chain.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../store/store.js' */
 /** @import { Block, Chain } from '../../trace/chain.js' */
 
 const words = strings.chain;
@@ -28,16 +28,30 @@ export function summary({ t, names }, chain) {
   const made = chain.blocks.slice(0, chain.minedBy(t));
   const orphans = made.filter(({ place }) => chain.orphaned(t, place)).length;
   const given = chain.reorganisations.filter((one) => one.t <= t);
-  const deepest = given.reduce((deep, one) => (deep && deep.left >= one.left ? deep : one),
-    /** @type {typeof given[0] | null} */ (null));
+  const deepest = given.reduce(
+    (deep, one) => (deep && deep.left >= one.left ? deep : one),
+    /** @type {typeof given[0] | null} */ (null),
+  );
   const clashes = chain.twice(best);
   return html`<h2>${words.heading}</h2>
-    <p data-chain=${chain.heightOf(best)} data-heads=${heads.size}>${
-      words.sum(chain.heightOf(best), peers, heads.size)}</p>
-    <p>${words.forks(chain.forks(t).length, orphans)} ${words.reorganised(given.length,
-      deepest?.left ?? 0, nodeName(names, deepest?.node ?? 0), deepest?.t ?? 0)}</p>
-    ${clashes.size > 0 ? html`<p class="wrong" data-clashes=${clashes.size}><b>${
-      words.clash(clashes.size)}</b></p>` : null}
+    <p data-chain=${chain.heightOf(best)} data-heads=${heads.size}>${words.sum(
+      chain.heightOf(best),
+      peers,
+      heads.size,
+    )}</p>
+    <p>${words.forks(chain.forks(t).length, orphans)} ${words.reorganised(
+      given.length,
+      deepest?.left ?? 0,
+      nodeName(names, deepest?.node ?? 0),
+      deepest?.t ?? 0,
+    )}</p>
+    ${
+      clashes.size > 0
+        ? html`<p class="wrong" data-clashes=${clashes.size}><b>${words.clash(
+            clashes.size,
+          )}</b></p>`
+        : null
+    }
     <p class="small quiet">${words.key}</p>`;
 }
 
@@ -55,12 +69,18 @@ function blockButton(chain, place) {
 function payments({ names }, { index: { items, chain } }, block) {
   if (block.payments.length === 0) return html`<p class="quiet">${words.noPayments}</p>`;
   return html`<ul class="payments">${block.payments.map(({ item, value }) => {
-    const clash = chain?.clashes.find((one) => one.block === block.place && one.item === item
-      && one.value === value);
+    const clash = chain?.clashes.find(
+      (one) => one.block === block.place && one.item === item && one.value === value,
+    );
     const known = items?.item(item);
     return html`<li><button class="plain" data-item=${item}>${
-      known ? itemName(names, known) : item}</button> ${versionWord(value)}${clash ? html`
-      <b class="wrong">${words.both(chain?.heightOf(clash.earlier) ?? 0)}</b>` : null}</li>`;
+      known ? itemName(names, known) : item
+    }</button> ${versionWord(value)}${
+      clash
+        ? html`
+      <b class="wrong">${words.both(chain?.heightOf(clash.earlier) ?? 0)}</b>`
+        : null
+    }</li>`;
   })}</ul>`;
 }
 
@@ -77,12 +97,19 @@ export function blockCard(state, run) {
   const depth = where === 'main' ? chain.heightOf(best) - block.height + 1 : 0;
   return html`<section class="part" data-detail aria-live="polite">
     <h3>${words.block(block.height)}</h3>
-    <dl class="facts">${fact(words.miner, html`<button class="plain link"
-      data-node=${block.miner}>${nodeName(names, block.miner)}</button>`)}
+    <dl class="facts">${fact(
+      words.miner,
+      html`<button class="plain link"
+      data-node=${block.miner}>${nodeName(names, block.miner)}</button>`,
+    )}
       ${fact(words.minedAt, words.time(block.tick))}
       ${fact(words.parent, blockButton(chain, block.parent))}
-      ${fact(words.heads, html`<span class="neighbours">${
-        heads.map((node) => nodeName(names, node)).join(' ') || words.nobody}</span>`)}</dl>
+      ${fact(
+        words.heads,
+        html`<span class="neighbours">${
+          heads.map((node) => nodeName(names, node)).join(' ') || words.nobody
+        }</span>`,
+      )}</dl>
     <p>${words.states[where]}${words.depth(depth)}.</p>
     <h3>${words.payments}</h3>${payments(state, run, block)}</section>`;
 }
@@ -94,8 +121,12 @@ function pays({ payments: all }) {
     const letter = versionLetter(value);
     counts.set(letter, (counts.get(letter) ?? 0) + 1);
   }
-  return [...counts].map(([letter, count]) => `${valueStyle(letter ?? 'u').letter} ${count}`)
-    .sort().join(', ') || '—';
+  return (
+    [...counts]
+      .map(([letter, count]) => `${valueStyle(letter ?? 'u').letter} ${count}`)
+      .sort()
+      .join(', ') || '—'
+  );
 }
 
 /** The same tree as a list, for screen readers. @param {State} state @param {Chain} chain */
@@ -105,12 +136,15 @@ export function blockList({ t, names }, chain) {
   const heads = chain.heads(t);
   return html`<details class="part"><summary>${words.list}</summary>
     <div class="scroll-x" tabindex="0" role="region" aria-label=${words.list}><table class="tally">
-    <thead><tr>${Object.values(words.columns).map((name) =>
-    html`<th scope="col">${name}</th>`)}</tr></thead>
-    <tbody>${shown.map((block) => html`<tr><th scope="row"><button class="plain link"
+    <thead><tr>${Object.values(words.columns).map(
+      (name) => html`<th scope="col">${name}</th>`,
+    )}</tr></thead>
+    <tbody>${shown.map(
+      (block) => html`<tr><th scope="row"><button class="plain link"
       data-block=${block.id}>${words.block(block.height)}</button></th>
       <td>${nodeName(names, block.miner)}</td><td>${words.time(block.tick)}</td>
       <td>${pays(block)}</td><td>${heads.get(block.place)?.length ?? 0}</td>
-      <td>${words.short[standing(chain, t, block.place)]}</td></tr>`)}</tbody></table></div>
+      <td>${words.short[standing(chain, t, block.place)]}</td></tr>`,
+    )}</tbody></table></div>
     <p class="quiet">${words.shownOf(shown.length, made)}</p></details>`;
 }

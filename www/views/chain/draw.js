@@ -8,7 +8,7 @@ import { GENESIS } from '../../trace/chain.js';
 import { versionLetter } from '../../ui/item-names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Block, Chain } from '../../trace/chain.js' */
 /** @import { ChainLayout } from './layout.js' */
 
@@ -19,7 +19,7 @@ import { versionLetter } from '../../ui/item-names.js';
  * @property {Pick | null} selection
  * @property {Pick | null} hover
  * @property {(node: number) => string} name
- * @property {import('../../language/strings.js').Strings['chain']} words
+ * @property {import('../../i18n/strings.js').Strings['chain']} words
  * @property {number} top
  * @property {number} bottom  of the visible part
  */
@@ -53,17 +53,23 @@ export function drawChain(pen, scene, layout) {
 function drawAxis(pen, { chain, t, words, top, bottom, selection }, layout) {
   const now = layout.y(t);
   const low = Math.min(now, bottom);
-  pen.move(layout.left - 8, 10).line(layout.left - 8, low).paint('grid');
+  pen
+    .move(layout.left - 8, 10)
+    .line(layout.left - 8, low)
+    .paint('grid');
   for (let y = Math.max(34, Math.ceil((top - 34) / 74) * 74 + 34); y < low - 12; y += 74) {
     pen.text(words.time(layout.time(y)), layout.left - 12 - MARK_WIDE, y + 4, 'axis-end');
   }
   let last = { y: -MARK, count: 0, node: -1, mixed: false };
   const put = () => {
     if (last.count === 0 || last.y < top - MARK || last.y > bottom) return;
-    const style = !last.mixed && selection?.kind === 'node' && selection.id === last.node
-      ? 'chain-mark-chosen' : 'chain-mark';
+    const style =
+      !last.mixed && selection?.kind === 'node' && selection.id === last.node
+        ? 'chain-mark-chosen'
+        : 'chain-mark';
     pen.group({ data: { reorganised: last.count } }, () =>
-      pen.text(words.left(last.count), layout.left - 12, last.y + 4, style));
+      pen.text(words.left(last.count), layout.left - 12, last.y + 4, style),
+    );
   };
   for (const { t: when, node } of chain.reorganisations) {
     if (when > t) break;
@@ -77,7 +83,10 @@ function drawAxis(pen, { chain, t, words, top, bottom, selection }, layout) {
     }
   }
   put();
-  pen.move(layout.left - 14, now).line(layout.size.width, now).paint('playhead');
+  pen
+    .move(layout.left - 14, now)
+    .line(layout.size.width, now)
+    .paint('playhead');
 }
 
 /** @param {Pen} pen @param {ChainScene} scene @param {ChainLayout} layout @param {Block} block */
@@ -107,25 +116,30 @@ function drawBlock(pen, scene, { at, box }, block, clash) {
   const { x, y } = at(block.place);
   const [left, top] = [x - box.width / 2, y - box.height / 2];
   const left_ = chain.orphaned(t, block.place);
-  const is = (/** @type {Pick | null} */ pick) =>
-    pick?.kind === 'block' && pick.id === block.id;
-  const mine = (selection?.kind === 'node' && selection.id === block.miner)
-    || (selection?.kind === 'item'
-      && block.payments.some(({ item }) => item === selection.id));
-  pen.group({ data: { block: block.id, height: block.height, ...(left_ ? { orphan: 1 } : {}) } },
+  const is = (/** @type {Pick | null} */ pick) => pick?.kind === 'block' && pick.id === block.id;
+  const mine =
+    (selection?.kind === 'node' && selection.id === block.miner) ||
+    (selection?.kind === 'item' && block.payments.some(({ item }) => item === selection.id));
+  pen.group(
+    { data: { block: block.id, height: block.height, ...(left_ ? { orphan: 1 } : {}) } },
     () => {
-      pen.rect(left, top, box.width, box.height)
-        .paint(left_ ? 'chain-block-left' : 'chain-block');
+      pen.rect(left, top, box.width, box.height).paint(left_ ? 'chain-block-left' : 'chain-block');
       if (is(selection) || is(hover) || mine) {
-        pen.rect(left - 3, top - 3, box.width + 6, box.height + 6)
+        pen
+          .rect(left - 3, top - 3, box.width + 6, box.height + 6)
           .paint(is(selection) ? 'selected' : 'hovered');
       }
-      pen.text(words.height(block.height), left + 8, top + 16,
-        left_ ? 'chain-height-left' : 'chain-height');
+      pen.text(
+        words.height(block.height),
+        left + 8,
+        top + 16,
+        left_ ? 'chain-height-left' : 'chain-height',
+      );
       pen.text(words.by(name(block.miner)), left + box.width - 8, top + 15, 'axis-end');
       drawPayments(pen, scene, block, left + 12, top + 29, box.width - 44);
       if (clash) pen.text('!', left + box.width - 10, top + 34, 'chain-clash');
-    });
+    },
+  );
 }
 
 /** Draws one sign for each payment, as many as fit.
@@ -153,10 +167,14 @@ function drawPin(pen, { chain, words, name, selection, hover }, { at, box }, pla
   const width = textWidth(text, 11, 700) + 24;
   const { x, y } = at(place);
   const [left, top] = [x + box.width / 2 - width + 4, y + box.height / 2 - 8];
-  const chosen = [selection, hover].some((pick) =>
-    pick?.kind === 'node' && heads.includes(pick.id));
-  const data = { heads: heads.length, ...(heads.length === 1 ? { node: heads[0] } : {}),
-    ...(place === GENESIS ? {} : { block: chain.blocks[place].id }) };
+  const chosen = [selection, hover].some(
+    (pick) => pick?.kind === 'node' && heads.includes(pick.id),
+  );
+  const data = {
+    heads: heads.length,
+    ...(heads.length === 1 ? { node: heads[0] } : {}),
+    ...(place === GENESIS ? {} : { block: chain.blocks[place].id }),
+  };
   pen.group({ data }, () => {
     pen.rect(left, top, width, 17).paint(chosen ? 'chain-pin-chosen' : 'chain-pin');
     pen.ellipse(left + 9, top + 8.5, 3.4).paint('chain-pin-dot');

@@ -40,14 +40,20 @@ export function layOutChain(chain, ticks, width) {
   const times = [0, ...chain.blocks.map(({ tick }) => tick)];
   const heights = [TOP, ...ys];
   const scale = scaleOf(chain);
-  const bottom = heights[heights.length - 1]
-    + Math.min(STEP.most, (ticks - times[times.length - 1]) * scale) + BOX.height + 16;
+  const bottom =
+    heights[heights.length - 1] +
+    Math.min(STEP.most, (ticks - times[times.length - 1]) * scale) +
+    BOX.height +
+    16;
   return {
-    left: LEFT, box: { width: lane - 12, height: BOX.height },
+    left: LEFT,
+    box: { width: lane - 12, height: BOX.height },
     size: { width: Math.max(width, LEFT + lane * count), height: bottom },
     at: (place) => ({ x: x(place), y: place === GENESIS ? TOP : ys[place] }),
-    y: along([...times, Math.max(ticks, times[times.length - 1] + 1)],
-      [...heights, bottom - BOX.height / 2]),
+    y: along(
+      [...times, Math.max(ticks, times[times.length - 1] + 1)],
+      [...heights, bottom - BOX.height / 2],
+    ),
     time: along([...heights, bottom - BOX.height / 2], [...times, ticks]),
     between: (top, low) => {
       const from = ys.findIndex((y) => y > top - BOX.height);
@@ -76,7 +82,8 @@ function along(from, to) {
 
 /** @param {Chain} chain @returns {number} pixels a tick, by the median wait */
 function scaleOf({ blocks }) {
-  const waits = blocks.map(({ tick, parent }) => tick - (blocks[parent]?.tick ?? 0))
+  const waits = blocks
+    .map(({ tick, parent }) => tick - (blocks[parent]?.tick ?? 0))
     .sort((a, b) => a - b);
   return STEP.usual / Math.max(1, waits[Math.floor(waits.length / 2)] ?? 1);
 }
@@ -117,8 +124,10 @@ function lanesOf(chain, ticks) {
   /** @type {number[]} */
   const taken = [];
   for (const { place, parent, tick } of blocks) {
-    const heir = parent !== GENESIS && !main[parent]
-      && blocks[parent].children.find((child) => !main[child]) === place;
+    const heir =
+      parent !== GENESIS &&
+      !main[parent] &&
+      blocks[parent].children.find((child) => !main[child]) === place;
     if (main[place]) lanes[place] = 0;
     else if (heir) lanes[place] = lanes[parent];
     else {

@@ -4,10 +4,10 @@
 import { html } from 'lit';
 import { itemName, nodeName, versionLetter, versionWord } from '../../ui/item-names.js';
 import { coloredText } from '../../ui/colored-text.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { Entry, Moment } from '../../trace/ledger.js' */
 
 const words = strings.chain;
@@ -17,7 +17,8 @@ const ROWS_MAX = 100;
 export function becameOf({ seen, inBlock, depth, holds, shipped, lost }, ship) {
   const { became } = words;
   if (shipped) {
-    return lost > 0 ? became.lost(versionLetter(shipped.value), versionLetter(holds), lost)
+    return lost > 0
+      ? became.lost(versionLetter(shipped.value), versionLetter(holds), lost)
       : became.shipped;
   }
   if (depth > 0 && seen && holds !== seen.value) return became.other(versionLetter(holds));
@@ -30,8 +31,9 @@ export function becameOf({ seen, inBlock, depth, holds, shipped, lost }, ship) {
 function momentCell(store, moment, versioned = false) {
   if (!moment) return html`<td class="quiet">—</td>`;
   return html`<td>${versioned ? versionWord(moment.value) : null} <button class="plain link"
-    @click=${() => store.dispatch({ type: 'seek', t: moment.t })}>${
-      words.time(moment.t)}</button></td>`;
+    @click=${() => store.dispatch({ type: 'seek', t: moment.t })}>${words.time(
+      moment.t,
+    )}</button></td>`;
 }
 
 /** @param {State} state @param {Store} store @param {Entry} entry @param {number} ship */
@@ -39,12 +41,15 @@ function line({ names, selection }, store, entry, ship) {
   const { item, seen, inBlock, depth, shipped, reversed, lost } = entry;
   const chosen = selection?.kind === 'item' && selection.id === item.id;
   return html`<tr data-lost=${lost} class=${chosen ? 'row-chosen' : ''}>
-    <th scope="row"><button class="plain" data-item=${item.id}>${
-      itemName(names, item)}</button></th>
+    <th scope="row"><button class="plain" data-item=${item.id}>${itemName(
+      names,
+      item,
+    )}</button></th>
     ${momentCell(store, seen, true)}${momentCell(store, inBlock, true)}<td>${depth || '—'}</td>
     ${momentCell(store, shipped)}${momentCell(store, reversed)}
-    <td class="verdict-words ${lost > 0 ? 'wrong' : ''}">${
-      coloredText(becameOf(entry, ship))}</td></tr>`;
+    <td class="verdict-words ${lost > 0 ? 'wrong' : ''}">${coloredText(
+      becameOf(entry, ship),
+    )}</td></tr>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run */
@@ -52,20 +57,32 @@ export function book(state, store, { index: { ledger } }) {
   if (!ledger) return null;
   const entries = ledger.entries(state.t);
   const sent = entries.filter(({ shipped }) => shipped);
-  const worth = sent.reduce((sum, { item, shipped }) =>
-    sum + (item.versions[shipped?.value ?? 0]?.diff ?? 0), 0);
+  const worth = sent.reduce(
+    (sum, { item, shipped }) => sum + (item.versions[shipped?.value ?? 0]?.diff ?? 0),
+    0,
+  );
   const gone = entries.filter(({ lost }) => lost > 0);
   const shown = entries.slice(-ROWS_MAX);
   return html`<section class="part" data-book><h3>${words.shopHeading}</h3>
     <p class="quiet">${words.shop(nodeName(state.names, ledger.shop), ledger.ship)}.</p>
-    <p class="verdict ${gone.length > 0 ? 'wrong' : ''}" data-loss=${
-      gone.reduce((sum, { lost }) => sum + lost, 0)}>${words.lost(sent.length, worth,
-      gone.length, gone.reduce((sum, { lost }) => sum + lost, 0))}</p>
+    <p class="verdict ${gone.length > 0 ? 'wrong' : ''}" data-loss=${gone.reduce(
+      (sum, { lost }) => sum + lost,
+      0,
+    )}>${words.lost(
+      sent.length,
+      worth,
+      gone.length,
+      gone.reduce((sum, { lost }) => sum + lost, 0),
+    )}</p>
     <div class="scroll-x" tabindex="0" role="region" aria-label=${words.shopHeading}>
-    <table class="tally"><thead><tr>${Object.values(words.bookColumns).map((name) =>
-    html`<th scope="col">${name}</th>`)}</tr></thead>
+    <table class="tally"><thead><tr>${Object.values(words.bookColumns).map(
+      (name) => html`<th scope="col">${name}</th>`,
+    )}</tr></thead>
     <tbody>${shown.map((entry) => line(state, store, entry, ledger.ship))}</tbody></table></div>
-    ${shown.length < entries.length
-      ? html`<p class="quiet">${words.shownOf(shown.length, entries.length)}</p>` : null}
+    ${
+      shown.length < entries.length
+        ? html`<p class="quiet">${words.shownOf(shown.length, entries.length)}</p>`
+        : null
+    }
     </section>`;
 }

@@ -5,7 +5,7 @@ import { html, render } from 'lit';
 import { mountSvg } from '../../ui/svg-view.js';
 import { renderCells, listenToCells } from '../../ui/cell-view.js';
 import { nodeName } from '../../ui/item-names.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { keepLast } from '../../trace/memoize.js';
 import { book } from './ledger.js';
@@ -17,16 +17,21 @@ export { tables } from './tables.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { ChainLayout } from './layout.js' */
 
 const words = strings.chain;
 export const pictureSize = { width: 760, height: 1400 };
 /** The texts are drawn again when one of these changes. A change of time counts only if it brings a
  * new event. */
-const READS = /** @type {(keyof State)[]} */ (
-  ['selection', 'names', 'hideTraitors', 'scenario', 'playing']);
+const READS = /** @type {(keyof State)[]} */ ([
+  'selection',
+  'names',
+  'hideTraitors',
+  'scenario',
+  'playing',
+]);
 
 /** @param {State} state @param {Store} store @returns {Run | null} */
 const ready = ({ phase }, store) => (phase === 'ready' ? store.run() : null);
@@ -43,8 +48,10 @@ function above(state, store) {
 function below(state, store) {
   const run = ready(state, store);
   if (!run?.index.chain) return null;
-  return html`<div class="table-section">${blockCard(state, run)}${book(state, store, run)}${
-    blockList(state, run.index.chain)}</div>`;
+  return html`<div class="table-section">${blockCard(state, run)}${book(state, store, run)}${blockList(
+    state,
+    run.index.chain,
+  )}</div>`;
 }
 
 /** @param {State} state @param {Store} store */
@@ -54,8 +61,10 @@ function stamp({ t, phase }, store) {
 }
 
 const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
-  (run?.index.chain && width > 0
-    ? layOutChain(run.index.chain, run.trace.header.ticks, width) : null));
+  run?.index.chain && width > 0
+    ? layOutChain(run.index.chain, run.trace.header.ticks, width)
+    : null,
+);
 
 /**
  * The tree up to the moment shown; of a long tree, the last part.
@@ -71,10 +80,20 @@ export function picture(store, size) {
   const layout = layOutChain(chain, run.trace.header.ticks, size.width);
   const bottom = layout.y(t) + 24;
   const top = Math.max(0, bottom - size.height);
-  const scene = { chain, t, selection, hover: null, words, top, bottom,
-    name: (/** @type {number} */ node) => nodeName(names, node) };
-  return { size: { width: layout.size.width, height: bottom - top },
-    draw: (pen) => pen.group({ y: -top }, () => drawChain(pen, scene, layout)) };
+  const scene = {
+    chain,
+    t,
+    selection,
+    hover: null,
+    words,
+    top,
+    bottom,
+    name: (/** @type {number} */ node) => nodeName(names, node),
+  };
+  return {
+    size: { width: layout.size.width, height: bottom - top },
+    draw: (pen) => pen.group({ y: -top }, () => drawChain(pen, scene, layout)),
+  };
 }
 
 /** Mounts the tree and draws only its visible part.
@@ -89,14 +108,28 @@ function mountTree(el, store) {
       const chain = ready(state, store)?.index.chain;
       const place = layout();
       if (!chain || !place) return;
-      drawChain(pen, { chain, t: state.t, selection: state.selection, hover: state.hover, words,
-        name: (node) => nodeName(state.names, node), top: el.scrollTop - 60,
-        bottom: el.scrollTop + el.clientHeight + 60 }, place);
+      drawChain(
+        pen,
+        {
+          chain,
+          t: state.t,
+          selection: state.selection,
+          hover: state.hover,
+          words,
+          name: (node) => nodeName(state.names, node),
+          top: el.scrollTop - 60,
+          bottom: el.scrollTop + el.clientHeight + 60,
+        },
+        place,
+      );
     },
     listen: (_, signal, paint) => el.addEventListener('scroll', paint, { passive: true, signal }),
   });
   const stops = [keepInSight(el, store, layout), listenToCells(el, store)];
-  return () => { for (const stop of stops) stop(); unmount(); };
+  return () => {
+    for (const stop of stops) stop();
+    unmount();
+  };
 }
 
 /** Scrolls along with the playhead, unless the pointer is over the tree: then the reader scrolls.
@@ -105,8 +138,20 @@ function keepInSight(el, store, layout) {
   let touched = false;
   const life = new AbortController();
   const { signal } = life;
-  el.addEventListener('pointerenter', () => { touched = true; }, { signal });
-  el.addEventListener('pointerleave', () => { touched = false; }, { signal });
+  el.addEventListener(
+    'pointerenter',
+    () => {
+      touched = true;
+    },
+    { signal },
+  );
+  el.addEventListener(
+    'pointerleave',
+    () => {
+      touched = false;
+    },
+    { signal },
+  );
   const show = () => {
     const place = layout();
     if (touched || !place) return;
@@ -115,11 +160,14 @@ function keepInSight(el, store, layout) {
     if (share > 0.95 || share < 0.45) el.scrollTop = Math.max(0, y - 0.75 * el.clientHeight);
   };
   const stop = store.subscribe((state, before) => {
-    if (state.t !== before.t || state.phase !== before.phase
-      || state.preview !== before.preview) show();
+    if (state.t !== before.t || state.phase !== before.phase || state.preview !== before.preview)
+      show();
   });
   show();
-  return () => { stop(); life.abort(); };
+  return () => {
+    stop();
+    life.abort();
+  };
 }
 
 /**
@@ -128,11 +176,17 @@ function keepInSight(el, store, layout) {
  * @returns {() => void} unmount
  */
 export function mount(el, store) {
-  render(html`<div></div><div class="chain-scroll" tabindex="0" role="region"
-    aria-label=${words.heading}></div><div></div>`, el);
+  render(
+    html`<div></div><div class="chain-scroll" tabindex="0" role="region"
+    aria-label=${words.heading}></div><div></div>`,
+    el,
+  );
   const [first, tree, last] = /** @type {HTMLElement[]} */ (Array.from(el.children));
-  const leave = [renderCells(first, store, above, stamp, READS), mountTree(tree, store),
-    renderCells(last, store, below, stamp, READS)];
+  const leave = [
+    renderCells(first, store, above, stamp, READS),
+    mountTree(tree, store),
+    renderCells(last, store, below, stamp, READS),
+  ];
   return () => {
     for (const one of leave.toReversed()) one();
     render(null, el);

@@ -1,14 +1,14 @@
 // Changes of a scenario that are worth a comparison, such as another rule or another seed.
 
-import { withParams } from '../../address/params.js';
+import { withParams } from '../../store/address/params.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @typedef {'rule' | 'order' | 'commander' | 'loyal' | 'updates'} Preset */
 
 /** Whether two runs of generals use different rules to count the reports.
  * @param {Valid | null | undefined} one @param {Valid | null | undefined} other */
-export const differInRule = (one, other) => one?.traits.commander && other?.traits.commander
-  && one.values.rule !== other.values.rule;
+export const differInRule = (one, other) =>
+  one?.traits.commander && other?.traits.commander && one.values.rule !== other.values.rule;
 
 /** The same with other chance. Interventions are left out: they fit only one run.
  * @param {string} scenario @param {string} seed */
@@ -31,17 +31,17 @@ export function presetsOf(scenario, { traits, values, bad, n, m }) {
       found.push(['order', but({ order: values.order === 'a' ? 'r' : 'a' })]);
     }
     if (n > 1 && !bad.includes(0)) {
-      found.push(['commander', but({ ...loyal, t: null, bad: '0', adv: 'split',
-        m: depth })]);
+      found.push(['commander', but({ ...loyal, t: null, bad: '0', adv: 'split', m: depth })]);
     }
   }
   if (values.update !== undefined) {
-    found.push(['updates', but({ do: null,
-      update: values.update === 'sync' ? 'in_place' : 'sync' })]);
+    found.push([
+      'updates',
+      but({ do: null, update: values.update === 'sync' ? 'in_place' : 'sync' }),
+    ]);
   }
   if (bad.length > 0) {
-    found.push(['loyal', but({ ...loyal,
-      ...(traits.commander ? { m: depth } : {}) })]);
+    found.push(['loyal', but({ ...loyal, ...(traits.commander ? { m: depth } : {}) })]);
   }
   return found;
 }

@@ -6,11 +6,11 @@ import { nodeNamesOf, titleOf } from '../../ui/node-names.js';
 import { eventSentence } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 import { voteWord } from '../../ui/value.js';
-import { linkText, readLink } from '../../address/link.js';
+import { linkText, readLink } from '../../store/address/link.js';
 import { factsOf } from '../../explain/event-facts.js';
 import { differInRule, presetsOf, withSeed } from './presets.js';
-import { shortened } from '../../address/params.js';
-import { strings } from '../../language/strings.js';
+import { shortened } from '../../store/address/params.js';
+import { strings } from '../../i18n/strings.js';
 import { firstDifference, inboxes } from '../../trace/compare.js';
 import { keepLast } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
@@ -18,16 +18,17 @@ import * as stage from '../stage/view.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { Difference, MessagePair } from '../../trace/compare.js' */
 /** @import { ViewServices } from '../index.js' */
 
 export const pictureSize = { width: 1600, height: 700 };
 
 const differenceOf = keepLast((/** @type {Run} */ here, /** @type {Run} */ there) =>
-  firstDifference(here.trace, there.trace));
+  firstDifference(here.trace, there.trace),
+);
 
 const words = strings.comparison;
 const PAIRS_MAX = 60;
@@ -44,10 +45,14 @@ function otherStore(store) {
     state: () => {
       const state = store.state();
       const onlyNode = (/** @type {State['hover']} */ pick) =>
-        (pick?.kind === 'node' && pick.id < (store.other()?.trace.header.n ?? 0) ? pick : null);
-      return { ...state, why: null, hover: onlyNode(state.hover),
+        pick?.kind === 'node' && pick.id < (store.other()?.trace.header.n ?? 0) ? pick : null;
+      return {
+        ...state,
+        why: null,
+        hover: onlyNode(state.hover),
         selection: onlyNode(state.selection),
-        names: state.compare.preview?.valid?.names ?? [] };
+        names: state.compare.preview?.valid?.names ?? [],
+      };
     },
     dispatch: (action) => {
       if (!('pick' in action) || action.pick?.kind !== 'message') store.dispatch(action);
@@ -67,13 +72,23 @@ export function picture(store, { width, height }) {
   if (!here || !there) return null;
   const title = titleOf({ ...store.state(), preview: store.state().compare.preview });
   const size = { width, height: height + HEAD };
-  return { size, draw: (pen) => {
-    [[words.here, titleOf(store.state())], [words.there, title]].forEach(([side, name], i) =>
-      pen.text(`${side}: ${name}`, 16 + i * (half.width + GAP), 24, 'heading'));
-    pen.group({ y: HEAD }, () => here.draw(pen));
-    pen.group({ x: half.width + GAP, y: HEAD }, () => there.draw(pen));
-    pen.move(width / 2, 12).line(width / 2, size.height - 12).paint('grid');
-  } };
+  return {
+    size,
+    draw: (pen) => {
+      [
+        [words.here, titleOf(store.state())],
+        [words.there, title],
+      ].forEach(([side, name], i) =>
+        pen.text(`${side}: ${name}`, 16 + i * (half.width + GAP), 24, 'heading'),
+      );
+      pen.group({ y: HEAD }, () => here.draw(pen));
+      pen.group({ x: half.width + GAP, y: HEAD }, () => there.draw(pen));
+      pen
+        .move(width / 2, 12)
+        .line(width / 2, size.height - 12)
+        .paint('grid');
+    },
+  };
 }
 
 /** @param {Store} store @param {ViewServices} services */
@@ -84,30 +99,36 @@ function choices(store, { commands: { compareWith, randomSeed }, galleryEntries 
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const field = /** @type {HTMLInputElement} */ (
-      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('other'));
+      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('other')
+    );
     const written = field.value.trim();
-    const { text } = readLink(written.includes('#') || written.includes('?s=')
-      ? written : `#${written}`);
+    const { text } = readLink(
+      written.includes('#') || written.includes('?s=') ? written : `#${written}`,
+    );
     if (text) compareWith(text);
   };
   return html`<article class="card compare-choices"><h2>${strings.views.compare}</h2>
     <p class="role">${words.intro}</p>
-    <div class="presets">${presetsOf(scenario, valid).map(([name, text]) => html`
+    <div class="presets">${presetsOf(scenario, valid).map(
+      ([name, text]) => html`
       <button data-preset=${name} @click=${() => compareWith(text)}>${
-        words.presets[name]}</button>`)}
+        words.presets[name]
+      }</button>`,
+    )}
       <button data-preset="seed" @click=${async () =>
         compareWith(withSeed(scenario, await randomSeed()))}>${words.presets.seed}</button></div>
     <label class="field-row"><span>${words.gallery}</span>
-      <select class="field" @change=${(/** @type {Event} */ event) => compareWith(
-        /** @type {HTMLSelectElement} */ (event.target).value)}>
+      <select class="field" @change=${(/** @type {Event} */ event) =>
+        compareWith(/** @type {HTMLSelectElement} */ (event.target).value)}>
         <option value="" disabled selected>${words.choose}</option>
         ${galleryEntries.map(({ title, text }) => html`<option value=${text}>${title}</option>`)}
       </select></label>
     <form class="field-row" @submit=${submit}><label for="other-text">${words.link}</label>
       <span class="copy-row"><input class="field" id="other-text" name="other" required
         spellcheck="false" autocomplete="off"><button>${words.compare}</button></span></form>
-    ${compare.phase === 'running' ? html`<p class="quiet" role="status">${words.running}</p>`
-      : null}
+    ${
+      compare.phase === 'running' ? html`<p class="quiet" role="status">${words.running}</p>` : null
+    }
     ${compare.phase === 'failed' ? html`<p class="lie" role="alert">${compare.message}</p>` : null}
   </article>`;
 }
@@ -129,13 +150,15 @@ function sameness({ preview, compare }) {
 /** @param {Store} store @param {Run} here @param {Run} there @param {Difference | null} found */
 function differencePart(store, here, there, found) {
   if (!found) {
-    return html`<section class="part"><h3>${words.first}</h3><p class="small same">${
-      sameness(store.state())}</p></section>`;
+    return html`<section class="part"><h3>${words.first}</h3><p class="small same">${sameness(
+      store.state(),
+    )}</p></section>`;
   }
   const { t, row } = found;
   return html`<section class="part" data-difference=${t}><h3>${words.first}</h3>
-    <p><button class="plain link" @click=${() => store.dispatch({ type: 'seek', t })}>${
-      words.at(t)}</button></p>
+    <p><button class="plain link" @click=${() => store.dispatch({ type: 'seek', t })}>${words.at(
+      t,
+    )}</button></p>
     <dl class="sides"><dt>${words.here}</dt><dd>${side(here, row, found.here)}</dd>
       <dt>${words.there}</dt><dd>${side(there, row, found.there)}</dd></dl></section>`;
 }
@@ -161,21 +184,41 @@ function viewPart(store, here, there) {
   return html`<section class="part" data-alike=${unlike === 0 ? 'yes' : 'no'}>
     <h3>${words.view}</h3>
     <label class="field-row"><span>${words.whose}</span><select class="field"
-      @change=${(/** @type {Event} */ event) => store.dispatch({ type: 'select', pick: {
-        kind: 'node', id: Number(/** @type {HTMLSelectElement} */ (event.target).value) } })}>
-      ${Array.from({ length: both }, (_, id) => html`<option value=${id}
-        .selected=${id === node}>${strings.capital(nodeNames.name(id))}</option>`)}</select></label>
-    <p class=${unlike === 0 ? 'alike' : ''}>${unlike === 0 ? words.alike(who, pairs.length)
-      : words.unlike(who, unlike, pairs.length)}</p>
-    <dl class="facts"><div class="fact"><dt>${words.holds}</dt><dd>${
-      held(here, state.t, node)} · ${held(there, state.t, node)}</dd></div></dl>
-    ${shown.length === 0 ? null : html`<table class="tally received">
+      @change=${(/** @type {Event} */ event) =>
+        store.dispatch({
+          type: 'select',
+          pick: {
+            kind: 'node',
+            id: Number(/** @type {HTMLSelectElement} */ (event.target).value),
+          },
+        })}>
+      ${Array.from(
+        { length: both },
+        (_, id) => html`<option value=${id}
+        .selected=${id === node}>${strings.capital(nodeNames.name(id))}</option>`,
+      )}</select></label>
+    <p class=${unlike === 0 ? 'alike' : ''}>${
+      unlike === 0 ? words.alike(who, pairs.length) : words.unlike(who, unlike, pairs.length)
+    }</p>
+    <dl class="facts"><div class="fact"><dt>${words.holds}</dt><dd>${held(
+      here,
+      state.t,
+      node,
+    )} · ${held(there, state.t, node)}</dd></div></dl>
+    ${
+      shown.length === 0
+        ? null
+        : html`<table class="tally received">
       <caption class="unseen">${words.table}</caption>
       <thead><tr><th scope="col">${words.way}</th><th scope="col">${words.here}</th>
         <th scope="col">${words.there}</th></tr></thead>
-      <tbody>${shown.map(pairRow)}</tbody></table>`}
-    ${shown.length < pairs.length ? html`<p class="small quiet">${
-      words.more(pairs.length - shown.length)}</p>` : null}</section>`;
+      <tbody>${shown.map(pairRow)}</tbody></table>`
+    }
+    ${
+      shown.length < pairs.length
+        ? html`<p class="small quiet">${words.more(pairs.length - shown.length)}</p>`
+        : null
+    }</section>`;
 }
 
 /** @param {Run} run @param {number} t @param {number} node */
@@ -186,9 +229,10 @@ function held({ trace: { header }, index }, t, node) {
 /** @param {MessagePair} pair */
 function pairRow({ way, round, here, there }) {
   const value = (/** @type {string | null} */ one) =>
-    (one === null ? html`<span class="quiet">${words.nothing}</span>` : voteWord(one));
+    one === null ? html`<span class="quiet">${words.nothing}</span>` : voteWord(one);
   return html`<tr class=${here === there ? '' : 'unlike'}><th scope="row">${
-    way.length > 1 ? way.join(' › ') : `${way[0]} · ${words.round} ${round}`}</th>
+    way.length > 1 ? way.join(' › ') : `${way[0]} · ${words.round} ${round}`
+  }</th>
     <td>${value(here)}</td><td>${value(there)}</td></tr>`;
 }
 
@@ -225,8 +269,15 @@ export function mount(el, store, services) {
     }
     render(headOf(store, services.commands), head);
     leaveStage ??= stage.mount(place, otherStore(store), { prefix: 'other-camp' });
-    render(html`<article class="card">${differencePart(store, here, there,
-      differenceOf(here, there))}${viewPart(store, here, there)}</article>`, body);
+    render(
+      html`<article class="card">${differencePart(
+        store,
+        here,
+        there,
+        differenceOf(here, there),
+      )}${viewPart(store, here, there)}</article>`,
+      body,
+    );
   }
 
   draw();
@@ -234,7 +285,11 @@ export function mount(el, store, services) {
     const reads = /** @type {const} */ (['t', 'phase', 'compare', 'selection', 'preview']);
     if (reads.some((key) => state[key] !== before[key])) draw();
   });
-  return () => { stop(); leaveStage?.(); own.remove(); };
+  return () => {
+    stop();
+    leaveStage?.();
+    own.remove();
+  };
 }
 
 /** The parameters that differ in the second scenario. @param {Store} store @returns {string} */
@@ -242,8 +297,10 @@ function changesOf(store) {
   const { scenario, compare } = store.state();
   const own = new Set(scenario.split('&'));
   const other = (compare.preview?.valid?.scenario ?? '').split('&');
-  return other.filter((pair) => !own.has(pair) && !/^(at|title)=/.test(pair))
-    .map(shortened).join(' ');
+  return other
+    .filter((pair) => !own.has(pair) && !/^(at|title)=/.test(pair))
+    .map(shortened)
+    .join(' ');
 }
 
 /** @param {Store} store @param {Commands} commands */
@@ -254,8 +311,7 @@ function headOf(store, { openRun, endComparison }) {
   return html`<div class="canvas-tools"><p><span class="small quiet">${words.other}</span><br>
     <b data-other>${title}</b><br><code class="changes">${changesOf(store)}</code></p>
     <span class="zooms">
-    <button @click=${() => openRun(text)}>${
-      words.open}</button>
+    <button @click=${() => openRun(text)}>${words.open}</button>
     <button class="icon-only" aria-label=${words.close} title=${words.close}
       @click=${endComparison}>${icons.close}</button></span></div>`;
 }

@@ -5,8 +5,14 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { python } from '@codemirror/lang-python';
 import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
-import { Decoration, EditorView, highlightActiveLine, highlightActiveLineGutter, keymap,
-  lineNumbers } from '@codemirror/view';
+import {
+  Decoration,
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { markIn, strikeChanges } from './struck-lines.js';
 
@@ -49,29 +55,40 @@ const HIDDEN = Decoration.replace({});
 /** @param {EditorState} state @param {Marks} marks */
 function decorations({ doc }, { ran, fault }) {
   const lines = [...new Set([...ran, ...(fault ? [fault] : [])])].sort((one, two) => one - two);
-  return Decoration.set(lines.filter((line) => line >= 1 && line <= doc.lines).flatMap((line) => {
-    const { from, text } = doc.line(line);
-    return [...(ran.includes(line) && !markIn(text) ? [RAN.range(from)] : []),
-      ...(line === fault ? [FAULT.range(from)] : [])];
-  }));
+  return Decoration.set(
+    lines
+      .filter((line) => line >= 1 && line <= doc.lines)
+      .flatMap((line) => {
+        const { from, text } = doc.line(line);
+        return [
+          ...(ran.includes(line) && !markIn(text) ? [RAN.range(from)] : []),
+          ...(line === fault ? [FAULT.range(from)] : []),
+        ];
+      }),
+  );
 }
 
 /** The marked lines move with the text. */
 const marked = StateField.define({
   create: () => Decoration.none,
-  update: (before, transaction) => transaction.effects.reduce((found, effect) =>
-    (effect.is(mark) ? decorations(transaction.state, effect.value) : found),
-  before.map(transaction.changes)),
+  update: (before, transaction) =>
+    transaction.effects.reduce(
+      (found, effect) => (effect.is(mark) ? decorations(transaction.state, effect.value) : found),
+      before.map(transaction.changes),
+    ),
   provide: (field) => EditorView.decorations.from(field),
 });
 
 /** Lines that are out are struck through, and their marks are hidden. @param {EditorState} state */
 function struckLines({ doc }) {
   const lines = Array.from({ length: doc.lines }, (_, place) => doc.line(place + 1));
-  return Decoration.set(lines.flatMap(({ from, text }) => {
-    const mark = markIn(text);
-    return mark ? [STRUCK.range(from), HIDDEN.range(from + mark.from, from + mark.to)] : [];
-  }), true);
+  return Decoration.set(
+    lines.flatMap(({ from, text }) => {
+      const mark = markIn(text);
+      return mark ? [STRUCK.range(from), HIDDEN.range(from + mark.from, from + mark.to)] : [];
+    }),
+    true,
+  );
 }
 
 const struck = StateField.define({
@@ -92,7 +109,10 @@ const struck = StateField.define({
  */
 export function createEditor(el, { label, run, typed, changed }) {
   const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
-  const go = () => { run(); return true; };
+  const go = () => {
+    run();
+    return true;
+  };
   /** Takes a line out of the program, or puts it back, and runs the program. */
   const strike = (/** @type {number} */ number) => {
     const changes = strikeChanges(view.state, number);
@@ -102,13 +122,25 @@ export function createEditor(el, { label, run, typed, changed }) {
     run();
   };
   const extensions = [
-    lineNumbers({ domEventHandlers: { click: (_, { from }) => {
-      strike(view.state.doc.lineAt(from).number);
-      return true;
-    } } }),
-    highlightActiveLine(), highlightActiveLineGutter(), history(), python(),
-    indentUnit.of('    '), syntaxHighlighting(COLOURS), LOOK, marked, struck,
-    EditorView.lineWrapping, EditorState.tabSize.of(4),
+    lineNumbers({
+      domEventHandlers: {
+        click: (_, { from }) => {
+          strike(view.state.doc.lineAt(from).number);
+          return true;
+        },
+      },
+    }),
+    highlightActiveLine(),
+    highlightActiveLineGutter(),
+    history(),
+    python(),
+    indentUnit.of('    '),
+    syntaxHighlighting(COLOURS),
+    LOOK,
+    marked,
+    struck,
+    EditorView.lineWrapping,
+    EditorState.tabSize.of(4),
     EditorView.contentAttributes.of({ 'aria-label': label }),
     // The page opens a dropped file. CodeMirror would also insert it into this document.
     EditorView.domEventHandlers({ drop: (event) => Boolean(event.dataTransfer?.files.length) }),
@@ -116,8 +148,12 @@ export function createEditor(el, { label, run, typed, changed }) {
       if (docChanged) typed(state.doc.toString());
       if (docChanged || selectionSet) changed();
     }),
-    keymap.of([{ key: 'Ctrl-Enter', mac: 'Cmd-Enter', run: go }, indentWithTab,
-      ...defaultKeymap, ...historyKeymap]),
+    keymap.of([
+      { key: 'Ctrl-Enter', mac: 'Cmd-Enter', run: go },
+      indentWithTab,
+      ...defaultKeymap,
+      ...historyKeymap,
+    ]),
   ];
   const view = new EditorView({ extensions, root, parent: root });
   return {

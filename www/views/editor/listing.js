@@ -14,15 +14,32 @@ export function createEditor(el, { label }) {
   /** @type {Marks} */
   let marks = { ran: [], fault: null };
   function draw() {
-    render(html`<ol class="program-listing" tabindex="0" aria-label=${label}>${
-      text.split('\n').map((line, place) => html`<li class=${
-        marks.fault === place + 1 ? 'line-fault' : marks.ran.includes(place + 1) ? 'line-ran' : ''
-      }><code>${line}</code></li>`)}</ol>`, el);
+    render(
+      html`<ol class="program-listing" tabindex="0" aria-label=${label}>${text
+        .split('\n')
+        .map(
+          (line, place) =>
+            html`<li class=${
+              marks.fault === place + 1
+                ? 'line-fault'
+                : marks.ran.includes(place + 1)
+                  ? 'line-ran'
+                  : ''
+            }><code>${line}</code></li>`,
+        )}</ol>`,
+      el,
+    );
   }
   draw();
   return {
-    replace: (next) => { text = next; draw(); },
-    mark: (next) => { marks = next; draw(); },
+    replace: (next) => {
+      text = next;
+      draw();
+    },
+    mark: (next) => {
+      marks = next;
+      draw();
+    },
     destroy: () => render(null, el),
   };
 }

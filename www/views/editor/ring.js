@@ -2,14 +2,14 @@
 // promise to two neighbours (Fischer, Lynch and Merritt, 1986).
 
 import { html, nothing } from 'lit';
-import { paramOf } from '../../address/params.js';
-import { strings } from '../../language/strings.js';
+import { paramOf } from '../../store/address/params.js';
+import { strings } from '../../i18n/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Run } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 
 const words = strings.program.ring;
 const SETTINGS = 'v=1&n=6&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b';
@@ -42,12 +42,14 @@ export function ring({ scenario, preview }, run, { openRun }) {
       <ol>${pairs.map((pair) => {
         const [one, other] = pair.nodes.map(name);
         const what = outcome(pair);
-        return html`<li class=${what === 'kept' ? '' : 'broken'} data-pair=${what}>${
-          strings.capital(words[what](one, other))}</li>`;
+        return html`<li class=${what === 'kept' ? '' : 'broken'} data-pair=${what}>${strings.capital(
+          words[what](one, other),
+        )}</li>`;
       })}</ol></section>`;
   }
   const signs = /\.\s*sign\s*\(/.test(decodeURIComponent(valid?.values.py ?? ''));
   if (valid?.n !== 3 || signs) return nothing;
   return html`<p><button data-action="ring" @click=${() => openRun(ringOf(scenario))}>${
-    words.begin}</button></p>`;
+    words.begin
+  }</button></p>`;
 }

@@ -1,13 +1,13 @@
 // The search for a run that breaks what the program promises: begin, progress, stop, and the run.
 
 import { html, nothing } from 'lit';
-import { sameRun } from '../../address/params.js';
-import { errorText } from '../../language/core.js';
-import { strings } from '../../language/strings.js';
+import { sameRun } from '../../store/address/params.js';
+import { errorText } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 
 const words = strings.program.search;
 /** How many runs are tried. */
@@ -19,7 +19,8 @@ function resultOf({ search: { text, report, message }, scenario }) {
   if (text !== scenario) return '';
   if (!report) return message;
   if (report.fault) return `${strings.core.search.fault} ${errorText(report.fault.error)}`;
-  return report.scenario === null ? words.none(report.tried)
+  return report.scenario === null
+    ? words.none(report.tried)
     : words.found(report.tried, report.lies);
 }
 
@@ -33,14 +34,22 @@ export function breakingRun(store, commands, isRun) {
   const state = store.state();
   const { search, scenario } = state;
   const busy = search.phase !== 'idle';
-  const found = isRun && search.text === scenario ? search.report?.scenario ?? null : null;
+  const found = isRun && search.text === scenario ? (search.report?.scenario ?? null) : null;
   return html`<section class="program-search" aria-label=${words.begin}>
     <button data-action="search" ?disabled=${busy}
       @click=${begin}>${words.begin}</button>
-    ${busy ? html`<button data-action="search-stop"
-      @click=${() => commands.search.abort()}>${words.stop}</button>` : nothing}
-    ${found && !busy ? html`<button class="primary" data-action="open-found"
-      @click=${() => commands.openRun(found, { play: true })}>${words.open}</button>` : nothing}
+    ${
+      busy
+        ? html`<button data-action="search-stop"
+      @click=${() => commands.search.abort()}>${words.stop}</button>`
+        : nothing
+    }
+    ${
+      found && !busy
+        ? html`<button class="primary" data-action="open-found"
+      @click=${() => commands.openRun(found, { play: true })}>${words.open}</button>`
+        : nothing
+    }
     <span role="status">${busy ? words.progress(search.tried) : isRun ? resultOf(state) : ''}</span>
   </section>`;
 }

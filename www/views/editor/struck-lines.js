@@ -23,8 +23,8 @@ export function markIn(text) {
 }
 
 /** @param {Text} doc @param {number} number */
-const wentAlong = (doc, number) => number > 0 && number <= doc.lines
-  && doc.line(number).text.trimStart().startsWith(MORE);
+const wentAlong = (doc, number) =>
+  number > 0 && number <= doc.lines && doc.line(number).text.trimStart().startsWith(MORE);
 
 /** The lines that were taken out together. @param {Text} doc @param {number} number one of them */
 function takenTogether(doc, number) {
@@ -54,8 +54,11 @@ export function statementAt(state, number) {
   const { to } = end ?? node;
   // A block ends where the next line begins, or after comments that belong to nothing.
   const length = doc.sliceString(from, to).trimEnd().length;
-  return { first: doc.lineAt(Math.min(node.from, from + text.length)).number,
-    last: doc.lineAt(from + length).number, isBranch };
+  return {
+    first: doc.lineAt(Math.min(node.from, from + text.length)).number,
+    last: doc.lineAt(from + length).number,
+    isBranch,
+  };
 }
 
 /**
@@ -74,8 +77,10 @@ export function strikeChanges(state, number) {
     });
   }
   const statement = statementAt(state, number);
-  return statement ? lines(statement).map(({ from, text }, place) => ({
-    from: from + text.search(/\S|$/),
-    insert: place > 0 ? MORE : statement.isBranch ? BRANCH : FIRST,
-  })) : [];
+  return statement
+    ? lines(statement).map(({ from, text }, place) => ({
+        from: from + text.search(/\S|$/),
+        insert: place > 0 ? MORE : statement.isBranch ? BRANCH : FIRST,
+      }))
+    : [];
 }

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
@@ -11,9 +11,9 @@ import { help } from './help.js';
 import { ring } from './ring.js';
 import { breakingRun } from './search.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Editor, Line } from './editor.js' */
 
 const words = strings.program;
@@ -29,14 +29,19 @@ function library(store, { openProgramText }, afterGossip) {
     const algorithm = libraryAlgorithm(name);
     choice.value = '';
     if (!algorithm) return;
-    openProgramText(algorithm.program,
-      afterGossip ? store.state().scenario : scenarioOf(algorithm, key));
+    openProgramText(
+      algorithm.program,
+      afterGossip ? store.state().scenario : scenarioOf(algorithm, key),
+    );
   };
-  const options = (ending = '') => LIBRARY.map(({ name }) =>
-    html`<option value=${name + ending}>${strings.library[name].title}</option>`);
+  const options = (ending = '') =>
+    LIBRARY.map(
+      ({ name }) => html`<option value=${name + ending}>${strings.library[name].title}</option>`,
+    );
   return html`<select class="field" data-action="program-library" aria-label=${words.library}
-    @change=${open}><option value="">${words.library}</option>${options()}${afterGossip ? nothing
-      : html`<optgroup label=${words.failing}>${options(' fails')}</optgroup>`}</select>`;
+    @change=${open}><option value="">${words.library}</option>${options()}${
+      afterGossip ? nothing : html`<optgroup label=${words.failing}>${options(' fails')}</optgroup>`
+    }</select>`;
 }
 
 /** The moments at which a line ran, and the ways to them.
@@ -55,13 +60,21 @@ function moments({ number }, store, run) {
     store.dispatch({ type: 'select', pick: { kind: 'node', id: all[place].node } });
   };
   const { name } = nodeNamesOf(run.trace.header);
-  return html`<span role="status">${all.length === 0 ? words.neverRan
-      : shown < 0 ? words.ran(all.length)
-        : words.moment(shown + 1, all.length, name(all[shown].node))}</span>
-    ${all.length === 0 ? nothing : html`<button data-action="moment-before" ?disabled=${before < 0}
+  return html`<span role="status">${
+    all.length === 0
+      ? words.neverRan
+      : shown < 0
+        ? words.ran(all.length)
+        : words.moment(shown + 1, all.length, name(all[shown].node))
+  }</span>
+    ${
+      all.length === 0
+        ? nothing
+        : html`<button data-action="moment-before" ?disabled=${before < 0}
       @click=${go(before)}>${words.momentBefore}</button>
     <button data-action="moment-after" ?disabled=${after >= all.length}
-      @click=${go(after)}>${words.momentAfter}</button>`}`;
+      @click=${go(after)}>${words.momentAfter}</button>`
+    }`;
 }
 
 /** @param {Editor} editor @param {Store} store @param {Run | null} run null: the text is not the
@@ -73,7 +86,8 @@ function lineTools(editor, store, run) {
   return html`<section class="program-line" aria-label=${words.line(line.number)}>
     <b>${words.line(line.number)}</b>
     <button data-action="strike" @click=${() => editor.strike(line.number)}>${
-      line.isStruck ? words.putBack : words.strike}</button>
+      line.isStruck ? words.putBack : words.strike
+    }</button>
     ${line.isStruck ? html`<span>${words.struck}</span>` : nothing}
     ${run && canRun ? moments(line, store, run) : nothing}</section>`;
 }
@@ -95,13 +109,22 @@ export function tools(store, commands, { editor, run, isRun }) {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"
       @click=${() => run()}>${words.run}</button>${library(store, commands, afterGossip)}
       ${draftsButton(store)}<span class="quiet">${words.keys}</span></p>
-      ${(isRestored || error) && !isRun ? html`<p>${strings.drafts.restored}
+      ${
+        (isRestored || error) && !isRun
+          ? html`<p>${strings.drafts.restored}
         <button class="plain link" data-action="close-draft" @click=${commands.closeProgramDraft}>${
-          strings.drafts.showOriginal}</button></p>` : nothing}`,
+          strings.drafts.showOriginal
+        }</button></p>`
+          : nothing
+      }`,
     below: html`${lineTools(editor, store, shown)}
-      ${afterGossip ? html`<p class="small">${words.payments}</p>`
-        : [breakingRun(store, commands, isRun), ring(store.state(), shown, commands)]}
+      ${
+        afterGossip
+          ? html`<p class="small">${words.payments}</p>`
+          : [breakingRun(store, commands, isRun), ring(store.state(), shown, commands)]
+      }
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
-        afterGossip ? words.withoutGossip : words.afterGossip}</button></p>${help()}`,
+        afterGossip ? words.withoutGossip : words.afterGossip
+      }</button></p>${help()}`,
   };
 }

@@ -2,7 +2,7 @@
 // peers call is misspelt.
 
 import { html } from 'lit';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
 /** The functions that peers call. */
 const CALLED = ['start', 'receive', 'end_round', 'wake', 'recover', 'request', 'show'];
@@ -15,5 +15,5 @@ export function uncalledIn(program) {
 }
 
 /** A sentence for each of them. @param {string} program */
-export const uncalled = (program) => uncalledIn(program).map((name) =>
-  html`<p role="status">${strings.program.uncalled(name)}</p>`);
+export const uncalled = (program) =>
+  uncalledIn(program).map((name) => html`<p role="status">${strings.program.uncalled(name)}</p>`);

@@ -2,15 +2,15 @@
 // variables of the peer that ran them.
 
 import { html, nothing, render } from 'lit';
-import { programOf } from '../../address/params.js';
-import { errorText } from '../../language/core.js';
-import { strings } from '../../language/strings.js';
+import { programOf } from '../../store/address/params.js';
+import { errorText } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { uncalled } from './uncalled.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
@@ -26,10 +26,13 @@ function variables({ programCall }, run) {
   if (!programCall) return nothing;
   const { node, variables: all } = programCall;
   return html`<h3>${words.variables(nodeNamesOf(run.trace.header).name(node))}</h3>
-    <table class="program-variables"><tbody>${all.map(({ name, value, changed }) =>
-      html`<tr class=${changed ? 'changed' : ''}><th scope="row">me.${name}</th>
-        <td><code>${value}</code>${changed
-          ? html` <span class="quiet">${words.changed}</span>` : nothing}</td></tr>`)}
+    <table class="program-variables"><tbody>${all.map(
+      ({ name, value, changed }) =>
+        html`<tr class=${changed ? 'changed' : ''}><th scope="row">me.${name}</th>
+        <td><code>${value}</code>${
+          changed ? html` <span class="quiet">${words.changed}</span>` : nothing
+        }</td></tr>`,
+    )}
     </tbody></table>`;
 }
 
@@ -38,8 +41,9 @@ function printed({ t }, run) {
   const lines = run.report.output?.printed.filter((line) => line.t <= t).slice(-PRINTED) ?? [];
   if (lines.length === 0) return nothing;
   const { name } = nodeNamesOf(run.trace.header);
-  return html`<h3>${words.printed}</h3><ol class="program-printed">${lines.map(({ node, text }) =>
-    html`<li><b>${name(node)}</b> <code>${text}</code></li>`)}</ol>`;
+  return html`<h3>${words.printed}</h3><ol class="program-printed">${lines.map(
+    ({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`,
+  )}</ol>`;
 }
 
 /**
@@ -68,9 +72,12 @@ export function mount(el, store, { commands }) {
   /** Marks the lines that ran, and the one with the fault. While somebody writes, the marks move
    * with the text. @param {InputError | null} error @param {boolean} isRun */
   function markLines(error, isRun) {
-    const { programCall, program: { error: refused } } = store.state();
+    const {
+      programCall,
+      program: { error: refused },
+    } = store.state();
     if (!editor || (!isRun && !refused)) return;
-    const now = { ran: refused ? [] : programCall?.lines ?? [], fault: lineOf(error) };
+    const now = { ran: refused ? [] : (programCall?.lines ?? []), fault: lineOf(error) };
     if (JSON.stringify(now) === marks) return;
     marks = JSON.stringify(now);
     editor.mark(now);
@@ -88,12 +95,15 @@ export function mount(el, store, { commands }) {
     const error = refused ?? run_?.report.output?.fault?.error ?? null;
     const isRun = text === program;
     const tools = editor && toolsOf?.(store, commands, { editor, run, isRun });
-    render(html`<div class="program">
+    render(
+      html`<div class="program">
       ${tools?.above}
       ${error ? html`<p class="program-error" role="alert">${errorText(error)}</p>` : nothing}
       ${place}${uncalled(program)}
       ${tools?.below}
-      ${run_ ? html`${variables(state, run_)}${printed(state, run_)}` : nothing}</div>`, el);
+      ${run_ ? html`${variables(state, run_)}${printed(state, run_)}` : nothing}</div>`,
+      el,
+    );
     markLines(error, isRun);
     commands.loadProgramCall();
   }
@@ -105,12 +115,14 @@ export function mount(el, store, { commands }) {
   }
 
   draw();
-  import('./editor.js').then(({ createEditor, tools }) => {
-    if (removed) return;
-    editor = createEditor(place, { label: words.editor, run, typed, changed: draw });
-    toolsOf = tools;
-    draw();
-  }).catch(() => render(html`<p class="quiet pad">${strings.viewFailed}</p>`, place));
+  import('./editor.js')
+    .then(({ createEditor, tools }) => {
+      if (removed) return;
+      editor = createEditor(place, { label: words.editor, run, typed, changed: draw });
+      toolsOf = tools;
+      draw();
+    })
+    .catch(() => render(html`<p class="quiet pad">${strings.viewFailed}</p>`, place));
   const stop = store.subscribe(draw);
   return () => {
     removed = true;

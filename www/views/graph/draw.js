@@ -8,12 +8,12 @@ import { upperBoundBy } from '../../trace/binary-search.js';
 import { placeLabels, LABEL_SIZE } from './labels.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Arc, GraphLayout } from './layout.js' */
-/** @typedef {import('../../language/strings.js').Strings['graph']} GraphWords */
+/** @typedef {import('../../i18n/strings.js').Strings['graph']} GraphWords */
 
 /**
  * @typedef {Object} GraphScene
@@ -70,8 +70,13 @@ function custodyOf(scene) {
   const { header, messages } = scene.trace;
   if (pick?.kind !== 'message' || pick.id >= messages.length) return new Set();
   const stops = [...scene.index.path(pick.id), messages.to[pick.id]];
-  return new Set(stops.slice(1).map((to, i) => messageOn(scene, stops.slice(0, i + 1), to)
-    ?? -1 - (stops[i] * header.n + to)));
+  return new Set(
+    stops
+      .slice(1)
+      .map(
+        (to, i) => messageOn(scene, stops.slice(0, i + 1), to) ?? -1 - (stops[i] * header.n + to),
+      ),
+  );
 }
 
 /**
@@ -140,8 +145,8 @@ function drawArc(pen, scene, layout, arc, style) {
   pen.group(layout.bundled ? {} : { data }, () => {
     pen.move(start.x, start.y).bend(bend.x, bend.y, end.x, end.y).paint(style, { width });
     const angle = Math.atan2(end.y - bend.y, end.x - bend.x);
-    const wing = (/** @type {number} */ turn) => pen.line(
-      end.x - 9 * Math.cos(angle + turn), end.y - 9 * Math.sin(angle + turn));
+    const wing = (/** @type {number} */ turn) =>
+      pen.line(end.x - 9 * Math.cos(angle + turn), end.y - 9 * Math.sin(angle + turn));
     pen.move(end.x, end.y);
     wing(0.38);
     wing(-0.38).close().paint(`${style}-head`);
@@ -173,8 +178,9 @@ function drawNodes(pen, scene, { nodes, radius }) {
   const names = graphNames(scene);
   const size = Math.max(8, Math.min(14, radius * 0.78));
   nodes.forEach(({ x, y }, id) => {
-    const picked = [scene.selection, scene.hover].some((one) =>
-      one?.kind === 'node' && one.id === id);
+    const picked = [scene.selection, scene.hover].some(
+      (one) => one?.kind === 'node' && one.id === id,
+    );
     const traitor = !scene.hideTraitors && scene.index.interventions.traitor(scene.t, id);
     const held = scene.index.valueHeld(scene.t, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
@@ -199,13 +205,15 @@ function drawNodes(pen, scene, { nodes, radius }) {
  */
 function drawLabels(pen, scene, layout, custody) {
   const pick = focus(scene);
-  const near = (/** @type {Arc} */ arc) => pick?.kind === 'node'
-    ? arc.from === pick.id || arc.to === pick.id : arc.messages.some((id) => custody.has(id));
+  const near = (/** @type {Arc} */ arc) =>
+    pick?.kind === 'node'
+      ? arc.from === pick.id || arc.to === pick.id
+      : arc.messages.some((id) => custody.has(id));
   const wanted = layout.bundled
     ? layout.arcs.filter((arc) => near(arc) || layout.arcs.length <= BUNDLE_LABELS_MAX)
     : layout.arcs;
-  const textOf = (/** @type {Arc} */ arc) => layout.bundled
-    ? tally(scene, arc) : single(scene, arc.messages[0]);
+  const textOf = (/** @type {Arc} */ arc) =>
+    layout.bundled ? tally(scene, arc) : single(scene, arc.messages[0]);
   for (const [arc, box] of placeLabels(layout, wanted, textOf)) {
     const faint = arcStyle(scene, arc, custody) === 'arc-faint';
     const value = scene.trace.header.values[scene.trace.messages.value[arc.messages[0]]];
@@ -235,10 +243,12 @@ function single({ trace: { header, messages } }, id) {
 function tally(scene, arc) {
   const { header, messages } = scene.trace;
   const sent = arc.messages.slice(0, sentOn(scene, arc));
-  return shownOrder(header.values).map((value) => {
-    const count = sent.filter((id) => messages.value[id] === value).length;
-    return `${valueStyle(header.values[value]).letter}${count}`;
-  }).join(' ');
+  return shownOrder(header.values)
+    .map((value) => {
+      const count = sent.filter((id) => messages.value[id] === value).length;
+      return `${valueStyle(header.values[value]).letter}${count}`;
+    })
+    .join(' ');
 }
 
 /**
@@ -249,5 +259,6 @@ function tally(scene, arc) {
 function drawCaption(pen, text, { width, height }) {
   const lines = wrapText(text, width - 16, 12);
   lines.forEach((line, i) =>
-    pen.text(line, width / 2, height - 8 - (lines.length - 1 - i) * 15, 'graph-caption'));
+    pen.text(line, width / 2, height - 8 - (lines.length - 1 - i) * 15, 'graph-caption'),
+  );
 }

@@ -18,8 +18,12 @@ const PLACES = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72, 0.22, 0.78];
  * @returns {Map<Arc, Box>}  an arrow without room for its label has none
  */
 export function placeLabels({ nodes, radius }, arcs, textOf) {
-  const taken = nodes.map(({ x, y }) =>
-    ({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }));
+  const taken = nodes.map(({ x, y }) => ({
+    x: x - radius,
+    y: y - radius,
+    width: 2 * radius,
+    height: 2 * radius,
+  }));
   /** @type {Map<Arc, Box>} */
   const placed = new Map();
   for (const arc of arcs) {

@@ -44,10 +44,14 @@ export function layOutGraph({ header, messages }, size) {
     const back = pairs.get(to * header.n + from)?.length ?? 0;
     const groups = bundled ? [ids] : ids.map((id) => [id]);
     const lanes = bundled ? Math.min(1, back) + 1 : ids.length + back;
-    const outward = header.n === 4
-      ? awayFrom(nodes[from], nodes[to], nodes[commander]) * (lanes / 2 - 0.5) : 0;
-    return groups.map((group, lane) => ({ from, to, messages: group,
-      ...curve(nodes[from], nodes[to], { lane, lanes, outward }, radius) }));
+    const outward =
+      header.n === 4 ? awayFrom(nodes[from], nodes[to], nodes[commander]) * (lanes / 2 - 0.5) : 0;
+    return groups.map((group, lane) => ({
+      from,
+      to,
+      messages: group,
+      ...curve(nodes[from], nodes[to], { lane, lanes, outward }, radius),
+    }));
   });
   return { size, nodes, radius, arcs, bundled };
 }
@@ -99,10 +103,16 @@ function triangle(commander, { width, height }, margin) {
   const middle = width / 2;
   const deep = Math.min(height - FOOT - 2 * margin - 60, (middle - margin) * 2);
   const wide = Math.min(middle - margin, deep * 0.62);
-  const corners = [{ x: middle, y: margin }, { x: middle + wide, y: margin + deep },
-    { x: middle - wide, y: margin + deep }];
-  return Array.from({ length: 4 }, (_, id) => (id === commander
-    ? { x: middle, y: margin + deep * 0.64 } : corners[id - (id > commander ? 1 : 0)]));
+  const corners = [
+    { x: middle, y: margin },
+    { x: middle + wide, y: margin + deep },
+    { x: middle - wide, y: margin + deep },
+  ];
+  return Array.from({ length: 4 }, (_, id) =>
+    id === commander
+      ? { x: middle, y: margin + deep * 0.64 }
+      : corners[id - (id > commander ? 1 : 0)],
+  );
 }
 
 /**

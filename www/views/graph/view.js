@@ -3,20 +3,22 @@
 import { causalPastOf } from '../../trace/causal-past.js';
 import { keepLast } from '../../trace/memoize.js';
 import { mountSvg } from '../../ui/svg-view.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { GraphScene } from './draw.js' */
-/** @import { Pick } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { Pick } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 
 export const pictureSize = { width: 900, height: 940 };
 
-const layoutFor = keepLast((/** @type {Run} */ run, /** @type {number} */ width,
-  /** @type {number} */ height) => layOutGraph(run.trace, { width, height }));
+const layoutFor = keepLast(
+  (/** @type {Run} */ run, /** @type {number} */ width, /** @type {number} */ height) =>
+    layOutGraph(run.trace, { width, height }),
+);
 
 /**
  * @param {HTMLElement} el
@@ -45,15 +47,22 @@ export function mount(el, store) {
 export function picture(store, size) {
   const run = store.run();
   if (!run || run.index.votes) return null;
-  return { size, draw: (pen) =>
-    drawGraph(pen, sceneOf(store, run), layOutGraph(run.trace, size)) };
+  return { size, draw: (pen) => drawGraph(pen, sceneOf(store, run), layOutGraph(run.trace, size)) };
 }
 
 /** @param {Store} store @param {Run} run @returns {GraphScene} */
 function sceneOf(store, run) {
   const { t, selection, hover, hideTraitors, names, why } = store.state();
-  return { ...run, t, selection, hover, hideTraitors, names, past: causalPastOf(run, why),
-    words: strings.graph };
+  return {
+    ...run,
+    t,
+    selection,
+    hover,
+    hideTraitors,
+    names,
+    past: causalPastOf(run, why),
+    words: strings.graph,
+  };
 }
 
 /**
@@ -73,12 +82,20 @@ function sizeFor({ clientWidth, clientHeight }) {
  */
 function handle(svg, store, signal) {
   // If the graph was drawn anew during the click, the event's own target is the whole graph.
-  svg.addEventListener('click', ({ clientX, clientY }) => store.dispatch({ type: 'select',
-    pick: pickOf(document.elementFromPoint(clientX, clientY)) }), { signal });
-  svg.addEventListener('pointermove', ({ target }) =>
-    store.dispatch({ type: 'hover', pick: pickOf(target) }), { signal });
-  svg.addEventListener('pointerleave', () =>
-    store.dispatch({ type: 'hover', pick: null }), { signal });
+  svg.addEventListener(
+    'click',
+    ({ clientX, clientY }) =>
+      store.dispatch({ type: 'select', pick: pickOf(document.elementFromPoint(clientX, clientY)) }),
+    { signal },
+  );
+  svg.addEventListener(
+    'pointermove',
+    ({ target }) => store.dispatch({ type: 'hover', pick: pickOf(target) }),
+    { signal },
+  );
+  svg.addEventListener('pointerleave', () => store.dispatch({ type: 'hover', pick: null }), {
+    signal,
+  });
 }
 
 /**

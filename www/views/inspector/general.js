@@ -10,11 +10,11 @@ import { coloredText } from '../../ui/colored-text.js';
 import { whyPart } from '../../ui/why.js';
 import { valueNumber, valueWord } from '../../ui/value.js';
 import { orderReceived, relayedValues, firstReportsOf } from '../../explain/first-reports.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Reply } from '../../pkg/types.js' */
 
 /** @param {string} label @param {unknown} value */
@@ -32,13 +32,20 @@ function facts({ t }, { trace, index }, node) {
   const order = isCommander ? index.valueHeld(0, node) : orderReceived(trace, t, node);
   const decision = index.decision(t, node);
   return html`<dl class="facts">
-    ${fact(isCommander ? strings.ordersAs : strings.heardFromCommander,
-      valueWord(order, strings.nothingYet))}
     ${fact(
-      strings.toldOthers, toldValue(relayedValues(trace, t, firstReportsOf(trace).relays[node])))}
+      isCommander ? strings.ordersAs : strings.heardFromCommander,
+      valueWord(order, strings.nothingYet),
+    )}
+    ${fact(
+      strings.toldOthers,
+      toldValue(relayedValues(trace, t, firstReportsOf(trace).relays[node])),
+    )}
     ${fact(strings.inQueue, strings.deliveries(index.waiting(t, node).count))}
-    ${isCommander && decision === null ? null
-      : fact(strings.decision, valueWord(decision, strings.undecided))}
+    ${
+      isCommander && decision === null
+        ? null
+        : fact(strings.decision, valueWord(decision, strings.undecided))
+    }
   </dl>`;
 }
 
@@ -49,11 +56,12 @@ function bar(name, { a: attack, r: retreat, answer }) {
   return html`<span class="vote-name">${name}</span>
     <svg class="vote-bar" role="img" aria-label=${label}><title>${label}</title>${svg`
       <rect class="vote-rail" width="100%" height="100%" />
-      <rect class="fill-a" width="${100 * attack / all}%" height="100%" />
-      <rect class="fill-r" x="${100 * attack / all}%" width="${100 * retreat / all}%"
+      <rect class="fill-a" width="${(100 * attack) / all}%" height="100%" />
+      <rect class="fill-r" x="${(100 * attack) / all}%" width="${(100 * retreat) / all}%"
         height="100%" />`}</svg>
-    <b class="vote-answer value-${answer ?? 'none'}">${
-      strings.valueLetter(valueNumber(answer))}</b>`;
+    <b class="vote-answer value-${answer ?? 'none'}">${strings.valueLetter(
+      valueNumber(answer),
+    )}</b>`;
 }
 
 /** @param {State} state @param {Reply} answers */
@@ -62,8 +70,9 @@ function votes({ preview }, { flat, recursive }) {
   return html`<section class="part"><h3>${strings.ifNow}</h3>
     <div class="votes">${bar(strings.ruleName(preview?.valid?.m ?? 0), recursive)}
       ${bar(strings.flat, flat)}</div>
-    <p class="small">${none ? strings.noVoteYet
-      : coloredText(strings.flatExplained(flat.a, flat.r))}</p></section>`;
+    <p class="small">${
+      none ? strings.noVoteYet : coloredText(strings.flatExplained(flat.a, flat.r))
+    }</p></section>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} node
@@ -72,7 +81,8 @@ export function generalCard(state, store, run, node, commands) {
   const { trace, index } = run;
   const isCommander = node === COMMANDER;
   const loyal = !index.interventions.traitor(state.t, node);
-  const role = state.hideTraitors ? strings.roleHidden(isCommander)
+  const role = state.hideTraitors
+    ? strings.roleHidden(isCommander)
     : strings.role(loyal, isCommander);
   const heard = index.heard(state.t, node).reduce((sum, count) => sum + count, 0);
   const expected = index.heard(state.ticks, node).reduce((sum, count) => sum + count, 0);
@@ -81,8 +91,11 @@ export function generalCard(state, store, run, node, commands) {
     <button class="plain back" @click=${() => store.dispatch({ type: 'select', pick: null })}>
       ‹ ${strings.backToRun}</button>
     <h2>${fullName(state, node)}</h2>
-    <p class="role">${role} · ${isCommander ? strings.commandsNote
-      : strings.heardOf(heard, answers ? answers.expected : expected)}</p>
+    <p class="role">${role} · ${
+      isCommander
+        ? strings.commandsNote
+        : strings.heardOf(heard, answers ? answers.expected : expected)
+    }</p>
     ${facts(state, run, node)}
     ${answers && !isCommander ? votes(state, answers) : null}
     ${nodeInterventions(state, store, run, node, commands)}

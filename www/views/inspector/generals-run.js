@@ -8,12 +8,12 @@ import { mapLink } from '../../ui/map-link.js';
 import { generalsTable } from './generals-table.js';
 import { worstLie } from './worst-lie.js';
 import { valueNumber, valueWord } from '../../ui/value.js';
-import { hasPart } from '../../app/state.js';
-import { strings } from '../../language/strings.js';
+import { hasPart } from '../../store/state.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Valid } from '../../pkg/types.js' */
 
 /** @param {State} state @param {Run} run @returns {number[][]} by node, how often each value */
@@ -32,8 +32,8 @@ function table(state, store, run) {
     bad: index.interventions.traitors(state.t),
     settled: true,
     total: strings.heardPair(sum(1), sum(0)),
-    point: (id) => store.dispatch(
-      { type: 'hover', pick: id === null ? null : { kind: 'node', id } }),
+    point: (id) =>
+      store.dispatch({ type: 'hover', pick: id === null ? null : { kind: 'node', id } }),
     pick: (id) => store.dispatch({ type: 'select', pick: { kind: 'node', id } }),
     rows: heard.map(([r, a], node) => ({
       heard: strings.heardPair(a, r),
@@ -61,8 +61,12 @@ export function generalsRunCard(state, store, run, commands) {
       @change=${() => store.dispatch({ type: 'hideTraitors', on: !state.hideTraitors })}>
       ${strings.hideTraitors}</label>
     ${table(state, store, run)}
-    ${state.hideTraitors ? null : html`<dl class="facts"><div class="fact">
-      <dt>${strings.planNow}</dt><dd data-figure="plan">${plan(state, run)}</dd></div></dl>`}
+    ${
+      state.hideTraitors
+        ? null
+        : html`<dl class="facts"><div class="fact">
+      <dt>${strings.planNow}</dt><dd data-figure="plan">${plan(state, run)}</dd></div></dl>`
+    }
     <p class="small quiet">${over ? strings.countsEnd : strings.countsNow}</p>
     ${interventionList(state, store, run, commands)}
     ${hasPart(state, 'search') && !state.hideTraitors ? worstLie(state, commands) : null}
@@ -79,11 +83,16 @@ export function predictedRun(state, { forecast, bad }) {
     heard.reduce((total, counts) => total + BigInt(counts[key]), 0n);
   return html`<p class="role">${strings.predictedRun}</p>
     ${generalsTable(state, {
-      bad, pick: null, point: () => {}, settled: false,
+      bad,
+      pick: null,
+      point: () => {},
+      settled: false,
       total: strings.heardPair(sum('a'), sum('r')),
       rows: heard.map(({ a, r }, node) => ({
-        heard: strings.heardPair(a, r), flat: flat.decisions[node],
-        fold: recursive.decisions[node], decides: null,
+        heard: strings.heardPair(a, r),
+        flat: flat.decisions[node],
+        fold: recursive.decisions[node],
+        decides: null,
       })),
     })}`;
 }

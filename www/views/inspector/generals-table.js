@@ -6,9 +6,9 @@ import * as icons from '../../ui/icons.js';
 import { COMMANDER } from '../../ui/node-names.js';
 import { nodeName } from '../../ui/item-names.js';
 import { valueNumber, valueWord } from '../../ui/value.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { State } from '../../app/state.js' */
+/** @import { State } from '../../store/state.js' */
 
 /**
  * @typedef {object} TallyRow
@@ -29,18 +29,26 @@ import { strings } from '../../language/strings.js';
  */
 
 /** @param {string | null} letter */
-const cell = (letter) => html`<td class="vote-cell value-${letter ?? 'none'}">${
-  strings.valueLetter(valueNumber(letter))}</td>`;
+const cell = (letter) =>
+  html`<td class="vote-cell value-${letter ?? 'none'}">${strings.valueLetter(
+    valueNumber(letter),
+  )}</td>`;
 
 /** @param {State} state @param {Tally} tally @param {number} node */
 function name(state, { bad, pick }, node) {
   const commands = node === COMMANDER;
   const lies = bad.includes(node) && !state.hideTraitors;
-  const role = commands ? strings.crown : state.hideTraitors ? '' : lies ? strings.traitor
-    : strings.loyal;
+  const role = commands
+    ? strings.crown
+    : state.hideTraitors
+      ? ''
+      : lies
+        ? strings.traitor
+        : strings.loyal;
   const label = html`${nodeName(state.names, node)} ${commands ? icons.crown : null}
     ${lies ? icons.mask : null}<span class="unseen">${role}</span>`;
-  return pick ? html`<button class="plain name" @click=${() => pick(node)}>${label}</button>`
+  return pick
+    ? html`<button class="plain name" @click=${() => pick(node)}>${label}</button>`
     : html`<span class="name">${label}</span>`;
 }
 
@@ -49,7 +57,8 @@ function line(state, tally, node) {
   const { heard, flat, fold, decides } = tally.rows[node];
   const commands = node === COMMANDER;
   const decision = tally.settled
-    ? html`<td>${commands && decides === null ? null : valueWord(decides, '…')}</td>` : null;
+    ? html`<td>${commands && decides === null ? null : valueWord(decides, '…')}</td>`
+    : null;
   const votes = commands ? html`<td></td><td></td>` : html`${cell(flat)}${cell(fold)}`;
   return html`<tr data-node=${node} @pointerenter=${() => tally.point(node)}
     @pointerleave=${() => tally.point(null)}><th scope="row">${name(state, tally, node)}</th>

@@ -5,11 +5,11 @@ import { nodeNamesOf } from '../../ui/node-names.js';
 import { itemName, versionWord } from '../../ui/item-names.js';
 import { networkRunCard } from './network-run.js';
 import { fact } from './vote-run.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Network } from '../../trace/network.js' */
 /** @import { Wave } from '../../trace/waves.js' */
 
@@ -19,9 +19,12 @@ const LISTED_MAX = 60;
 /** @param {Wave} wave */
 function versions({ versions: made, record }) {
   const money = made.some(({ diff }) => diff !== 0);
-  return html`${made.map(({ value, diff, balance }) => html`<div class="fact"><dt>${
-      versionWord(value)}</dt><dd class=${balance < 0 ? 'lie' : ''}>${
-      money ? words.versionPays(diff, balance) : ''}</dd></div>`)}
+  return html`${made.map(
+    ({ value, diff, balance }) =>
+      html`<div class="fact"><dt>${versionWord(value)}</dt><dd class=${balance < 0 ? 'lie' : ''}>${
+        money ? words.versionPays(diff, balance) : ''
+      }</dd></div>`,
+  )}
     ${made.length > 1 ? fact(words.recorded, versionWord(record)) : null}`;
 }
 
@@ -30,14 +33,17 @@ function arrivals({ t }, store, run, wave) {
   const nodeNames = nodeNamesOf(run.trace.header);
   const got = wave.order.filter((kept) => kept.t <= t);
   if (got.length === 0) return null;
-  return html`<section class="part"><h3>${words.who}</h3><ol class="events">${
-    got.slice(0, LISTED_MAX).map(({ node, value, t: at, hop }) => html`<li><button class="event"
+  return html`<section class="part"><h3>${words.who}</h3><ol class="events">${got
+    .slice(0, LISTED_MAX)
+    .map(
+      ({ node, value, t: at, hop }) => html`<li><button class="event"
       @pointerenter=${() => store.dispatch({ type: 'hover', pick: { kind: 'node', id: node } })}
       @pointerleave=${() => store.dispatch({ type: 'hover', pick: null })}
       @click=${() => store.dispatch({ type: 'seek', t: at })}>
-      <span class="event-text">${versionWord(value)} ${
-        strings.capital(
-          words.gotAt(nodeNames.name(node), at - wave.tick, hop))}</span></button></li>`)}
+      <span class="event-text">${versionWord(value)} ${strings.capital(
+        words.gotAt(nodeNames.name(node), at - wave.tick, hop),
+      )}</span></button></li>`,
+    )}
     </ol></section>`;
 }
 
@@ -54,12 +60,18 @@ export function networkItemCard(state, store, run, id, commands) {
     <h2>${words.itemOf(itemName(state.names, wave))}</h2>
     <dl class="facts">
       ${fact(words.madeBy, nodeNamesOf(run.trace.header).name(wave.client))}
-      ${fact(words.madeAt, html`<button class="plain link"
-        @click=${() => store.dispatch({ type: 'seek', t: wave.tick })}>${
-          words.at(wave.tick)}</button>`)}
+      ${fact(
+        words.madeAt,
+        html`<button class="plain link"
+        @click=${() => store.dispatch({ type: 'seek', t: wave.tick })}>${words.at(
+          wave.tick,
+        )}</button>`,
+      )}
       ${versions(wave)}
-      ${fact(words.heldBy, html`<span data-figure="held">${
-        words.heldByOf(got, net.peers)}</span>`)}</dl>
+      ${fact(
+        words.heldBy,
+        html`<span data-figure="held">${words.heldByOf(got, net.peers)}</span>`,
+      )}</dl>
     ${arrivals(state, store, run, wave)}
   </article>`;
 }

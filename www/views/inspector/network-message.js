@@ -9,11 +9,11 @@ import { messageFields } from './fields.js';
 import { fact } from './vote-run.js';
 import { carriedBy, itemsIn, present, messageTypeOf } from '../../trace/message-types.js';
 import { TAMPERED } from '../../trace/votes.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 
 const words = strings.network;
 const LISTED_MAX = 12;
@@ -21,8 +21,11 @@ const LISTED_MAX = 12;
 /** @param {Store} store @param {string} label @param {number | null} t */
 function moment(store, label, t) {
   if (t === null) return fact(label, strings.never);
-  return fact(label, html`<button class="plain link"
-    @click=${() => store.dispatch({ type: 'seek', t })}>${words.at(t)}</button>`);
+  return fact(
+    label,
+    html`<button class="plain link"
+    @click=${() => store.dispatch({ type: 'seek', t })}>${words.at(t)}</button>`,
+  );
 }
 
 /** @param {State} state @param {Run} run @param {number} id @returns {string} */
@@ -51,22 +54,27 @@ function content({ names }, store, run, id) {
   const type = messageTypeOf(trace, id);
   const about = present(trace.messages.about, id);
   if (type === 'block' || type === 'block_request') {
-    const place = about === null ? null : index.chain?.placeOf(about) ?? null;
+    const place = about === null ? null : (index.chain?.placeOf(about) ?? null);
     const block = place === null ? null : index.chain?.blocks[place];
-    return block ? fact(words.carries,
-      words.block(nodeNamesOf(trace.header).name(block.miner), block.height)) : null;
+    return block
+      ? fact(words.carries, words.block(nodeNamesOf(trace.header).name(block.miner), block.height))
+      : null;
   }
   const carried = carriedBy(trace, id);
   const items = itemsIn(trace, id);
   const chip = (/** @type {number} */ item, /** @type {unknown} */ after) => html`<button
-    class="plain link" @click=${() => store.dispatch(
-      { type: 'select', pick: { kind: 'item', id: item } })}>${nameOf(run, names, item)}</button>${
-    after} `;
+    class="plain link" @click=${() =>
+      store.dispatch({
+        type: 'select',
+        pick: { kind: 'item', id: item },
+      })}>${nameOf(run, names, item)}</button>${after} `;
   const more = Math.max(carried.length, items.length) - LISTED_MAX;
-  const list = carried.length > 0
-    ? carried.slice(0, LISTED_MAX).map(({ item, value }) =>
-      chip(item, html` ${versionWord(value)}`))
-    : items.slice(0, LISTED_MAX).map((item) => chip(item, null));
+  const list =
+    carried.length > 0
+      ? carried
+          .slice(0, LISTED_MAX)
+          .map(({ item, value }) => chip(item, html` ${versionWord(value)}`))
+      : items.slice(0, LISTED_MAX).map((item) => chip(item, null));
   if (type === 'vote' && about !== null) {
     return html`${fact(words.about, nameOf(run, names, about))}
       ${fact(strings.votes.says, versionWord(trace.messages.value[id]))}`;
@@ -80,7 +88,8 @@ function content({ names }, store, run, id) {
 function tampered({ hideTraitors }, { trace }, id) {
   const any = carriedBy(trace, id).some(({ value }) => value === TAMPERED);
   return any && !hideTraitors
-    ? html`<p class="lie"><b>${words.tampered}.</b> ${words.tamperedText}</p>` : null;
+    ? html`<p class="lie"><b>${words.tampered}.</b> ${words.tamperedText}</p>`
+    : null;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} id
@@ -88,8 +97,9 @@ function tampered({ hideTraitors }, { trace }, id) {
 export function networkMessageCard(state, store, run, id, commands) {
   const { messages, header } = run.trace;
   const nodeNames = nodeNamesOf(header);
-  const [queued, arrived, handled] = [messages.queued, messages.arrived, messages.handled]
-    .map((column) => present(column, id));
+  const [queued, arrived, handled] = [messages.queued, messages.arrived, messages.handled].map(
+    (column) => present(column, id),
+  );
   const hop = messages.round[id];
   const passes = ['item', 'block'].includes(messageTypeOf(run.trace, id)) && hop > 0;
   return html`<article class="card" data-message=${id}>
@@ -111,6 +121,8 @@ export function networkMessageCard(state, store, run, id, commands) {
       <p class="small quiet">${[
         ...(arrived !== null && queued !== null ? [words.onItsWay(arrived - queued)] : []),
         ...(handled !== null && arrived !== null && handled > arrived
-          ? [words.waited(handled - arrived)] : [])].join(', ')}</p></section>
+          ? [words.waited(handled - arrived)]
+          : []),
+      ].join(', ')}</p></section>
   </article>`;
 }

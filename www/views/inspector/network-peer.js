@@ -8,11 +8,11 @@ import { nodeInterventions } from '../../ui/interventions/node.js';
 import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { fact } from './vote-run.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Network } from '../../trace/network.js' */
 
 const words = strings.network;
@@ -33,13 +33,18 @@ function crashes({ t }, net, node) {
 
 /** @param {State} state @param {Run} run @param {Network} net @param {number} node */
 function listens({ t, names }, { trace }, net, node) {
-  const peers = net.links.recorded ? net.links.listens(t, node)
-    : trace.header.edges.filter((edge) => edge.includes(node))
-      .map(([one, two]) => (one === node ? two : one)).sort((one, two) => one - two);
+  const peers = net.links.recorded
+    ? net.links.listens(t, node)
+    : trace.header.edges
+        .filter((edge) => edge.includes(node))
+        .map(([one, two]) => (one === node ? two : one))
+        .sort((one, two) => one - two);
   if (peers.length === 0) return words.listensNobody;
   const more = peers.length > NAMES_MAX ? ' …' : '';
-  return html`<span class="neighbours">${peers.length}: ${
-    peers.slice(0, NAMES_MAX).map((peer) => nodeName(names, peer)).join(', ')}${more}</span>`;
+  return html`<span class="neighbours">${peers.length}: ${peers
+    .slice(0, NAMES_MAX)
+    .map((peer) => nodeName(names, peer))
+    .join(', ')}${more}</span>`;
 }
 
 /** What the peer holds of all items, and of the followed item. @param {State} state @param {Run}
@@ -54,15 +59,35 @@ function held({ t, followedItem, names }, { trace, index }, net, node) {
   const decision = followedItem === null ? null : net.decided(t, node, followedItem);
   const nodeNames = nodeNamesOf(trace.header);
   return html`${fact(words.holds, words.holdsOf(net.holds(t, node).count, made))}
-    ${wave ? fact(words.holdsItem(itemName(names, wave)), html`<span data-figure="holds">${
-      versionWord(has ? kept.value : null)}</span>`) : null}
-    ${wave && has ? html`<div class="fact"><dt>${words.got}</dt><dd class="wraps">${
-      kept.from === null ? words.madeIt
-        : words.gotFrom(nodeNames.name(kept.from), kept.t, kept.hop)}</dd></div>` : null}
+    ${
+      wave
+        ? fact(
+            words.holdsItem(itemName(names, wave)),
+            html`<span data-figure="holds">${versionWord(has ? kept.value : null)}</span>`,
+          )
+        : null
+    }
+    ${
+      wave && has
+        ? html`<div class="fact"><dt>${words.got}</dt><dd class="wraps">${
+            kept.from === null
+              ? words.madeIt
+              : words.gotFrom(nodeNames.name(kept.from), kept.t, kept.hop)
+          }</dd></div>`
+        : null
+    }
     ${decision === null ? null : fact(words.decided, versionWord(decision))}
-    ${chain && node < net.peers ? fact(words.head,
-      words.headOf(chain.heightOf(chain.head(t, node)), chain.head(t, node) !== chain.best(t)))
-      : null}`;
+    ${
+      chain && node < net.peers
+        ? fact(
+            words.head,
+            words.headOf(
+              chain.heightOf(chain.head(t, node)),
+              chain.head(t, node) !== chain.best(t),
+            ),
+          )
+        : null
+    }`;
 }
 
 /** @param {State} state @param {Run} run @param {Network} net @param {number} node */
@@ -94,8 +119,14 @@ export function networkPeerCard(state, store, run, node, commands) {
       ${fact(words.waiting, waiting === 0 ? words.waitingNone : waiting)}
       ${fact(words.listens, listens(state, run, net, node))}</dl>
     ${faulty ? html`<p class="small quiet note">${words.faultyNote}</p>` : null}
-    ${info.part.includes(node) && info.partFrom !== null ? html`<p class="small quiet note">${
-      words.partNote(info.partFrom, info.partTo ?? state.ticks)}</p>` : null}
+    ${
+      info.part.includes(node) && info.partFrom !== null
+        ? html`<p class="small quiet note">${words.partNote(
+            info.partFrom,
+            info.partTo ?? state.ticks,
+          )}</p>`
+        : null
+    }
     ${nodeInterventions(state, store, run, node, commands)}
     ${nodeState(state, run, node)}
     ${nodeLog(state, store, run, node)}

@@ -10,11 +10,11 @@ import { fact } from './vote-run.js';
 import { heldAt } from '../../explain/network-counts.js';
 import { SECOND } from '../../trace/network-header.js';
 import { interventionList } from '../../ui/interventions/list.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Network } from '../../trace/network.js' */
 
 const words = strings.network;
@@ -25,8 +25,9 @@ function meter({ t }, { index: { traffic } }) {
   if (!traffic) return null;
   const line = (/** @type {string | undefined} */ type) => {
     const [sent, rate] = [traffic.sent(t, type), traffic.rate(t, SECOND, type)];
-    return html`<td class="count" data-letters=${type ?? 'all'}>${
-        strings.number(sent.messages)}</td>
+    return html`<td class="count" data-letters=${type ?? 'all'}>${strings.number(
+      sent.messages,
+    )}</td>
       <td class="count">${words.size(sent.bytes)}</td>
       <td class="count">${strings.number(Math.round(rate.messages))}</td>`;
   };
@@ -34,30 +35,41 @@ function meter({ t }, { index: { traffic } }) {
     <table class="tally meter"><thead><tr><th scope="col">${words.typeHead}</th>
       <th scope="col">${words.messagesHead}</th><th scope="col">${words.bytesHead}</th>
       <th scope="col">${words.secondHead}</th></tr></thead>
-    <tbody>${traffic.types.map((type) => html`<tr><th scope="row">${
-      words.messageTypes[type] ?? type}</th>${line(type)}</tr>`)}</tbody>
+    <tbody>${traffic.types.map(
+      (type) =>
+        html`<tr><th scope="row">${words.messageTypes[type] ?? type}</th>${line(type)}</tr>`,
+    )}</tbody>
     <tfoot><tr><th scope="row">${words.allTypes}</th>${line(undefined)}</tr></tfoot></table>
     <p class="small quiet">${words.countsNow}</p>`;
 }
 
 /** @param {State} state @param {Run} run @param {Network} net */
 function figures({ t }, run, net) {
-  const { index: { items, chain }, trace: { header } } = run;
+  const {
+    index: { items, chain },
+    trace: { header },
+  } = run;
   const off = Array.from({ length: header.n }, (_, id) => id).filter((id) => net.offline(t, id));
   const { cells, all } = heldAt(run, t);
   return html`<dl class="facts">
     ${fact(words.online, words.onlineOf(header.n - off.length, header.n))}
     ${fact(words.itemsMade, items ? words.holdsOf(items.madeBy(t), items.list.length) : 0)}
-    ${all > 0 ? fact(words.coverage, html`<span data-figure="coverage">${
-      words.percent(cells, all)}</span>`) : null}
+    ${
+      all > 0
+        ? fact(
+            words.coverage,
+            html`<span data-figure="coverage">${words.percent(cells, all)}</span>`,
+          )
+        : null
+    }
     ${chain ? fact(words.blocksMined, chain.minedBy(t)) : null}
     ${chain ? fact(words.tip, chain.heightOf(chain.best(t))) : null}</dl>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {Network} net */
 function peers({ t, names, hideTraitors }, store, { index, trace: { header } }, net) {
-  const point = (/** @type {number | null} */ id) => store.dispatch(
-    { type: 'hover', pick: id === null ? null : { kind: 'node', id } });
+  const point = (/** @type {number | null} */ id) =>
+    store.dispatch({ type: 'hover', pick: id === null ? null : { kind: 'node', id } });
   const { chain } = index;
   const shown = Math.min(header.n, ROWS_MAX);
   const row = (/** @type {number} */ node) => {
@@ -65,8 +77,10 @@ function peers({ t, names, hideTraitors }, store, { index, trace: { header } }, 
     const bad = index.interventions.traitor(t, node) && !hideTraitors;
     return html`<tr data-node=${node} @pointerenter=${() => point(node)}
       @pointerleave=${() => point(null)}><th scope="row"><button class="plain name"
-        @click=${() => store.dispatch({ type: 'select', pick: { kind: 'node', id: node } })}>${
-          (node >= net.peers ? words.client : words.peer)(nodeName(names, node))}
+        @click=${() => store.dispatch({ type: 'select', pick: { kind: 'node', id: node } })}>${(node >=
+          net.peers
+          ? words.client
+          : words.peer)(nodeName(names, node))}
         ${bad ? icons.mask : null}</button></th>
       <td>${off ? html`<b class="lie">${words.offlineNow}</b>` : words.stateOnline}</td>
       <td class="count">${net.holds(t, node).count}</td>
@@ -86,13 +100,20 @@ export function networkRunCard(state, store, run, commands) {
   return html`<article class="card">
     <h2>${titleOf(state)}</h2>
     <p class="role">${words.hintSelect}</p>
-    ${over ? html`<p class="verdict" data-figure="verdict">${
-      coloredText(networkEnding(run))}</p>` : null}
+    ${
+      over
+        ? html`<p class="verdict" data-figure="verdict">${coloredText(networkEnding(run))}</p>`
+        : null
+    }
     ${figures(state, run, net)}
-    ${state.bad.length > 0 ? html`<label class="check"><input type="checkbox"
+    ${
+      state.bad.length > 0
+        ? html`<label class="check"><input type="checkbox"
       .checked=${state.hideTraitors}
       @change=${() => store.dispatch({ type: 'hideTraitors', on: !state.hideTraitors })}>
-      ${words.hideTraitors}</label>` : null}
+      ${words.hideTraitors}</label>`
+        : null
+    }
     ${interventionList(state, store, run, commands)}
     ${meter(state, run)}${peers(state, store, run, net)}
   </article>`;

@@ -3,10 +3,10 @@
 import { html } from 'lit';
 import { eventList } from '../../ui/events.js';
 import { factsOf } from '../../explain/event-facts.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 
 const LOG_ROWS = 8;
 
@@ -17,6 +17,10 @@ export function nodeLog({ t, hideTraitors }, store, run, node) {
   const more = rows.length - shown.length;
   return html`<section class="part"><h3>${strings.logOf}</h3>
     ${rows.length === 0 ? html`<p class="small quiet">${strings.logNone}</p>` : null}
-    ${eventList(shown.map((row) => factsOf(run, row, hideTraitors)), store, run)}
+    ${eventList(
+      shown.map((row) => factsOf(run, row, hideTraitors)),
+      store,
+      run,
+    )}
     ${more > 0 ? html`<p class="small quiet">${strings.logEarlier(more)}</p>` : null}</section>`;
 }

@@ -5,8 +5,8 @@ import { changeCells } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/item-names.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../store/store.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { ExportTable } from '../index.js' */
 
@@ -25,8 +25,12 @@ function voterColumns({ t }, { trace: { header }, index }) {
     heads: ['holds', 'decided', 'decided_tick', ...header.values.map((value) => `heard_${value}`)],
     cells: (/** @type {number} */ node) => {
       const decided = index.decision(t, node);
-      return [name(index.valueHeld(t, node)), name(decided),
-        decided === null ? null : index.decidedAt(node), ...index.heard(t, node)];
+      return [
+        name(index.valueHeld(t, node)),
+        name(decided),
+        decided === null ? null : index.decidedAt(node),
+        ...index.heard(t, node),
+      ];
     },
   };
 }
@@ -36,7 +40,8 @@ function peerColumns({ t }, { index: { network, items, chain } }) {
   return {
     heads: ['offline', 'items', ...(items ? ['falses'] : []), ...(chain ? ['height'] : [])],
     cells: (/** @type {number} */ node) => [
-      network?.offline(t, node) ? 1 : 0, network?.holds(t, node).count ?? 0,
+      network?.offline(t, node) ? 1 : 0,
+      network?.holds(t, node).count ?? 0,
       ...(items ? [node < items.peers ? items.tally(t, node).falses : null] : []),
       ...(chain ? [chain.heightOf(chain.head(t, node))] : []),
     ],
@@ -46,9 +51,15 @@ function peerColumns({ t }, { index: { network, items, chain } }) {
 /** @param {State} state @param {Run} run @returns {Cells} */
 function nodes(state, run) {
   const { heads, cells } = (run.index.network ? peerColumns : voterColumns)(state, run);
-  return [['node', 'name', 'role', ...heads],
-    ...Array.from({ length: run.trace.header.n }, (_, node) =>
-      [node, nodeName(state.names, node), roleOf(state, run, node), ...cells(node)])];
+  return [
+    ['node', 'name', 'role', ...heads],
+    ...Array.from({ length: run.trace.header.n }, (_, node) => [
+      node,
+      nodeName(state.names, node),
+      roleOf(state, run, node),
+      ...cells(node),
+    ]),
+  ];
 }
 
 /** @type {Record<string, ExportTable>} */

@@ -13,13 +13,13 @@ import { networkRunCard } from './network-run.js';
 import { peerCard } from './voter.js';
 import { predictedRun, generalsRunCard } from './generals-run.js';
 import { voteRunCard } from './vote-run.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
 export { tables } from './tables.js';
 
-/** @import { Run, Store } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Run, Store } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 
 /** @param {State} state @param {Commands} commands */
 function withoutRun(state, commands) {
@@ -49,7 +49,8 @@ function cardsOf({ index }) {
   if (index.network) {
     return { whole: networkRunCard, node: networkPeerCard, message: networkMessageCard };
   }
-  return index.votes ? { whole: voteRunCard, node: peerCard, message: messageCard }
+  return index.votes
+    ? { whole: voteRunCard, node: peerCard, message: messageCard }
     : { whole: generalsRunCard, node: generalCard, message: messageCard };
 }
 
@@ -60,10 +61,27 @@ function cardsOf({ index }) {
  * @returns {() => void} unmount
  */
 export function mount(el, store, { commands }) {
-  return renderOnChange(el, store, (state) => card(state, store, commands),
-    ['t', 'phase', 'selection', 'answers', 'reportTree', 'why', 'hideTraitors', 'scenario', 'names',
-      'followedItem', 'search', 'pathMessages'], ({ why }) => {
+  return renderOnChange(
+    el,
+    store,
+    (state) => card(state, store, commands),
+    [
+      't',
+      'phase',
+      'selection',
+      'answers',
+      'reportTree',
+      'why',
+      'hideTraitors',
+      'scenario',
+      'names',
+      'followedItem',
+      'search',
+      'pathMessages',
+    ],
+    ({ why }) => {
       commands.loadAnswers();
       if (why !== null) commands.loadReportTree();
-    });
+    },
+  );
 }

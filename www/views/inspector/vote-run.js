@@ -10,13 +10,13 @@ import { holdings, voteEnding } from '../../ui/vote-sentences.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/item-names.js';
 import { interventionList } from '../../ui/interventions/list.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */
-/** @import { Count } from '../../language/en/votes.js' */
+/** @import { Count } from '../../i18n/en/votes.js' */
 
 const words = strings.votes;
 const ROWS_MAX = 120;
@@ -28,11 +28,13 @@ export const fact = (label, value) =>
 /** A bar for each value. @param {Count[]} counts */
 export function countBars(counts) {
   const most = Math.max(1, ...counts.map(({ count }) => count));
-  return html`<div class="counts">${counts.map(({ letter, count }) => html`
+  return html`<div class="counts">${counts.map(
+    ({ letter, count }) => html`
     <span>${voteWord(letter)}</span>
     <svg class="count-bar" aria-hidden="true">${svg`<rect class="fill-${letter}" height="100%"
       width="${((100 * count) / most).toFixed(1)}%" />`}</svg>
-    <b class="count" data-count=${letter}>${strings.number(count)}</b>`)}</div>`;
+    <b class="count" data-count=${letter}>${strings.number(count)}</b>`,
+  )}</div>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} node */
@@ -42,17 +44,24 @@ function row(state, store, { trace, index }, node) {
   const faulty = index.interventions.traitor(state.t, node) && !state.hideTraitors;
   const isClient = node >= votes.peers;
   const decided = index.decision(state.t, node) === null ? null : votes.decidedIn(node);
-  const point = (/** @type {number | null} */ id) => () => store.dispatch(
-    { type: 'hover', pick: id === null ? null : { kind: 'node', id } });
+  const point = (/** @type {number | null} */ id) => () =>
+    store.dispatch({ type: 'hover', pick: id === null ? null : { kind: 'node', id } });
   return html`<tr data-node=${node} @pointerenter=${point(node)} @pointerleave=${point(null)}>
-    <th scope="row"><button class="plain name" @click=${() => store.dispatch(
-      { type: 'select', pick: { kind: 'node', id: node } })}>${nodeName(state.names, node)}
+    <th scope="row"><button class="plain name" @click=${() =>
+      store.dispatch({
+        type: 'select',
+        pick: { kind: 'node', id: node },
+      })}>${nodeName(state.names, node)}
       ${faulty ? icons.mask : null}<span class="unseen">${
-        isClient ? words.role.client : faulty ? words.role.faulty : ''}</span></button></th>
+        isClient ? words.role.client : faulty ? words.role.faulty : ''
+      }</span></button></th>
     <td>${voteWord(letter(votes.heldAfter(0, node)))}</td>
     <td class=${faulty ? 'faint' : ''}>${voteWord(letter(votes.held(state.t, node)))}</td>
-    <td>${votes.hasRounds || decided === null ? words.inRound(decided)
-      : voteWord(letter(index.decision(state.t, node)))}</td></tr>`;
+    <td>${
+      votes.hasRounds || decided === null
+        ? words.inRound(decided)
+        : voteWord(letter(index.decision(state.t, node)))
+    }</td></tr>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run */
@@ -83,13 +92,23 @@ export function voteRunCard(state, store, run, commands) {
   return html`<article class="card">
     <h2>${titleOf(state)}</h2>
     <p class="role">${words.hintSelect}</p>
-    ${over ? html`<p class="verdict" data-figure="verdict">${coloredText(voteEnding(run))}</p>`
-      : null}
-    <dl class="facts">${votes.hasRounds
-      ? fact(words.rounds, words.roundsOf(votes.roundAt(state.t), votes.rounds)) : null}
+    ${
+      over
+        ? html`<p class="verdict" data-figure="verdict">${coloredText(voteEnding(run))}</p>`
+        : null
+    }
+    <dl class="facts">${
+      votes.hasRounds
+        ? fact(words.rounds, words.roundsOf(votes.roundAt(state.t), votes.rounds))
+        : null
+    }
       ${over ? figures(run) : null}</dl>
-    ${state.hideTraitors ? null : html`<h3 class="counts-head">${words.holdNow}</h3>
-      ${countBars(holdings(run, state.t))}`}
+    ${
+      state.hideTraitors
+        ? null
+        : html`<h3 class="counts-head">${words.holdNow}</h3>
+      ${countBars(holdings(run, state.t))}`
+    }
     <label class="check"><input type="checkbox" .checked=${state.hideTraitors}
       @change=${() => store.dispatch({ type: 'hideTraitors', on: !state.hideTraitors })}>
       ${words.hideTraitors}</label>

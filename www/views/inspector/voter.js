@@ -11,11 +11,11 @@ import { countBars, fact } from './vote-run.js';
 import { whyPart } from '../../ui/why.js';
 import { heardAbout, lastHeard } from '../../explain/last-heard.js';
 import { valueName } from '../../trace/votes.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */
 
 const words = strings.votes;
@@ -25,12 +25,15 @@ const NEIGHBOURS_MAX = 40;
 function neighbours({ trace, index }, node) {
   const { edges, n } = trace.header;
   if (index.votes?.complete) return words.everybody(n);
-  const near = edges.filter((edge) => edge.includes(node))
-    .map(([one, two]) => (one === node ? two : one)).sort((one, two) => one - two);
+  const near = edges
+    .filter((edge) => edge.includes(node))
+    .map(([one, two]) => (one === node ? two : one))
+    .sort((one, two) => one - two);
   if (near.length === 0) return words.nobody;
   const more = near.length > NEIGHBOURS_MAX ? ' …' : '';
-  return html`<span class="neighbours">${near.length}: ${
-    near.slice(0, NEIGHBOURS_MAX).join(', ')}${more}</span>`;
+  return html`<span class="neighbours">${near.length}: ${near
+    .slice(0, NEIGHBOURS_MAX)
+    .join(', ')}${more}</span>`;
 }
 
 /** @param {State} state @param {Run} run @param {number} node */
@@ -38,9 +41,11 @@ function decision({ t }, { trace, index }, node) {
   const votes = /** @type {VoteHistory} */ (index.votes);
   if (trace.header.traits.observer) return words.observer;
   const value = valueName(trace.header, index.decision(t, node));
-  return value === null ? html`<span class="quiet">${words.notYet}</span>`
+  return value === null
+    ? html`<span class="quiet">${words.notYet}</span>`
     : html`${voteWord(value)} <span class="quiet">${
-      votes.hasRounds ? words.inRound(votes.decidedIn(node)) : null}</span>`;
+        votes.hasRounds ? words.inRound(votes.decidedIn(node)) : null
+      }</span>`;
 }
 
 /** Only for random agreement: its last proposal and coin toss. @param {State} state @param {Run}
@@ -60,8 +65,9 @@ function facts(state, run, node) {
   const votes = /** @type {VoteHistory} */ (run.index.votes);
   const letter = (/** @type {number | null} */ value) => valueName(run.trace.header, value);
   const over = votes.roundAt(state.t);
-  const changes = Array.from({ length: over }, (_, i) => i + 1).filter((round) =>
-    votes.heldAfter(round, node) !== votes.heldAfter(round - 1, node)).length;
+  const changes = Array.from({ length: over }, (_, i) => i + 1).filter(
+    (round) => votes.heldAfter(round, node) !== votes.heldAfter(round - 1, node),
+  ).length;
   return html`<dl class="facts">
     ${fact(words.holds, voteWord(letter(votes.held(state.t, node))))}
     ${fact(words.startedWith, voteWord(letter(votes.heldAfter(0, node))))}
@@ -75,13 +81,17 @@ function facts(state, run, node) {
  * @param {number} node */
 function reports(state, run, node) {
   const lines = heardAbout(run, state.t, node);
-  const counted = (/** @type {import('../../language/en/votes.js').Count} */ { letter, count }) =>
+  const counted = (/** @type {import('../../i18n/en/votes.js').Count} */ { letter, count }) =>
     html` ${voteWord(letter)} ${count}`;
   return html`<section class="part"><h3>${words.heardAbout}</h3>
-    ${lines.length === 0 ? html`<p class="small quiet">${strings.logNone}</p>`
-      : html`<dl class="facts">${lines.map(({ about, counts }) =>
-        fact(fullName(state, about), counts.map(counted)))}</dl>
-        <p class="small quiet">${words.mostCommonCounts}</p>`}</section>`;
+    ${
+      lines.length === 0
+        ? html`<p class="small quiet">${strings.logNone}</p>`
+        : html`<dl class="facts">${lines.map(({ about, counts }) =>
+            fact(fullName(state, about), counts.map(counted)),
+          )}</dl>
+        <p class="small quiet">${words.mostCommonCounts}</p>`
+    }</section>`;
 }
 
 /** @param {State} state @param {Run} run @param {number} node */
@@ -90,8 +100,11 @@ function heard({ t }, run, node) {
   const { phases } = /** @type {VoteHistory} */ (run.index.votes);
   const note = phases > 1 ? words.heardOf(round, phase, phases, total) : words.heardFrom(total);
   return html`<section class="part"><h3>${words.lastHeard}</h3>
-    ${total === 0 ? html`<p class="small quiet">${strings.logNone}</p>`
-      : html`${countBars(counts)}<p class="small quiet">${note}</p>`}</section>`;
+    ${
+      total === 0
+        ? html`<p class="small quiet">${strings.logNone}</p>`
+        : html`${countBars(counts)}<p class="small quiet">${note}</p>`
+    }</section>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} node
@@ -99,8 +112,14 @@ function heard({ t }, run, node) {
 export function peerCard(state, store, run, node, commands) {
   const votes = /** @type {VoteHistory} */ (run.index.votes);
   const faulty = run.index.interventions.traitor(state.t, node) && !state.hideTraitors;
-  const role = node >= votes.peers ? words.role.client
-    : faulty ? words.role.faulty : state.hideTraitors ? words.tablePeer : words.role.loyal;
+  const role =
+    node >= votes.peers
+      ? words.role.client
+      : faulty
+        ? words.role.faulty
+        : state.hideTraitors
+          ? words.tablePeer
+          : words.role.loyal;
   return html`<article class="card" data-node=${node}>
     <button class="plain back" @click=${() => store.dispatch({ type: 'select', pick: null })}>
       ‹ ${strings.backToRun}</button>

@@ -2,13 +2,13 @@
 // result, and a link to the run with those lies.
 
 import { html, nothing } from 'lit';
-import { sameRun, withParams } from '../../address/params.js';
-import { SEARCH_BUDGET, SEARCH_BUDGET_MAX } from '../../app/state.js';
-import { searchText } from '../../language/core.js';
-import { strings } from '../../language/strings.js';
+import { sameRun, withParams } from '../../store/address/params.js';
+import { SEARCH_BUDGET, SEARCH_BUDGET_MAX } from '../../store/state.js';
+import { searchText } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Search, State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Search, State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Goal } from '../../pkg/types.js' */
 
 const words = strings.search;
@@ -36,21 +36,45 @@ export function worstLie(state, commands) {
   };
   return html`<section class="worst-lie" aria-label=${words.title}>
     <p class="small quiet">${words.intro}</p>
-    ${busy ? html`<p data-search-progress>${words.progress(search.tried, search.harm)}</p>`
-      : nothing}
+    ${
+      busy
+        ? html`<p data-search-progress>${words.progress(search.tried, search.harm)}</p>`
+        : nothing
+    }
     <p role="status" data-search=${search.phase}>${busy ? '' : said}${
-      opened && !busy ? ` ${words.opened}` : ''}</p>
+      opened && !busy ? ` ${words.opened}` : ''
+    }</p>
     <div class="worst-lie-actions">
-      ${found && !busy && !opened ? html`<button class="primary" data-action="open-lie"
-        @click=${open}>${words.open}</button>` : nothing}
-      ${more && !busy ? html`<button data-action="search-further"
-        @click=${() => commands.search(search.budget * 8, report?.goal)}>${
-          words.further}</button>` : nothing}
-      ${busy ? html`<button data-action="search-stop"
-        @click=${() => commands.search.abort()}>${words.stop}</button>` : nothing}
-      ${busy ? nothing : Object.entries(words.goals).filter(([goal]) => goal !== report?.goal)
-        .map(([goal, name]) => html`<button data-action=${goal === 'most' ? 'search'
-          : `search-${goal}`} @click=${() => commands.search(SEARCH_BUDGET,
-          /** @type {Goal} */ (goal))}>${name}</button>`)}
+      ${
+        found && !busy && !opened
+          ? html`<button class="primary" data-action="open-lie"
+        @click=${open}>${words.open}</button>`
+          : nothing
+      }
+      ${
+        more && !busy
+          ? html`<button data-action="search-further"
+        @click=${() => commands.search(search.budget * 8, report?.goal)}>${words.further}</button>`
+          : nothing
+      }
+      ${
+        busy
+          ? html`<button data-action="search-stop"
+        @click=${() => commands.search.abort()}>${words.stop}</button>`
+          : nothing
+      }
+      ${
+        busy
+          ? nothing
+          : Object.entries(words.goals)
+              .filter(([goal]) => goal !== report?.goal)
+              .map(
+                ([goal, name]) =>
+                  html`<button data-action=${
+                    goal === 'most' ? 'search' : `search-${goal}`
+                  } @click=${() =>
+                    commands.search(SEARCH_BUDGET, /** @type {Goal} */ (goal))}>${name}</button>`,
+              )
+      }
     </div></section>`;
 }

@@ -6,9 +6,9 @@ import { eventText } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 import { plainText } from '../../ui/colored-text.js';
 import { factsOf } from '../../explain/event-facts.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Run } from '../../app/store.js' */
+/** @import { Run } from '../../store/store.js' */
 
 /** @typedef {{ wanted: string, row: number | null, looked: number }} Find the text to find, the row
  * that contains it, and how many rows have been searched so far */
@@ -46,19 +46,23 @@ function wordsOf({ wanted, row, looked }, rows) {
 /** @param {Find} find @param {number} rows
  * @param {(wanted: string, step: Step) => void} look @param {(wanted: string) => void} forget */
 export function findBar(find, rows, look, forget) {
-  const field = (/** @type {Event} */ { currentTarget }) => /** @type {HTMLInputElement} */ (
-    /** @type {HTMLElement} */ (currentTarget).closest('form')?.elements.namedItem('wanted')).value;
+  const field = (/** @type {Event} */ { currentTarget }) =>
+    /** @type {HTMLInputElement} */ (
+      /** @type {HTMLElement} */ (currentTarget).closest('form')?.elements.namedItem('wanted')
+    ).value;
   return html`<form class="log-find" role="search" @submit=${(/** @type {Event} */ event) => {
-      event.preventDefault();
-      look(field(event), 1);
-    }}>
+    event.preventDefault();
+    look(field(event), 1);
+  }}>
     <input class="field" type="search" name="wanted" maxlength="80" aria-label=${strings.log.find}
       placeholder=${strings.log.find}
       @input=${(/** @type {Event} */ event) => forget(field(event))}>
     <button class="tool" type="button" data-find="back" aria-label=${strings.log.back}
       title=${strings.log.back} @click=${(/** @type {Event} */ event) => look(field(event), -1)}>${
-        icons.stepBack}</button>
+        icons.stepBack
+      }</button>
     <button class="tool" data-find="on" aria-label=${strings.log.on} title=${strings.log.on}>${
-      icons.stepOn}</button>
+      icons.stepOn
+    }</button>
     <span class="small quiet" role="status">${wordsOf(find, rows)}</span></form>`;
 }

@@ -7,14 +7,14 @@ import { valueStyle } from '../../draw/values.js';
 import { eventText } from '../../ui/events.js';
 import { plainText } from '../../ui/colored-text.js';
 import { factsOf } from '../../explain/event-facts.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { upperBound } from '../../trace/binary-search.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 
 const LINE = 30;
 /** With this, no sheet of paper ends in the middle of a line. */
@@ -36,22 +36,31 @@ export function picture(store, size) {
   if (!run) return null;
   const { t, hideTraitors } = store.state();
   const { rows } = run.trace;
-  const room = size.height > 0 ? Math.floor((size.height - TOP - 12) / LINE)
-    : Math.min(rows.length, EVENTS_MAX);
+  const room =
+    size.height > 0
+      ? Math.floor((size.height - TOP - 12) / LINE)
+      : Math.min(rows.length, EVENTS_MAX);
   const now = upperBound(rows.time, t);
   const first = Math.max(0, Math.min(now - Math.ceil(room * 0.7), rows.length - room));
   const last = Math.min(rows.length, first + room);
-  const facts =
-    Array.from({ length: last - first }, (_, i) => factsOf(run, first + i, hideTraitors));
+  const facts = Array.from({ length: last - first }, (_, i) =>
+    factsOf(run, first + i, hideTraitors),
+  );
   const height = size.height || TOP + (last - first) * LINE + 12;
-  const part = last - first < rows.length
-    ? strings.logPart(first + 1, last, rows.length) : strings.views.log;
-  return { size: { width: size.width, height }, draw: (pen) => {
-    pen.text(part, 16, 30, 'heading');
-    facts.forEach((one, i) => drawEvent(pen, run, one, i, { t, width: size.width }));
-    const y = TOP + (now - first) * LINE;
-    pen.move(16, y).line(size.width - 16, y).paint('playhead');
-  } };
+  const part =
+    last - first < rows.length ? strings.logPart(first + 1, last, rows.length) : strings.views.log;
+  return {
+    size: { width: size.width, height },
+    draw: (pen) => {
+      pen.text(part, 16, 30, 'heading');
+      facts.forEach((one, i) => drawEvent(pen, run, one, i, { t, width: size.width }));
+      const y = TOP + (now - first) * LINE;
+      pen
+        .move(16, y)
+        .line(size.width - 16, y)
+        .paint('playhead');
+    },
+  };
 }
 
 /** @param {Pen} pen @param {Run} run @param {Facts} facts @param {number} line

@@ -8,12 +8,12 @@ import { causalPastOf } from '../../trace/causal-past.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { factsOf } from '../../explain/event-facts.js';
 import { findBar, findEvent, NOTHING } from './find.js';
-import { hasPart } from '../../app/state.js';
-import { strings } from '../../language/strings.js';
+import { hasPart } from '../../store/state.js';
+import { strings } from '../../i18n/strings.js';
 
 export { logText as text, picture } from './picture.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
+/** @import { Store, Run } from '../../store/store.js' */
 /** @import { Find, Step } from './find.js' */
 
 export const pictureSize = { width: 900, height: 900 };
@@ -54,7 +54,8 @@ function line(store, run, row, found) {
   const when = now ? 'event-now' : facts.t > t ? 'event-later' : '';
   return html`<li aria-setsize=${run.trace.rows.length} aria-posinset=${row + 1}>
     <button class="event ${facts.lie ? 'event-lie' : ''} ${when} ${aside} ${
-      row === found ? 'event-found' : ''}" data-row=${row}
+      row === found ? 'event-found' : ''
+    }" data-row=${row}
       @pointerenter=${() => point(store, facts)} @pointerleave=${() => point(store, null)}
       aria-current=${now ? 'true' : 'false'}
       @click=${() => store.dispatch({ type: 'seek', t: facts.t })}>
@@ -75,7 +76,8 @@ function draw(el, store, find, bar) {
   const { scrollTop, clientHeight } = listOf(el);
   const { tall, first, last, top } = windowOf(run.trace.rows.length, scrollTop, clientHeight);
   const rows = Array.from({ length: last - first }, (_, place) =>
-    line(store, run, first + place, find.row));
+    line(store, run, first + place, find.row),
+  );
   show(html`<div class="log-list"><div class="log-whole">
     <ol class="events log-window">${rows}</ol></div></div>`);
   const whole = /** @type {HTMLElement} */ (el.querySelector('.log-whole'));
@@ -106,7 +108,7 @@ function look(store, run, last, wanted, step) {
   const again = wanted === last.wanted;
   const start = again ? rowShown(store, last) : currentRow(store);
   const looked = again && last.row === null ? last.looked : 0;
-  const from = start + step * (1 + looked % run.trace.rows.length);
+  const from = start + step * (1 + (looked % run.trace.rows.length));
   const found = findEvent(run, wanted, { from, step, hideTraitors });
   return { wanted, row: found.row, looked: looked + found.looked };
 }
@@ -133,8 +135,14 @@ export function mount(el, store) {
     find = { ...NOTHING, wanted };
     redraw();
   };
-  const redraw = () => draw(el, store, find, hasPart(store.state(), 'findInLog')
-    && findBar(find, store.run()?.trace.rows.length ?? 0, seek, forget));
+  const redraw = () =>
+    draw(
+      el,
+      store,
+      find,
+      hasPart(store.state(), 'findInLog') &&
+        findBar(find, store.run()?.trace.rows.length ?? 0, seek, forget),
+    );
   const follow = () => {
     redraw();
     if (!touched) reveal(el, store, rowShown(store, find));
@@ -143,15 +151,32 @@ export function mount(el, store) {
   const life = new AbortController();
   const { signal } = life;
   el.addEventListener('scroll', redraw, { passive: true, capture: true, signal });
-  el.addEventListener('pointerenter', () => { touched = true; }, { signal });
-  el.addEventListener('pointerleave', () => { touched = false; }, { signal });
+  el.addEventListener(
+    'pointerenter',
+    () => {
+      touched = true;
+    },
+    { signal },
+  );
+  el.addEventListener(
+    'pointerleave',
+    () => {
+      touched = false;
+    },
+    { signal },
+  );
   const watch = new ResizeObserver(follow);
   watch.observe(el);
   const stop = store.subscribe((state, before) => {
-    const moved = state.t !== before.t || state.preview !== before.preview
-      || state.phase !== before.phase;
+    const moved =
+      state.t !== before.t || state.preview !== before.preview || state.phase !== before.phase;
     if (moved) follow();
     else if (state.hideTraitors !== before.hideTraitors || state.why !== before.why) redraw();
   });
-  return () => { stop(); life.abort(); watch.disconnect(); render(null, el); };
+  return () => {
+    stop();
+    life.abort();
+    watch.disconnect();
+    render(null, el);
+  };
 }

@@ -2,14 +2,14 @@
 // histogram whose bars open runs.
 
 import { html, nothing, svg } from 'lit';
-import { paramOf, sameRun } from '../../address/params.js';
+import { paramOf, sameRun } from '../../store/address/params.js';
 import { fewHonest } from '../../ui/many-runs.js';
 import { cellsOf, seeded } from './plan.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { measureName, planShown, shownOf, statesOf, whatOf } from './scene.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { CellState } from './cell.js' */
 /** @import { Bin, Outcome } from '../../pkg/types.js' */
 
@@ -26,16 +26,22 @@ export function showRun(store, commands, text) {
 /** @param {CellState} cell @param {Store} store @param {Commands} commands */
 function ways({ kind, shows, usual }, store, commands) {
   const opened = shows !== null && sameRun(shows, store.state().scenario);
-  const button = (/** @type {string} */ name, /** @type {string | null} */ text,
-    /** @type {boolean} */ first) => (text === null ? nothing
-    : html`<button class=${first ? 'primary' : ''} data-open=${first ? 'shows' : 'usual'}
+  const button = (
+    /** @type {string} */ name,
+    /** @type {string | null} */ text,
+    /** @type {boolean} */ first,
+  ) =>
+    text === null
+      ? nothing
+      : html`<button class=${first ? 'primary' : ''} data-open=${first ? 'shows' : 'usual'}
         @click=${(/** @type {Event} */ event) => {
           showRun(store, commands, text);
           toStage(event);
-        }}>${name}</button>`);
+        }}>${name}</button>`;
   if (kind === 'some' || kind === 'most') {
     if (shows === null) return html`<p class="small quiet">${words.tooLong}</p>`;
-    return opened ? html`<p class="small" data-opened>${words.opened}</p>`
+    return opened
+      ? html`<p class="small" data-opened>${words.opened}</p>`
       : button(words.opens, shows, true);
   }
   if (kind === 'error') return button(strings.program.search.open, shows, true);
@@ -79,12 +85,17 @@ function histogram(outcome, store, commands) {
   const name = strings.capital(measureName(chosen));
   return html`<div class="map-bars"><label class="map-field">${words.bars}
       <select class="field" data-bars @change=${(/** @type {Event} */ { target }) =>
-        store.dispatch({ type: 'map',
-          change: { bars: /** @type {HTMLSelectElement} */ (target).value } })}>
-        ${names.map((one) => html`<option value=${one} .selected=${one === chosen}>${
-          measureName(one)}</option>`)}</select></label>
+        store.dispatch({
+          type: 'map',
+          change: { bars: /** @type {HTMLSelectElement} */ (target).value },
+        })}>
+        ${names.map(
+          (one) =>
+            html`<option value=${one} .selected=${one === chosen}>${measureName(one)}</option>`,
+        )}</select></label>
     <ol class="map-histogram">${spread.bins.map((bar) =>
-      barButton(bar, most, name, outcome, store, commands))}</ol>
+      barButton(bar, most, name, outcome, store, commands),
+    )}</ol>
     <p class="small quiet">${words.spread(spread)}</p></div>`;
 }
 
@@ -97,10 +108,13 @@ export function card(store, commands) {
   const { outcome, judgement } = state.map.cells[state.map.selectedCell];
   const what = whatOf(plan, shownOf(state.map, plan));
   return html`<section class="map-card" aria-label=${words.name(
-    cellsOf(plan)[state.map.selectedCell])}>
+    cellsOf(plan)[state.map.selectedCell],
+  )}>
     <h3>${words.name(cellsOf(plan)[state.map.selectedCell])}${
       judgement && paramOf(plan.base, 'rule') !== 'flat'
-        ? html` <span class="quiet">${words.depth(judgement.m)}</span>` : nothing}</h3>
+        ? html` <span class="quiet">${words.depth(judgement.m)}</span>`
+        : nothing
+    }</h3>
     <p data-cell-says>${words.says(cell, what)}</p>
     ${plan.about === 'runs' ? fewHonest(cellsOf(plan)[state.map.selectedCell]) : nothing}
     <div class="map-ways">${ways(cell, store, commands)}</div>

@@ -10,8 +10,13 @@
 /** @type {Record<string, Look>} */
 const LOOKS = {
   theorem: { ground: 'map-held', sign: 'tick', ink: 'map-sign-light' },
-  exhausted: { ground: 'map-held', rim: 'map-rim', sign: 'tick', ink: 'map-sign-light',
-    text: 'map-text-light' },
+  exhausted: {
+    ground: 'map-held',
+    rim: 'map-rim',
+    sign: 'tick',
+    ink: 'map-sign-light',
+    text: 'map-text-light',
+  },
   unbroken: { ground: 'map-open', hatch: true, sign: 'ask' },
   some: { ground: 'map-some', sign: 'cross', ink: 'map-sign-violated', text: 'map-text-violated' },
   most: { ground: 'map-most', sign: 'cross', ink: 'map-sign-light', text: 'map-text-light' },
@@ -46,10 +51,17 @@ export function drawSign(pen, kind, box, detail, figure = '') {
 /** @param {Pen} pen @param {Look} look @param {number} x @param {number} y @param {number} scale */
 function drawMark(pen, { sign, ink = 'map-sign-faint' }, x, y, scale) {
   const s = 5 * Math.max(scale, 0.7);
-  if (sign === 'tick') pen.move(x - s, y).line(x - s * 0.2, y + s * 0.8).line(x + s, y - s * 0.8);
+  if (sign === 'tick')
+    pen
+      .move(x - s, y)
+      .line(x - s * 0.2, y + s * 0.8)
+      .line(x + s, y - s * 0.8);
   if (sign === 'cross') {
-    pen.move(x - s * 0.8, y - s * 0.8).line(x + s * 0.8, y + s * 0.8)
-      .move(x + s * 0.8, y - s * 0.8).line(x - s * 0.8, y + s * 0.8);
+    pen
+      .move(x - s * 0.8, y - s * 0.8)
+      .line(x + s * 0.8, y + s * 0.8)
+      .move(x + s * 0.8, y - s * 0.8)
+      .line(x - s * 0.8, y + s * 0.8);
   }
   if (sign === 'dash') pen.move(x - s * 0.6, y).line(x + s * 0.6, y);
   if (sign === 'dots') for (const at of [-1, 0, 1]) pen.move(x + at * s, y).line(x + at * s, y);

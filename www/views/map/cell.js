@@ -32,14 +32,26 @@ import { wilsonInterval } from '../../explain/wilson-interval.js';
 export const EMPTY = Object.freeze({ judgement: null, outcome: null, refused: false });
 
 /** @type {CellState} */
-const PLAIN = { kind: 'pending', tried: 0, runs: 0, share: null, mean: null, shows: null,
-  usual: null, lies: 0 };
+const PLAIN = {
+  kind: 'pending',
+  tried: 0,
+  runs: 0,
+  share: null,
+  mean: null,
+  shows: null,
+  usual: null,
+  lies: 0,
+};
 
 /** The verdicts of a sweep, each with its opposites. @type {Record<string, string[]>} */
 const OPPOSITES = {
-  agreed: ['disagreed', 'undecided'], valid: ['invalid'], terminated: ['capped'],
-  recursive_agreed: ['recursive_disagreed'], recursive_valid: ['recursive_invalid'],
-  flat_agreed: ['flat_disagreed', 'flat_undecided'], flat_valid: ['flat_invalid'],
+  agreed: ['disagreed', 'undecided'],
+  valid: ['invalid'],
+  terminated: ['capped'],
+  recursive_agreed: ['recursive_disagreed'],
+  recursive_valid: ['recursive_invalid'],
+  flat_agreed: ['flat_disagreed', 'flat_undecided'],
+  flat_valid: ['flat_invalid'],
 };
 /** Those of runs that anybody can ask for, and those of generals. */
 export const VERDICTS = ['agreed', 'valid', 'terminated'];
@@ -60,7 +72,9 @@ const sampled = (count, all) => (all === 0 ? null : { ...wilsonInterval(count, a
 /** The verdicts that break each condition.
  * @type {Record<Asked, string[]>} */
 const BREAKS = {
-  agreement: ['disagreed'], validity: ['invalid'], both: ['disagreed', 'agreed_but_wrong'],
+  agreement: ['disagreed'],
+  validity: ['invalid'],
+  both: ['disagreed', 'agreed_but_wrong'],
 };
 
 /** @param {Judgement} judgement @param {Asked} asked @returns {Finding[]} */
@@ -80,20 +94,26 @@ export function lieState({ judgement, outcome, refused }, asked) {
   if (refused) return { ...PLAIN, kind: 'none' };
   if (!judgement) return PLAIN;
   const found = findings(judgement, asked);
-  const ground = WEAKEST.find((one) => found.some((finding) => finding.ground === one))
-    ?? 'unbroken';
+  const ground =
+    WEAKEST.find((one) => found.some((finding) => finding.ground === one)) ?? 'unbroken';
   const tried = found.reduce((sum, one) => sum + one.tried, 0);
   const names = BREAKS[asked];
-  const asks = outcome && asked === 'validity'
-    ? countOf(outcome, 'valid') + countOf(outcome, 'invalid') : outcome?.runs ?? 0;
+  const asks =
+    outcome && asked === 'validity'
+      ? countOf(outcome, 'valid') + countOf(outcome, 'invalid')
+      : (outcome?.runs ?? 0);
   const broke = outcome ? names.reduce((sum, name) => sum + countOf(outcome, name), 0) : 0;
   const share = sampled(broke, asks);
   const known = { ...PLAIN, tried, runs: outcome?.runs ?? 0, share };
   if (ground !== 'violated' && broke === 0) return { ...known, kind: ground };
   const worst = found.find((one) => one.ground === 'violated');
   const shows = worst?.scenario ?? (outcome && runOf(outcome, names));
-  return { ...known, kind: share && share.share > 0.5 ? 'most' : 'some', shows,
-    lies: worst?.scenario ? worst.lies : 0 };
+  return {
+    ...known,
+    kind: share && share.share > 0.5 ? 'most' : 'some',
+    shows,
+    lies: worst?.scenario ? worst.lies : 0,
+  };
 }
 
 /** @param {Distribution} bars @returns {string | null} the seed of a run in the middle */
@@ -111,8 +131,13 @@ export function runState({ outcome, refused }, show) {
   if (!outcome) return PLAIN;
   if (outcome.runs === 0) return { ...PLAIN, kind: 'none' };
   if (outcome.errors > 0) {
-    return { ...PLAIN, kind: 'error', runs: outcome.runs, shows: runOf(outcome, ['error']),
-      share: sampled(outcome.errors, outcome.runs) };
+    return {
+      ...PLAIN,
+      kind: 'error',
+      runs: outcome.runs,
+      shows: runOf(outcome, ['error']),
+      share: sampled(outcome.errors, outcome.runs),
+    };
   }
   const opposites = OPPOSITES[show];
   if (opposites) {
@@ -120,16 +145,29 @@ export function runState({ outcome, refused }, show) {
     const all = show.endsWith('valid') ? held + countOf(outcome, opposites[0]) : outcome.runs;
     const share = sampled(held, all);
     const usual = runOf(outcome, [show]);
-    return { ...PLAIN, kind: share ? 'share' : 'vacuous', runs: outcome.runs, share, usual,
-      shows: runOf(outcome, opposites) ?? usual };
+    return {
+      ...PLAIN,
+      kind: share ? 'share' : 'vacuous',
+      runs: outcome.runs,
+      share,
+      usual,
+      shows: runOf(outcome, opposites) ?? usual,
+    };
   }
   const bars = outcome.distributions[show];
   if (bars?.mean == null) return { ...PLAIN, kind: 'vacuous', runs: outcome.runs };
   const last = bars.bins.at(-1)?.seed ?? null;
   const [most, usual] = [last, middle(bars)].map((seed) =>
-    (seed === null ? null : seeded(outcome.scenario, seed)));
-  return { ...PLAIN, kind: 'mean', runs: outcome.runs, mean: bars.mean, shows: usual ?? most,
-    usual };
+    seed === null ? null : seeded(outcome.scenario, seed),
+  );
+  return {
+    ...PLAIN,
+    kind: 'mean',
+    runs: outcome.runs,
+    mean: bars.mean,
+    shows: usual ?? most,
+    usual,
+  };
 }
 
 /** Whether the conditions of the algorithm's theorem hold.

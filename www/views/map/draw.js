@@ -37,7 +37,11 @@ export function drawMap(pen, scene, layout) {
   }
   scene.legend.forEach(({ sign, text }, i) => {
     const { x, y } = layout.legend[i];
-    if (sign === 'bound') pen.move(x + 2, y + 8).line(x + 20, y + 8).paint('map-bound');
+    if (sign === 'bound')
+      pen
+        .move(x + 2, y + 8)
+        .line(x + 20, y + 8)
+        .paint('map-bound');
     else drawSign(pen, sign, { x, y: y - 1, width: 22, height: 17 }, 'sign');
     pen.text(text, x + 29, y + 12, 'map-legend');
   });
@@ -46,9 +50,19 @@ export function drawMap(pen, scene, layout) {
 /** Writes the names of the two settings, with an arrow along each axis.
  * @param {Pen} pen @param {number} left @param {number} end  of the name of what runs across */
 function drawWays(pen, left, end) {
-  pen.move(left - 6, 5).line(left - 6, 16).move(left - 9, 12).line(left - 6, 16)
-    .line(left - 3, 12).paint('map-way');
-  pen.move(end, 11).line(end + 14, 11).move(end + 10, 8).line(end + 14, 11).line(end + 10, 14)
+  pen
+    .move(left - 6, 5)
+    .line(left - 6, 16)
+    .move(left - 9, 12)
+    .line(left - 6, 16)
+    .line(left - 3, 12)
+    .paint('map-way');
+  pen
+    .move(end, 11)
+    .line(end + 14, 11)
+    .move(end + 10, 8)
+    .line(end + 14, 11)
+    .line(end + 10, 14)
     .paint('map-way');
 }
 
@@ -59,13 +73,16 @@ function drawSides(pen, { columns, rows, across, down }, layout) {
   pen.text(down, left - 16, 15, 'map-setting-end');
   drawWays(pen, left - 2, left + 10 + 0.82 * textWidth(across, 12.5));
   // If the columns are narrow, only some of them are labelled.
-  const apart = Math.max(1, Math.ceil(Math.max(...columns.map(({ length }) => length)) * 8.5
-    / cellWidth));
+  const apart = Math.max(
+    1,
+    Math.ceil((Math.max(...columns.map(({ length }) => length)) * 8.5) / cellWidth),
+  );
   columns.forEach((value, i) => {
     if (i % apart === 0) pen.text(value, left + (i + 0.5) * cellWidth, top - 8, 'map-value');
   });
   rows.forEach((value, i) =>
-    pen.text(value, left - 10, top + (i + 0.5) * cellHeight + 4.5, 'map-value-end'));
+    pen.text(value, left - 10, top + (i + 0.5) * cellHeight + 4.5, 'map-value-end'),
+  );
 }
 
 /** @param {Pen} pen @param {MapScene} scene @param {MapLayout} layout @param {CellState} state
@@ -76,8 +93,10 @@ function drawCell(pen, scene, layout, state, index) {
   const alone = state.kind === 'share' || state.kind === 'mean';
   const figure = layout.cellWidth >= (alone ? ROOM.figure : ROOM.both) ? scene.figure(state) : '';
   pen.group({ data: { cell: index, kind: state.kind } }, () => {
-    const share = state.kind === 'mean' ? (state.mean ?? 0) / Math.max(scene.most, 1e-9)
-      : state.share?.share ?? 0;
+    const share =
+      state.kind === 'mean'
+        ? (state.mean ?? 0) / Math.max(scene.most, 1e-9)
+        : (state.share?.share ?? 0);
     if (alone) drawGauge(pen, state.kind === 'share' ? 'share' : 'mean', box, share);
     else drawSign(pen, state.kind, box, layout.cellWidth < ROOM.sign ? 'none' : 'sign', figure);
     if (figure && alone) {
@@ -94,7 +113,10 @@ function drawGauge(pen, kind, { x, y, width, height }, share) {
   pen.rect(x, y, width, height).paint('map-empty');
   if (high <= 0) return;
   pen.rect(x, y + height - high, width, high).paint(`map-level-${kind}`);
-  pen.move(x, y + height - high).line(x + width, y + height - high).paint(`map-mark-${kind}`);
+  pen
+    .move(x, y + height - high)
+    .line(x + width, y + height - high)
+    .paint(`map-mark-${kind}`);
 }
 
 /** Draws a line between the cells within the bound and the others. @param {Pen} pen @param
@@ -107,7 +129,7 @@ function drawBound(pen, { bounds }, layout) {
     bounds[one] !== null && bounds[other] !== null && bounds[one] !== bounds[other];
   for (let index = 0; index < columns * rows; index++) {
     const { x, y } = cornerOf(layout, index);
-    if (index % columns + 1 < columns && parts(index, index + 1)) {
+    if ((index % columns) + 1 < columns && parts(index, index + 1)) {
       pen.move(x + cellWidth - 0.5, y - 0.5).line(x + cellWidth - 0.5, y + cellHeight - 0.5);
       any = true;
     }
@@ -118,4 +140,3 @@ function drawBound(pen, { bounds }, layout) {
   }
   if (any) pen.paint('map-bound');
 }
-

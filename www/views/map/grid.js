@@ -2,7 +2,7 @@
 // readers.
 
 import { html, render } from 'lit';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
 /** @import { MapLayout } from './layout.js' */
 /** @import { MapScene } from './draw.js' */
@@ -22,10 +22,14 @@ export function cellAfter(key, at, { columns, rows }) {
   const last = columns * rows - 1;
   /** @type {Record<string, number>} */
   const to = {
-    ArrowRight: column + 1 < columns ? at + 1 : at, ArrowLeft: column > 0 ? at - 1 : at,
-    ArrowDown: row + 1 < rows ? at + columns : at, ArrowUp: row > 0 ? at - columns : at,
-    Home: row * columns, End: row * columns + columns - 1,
-    PageUp: column, PageDown: last - (columns - 1 - column),
+    ArrowRight: column + 1 < columns ? at + 1 : at,
+    ArrowLeft: column > 0 ? at - 1 : at,
+    ArrowDown: row + 1 < rows ? at + columns : at,
+    ArrowUp: row > 0 ? at - columns : at,
+    Home: row * columns,
+    End: row * columns + columns - 1,
+    PageUp: column,
+    PageDown: last - (columns - 1 - column),
   };
   return to[key] ?? null;
 }
@@ -56,12 +60,18 @@ export function drawGrid(el, scene, layout, { spoken, choose, open }) {
     choose(Number(to));
     /** @type {HTMLElement | null} */ (el.querySelector(`[data-at="${to}"]`))?.focus();
   };
-  render(html`<div class="map-grid" role="grid" aria-label=${words.grid(scene.across, scene.down)}
-    @keydown=${onKey}>${Array.from({ length: rows }, (_, row) => html`<div role="row">${
-      Array.from({ length: columns }, (__, column) => {
-        const index = row * columns + column;
-        return html`<div role="gridcell" data-at=${index} data-kind=${scene.states[index].kind}
+  render(
+    html`<div class="map-grid" role="grid" aria-label=${words.grid(scene.across, scene.down)}
+    @keydown=${onKey}>${Array.from(
+      { length: rows },
+      (_, row) =>
+        html`<div role="row">${Array.from({ length: columns }, (__, column) => {
+          const index = row * columns + column;
+          return html`<div role="gridcell" data-at=${index} data-kind=${scene.states[index].kind}
           tabindex=${index === at ? 0 : -1} aria-selected=${index === at ? 'true' : 'false'}
           aria-label=${spoken(index)} @click=${() => open(index)}></div>`;
-      })}</div>`)}</div>`, el);
+        })}</div>`,
+    )}</div>`,
+    el,
+  );
 }

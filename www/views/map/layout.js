@@ -42,8 +42,14 @@ export function layOutMap({ columns, rows, down = '', legend }, width, touch) {
   const places = placeLegend(legend, width, foot);
   const last = places.at(-1)?.y ?? foot;
   return {
-    size: { width, height: last + LINE }, left, top: HEAD, cellWidth, cellHeight,
-    columns: columns.length, rows: rows.length, legend: places,
+    size: { width, height: last + LINE },
+    left,
+    top: HEAD,
+    cellWidth,
+    cellHeight,
+    columns: columns.length,
+    rows: rows.length,
+    legend: places,
   };
 }
 
@@ -62,6 +68,8 @@ function placeLegend(texts, width, top) {
 
 /** @param {MapLayout} layout @param {number} index @returns {{x: number, y: number}} its corner */
 export function cornerOf({ left, top, cellWidth, cellHeight, columns }, index) {
-  return { x: left + (index % columns) * cellWidth,
-    y: top + Math.floor(index / columns) * cellHeight };
+  return {
+    x: left + (index % columns) * cellWidth,
+    y: top + Math.floor(index / columns) * cellHeight,
+  };
 }

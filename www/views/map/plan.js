@@ -1,8 +1,8 @@
 // The plan of a map: the scenario that all cells share, the two settings that vary, and the
 // scenario of each cell.
 
-import { forManyRuns, LISTED } from '../../address/many-runs.js';
-import { withParams } from '../../address/params.js';
+import { forManyRuns, LISTED } from '../../store/address/many-runs.js';
+import { withParams } from '../../store/address/params.js';
 
 /** @import { Algorithm, Description, Param, Valid } from '../../pkg/types.js' */
 
@@ -33,8 +33,20 @@ export const SEEDS_MAX = 10_000;
 /** Parameters that belong to one run or to one reader. */
 const LABELS = ['names', 'title', 'at', 'd', 'c', 'v'];
 /** Parameters that only fit a certain number of nodes or of traitors. */
-const OF_SIZE = ['bad', 't', 't_pm', 'm', 'f', 'inputs', 'edges', 'then_m', 'then_f',
-  'places', 'power', 'receipts'];
+const OF_SIZE = [
+  'bad',
+  't',
+  't_pm',
+  'm',
+  'f',
+  'inputs',
+  'edges',
+  'then_m',
+  'then_f',
+  'places',
+  'power',
+  'receipts',
+];
 /** Parameters without effect when all lies, orders and sets of traitors are tried. */
 const OF_LIES = ['adv', 'order', 'pick', 'seed', 'bad', 't', 't_pm'];
 
@@ -66,8 +78,13 @@ export function requestFor(request, algorithm, valid) {
   if (request?.algorithm === algorithm.name) return request;
   const about = triesLies(algorithm) ? 'lies' : 'runs';
   const [t, n, seeds] = FIRST[about === 'lies' ? about : algorithm.speed];
-  return { algorithm: algorithm.name, about, seeds, across: { key: 't', values: t },
-    down: { key: 'n', values: valid ? including(n, valid.n) : n } };
+  return {
+    algorithm: algorithm.name,
+    about,
+    seeds,
+    across: { key: 't', values: t },
+    down: { key: 'n', values: valid ? including(n, valid.n) : n },
+  };
 }
 
 /**
@@ -92,9 +109,13 @@ export function readValues(text) {
 export function variable({ params }, algorithm) {
   const kinds = ['int', 'int_or', 'choice'];
   const hidden = ['v', 'alg', 'seed', 'at', 'topo_seed', 'order_seed'];
-  return params.filter(({ key, kind, algorithms }) => kinds.includes(kind.type)
-    && !hidden.includes(key) && (algorithms.length === 0 || algorithms.includes(algorithm))
-    && (kind.type !== 'choice' || kind.values.length > 1));
+  return params.filter(
+    ({ key, kind, algorithms }) =>
+      kinds.includes(kind.type) &&
+      !hidden.includes(key) &&
+      (algorithms.length === 0 || algorithms.includes(algorithm)) &&
+      (kind.type !== 'choice' || kind.values.length > 1),
+  );
 }
 
 /** The first values for a newly chosen setting. @param {Param} param @param {string} now
@@ -117,10 +138,14 @@ export function valuesFor({ kind }, now) {
 export function baseOf(scenario, { about, across, down }, { bad }) {
   const keys = [across.key, down.key];
   const sized = keys.includes('n') || keys.includes('t') || about === 'lies';
-  const kept = (/** @type {string} */ key) => sized && key === 'm' && !keys.includes('n')
-    && !keys.includes('t');
-  const gone = [...LABELS, ...keys, ...(about === 'lies' ? OF_LIES : []),
-    ...(sized ? OF_SIZE.filter((key) => !kept(key)) : [])];
+  const kept = (/** @type {string} */ key) =>
+    sized && key === 'm' && !keys.includes('n') && !keys.includes('t');
+  const gone = [
+    ...LABELS,
+    ...keys,
+    ...(about === 'lies' ? OF_LIES : []),
+    ...(sized ? OF_SIZE.filter((key) => !kept(key)) : []),
+  ];
   /** @type {Record<string, string | null>} */
   const changes = Object.fromEntries(gone.map((key) => [key, null]));
   if (sized && !keys.includes('t') && bad.length > 0) changes.t = String(bad.length);
@@ -136,10 +161,14 @@ export function planOf(request, scenario, valid) {
   const seeds = Number(request.seeds);
   const fits = /^\d+$/.test(request.seeds) && seeds >= 1 && seeds <= SEEDS_MAX;
   if (!across || !down || !fits || request.across.key === request.down.key) return null;
-  return { algorithm: request.algorithm, about: request.about, seeds,
+  return {
+    algorithm: request.algorithm,
+    about: request.about,
+    seeds,
     base: baseOf(scenario, request, valid),
     across: { key: request.across.key, values: across },
-    down: { key: request.down.key, values: down } };
+    down: { key: request.down.key, values: down },
+  };
 }
 
 /** Whether two plans are equal but for the seed. A run that is opened from the map has another
@@ -153,8 +182,9 @@ export function samePlan(one, other) {
 
 /** @param {Plan} plan @returns {{ [key: string]: string }[]} the values of each cell, row by row */
 export function cellsOf({ across, down }) {
-  return down.values.flatMap((low) => across.values.map((side) =>
-    ({ [down.key]: low, [across.key]: side })));
+  return down.values.flatMap((low) =>
+    across.values.map((side) => ({ [down.key]: low, [across.key]: side })),
+  );
 }
 
 /** @param {Plan} plan @param {number} index @returns {string} the scenario of a cell */

@@ -3,12 +3,12 @@
 import { labelOf } from '../../ui/fields.js';
 import { boundOf, lieState, runState, VERDICTS } from './cell.js';
 import { cellsOf } from './plan.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { layOutMap } from './layout.js';
 
 /** @import { RunTraits } from '../../pkg/types.js' */
-/** @import { MapState } from '../../app/batch-state.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { MapState } from '../../store/batch-state.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Asked, CellState } from './cell.js' */
 /** @import { Plan } from './plan.js' */
 /** @import { MapScene } from './draw.js' */
@@ -24,8 +24,7 @@ export function planShown({ map: { plan }, preview }) {
 
 /** @param {MapState} map @param {Plan} plan @returns {string} what is shown */
 export function shownOf({ show, cells }, { about }) {
-  const known = about === 'lies' ? Object.keys(words.asked)
-    : [...VERDICTS, ...measuresOf(cells)];
+  const known = about === 'lies' ? Object.keys(words.asked) : [...VERDICTS, ...measuresOf(cells)];
   return show !== null && known.includes(show) ? show : about === 'lies' ? 'both' : 'agreed';
 }
 
@@ -37,8 +36,9 @@ export function measuresOf(cells) {
 /** @param {MapState} map @param {Plan} plan @returns {CellState[]} */
 export function statesOf(map, plan) {
   const show = shownOf(map, plan);
-  return map.cells.map((cell) => (plan.about === 'lies'
-    ? lieState(cell, /** @type {Asked} */ (show)) : runState(cell, show)));
+  return map.cells.map((cell) =>
+    plan.about === 'lies' ? lieState(cell, /** @type {Asked} */ (show)) : runState(cell, show),
+  );
 }
 
 /** @param {Plan} plan @param {string} show @returns {string} what the sentences call it */
@@ -56,8 +56,14 @@ function settingName(traits, key) {
   return own[key] ?? labelOf({ traits }, key);
 }
 
-const SIGNS = /** @type {const} */ (
-  ['theorem', 'exhausted', 'unbroken', 'some', 'most', 'vacuous']);
+const SIGNS = /** @type {const} */ ([
+  'theorem',
+  'exhausted',
+  'unbroken',
+  'some',
+  'most',
+  'vacuous',
+]);
 
 /** @param {CellState[]} states @param {Plan} plan @param {string} show @param {State} state */
 function legendOf(states, { about }, show, { preview }) {
@@ -82,16 +88,29 @@ export function sceneOf(state, width, touch) {
   const { traits } = preview.valid;
   const states = statesOf(map, plan);
   const bounds = map.cells.map(boundOf);
-  const legend = legendOf(states, plan, shownOf(map, plan), state)
-    .filter(({ sign }) => sign !== 'bound' || new Set(bounds).size > 1);
+  const legend = legendOf(states, plan, shownOf(map, plan), state).filter(
+    ({ sign }) => sign !== 'bound' || new Set(bounds).size > 1,
+  );
   const [columns, rows] = [plan.across.values, plan.down.values];
   const [across, down] = [plan.across, plan.down].map(({ key }) => settingName(traits, key));
   const texts = legend.map(({ text }) => text);
   const layout = layOutMap({ columns, rows, down, legend: texts }, width, touch);
-  return { plan, layout, scene: {
-    states, bounds, columns, rows, legend, chosen: map.selectedCell, across, down,
-    figure: words.figure, most: Math.max(...states.map(({ mean }) => mean ?? 0)),
-  } };
+  return {
+    plan,
+    layout,
+    scene: {
+      states,
+      bounds,
+      columns,
+      rows,
+      legend,
+      chosen: map.selectedCell,
+      across,
+      down,
+      figure: words.figure,
+      most: Math.max(...states.map(({ mean }) => mean ?? 0)),
+    },
+  };
 }
 
 /** @param {State} state @param {number} index @returns {string} the cell in words, for screen

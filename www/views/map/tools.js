@@ -2,23 +2,29 @@
 // number of runs for each cell.
 
 import { html, nothing } from 'lit';
-import { paramOf } from '../../address/params.js';
-import { algorithmIn, behaviourOf } from '../../app/algorithms.js';
+import { paramOf } from '../../store/address/params.js';
+import { algorithmIn, behaviourOf } from '../../store/algorithms.js';
 import { labelOf } from '../../ui/fields.js';
 import { behaviourLine, programFault } from '../../ui/many-runs.js';
 import * as icons from '../../ui/icons.js';
 import { VERDICTS } from './cell.js';
 import {
-  cellsOf, readValues, requestFor, SEEDS_MAX, triesLies, valuesFor, variable,
+  cellsOf,
+  readValues,
+  requestFor,
+  SEEDS_MAX,
+  triesLies,
+  valuesFor,
+  variable,
 } from './plan.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { measureName, measuresOf, planShown, shownOf } from './scene.js';
 
 /** @import { Algorithm } from '../../pkg/types.js' */
-/** @import { Store } from '../../app/store.js' */
-/** @import { MapState } from '../../app/batch-state.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { MapState } from '../../store/batch-state.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { About, Plan, MapRequest } from './plan.js' */
 
 const words = strings.map;
@@ -56,10 +62,18 @@ function shown(state, plan, set) {
   const measures = measuresOf(state.map.cells);
   return html`<label class="map-field">${words.show}<select class="field" data-show
       @change=${(/** @type {Event} */ event) => set({ show: valueIn(event) })}>
-    ${plan.about === 'lies' ? Object.entries(words.asked).map(([key, name]) => one(key, name))
-      : html`${VERDICTS.map((name) => one(name, words.verdict[name]))}
-        ${measures.length > 0 ? html`<optgroup label=${words.measures}>${measures.map((name) =>
-          one(name, measureName(name)))}</optgroup>` : nothing}`}</select></label>`;
+    ${
+      plan.about === 'lies'
+        ? Object.entries(words.asked).map(([key, name]) => one(key, name))
+        : html`${VERDICTS.map((name) => one(name, words.verdict[name]))}
+        ${
+          measures.length > 0
+            ? html`<optgroup label=${words.measures}>${measures.map((name) =>
+                one(name, measureName(name)),
+              )}</optgroup>`
+            : nothing
+        }`
+    }</select></label>`;
 }
 
 /** @param {State} state @param {Algorithm} algorithm @param {'across' | 'down'} side
@@ -74,12 +88,14 @@ function axis({ description, preview, map }, algorithm, side, alter) {
     const now = preview?.valid?.values[key] ?? '';
     change({ key, values: param ? valuesFor(param, now) : request[side].values });
   };
-  const name = (/** @type {string} */ key) => words.setting[key]
-    ?? `${labelOf(algorithm, key)} (${key})`;
+  const name = (/** @type {string} */ key) =>
+    words.setting[key] ?? `${labelOf(algorithm, key)} (${key})`;
   return html`<label class="map-field">${words[side]}<select class="field" data-axis=${side}
       @change=${(/** @type {Event} */ event) => choose(valueIn(event))}>
-    ${params.map(({ key }) => html`<option value=${key} .selected=${key === request[side].key}>${
-      name(key)}</option>`)}</select></label>
+    ${params.map(
+      ({ key }) =>
+        html`<option value=${key} .selected=${key === request[side].key}>${name(key)}</option>`,
+    )}</select></label>
     <label class="map-field">${words.values}<input class="field" data-values=${side}
       aria-label=${words.valuesOf(name(request[side].key))} .value=${request[side].values}
       @input=${(/** @type {Event} */ event) => change({ values: valueIn(event) })}></label>`;
@@ -92,14 +108,17 @@ const ruleOf = ({ map: { plan }, preview }) =>
 /** What the faulty did in the runs of a map, and the first error of a program.
  * @param {State} state @param {Plan} plan */
 function aboutRuns(state, plan) {
-  const { map: { cells }, preview } = state;
+  const {
+    map: { cells },
+    preview,
+  } = state;
   if (plan.about === 'lies' || !preview?.valid) return nothing;
   const at = cells.findIndex(({ fault }) => fault);
   const fault = cells[at]?.fault;
   const varies = [plan.across.key, plan.down.key].includes('adv');
-  return html`${varies ? nothing
-    : behaviourLine(preview.valid, behaviourOf(state, plan.base).now)}${
-    fault ? programFault(cellsOf(plan)[at], fault) : nothing}`;
+  return html`${
+    varies ? nothing : behaviourLine(preview.valid, behaviourOf(state, plan.base).now)
+  }${fault ? programFault(cellsOf(plan)[at], fault) : nothing}`;
 }
 
 /** @param {State} state @param {Store} store @param {Commands} commands */
@@ -118,25 +137,43 @@ export function tools(state, store, { drawMap }) {
   const plan = planShown(state);
   const busy = map.phase === 'running';
   const slow = !plan && algorithm.speed !== 'fast';
-  const status = wrong || map.message || (busy ? words.left(map.left, map.cells.length)
-    : plan ? words.done(map.cells.length) : slow ? words.slow : '');
+  const status =
+    wrong ||
+    map.message ||
+    (busy
+      ? words.left(map.left, map.cells.length)
+      : plan
+        ? words.done(map.cells.length)
+        : slow
+          ? words.slow
+          : '');
   return html`<h2 class="map-title">${words.title}</h2>
     <p class="small quiet">${triesLies(algorithm) ? `${words.judged(ruleOf(state))} ` : ''}${
-      words.intro[request.about]}</p>
+      words.intro[request.about]
+    }</p>
     <div class="map-row">${triesLies(algorithm) ? question(request, alter) : nothing}${
-      plan ? shown(state, plan, set) : nothing}</div>
+      plan ? shown(state, plan, set) : nothing
+    }</div>
     <details class="more map-settings"><summary>${words.settings}</summary>
-      <div class="map-axes">${axis(state, algorithm, 'across', alter)}${
-        axis(state, algorithm, 'down', alter)}
+      <div class="map-axes">${axis(state, algorithm, 'across', alter)}${axis(
+        state,
+        algorithm,
+        'down',
+        alter,
+      )}
         <label class="map-field">${words.seeds}<input class="field" data-seeds inputmode="numeric"
           .value=${request.seeds} @input=${(/** @type {Event} */ event) =>
             alter(() => ({ seeds: valueIn(event) }))}></label></div></details>
     <div class="map-row">
-      ${busy ? html`<button data-action="map-stop"
+      ${
+        busy
+          ? html`<button data-action="map-stop"
           @click=${drawMap.abort}>${words.stop}</button>`
-        : html`<button class=${plan ? '' : 'primary'} data-action="map-draw"
+          : html`<button class=${plan ? '' : 'primary'} data-action="map-draw"
           ?disabled=${wrong !== ''} @click=${() => drawMap()}>${
-            plan ? words.again : words.draw}</button>`}
+            plan ? words.again : words.draw
+          }</button>`
+      }
       <span role="status" class="small quiet" data-map=${map.phase}>${status}</span>
       <span class="map-away">
         <button class="ghost icon-only" data-action="map-export" aria-label=${words.away}

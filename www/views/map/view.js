@@ -3,8 +3,8 @@
 
 import { html, render } from 'lit';
 import { mountSvg } from '../../ui/svg-view.js';
-import { shortened } from '../../address/params.js';
-import { strings } from '../../language/strings.js';
+import { shortened } from '../../store/address/params.js';
+import { strings } from '../../i18n/strings.js';
 import { card, showRun, toStage } from './card.js';
 import { drawMap } from './draw.js';
 import { drawGrid } from './grid.js';
@@ -14,9 +14,9 @@ import { tools } from './tools.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { ExportTable } from '../index.js' */
 
 export const pictureSize = { width: 760, height: 0 };
@@ -79,12 +79,14 @@ export function mount(el, store, { commands }) {
   const own = page.createElement('div');
   own.className = 'map';
   el.append(own);
-  render(html`<div class="map-tools"></div><div class="map-figure"><div class="map-over"></div>
-    </div><div class="map-side"></div>`, own);
+  render(
+    html`<div class="map-tools"></div><div class="map-figure"><div class="map-over"></div>
+    </div><div class="map-side"></div>`,
+    own,
+  );
   const part = (/** @type {string} */ name) =>
     /** @type {HTMLElement} */ (own.querySelector(`.${name}`));
-  const [bar, figure, over, side] =
-    ['map-tools', 'map-figure', 'map-over', 'map-side'].map(part);
+  const [bar, figure, over, side] = ['map-tools', 'map-figure', 'map-over', 'map-side'].map(part);
   const made = () => sceneOf(store.state(), figure.clientWidth, touch);
   const handler = handlers(store, commands);
   const open = (/** @type {number} */ index) => {
@@ -95,7 +97,10 @@ export function mount(el, store, { commands }) {
     size: ({ clientWidth }) => made()?.layout.size ?? { width: clientWidth, height: 1 },
     draw: (pen) => {
       const now = made();
-      if (!now) { render(null, over); return; }
+      if (!now) {
+        render(null, over);
+        return;
+      }
       drawMap(pen, now.scene, now.layout);
       drawGrid(over, now.scene, now.layout, { ...handler, open });
     },
@@ -108,5 +113,9 @@ export function mount(el, store, { commands }) {
   };
   const stop = store.subscribe(words);
   words();
-  return () => { stop(); leave(); own.remove(); };
+  return () => {
+    stop();
+    leave();
+    own.remove();
+  };
 }

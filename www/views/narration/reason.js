@@ -2,14 +2,14 @@
 // a look next.
 
 import { html } from 'lit';
-import { paramOf, withParams } from '../../address/params.js';
+import { paramOf, withParams } from '../../store/address/params.js';
 import { nextStepOf, reasonsOf } from '../../explain/reason.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 
 /** @param {Run} run @returns {string} empty where the messages alone do not tell */
 export function reasonText(run) {
@@ -17,9 +17,11 @@ export function reasonText(run) {
   const { name } = nodeNamesOf(run.trace.header);
   const reasons = reasonsOf(run);
   const said = reasons.map(({ node, attack, retreat }) =>
-    heard(strings.capital(name(node)), attack, retreat));
-  const tied = paramOf(run.trace.header.scenario, 'tie') !== 'first'
-    && reasons.some(({ attack, retreat }) => attack === retreat);
+    heard(strings.capital(name(node)), attack, retreat),
+  );
+  const tied =
+    paramOf(run.trace.header.scenario, 'tie') !== 'first' &&
+    reasons.some(({ attack, retreat }) => attack === retreat);
   return [...said, ...(tied ? [tie] : [])].map((sentence) => ` ${sentence}`).join('');
 }
 

@@ -8,9 +8,7 @@ import { factsOf } from '../../explain/event-facts.js';
 import { keyed, coloredText, plainText } from '../../ui/colored-text.js';
 import { forecastOf } from '../../ui/forecast.js';
 import { networkIntroduction, networkEnding, networkSentence } from '../../ui/network-sentences.js';
-import {
-  holdings, introduction, voteEnding, voteSentence,
-} from '../../ui/vote-sentences.js';
+import { holdings, introduction, voteEnding, voteSentence } from '../../ui/vote-sentences.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
 import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/problems.js';
 import { renderOnChange } from '../../ui/template.js';
@@ -18,16 +16,16 @@ import * as icons from '../../ui/icons.js';
 import { playbackSpeedAt, playbackSectionAt } from '../../explain/playback-speed.js';
 import { roundAt, eventToNarrate } from '../../explain/general-narration.js';
 import { loyalDeciders } from '../../explain/reason.js';
-import { current } from '../../app/history.js';
+import { current } from '../../store/history.js';
 import { interventionName } from '../../ui/interventions/name.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { valueNumber } from '../../ui/value.js';
 import { nextStep, reasonText } from './reason.js';
 import { STAND_MS } from '../../ui/speaker.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 
 /**
  * @typedef {object} Services
@@ -61,9 +59,12 @@ export function ending(state, run) {
   const answer = flat ? recursive : flatly;
   const other = answer?.agreement === 'held' ? valueNumber(answer.decisions[loyal[0]]) : undefined;
   // In a lesson, only the rule at hand counts.
-  const otherwise = state.lesson || other === decision ? ''
-    : other === undefined ? strings.endOtherSplit(rule)
-      : strings.endOther(other, rule);
+  const otherwise =
+    state.lesson || other === decision
+      ? ''
+      : other === undefined
+        ? strings.endOtherSplit(rule)
+        : strings.endOther(other, rule);
   const why = reasonText(run) || otherwise;
   if (decision === undefined) return strings.endSplit + why;
   const tell = report.verdict?.validity === 'violated' ? strings.endDisobey : strings.endObey;
@@ -87,14 +88,17 @@ function newestIntervention({ history, t, ticks, playing, hideTraitors, speed },
   if (intervention && intervention.t === t && !playing && !missed) {
     return {
       kicker: strings.interventions.title,
-      sentence: `${interventionName(intervention, run, hideTraitors)}.` };
+      sentence: `${interventionName(intervention, run, hideTraitors)}.`,
+    };
   }
   const span = STAND_MS * playbackSpeedAt(run.trace, t) * (playing ? speed : 1);
   const own = new Set(run.report.interventions?.map(({ row }) => row));
-  const last = run.index.interventions.all
-    .findLast((one) => one.t <= t && one.t > t - span && own.has(one.row));
-  return last && t > 0 ? { kicker: strings.interventions.happened,
-    sentence: eventText(factsOf(run, last.row), run) } : null;
+  const last = run.index.interventions.all.findLast(
+    (one) => one.t <= t && one.t > t - span && own.has(one.row),
+  );
+  return last && t > 0
+    ? { kicker: strings.interventions.happened, sentence: eventText(factsOf(run, last.row), run) }
+    : null;
 }
 
 /** @param {State} state */
@@ -116,8 +120,7 @@ export function narrationOf(state, run, known) {
   }
   const facts = eventToNarrate(run, narratedTick(state, run), state.hideTraitors);
   if (state.t === 0 || !facts) {
-    const sentence =
-      hint ?? strings.introduction(header.n, faultyAtStart(state), messages.length);
+    const sentence = hint ?? strings.introduction(header.n, faultyAtStart(state), messages.length);
     return { kicker: strings.phase.start, sentence };
   }
   return {
@@ -129,12 +132,18 @@ export function narrationOf(state, run, known) {
 /** @param {State} state @param {Run} run @param {string | null} hint @returns {Narration} */
 function narrationOfVote(state, run, hint) {
   if (state.t >= state.ticks) {
-    return { kicker: strings.phase.end, sentence: state.hideTraitors
-      ? strings.votes.tellHidden(holdings(run, state.t)) : voteEnding(run) };
+    return {
+      kicker: strings.phase.end,
+      sentence: state.hideTraitors
+        ? strings.votes.tellHidden(holdings(run, state.t))
+        : voteEnding(run),
+    };
   }
   if (state.t === 0) {
-    return { kicker: strings.votes.start,
-      sentence: hint ?? introduction(run, faultyAtStart(state)) };
+    return {
+      kicker: strings.votes.start,
+      sentence: hint ?? introduction(run, faultyAtStart(state)),
+    };
   }
   return voteSentence(run, narratedTick(state, run), state.hideTraitors);
 }
@@ -145,8 +154,10 @@ function narrationOfNetwork(state, run, hint) {
     return { kicker: strings.phase.end, sentence: networkEnding(run) };
   }
   if (state.t === 0) {
-    return { kicker: strings.network.start,
-      sentence: hint ?? networkIntroduction(run, faultyAtStart(state)) };
+    return {
+      kicker: strings.network.start,
+      sentence: hint ?? networkIntroduction(run, faultyAtStart(state)),
+    };
   }
   const { followedItem, hideTraitors } = state;
   return networkSentence(run, narratedTick(state, run), followedItem, hideTraitors);
@@ -155,15 +166,20 @@ function narrationOfNetwork(state, run, hint) {
 /** @param {State} state @returns {Narration} */
 function duringPhase({ phase, preview }) {
   const traits = preview?.valid?.traits;
-  const computing = traits?.payments ? strings.network.computing
-    : traits?.votes ? strings.votes.computing : strings.computing;
+  const computing = traits?.payments
+    ? strings.network.computing
+    : traits?.votes
+      ? strings.votes.computing
+      : strings.computing;
   const cost = preview?.valid?.cost;
   const sentence = {
-    starting: computing, running: computing, stopped: strings.stoppedText,
-    failed: strings.failedText, ready: computing,
+    starting: computing,
+    running: computing,
+    stopped: strings.stoppedText,
+    failed: strings.failedText,
+    ready: computing,
     asking: cost ? `${messageCount(cost)} ${strings.askFirst}` : '',
-    refused: cost ? `${refusalOf(preview)} ${forecastOf(preview?.valid)}`
-      : strings.unreadableText,
+    refused: cost ? `${refusalOf(preview)} ${forecastOf(preview?.valid)}` : strings.unreadableText,
   }[phase];
   const unreadable = phase === 'refused' && !cost;
   if (unreadable) return { kicker: strings.unreadable, sentence };
@@ -174,26 +190,33 @@ function duringPhase({ phase, preview }) {
 function offer(state, store, commands) {
   if (state.phase === 'running') {
     const { sent = 0, expected = null } = state.progress ?? {};
-    return html`<div class="working">${expected
-      ? html`<progress max="1" .value=${sent / expected}></progress>` : html`<progress></progress>`}
+    return html`<div class="working">${
+      expected
+        ? html`<progress max="1" .value=${sent / expected}></progress>`
+        : html`<progress></progress>`
+    }
       <span>${strings.progress(sent, expected)}</span>
       <button @click=${commands.stopRun}>${strings.stop}</button></div>`;
   }
   if (state.phase === 'refused' && !state.preview?.valid) {
     const open = () => store.dispatch({ type: 'dialog', dialog: 'gallery' });
     return html`<button class="big" data-action="open-gallery" @click=${open}>${
-      strings.openGallery}</button>`;
+      strings.openGallery
+    }</button>`;
   }
   if (['stopped', 'failed', 'asking'].includes(state.phase)) {
     const text = state.scenario || (state.opened?.text ?? '');
     const again = () => commands.openRun(text, { from: 'settings', confirmed: true });
     return html`<button class="big" data-action="again" @click=${again}>${
-      state.phase === 'asking' ? strings.runAnyway : strings.runAgain}</button>`;
+      state.phase === 'asking' ? strings.runAnyway : strings.runAgain
+    }</button>`;
   }
   const offered = state.phase === 'ready' && state.notStarted && !state.playing && state.ticks > 0;
-  return offered ? html`<button class="big" data-action="big-play"
+  return offered
+    ? html`<button class="big" data-action="big-play"
     @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play}
-    ${strings.bigPlay}</button>` : nextStep(state, store.run(), commands);
+    ${strings.bigPlay}</button>`
+    : nextStep(state, store.run(), commands);
 }
 
 /** How many notices are shown at once. A bad link may cause hundreds. */
@@ -204,18 +227,24 @@ const NOTICES_MAX = 4;
 function notices(state, store, { commands, copyText }) {
   const others = [stallNotice(state, commands), unsavedDraftNotice(state, store, commands)];
   if (state.notices.length === 0 && others.every((one) => one === null)) return null;
-  const said = state.notices.map((notice) => html`<li class="notice"
+  const said = state.notices.map(
+    (notice) => html`<li class="notice"
     data-code=${notice.code}><span>${keyed(notice.message, notice.key)}
       ${errorReport(state, store, notice, copyText)}</span>
     <button class="plain" aria-label=${strings.dismiss}
-      @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button></li>`);
+      @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button></li>`,
+  );
   const more = said.slice(NOTICES_MAX);
   return html`<ul class="notices">${others}
     ${state.matchesLink ? null : html`<li class="notice notice-mark">${strings.notShared}</li>`}
     ${said.slice(0, NOTICES_MAX)}
-    ${more.length > 0 ? html`<li class="notice"><details class="report">
+    ${
+      more.length > 0
+        ? html`<li class="notice"><details class="report">
       <summary>${strings.shareDialog.moreNotices(more.length)}</summary>
-      <ul class="notices">${more}</ul></details></li>` : null}
+      <ul class="notices">${more}</ul></details></li>`
+        : null
+    }
   </ul>`;
 }
 
@@ -246,16 +275,37 @@ export function mount(el, store, services) {
     say([plainText(sentence), ...said].join(' '));
   }
 
-  return renderOnChange(el, store, (state) => {
-    const { kicker, sentence } = narrationOf(state, store.run(), hintFor(state.scenario));
-    return html`<p class="kicker">${kicker}</p>
-      <p class="narration-text">${coloredText(sentence)}</p>${
-  offer(state, store, services.commands)}${
-  notices(state, store, services)}`;
-  }, [
-    't', 'phase', 'playing', 'notStarted', 'notices', 'progress', 'scenario', 'hideTraitors',
-    'history', 'followedItem', 'unsavedDraft', 'stalled', 'theme', 'lesson'], (state) => {
-    el.classList.toggle('narration-strip', needsStrip(state));
-    speak();
-  });
+  return renderOnChange(
+    el,
+    store,
+    (state) => {
+      const { kicker, sentence } = narrationOf(state, store.run(), hintFor(state.scenario));
+      return html`<p class="kicker">${kicker}</p>
+      <p class="narration-text">${coloredText(sentence)}</p>${offer(
+        state,
+        store,
+        services.commands,
+      )}${notices(state, store, services)}`;
+    },
+    [
+      't',
+      'phase',
+      'playing',
+      'notStarted',
+      'notices',
+      'progress',
+      'scenario',
+      'hideTraitors',
+      'history',
+      'followedItem',
+      'unsavedDraft',
+      'stalled',
+      'theme',
+      'lesson',
+    ],
+    (state) => {
+      el.classList.toggle('narration-strip', needsStrip(state));
+      speak();
+    },
+  );
 }

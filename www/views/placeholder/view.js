@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { circle, ring } from '../../ui/participants.js';
 import { renderOnChange } from '../../ui/template.js';
 
-/** @import { Store } from '../../app/store.js' */
+/** @import { Store } from '../../store/store.js' */
 
 /**
  * @param {HTMLElement} el
@@ -12,10 +12,15 @@ import { renderOnChange } from '../../ui/template.js';
  * @returns {() => void} unmount
  */
 export function mount(el, store) {
-  return renderOnChange(el, store, ({ phase, preview, hideTraitors }) => {
-    const valid = preview?.valid;
-    const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
-    if (!valid || !bare) return nothing;
-    return (valid.traits.commander ? ring : circle)(valid.n, hideTraitors ? [] : valid.bad);
-  }, ['phase', 'preview', 'hideTraitors']);
+  return renderOnChange(
+    el,
+    store,
+    ({ phase, preview, hideTraitors }) => {
+      const valid = preview?.valid;
+      const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
+      if (!valid || !bare) return nothing;
+      return (valid.traits.commander ? ring : circle)(valid.n, hideTraitors ? [] : valid.bad);
+    },
+    ['phase', 'preview', 'hideTraitors'],
+  );
 }

@@ -97,9 +97,13 @@ function countHeard(scene, plan) {
     const nodes = Array.from({ length: Math.min(together, header.n - first) }, (_, i) => first + i);
     const running = edges.map((t) => sumOver(nodes, (node) => heardBy(t, node)));
     const heard = bins.map((_, i) =>
-      running[i + 1].map((count, value) => count - running[i][value]));
+      running[i + 1].map((count, value) => count - running[i][value]),
+    );
     for (const counts of heard) {
-      most = Math.max(most, counts.reduce((sum, count) => sum + count, 0));
+      most = Math.max(
+        most,
+        counts.reduce((sum, count) => sum + count, 0),
+      );
     }
     const width = plan.lane * nodes.length;
     columns.push({ x: plan.x(first) - plan.lane / 2 + width / 2, width, heard });
@@ -132,7 +136,10 @@ function heardIn({ trace: { header, rows }, index, past }) {
 /** @param {number[]} nodes @param {(node: number) => number[]} counts @returns {number[]} */
 function sumOver(nodes, counts) {
   const sum = counts(nodes[0]).slice();
-  for (const node of nodes.slice(1)) counts(node).forEach((count, i) => { sum[i] += count; });
+  for (const node of nodes.slice(1))
+    counts(node).forEach((count, i) => {
+      sum[i] += count;
+    });
   return sum;
 }
 

@@ -10,7 +10,7 @@ import { drawDensity } from './density.js';
 import { drawMessages, drawSilences, drawSpoken } from './messages.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
@@ -29,7 +29,7 @@ import { drawMessages, drawSilences, drawSpoken } from './messages.js';
  * @property {boolean} [many]     arrows are so close together that they must be thin
  */
 /**
- * @typedef {import('../../language/strings.js').Strings['spacetime']
+ * @typedef {import('../../i18n/strings.js').Strings['spacetime']
  *   & {round: (round: number) => string}} SpacetimeWords
  */
 
@@ -84,7 +84,8 @@ export function messagesIn(scene, plan) {
  * scene */
 function focused({ trace, selection, hover }) {
   return [selection, hover].flatMap((pick) =>
-    (pick?.kind === 'message' && pick.id < trace.messages.length ? [pick.id] : []));
+    pick?.kind === 'message' && pick.id < trace.messages.length ? [pick.id] : [],
+  );
 }
 
 /** Highlights the lanes of the selected nodes. @param {Pen} pen @param {SpacetimeScene} scene
@@ -122,11 +123,14 @@ function drawBands(pen, { index, words }, plan) {
  * @param {Pen} pen @param {SpacetimeScene} scene @param {Plan} plan
  */
 function drawLifelines(pen, { trace: { header }, past }, plan) {
-  const [top, bottom] = [Math.max(plan.head, plan.y(0)),
-    Math.min(plan.size.height - plan.foot, plan.y(header.ticks) + 6)];
+  const [top, bottom] = [
+    Math.max(plan.head, plan.y(0)),
+    Math.min(plan.size.height - plan.foot, plan.y(header.ticks) + 6),
+  ];
   for (let node = 0; node < header.n; node++) {
     pen.group({ opacity: past && !past.nodes[node] ? 0.25 : 1 }, () =>
-      pen.move(plan.x(node), top).line(plan.x(node), bottom).paint('lifeline'));
+      pen.move(plan.x(node), top).line(plan.x(node), bottom).paint('lifeline'),
+    );
   }
 }
 
@@ -134,7 +138,12 @@ function drawLifelines(pen, { trace: { header }, past }, plan) {
  * {SpacetimeScene} scene
  * @param {Plan} plan */
 function drawMarks(pen, scene, plan) {
-  const { trace: { header, rows }, index, past, t } = scene;
+  const {
+    trace: { header, rows },
+    index,
+    past,
+    t,
+  } = scene;
   const r = Math.min(9, Math.max(4, plan.lane * 0.3));
   for (let node = 0; node < header.n; node++) {
     const marks = index.nodeEvents(node, plan.from, plan.until);
@@ -176,7 +185,15 @@ function drawPlayhead(pen, { t, words }, { size, head, foot, y }) {
 /** Draws the names of the nodes above their lifelines. @param {Pen} pen @param {SpacetimeScene}
  * scene @param {Plan} plan */
 function drawHead(pen, scene, plan) {
-  const { trace: { header }, index, t, hideTraitors, selection, hover, past } = scene;
+  const {
+    trace: { header },
+    index,
+    t,
+    hideTraitors,
+    selection,
+    hover,
+    past,
+  } = scene;
   pen.rect(0, 0, plan.size.width, plan.head).paint('ground-plain');
   pen.move(0, plan.head).line(plan.size.width, plan.head).paint('ring');
   const r = Math.min(15, plan.lane * 0.4);
@@ -187,12 +204,17 @@ function drawHead(pen, scene, plan) {
     if (r < 7 && node % every !== 0 && !looked) continue;
     const held = index.valueHeld(t, node);
     const bad = !hideTraitors && index.interventions.traitor(t, node);
-    const at = { x: plan.x(node), y, opacity: past && !past.nodes[node] ? 0.3 : 1,
-      data: { node } };
-    pen.group(at, () => drawNode(pen, {
-      name: String(node), r, looked, bad, commands: node === header.commander,
-      value: held === null ? null : valueName(header, held),
-    }));
+    const at = { x: plan.x(node), y, opacity: past && !past.nodes[node] ? 0.3 : 1, data: { node } };
+    pen.group(at, () =>
+      drawNode(pen, {
+        name: String(node),
+        r,
+        looked,
+        bad,
+        commands: node === header.commander,
+        value: held === null ? null : valueName(header, held),
+      }),
+    );
   }
 }
 
@@ -223,8 +245,17 @@ function drawFoot(pen, scene, plan, ids) {
   const { words, trace } = scene;
   pen.rect(0, height - plan.foot, width, plan.foot).paint('ground-plain');
   const about = countIn(scene, plan);
-  const text = ids ? words.each(ids.length, trace.messages.length)
-    : plan.lane < LANE_MIN ? words.lanes(about) : words.dense(about);
-  wrapText(text, width - 16, 12).forEach((line, i, lines) => pen.text(line, width / 2,
-    height - plan.foot / 2 + 5 + (i - (lines.length - 1) / 2) * 15, 'graph-caption'));
+  const text = ids
+    ? words.each(ids.length, trace.messages.length)
+    : plan.lane < LANE_MIN
+      ? words.lanes(about)
+      : words.dense(about);
+  wrapText(text, width - 16, 12).forEach((line, i, lines) =>
+    pen.text(
+      line,
+      width / 2,
+      height - plan.foot / 2 + 5 + (i - (lines.length - 1) / 2) * 15,
+      'graph-caption',
+    ),
+  );
 }

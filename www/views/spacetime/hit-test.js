@@ -4,7 +4,7 @@
 import { lineOf } from './messages.js';
 import { messagesIn } from './draw.js';
 
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { SpacetimeScene } from './draw.js' */
 /** @import { Plan } from './layout.js' */
 /** @import { Line } from './messages.js' */

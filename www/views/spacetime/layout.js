@@ -59,7 +59,13 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
   const moment = (/** @type {number} */ y) =>
     Math.min(Math.max(scale.moment((y - HEAD - PAD + above) / unit), 0), run.trace.header.ticks);
   return {
-    size, head: HEAD, foot: FOOT, left, lane, tall, moment,
+    size,
+    head: HEAD,
+    foot: FOOT,
+    left,
+    lane,
+    tall,
+    moment,
     x: (node) => left + lane * (node + 0.5),
     y: (t) => HEAD + PAD - above + scale.height(t) * unit,
     from: moment(HEAD),
@@ -75,8 +81,10 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
  */
 export function zoomToFit(run, size, by) {
   const room = roomIn(size);
-  return Math.min(0, Math.floor(
-    Math.log2((room - 2 * PAD) / (timeScaleOf(run, by).length * STEP[by](room)))));
+  return Math.min(
+    0,
+    Math.floor(Math.log2((room - 2 * PAD) / (timeScaleOf(run, by).length * STEP[by](room)))),
+  );
 }
 
 /** @param {Size} size @returns {number} the height of the visible part, in px */

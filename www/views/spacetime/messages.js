@@ -27,8 +27,10 @@ const ASIDE = 0.1;
  */
 export function lineOf({ trace: { messages } }, plan, id) {
   return {
-    x1: plan.x(messages.from[id]), y1: plan.y(messages.departed[id]),
-    x2: plan.x(messages.to[id]), y2: plan.y(messages.arrived[id]),
+    x1: plan.x(messages.from[id]),
+    y1: plan.y(messages.departed[id]),
+    x2: plan.x(messages.to[id]),
+    y2: plan.y(messages.arrived[id]),
   };
 }
 
@@ -39,8 +41,13 @@ const seenLie = ({ hideTraitors, index }, id) => !hideTraitors && index.isLie(id
 /** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether the message, its
  * sender or its receiver is selected */
 function isNear({ trace: { messages }, selection, hover }, id) {
-  return [selection, hover].some((pick) => pick !== null && (pick.kind === 'message'
-    ? pick.id === id : pick.id === messages.from[id] || pick.id === messages.to[id]));
+  return [selection, hover].some(
+    (pick) =>
+      pick !== null &&
+      (pick.kind === 'message'
+        ? pick.id === id
+        : pick.id === messages.from[id] || pick.id === messages.to[id]),
+  );
 }
 
 /** @param {SpacetimeScene} scene @returns {boolean} whether anything is selected */
@@ -68,7 +75,10 @@ export function drawMessages(pen, scene, plan, ids) {
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {Plan} plan @param {number} id */
 function drawMessage(pen, scene, plan, id) {
-  const { trace: { header, messages }, t } = scene;
+  const {
+    trace: { header, messages },
+    t,
+  } = scene;
   const { x1, y1, x2, y2 } = lineOf(scene, plan, id);
   const value = valueName(header, messages.value[id]) ?? 'u';
   const picked = isPicked(scene, id);
@@ -96,12 +106,17 @@ function drawMessage(pen, scene, plan, id) {
 }
 
 /** @param {SpacetimeScene} scene @param {number} id @returns {boolean} */
-const isPicked = ({ selection, hover }, id) => [selection, hover].some((pick) =>
-  pick?.kind === 'message' && pick.id === id);
+const isPicked = ({ selection, hover }, id) =>
+  [selection, hover].some((pick) => pick?.kind === 'message' && pick.id === id);
 
 /** @param {Pen} pen @param {number} x @param {number} y */
 function drawCross(pen, x, y) {
-  pen.move(x - 4, y - 4).line(x + 4, y + 4).move(x + 4, y - 4).line(x - 4, y + 4).paint('cut');
+  pen
+    .move(x - 4, y - 4)
+    .line(x + 4, y + 4)
+    .move(x + 4, y - 4)
+    .line(x - 4, y + 4)
+    .paint('cut');
 }
 
 /** Why the receiver did not get it, if so. @param {SpacetimeScene} scene @param {number} id
@@ -114,16 +129,27 @@ function failureOf({ trace: { header, messages } }, id) {
 /** Draws a dotted arrow for each message that a traitor did not send. @param {Pen} pen
  * @param {SpacetimeScene} scene @param {Plan} plan */
 export function drawSilences(pen, scene, plan) {
-  const { trace: { messages }, index, hideTraitors, t } = scene;
+  const {
+    trace: { messages },
+    index,
+    hideTraitors,
+    t,
+  } = scene;
   if (hideTraitors) return;
   const ids = index.withheld(plan.until, plan.until - plan.from + 1);
   for (const id of ids.slice(0, GHOSTS_MAX)) {
-    const [x1, x2, y] = [plan.x(messages.from[id]), plan.x(messages.to[id]),
-      plan.y(messages.queued[id])];
+    const [x1, x2, y] = [
+      plan.x(messages.from[id]),
+      plan.x(messages.to[id]),
+      plan.y(messages.queued[id]),
+    ];
     const reach = x1 + (x2 - x1) * 0.82;
     const opacity = messages.queued[id] > t ? LATER : 1;
     pen.group({ opacity, data: { message: id } }, () => {
-      pen.move(x1, y).line(reach, y + 10).paint('silence');
+      pen
+        .move(x1, y)
+        .line(reach, y + 10)
+        .paint('silence');
       pen.ellipse(reach, y + 10, 3).paint('silence');
     });
   }
@@ -134,8 +160,9 @@ export function drawSilences(pen, scene, plan) {
 export function drawSpoken(pen, scene, plan, ids) {
   if (!looking(scene)) return;
   const near = ids.filter((id) => isPicked(scene, id));
-  const others = ids.filter((id) => isNear(scene, id) && !isPicked(scene, id)
-    && !(scene.past && !scene.past.messages[id]));
+  const others = ids.filter(
+    (id) => isNear(scene, id) && !isPicked(scene, id) && !(scene.past && !scene.past.messages[id]),
+  );
   /** @type {{x: number, y: number, width: number}[]} */
   const taken = [];
   for (const id of [...near, ...others].slice(0, LABELS_MAX)) {
@@ -145,11 +172,14 @@ export function drawSpoken(pen, scene, plan, ids) {
     if (!inSight && !isPicked(scene, id)) continue;
     const text = labelOf(scene, id, isPicked(scene, id));
     const width = textWidth(text, 11.5, 600) + 8;
-    const middle = Math.min(Math.max((x1 + x2) / 2, width / 2 + 2),
-      plan.size.width - width / 2 - 2);
+    const middle = Math.min(
+      Math.max((x1 + x2) / 2, width / 2 + 2),
+      plan.size.width - width / 2 - 2,
+    );
     const y = Math.min(Math.max(middleY, plan.head + 12), plan.size.height - plan.foot - 8);
-    const clash = taken.some((one) => Math.abs(one.y - y) < 15
-      && Math.abs(one.x - middle) < (one.width + width) / 2);
+    const clash = taken.some(
+      (one) => Math.abs(one.y - y) < 15 && Math.abs(one.x - middle) < (one.width + width) / 2,
+    );
     if (clash) continue;
     taken.push({ x: middle, y, width });
     pen.rect(middle - width / 2, y - 9, width, 16).paint('label-plate');
@@ -159,7 +189,11 @@ export function drawSpoken(pen, scene, plan, ids) {
 
 /** @param {SpacetimeScene} scene @param {number} id @param {boolean} whole @returns {string} */
 function labelOf(scene, id, whole) {
-  const { trace: { messages }, index, words } = scene;
+  const {
+    trace: { messages },
+    index,
+    words,
+  } = scene;
   const letter = (/** @type {number} */ value) => messageLabel(scene.trace, id, value);
   const value = letter(messages.value[id]);
   if (!whole) return value;

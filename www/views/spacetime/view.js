@@ -4,7 +4,7 @@
 import { html, render } from 'lit';
 import * as icons from '../../ui/icons.js';
 import { paintCanvasView, watchAppearance } from '../../ui/canvas-view.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import { drawSpacetime } from './draw.js';
@@ -13,8 +13,8 @@ import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js'
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { SpacetimeScene } from './draw.js' */
 /** @import { Plan } from './layout.js' */
 
@@ -28,8 +28,16 @@ const TALL_PX = 8_000_000;
 function sceneOf(store, run) {
   const { t, selection, hover, hideTraitors, why } = store.state();
   const round = run.index.votes ? strings.votes.round : strings.round;
-  return { trace: run.trace, index: run.index, t, selection, hover, hideTraitors,
-    past: causalPastOf(run, why), words: { ...words, round } };
+  return {
+    trace: run.trace,
+    index: run.index,
+    t,
+    selection,
+    hover,
+    hideTraitors,
+    past: causalPastOf(run, why),
+    words: { ...words, round },
+  };
 }
 
 /**
@@ -56,9 +64,12 @@ function tools(store, size) {
   const look = (/** @type {Partial<State['viewSettings']>} */ change) => () =>
     store.dispatch({ type: 'viewSettings', change });
   return html`<fieldset class="segmented"><legend class="unseen">${words.by}</legend>
-    ${TIME_SCALES.map((way) => html`<label><input type="radio" name="spacetime-by" value=${way}
+    ${TIME_SCALES.map(
+      (way) => html`<label><input type="radio" name="spacetime-by" value=${way}
       .checked=${way === by} @change=${look({ by: way, zoom: 0 })}><span>${
-        words.ways[way]}</span></label>`)}</fieldset>
+        words.ways[way]
+      }</span></label>`,
+    )}</fieldset>
     <span class="zooms">
       <button class="icon-only" aria-label=${words.further} title=${words.further}
         ?disabled=${zoom <= least} @click=${look({ zoom: zoom - 1 })}>${icons.minus}</button>
@@ -77,16 +88,26 @@ export function mount(el, store) {
   const own = el.ownerDocument.createElement('div');
   own.className = 'spacetime';
   el.append(own);
-  render(html`<div class="canvas-tools"></div><div class="canvas-scroll" tabindex="-1">
+  render(
+    html`<div class="canvas-tools"></div><div class="canvas-scroll" tabindex="-1">
     <div class="canvas-tall"><canvas class="canvas-view" role="img" tabindex="0"
-      aria-label=${`${words.title}. ${words.keys}`}></canvas></div></div>`, own);
+      aria-label=${`${words.title}. ${words.keys}`}></canvas></div></div>`,
+    own,
+  );
   const part = (/** @type {string} */ name) =>
     /** @type {HTMLElement} */ (own.querySelector(`.${name}`));
-  const view = new Scroller(store, part('canvas-tools'), part('canvas-scroll'),
+  const view = new Scroller(
+    store,
+    part('canvas-tools'),
+    part('canvas-scroll'),
     part('canvas-tall'),
-    /** @type {HTMLCanvasElement} */ (part('canvas-view')));
+    /** @type {HTMLCanvasElement} */ (part('canvas-view')),
+  );
   const leave = view.listen();
-  return () => { leave(); own.remove(); };
+  return () => {
+    leave();
+    own.remove();
+  };
 }
 
 /** The canvas, the box that scrolls, and their event handlers. */
@@ -203,8 +224,8 @@ class Scroller {
    * @param {State} state @param {State} before */
   #follow(state, before) {
     const run = this.store.run();
-    const moved = state.t !== before.t || state.phase !== before.phase
-      || state.scenario !== before.scenario;
+    const moved =
+      state.t !== before.t || state.phase !== before.phase || state.scenario !== before.scenario;
     const resized = state.viewSettings !== before.viewSettings;
     const asked = state.why !== null && state.why !== before.why;
     const { from = '0', until = '0' } = this.canvas.dataset;
@@ -227,11 +248,18 @@ class Scroller {
   listen() {
     const life = new AbortController();
     const { signal } = life;
-    const on = (/** @type {HTMLElement} */ el, /** @type {string} */ name,
-      /** @type {(event: any) => void} */ act) => el.addEventListener(name, act, { signal });
+    const on = (
+      /** @type {HTMLElement} */ el,
+      /** @type {string} */ name,
+      /** @type {(event: any) => void} */ act,
+    ) => el.addEventListener(name, act, { signal });
     on(this.box, 'scroll', () => this.draw());
-    on(this.box, 'pointerenter', () => { this.#touched = true; });
-    on(this.box, 'pointerleave', () => { this.#touched = false; });
+    on(this.box, 'pointerenter', () => {
+      this.#touched = true;
+    });
+    on(this.box, 'pointerleave', () => {
+      this.#touched = false;
+    });
     on(this.canvas, 'click', (event) => this.#click(event));
     on(this.canvas, 'pointermove', (event) => {
       const pick = this.#under(event)?.pick ?? null;
@@ -246,6 +274,10 @@ class Scroller {
     this.draw();
     if (run) this.#look(run);
     this.draw();
-    return () => { stop(); looks(); life.abort(); };
+    return () => {
+      stop();
+      looks();
+      life.abort();
+    };
   }
 }

@@ -68,15 +68,21 @@ export function sentence({ trace: { header }, index, t, hideTraitors, names, wor
     words.values[header.values[value]] ?? header.values[value];
   const [decision, held] = [index.decision(t, id), index.valueHeld(t, id)];
   const { count } = index.waiting(t, id);
-  const heard = index.heard(t, id).map((times, value) => `${times} × ${name(value)}`).reverse();
+  const heard = index
+    .heard(t, id)
+    .map((times, value) => `${times} × ${name(value)}`)
+    .reverse();
   return words.spoken([
     words.camp(id, names[id]),
     ...(id === header.commander ? [words.commander] : []),
     ...(!hideTraitors && index.interventions.traitor(t, id) ? [words.traitor] : []),
     ...(index.ledger?.shop === id ? [words.shop] : []),
     ...(index.interventions.crashed(t, id) ? [words.crashed] : []),
-    decision !== null ? words.decided(name(decision))
-      : held === null ? words.holdsNothing : words.holds(name(held)),
+    decision !== null
+      ? words.decided(name(decision))
+      : held === null
+        ? words.holdsNothing
+        : words.holds(name(held)),
     ...(id === header.commander ? [] : heard),
     ...(count > 0 ? [words.waits(count)] : []),
   ]);

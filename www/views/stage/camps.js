@@ -41,7 +41,8 @@ export function drawCamps(pen, scene, layout) {
 export function drawNames(pen, scene, layout) {
   for (const { name, x, y, size, box } of placedNames(scene, layout)) {
     pen.cached(`name ${name} ${x} ${size}`, box, (still) =>
-      still.text(name, x, y, 'name', { size }));
+      still.text(name, x, y, 'name', { size }),
+    );
   }
 }
 
@@ -58,14 +59,23 @@ export function placedNames(scene, layout) {
   const nameOf = namesFor(scene, layout, size);
   const below = Math.max(18 * layout.scale, 4) + size + 2;
   const above = -Math.max(CAMP.over * layout.scale, 20) - 3;
-  return layout.camps.filter(({ id }) => id === commander || id % layout.every === 0
-    || attention(scene, 'node', id) !== null).map(({ id, x, y }) => {
-    const [name, foot] = [nameOf(id), y + (id === commander ? above : below)];
-    // In any script a letter is at most 1.5 times as wide as high.
-    const half = 0.75 * size * [...name].length + 4;
-    return { name, x, y: foot, size,
-      box: { x: x - half, y: foot - 1.4 * size, width: 2 * half, height: 2.2 * size } };
-  });
+  return layout.camps
+    .filter(
+      ({ id }) =>
+        id === commander || id % layout.every === 0 || attention(scene, 'node', id) !== null,
+    )
+    .map(({ id, x, y }) => {
+      const [name, foot] = [nameOf(id), y + (id === commander ? above : below)];
+      // In any script a letter is at most 1.5 times as wide as high.
+      const half = 0.75 * size * [...name].length + 4;
+      return {
+        name,
+        x,
+        y: foot,
+        size,
+        box: { x: x - half, y: foot - 1.4 * size, width: 2 * half, height: 2.2 * size },
+      };
+    });
 }
 
 /**
@@ -94,7 +104,8 @@ function drawCamp(pen, scene, layout, { id, x, y }) {
     }
     const { form } = layout;
     pen.cached(`camp ${form} ${value} ${commands} ${traitor}`, CAMP_BOX, (still) =>
-      drawTents(still, { form, value, commands, traitor }));
+      drawTents(still, { form, value, commands, traitor }),
+    );
   });
   if (crashed) drawCross(pen, { x, y: y - 26 * layout.scale }, 30 * layout.scale);
 }
@@ -112,8 +123,12 @@ function drawTents(pen, { form, value, commands, traitor }) {
 /** Draws a cross over a crashed camp or a cut link.
  * @param {Pen} pen @param {{x: number, y: number}} at @param {number} size */
 export function drawCross(pen, { x, y }, size) {
-  pen.move(x - size, y - size).line(x + size, y + size)
-    .move(x + size, y - size).line(x - size, y + size).paint('gone');
+  pen
+    .move(x - size, y - size)
+    .line(x + size, y + size)
+    .move(x + size, y - size)
+    .line(x - size, y + size)
+    .paint('gone');
 }
 
 /**
@@ -157,10 +172,14 @@ function shortened(text, fits) {
  * @returns {(id: number) => string}
  */
 function namesFor(scene, layout, size) {
-  const { trace: { header }, names, words } = scene;
+  const {
+    trace: { header },
+    names,
+    words,
+  } = scene;
   const room = roomForName(scene, layout);
   const name = (/** @type {number} */ id) =>
-    (id === header.commander && !names[id] ? words.commander : words.camp(id, names[id]));
+    id === header.commander && !names[id] ? words.commander : words.camp(id, names[id]);
   const shown = layout.camps.map(({ id }) => {
     const most = id === header.commander ? Math.max(128 * layout.scale, layout.gap) : room;
     const fits = (/** @type {string} */ text) => textWidth(text, size, 600) <= most;

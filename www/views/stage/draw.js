@@ -7,7 +7,12 @@ import { drawDots, drawMatrix, drawRibbons } from './many-messages.js';
 import { drawLabels } from './labels.js';
 import { drawLegend, legendHeight } from './legend.js';
 import {
-  drawCustody, drawGhosts, drawRiders, drawRoads, drawCutLinks, drawTold,
+  drawCustody,
+  drawGhosts,
+  drawRiders,
+  drawRoads,
+  drawCutLinks,
+  drawTold,
 } from './messages.js';
 import { formFor, litMessage } from './scene.js';
 
@@ -71,8 +76,10 @@ function inRing({ ring: { x, y, rx, ry } }) {
  */
 function drawGround(pen, { ring, city: place }, name) {
   pen.ellipse(ring.x, ring.y, ring.rx, ring.ry).paint('ring');
-  pen.ellipse(ring.x, ring.y, ring.rx * 0.7, ring.ry * 0.7)
-    .ellipse(ring.x, ring.y, ring.rx * 0.42, ring.ry * 0.42).paint('ring-inner');
+  pen
+    .ellipse(ring.x, ring.y, ring.rx * 0.7, ring.ry * 0.7)
+    .ellipse(ring.x, ring.y, ring.rx * 0.42, ring.ry * 0.42)
+    .paint('ring-inner');
   if (name === null) return;
   pen.group(place, () => pen.cached(`city ${name}`, CITY_BOX, (still) => city(still, name)));
 }

@@ -4,7 +4,7 @@ import { roadOf } from './messages.js';
 import { formFor, progress } from './scene.js';
 
 /** @import { Layout } from '../../draw/camp-layout.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Scene } from './scene.js' */
 
 /**

@@ -1,6 +1,6 @@
 // Mouse and keyboard on the stage: they select, highlight and move from camp to camp.
 
-/** @import { Pick, Action } from '../../app/state.js' */
+/** @import { Pick, Action } from '../../store/state.js' */
 
 /** @type {Record<string, number>} */
 const STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -27,17 +27,24 @@ export function handle(canvas, { at, now, dispatch }) {
   };
   canvas.addEventListener('pointermove', (event) => hover(under(event)), { signal });
   canvas.addEventListener('pointerleave', () => hover(null), { signal });
-  canvas.addEventListener('click', (event) =>
-    dispatch({ type: 'select', pick: under(event) }), { signal });
-  canvas.addEventListener('keydown', (event) => {
-    const state = now();
-    const pick = state && !event.ctrlKey && !event.metaKey && !event.altKey
-      ? pickFor(event.key, state.n, state.selection) : undefined;
-    if (pick === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    dispatch({ type: 'select', pick });
-  }, { signal });
+  canvas.addEventListener('click', (event) => dispatch({ type: 'select', pick: under(event) }), {
+    signal,
+  });
+  canvas.addEventListener(
+    'keydown',
+    (event) => {
+      const state = now();
+      const pick =
+        state && !event.ctrlKey && !event.metaKey && !event.altKey
+          ? pickFor(event.key, state.n, state.selection)
+          : undefined;
+      if (pick === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      dispatch({ type: 'select', pick });
+    },
+    { signal },
+  );
   return () => listening.abort();
 }
 

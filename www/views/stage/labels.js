@@ -30,8 +30,11 @@ const AWAY = [1, 8];
 export function drawLabels(pen, scene, layout, ids) {
   const labels = labelsOf(scene, layout, ids).slice(0, LABELS_MAX);
   if (labels.length === 0) return;
-  const taken = [...placeBoxes(layout), ...nameBoxes(scene, layout),
-    ...ids.map((id) => riderBox(layout, roadOf(scene, layout, id).at(progress(scene, id))))];
+  const taken = [
+    ...placeBoxes(layout),
+    ...nameBoxes(scene, layout),
+    ...ids.map((id) => riderBox(layout, roadOf(scene, layout, id).at(progress(scene, id)))),
+  ];
   for (const { text, short = text, style, rider } of labels) {
     for (const words of [text, short]) {
       const spot = place(layout, rider, textWidth(words, SIZE, 700), taken);
@@ -45,8 +48,7 @@ export function drawLabels(pen, scene, layout, ids) {
 
 /** @param {Scene} scene @param {Layout} layout @param {number[]} ids @returns {Label[]} */
 function labelsOf(scene, layout, ids) {
-  const told = scene.paused ? ids
-    : ids.filter((id) => attention(scene, 'message', id) !== null);
+  const told = scene.paused ? ids : ids.filter((id) => attention(scene, 'message', id) !== null);
   const silent = scene.paused ? ghostsOf(scene, layout) : [];
   return [
     ...told.flatMap((id) => {
@@ -54,25 +56,37 @@ function labelsOf(scene, layout, ids) {
       const spot = roadOf(scene, layout, id).at(progress(scene, id));
       return label ? [{ ...label, rider: riderBox(layout, spot) }] : [];
     }),
-    ...silent.map((spot) =>
-      ({ text: scene.words.silence, style: 'label-lie', rider: riderBox(layout, spot) })),
+    ...silent.map((spot) => ({
+      text: scene.words.silence,
+      style: 'label-lie',
+      rider: riderBox(layout, spot),
+    })),
   ];
 }
 
 /** The city, and of each camp its tents, flag, tally and queue.
  * @param {Layout} layout @returns {Box[]} */
 function placeBoxes({ camps, city, scale }) {
-  return [boxAt(city, city.scale, 0, 150, 60), ...camps.flatMap((camp) => [
-    boxAt(camp, scale, 0, 100, 48), boxAt(camp, scale, 0, 68, 84),
-    boxAt(camp, scale, 80 * camp.side, 40, 84), boxAt(camp, scale, -66 * camp.side, 18, 34),
-  ])];
+  return [
+    boxAt(city, city.scale, 0, 150, 60),
+    ...camps.flatMap((camp) => [
+      boxAt(camp, scale, 0, 100, 48),
+      boxAt(camp, scale, 0, 68, 84),
+      boxAt(camp, scale, 80 * camp.side, 40, 84),
+      boxAt(camp, scale, -66 * camp.side, 18, 34),
+    ]),
+  ];
 }
 
 /** @param {{x: number, y: number}} foot @param {number} scale @param {number} aside
  * @param {number} width @param {number} height @returns {Box} of a part, measured at scale 1 */
 function boxAt({ x, y }, scale, aside, width, height) {
-  return { x: x + (aside - width / 2) * scale, y: y - height * scale,
-    width: width * scale, height: (height + 12) * scale };
+  return {
+    x: x + (aside - width / 2) * scale,
+    y: y - height * scale,
+    width: width * scale,
+    height: (height + 12) * scale,
+  };
 }
 
 /** @param {Scene} scene @param {Layout} layout @returns {Box[]} */
@@ -103,10 +117,25 @@ function place({ size }, rider, width, taken) {
   const spots = AWAY.flatMap((away) => {
     const [left, right] = [rider.x - width - away - 2, rider.x + rider.width + away + 2];
     const [above, below] = [rider.y - height - away, foot + away];
-    return [[middle, below], [middle, above], [right, foot - height], [left, foot - height],
-      [right, below], [left, below], [right, above], [left, above]];
+    return [
+      [middle, below],
+      [middle, above],
+      [right, foot - height],
+      [left, foot - height],
+      [right, below],
+      [left, below],
+      [right, above],
+      [left, above],
+    ];
   });
-  return spots.map(([x, y]) => ({ x, y, width, height })).find((box) =>
-    box.x > 2 && box.x + width < size.width - 2 && box.y > 2 && box.y + height < size.height - 2
-    && !taken.some((other) => overlap(box, other)));
+  return spots
+    .map(([x, y]) => ({ x, y, width, height }))
+    .find(
+      (box) =>
+        box.x > 2 &&
+        box.x + width < size.width - 2 &&
+        box.y > 2 &&
+        box.y + height < size.height - 2 &&
+        !taken.some((other) => overlap(box, other)),
+    );
 }

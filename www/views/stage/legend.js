@@ -4,7 +4,7 @@ import { glyph, rider } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { valueStyle, shownOrder } from '../../draw/values.js';
-import { paramOf } from '../../address/params.js';
+import { paramOf } from '../../store/address/params.js';
 import { brickWorth, drawScrolls, isDeep } from './tally.js';
 
 /** @import { Layout, Size } from '../../draw/camp-layout.js' */
@@ -65,10 +65,14 @@ const widthOf = (entries) => entries.reduce((sum, entry) => sum + entry.width + 
 /** @param {Scene} scene @param {Layout} layout @param {Form} form @param {number} count */
 function captionOf(scene, layout, form, count) {
   const hasBlocks = layout.form !== 'mark';
-  return [...(form === 'riders' ? [] : [scene.words[form](count)]),
-    ...(hasBlocks && isDeep(scene.trace.header) ? [scene.words.blocks]
-      : hasBlocks && brickWorth(scene) > 1 ? [scene.words.brick(brickWorth(scene))] : [])]
-    .join(' · ');
+  return [
+    ...(form === 'riders' ? [] : [scene.words[form](count)]),
+    ...(hasBlocks && isDeep(scene.trace.header)
+      ? [scene.words.blocks]
+      : hasBlocks && brickWorth(scene) > 1
+        ? [scene.words.brick(brickWorth(scene))]
+        : []),
+  ].join(' · ');
 }
 
 /** Entries for runs in which each general has a single messenger.
@@ -77,7 +81,8 @@ function messengerEntries({ trace: { header }, words }) {
   if (paramOf(header.scenario, 'messengers') === 'each' || header.n < 3) return [];
   /** @type {(text: string, wide: number, sign: (pen: Pen) => void) => Entry} */
   const entry = (text, wide, sign) => ({
-    text, width: wide + 6 + textWidth(text, 12),
+    text,
+    width: wide + 6 + textWidth(text, 12),
     draw: (pen, x, y) => {
       pen.group({ x: x + wide / 2, y }, () => sign(pen));
       pen.text(text, x + wide + 6, y, 'legend');
@@ -86,7 +91,8 @@ function messengerEntries({ trace: { header }, words }) {
   return [
     entry(words.queued, 16, (pen) => pen.group({ y: 3 }, () => drawScrolls(pen, 2))),
     entry(words.home, 30, (pen) =>
-      pen.group({ y: 2, scale: 0.34 }, () => rider(pen, 'rider-home'))),
+      pen.group({ y: 2, scale: 0.34 }, () => rider(pen, 'rider-home')),
+    ),
   ];
 }
 
@@ -124,7 +130,10 @@ function faultEntries({ trace, index, hideTraitors, words }, narrow) {
     text,
     width: 32 + textWidth(text, 12) * 0.95,
     draw: (pen, x, y) => {
-      pen.move(x, y - 4).line(x + 25, y - 4).paint(style);
+      pen
+        .move(x, y - 4)
+        .line(x + 25, y - 4)
+        .paint(style);
       pen.text(text, x + 31, y, 'legend-lie');
     },
   });

@@ -24,7 +24,12 @@ export function drawDots(pen, scene, layout, ids) {
   const aside = scene.past ? ids.filter((id) => litMessage(scene, id) < 1) : [];
   if (aside.length > 0) {
     pen.group({ opacity: ASIDE }, () => drawDots(pen, { ...scene, past: null }, layout, aside));
-    drawDots(pen, scene, layout, ids.filter((id) => litMessage(scene, id) === 1));
+    drawDots(
+      pen,
+      scene,
+      layout,
+      ids.filter((id) => litMessage(scene, id) === 1),
+    );
     return;
   }
   for (const [lie, number, alike] of sorted(scene, ids)) {
@@ -43,8 +48,11 @@ export function drawDots(pen, scene, layout, ids) {
 function sorted(scene, ids) {
   const { header, messages } = scene.trace;
   /** @type {[boolean, number, number[]][]} */
-  const kinds = [false, true].flatMap((lie) => [...header.values.keys(), UNSURE]
-    .map((number) => /** @type {[boolean, number, number[]]} */ ([lie, number, []])));
+  const kinds = [false, true].flatMap((lie) =>
+    [...header.values.keys(), UNSURE].map(
+      (number) => /** @type {[boolean, number, number[]]} */ ([lie, number, []]),
+    ),
+  );
   const half = kinds.length / 2;
   for (const id of ids) {
     const number = messages.value[id];
@@ -68,11 +76,10 @@ function tallyRoads({ trace: { header, messages } }, ids, group = 1) {
   /** @type {Map<number, number[]>} */
   const roads = new Map();
   for (const id of ids) {
-    const [from, to] = [messages.from[id], messages.to[id]].map((node) =>
-      Math.floor(node / group));
+    const [from, to] = [messages.from[id], messages.to[id]].map((node) => Math.floor(node / group));
     const key = from * groups + to;
     let counts = roads.get(key);
-    if (!counts) roads.set(key, counts = new Array(width).fill(0));
+    if (!counts) roads.set(key, (counts = new Array(width).fill(0)));
     counts[Math.min(messages.value[id], width - 1)]++;
   }
   return roads;
@@ -90,7 +97,7 @@ export function drawRibbons(pen, scene, layout, ids) {
   const most = Math.max(1, ...Array.from(roads.values(), sum));
   for (const [key, counts] of roads) {
     const road = layout.road(Math.floor(key / n), key % n);
-    const widths = counts.map((count) => (count && 0.5 + (6 * layout.rider * count) / most));
+    const widths = counts.map((count) => count && 0.5 + (6 * layout.rider * count) / most);
     drawRibbon(pen, road, widths, values);
   }
 }
@@ -111,7 +118,8 @@ function drawRibbon(pen, road, widths, values) {
     edge += width;
     if (width === 0) return;
     pen.group({ x: (-dy / length) * aside, y: (dx / length) * aside }, () =>
-      along(pen, road).paint(`ribbon.${values[value] ?? 'u'}`, { width }));
+      along(pen, road).paint(`ribbon.${values[value] ?? 'u'}`, { width }),
+    );
   });
 }
 

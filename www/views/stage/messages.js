@@ -66,8 +66,11 @@ export function roadOf({ trace: { messages } }, layout, id) {
  */
 function isNear(scene, id) {
   const { from, to } = scene.trace.messages;
-  return attention(scene, 'message', id) !== null
-    || attention(scene, 'node', from[id]) !== null || attention(scene, 'node', to[id]) !== null;
+  return (
+    attention(scene, 'message', id) !== null ||
+    attention(scene, 'node', from[id]) !== null ||
+    attention(scene, 'node', to[id]) !== null
+  );
 }
 
 /** @param {Scene} scene @param {number} id @returns {string} */
@@ -82,8 +85,10 @@ function roadStyle(scene, id) {
  */
 export function arrow(pen, road, style) {
   const { x, y, angle } = road.at(1);
-  const wing = (/** @type {number} */ turn) =>
-    [x - 9 * Math.cos(angle + turn), y - 9 * Math.sin(angle + turn)];
+  const wing = (/** @type {number} */ turn) => [
+    x - 9 * Math.cos(angle + turn),
+    y - 9 * Math.sin(angle + turn),
+  ];
   const [[ax, ay], [bx, by]] = [wing(0.36), wing(-0.36)];
   pen.move(x, y).line(ax, ay).line(bx, by).close().paint(style);
 }
@@ -99,8 +104,9 @@ export function drawRiders(pen, scene, layout, ids) {
   for (const id of scene.index.returning(scene.t)) {
     const home = layout.road(scene.trace.messages.to[id], scene.trace.messages.from[id]);
     const { x, y, angle } = home.at(progress(scene, id) - 1);
-    pen.group({ x, y: y + 8 * size, scale: size * 0.86, flip: Math.cos(angle) < 0 },
-      () => pen.cached('home', HORSE_BOX, (still) => rider(still, 'rider-home')));
+    pen.group({ x, y: y + 8 * size, scale: size * 0.86, flip: Math.cos(angle) < 0 }, () =>
+      pen.cached('home', HORSE_BOX, (still) => rider(still, 'rider-home')),
+    );
   }
   for (const id of ids) drawRider(pen, scene, roadOf(scene, layout, id), id, size);
 }
@@ -113,7 +119,9 @@ export function drawRiders(pen, scene, layout, ids) {
  * @param {number} size
  */
 function drawRider(pen, scene, road, id, size) {
-  const { trace: { header, messages } } = scene;
+  const {
+    trace: { header, messages },
+  } = scene;
   const { x, y, angle } = road.at(progress(scene, id));
   const flip = Math.cos(angle) < 0;
   const foot = y + 10 * size;
@@ -122,7 +130,8 @@ function drawRider(pen, scene, road, id, size) {
   pen.group({ opacity: litMessage(scene, id), data: { message: id } }, () => {
     if (attention(scene, 'message', id)) pen.ellipse(x, y - 20 * size, 44 * size).paint('halo');
     pen.cached(`rider ${value} ${flip} ${lie} ${size}`, riderBox(x, foot, size), (still) =>
-      drawHorse(still, { x, foot, size, flip, value, style: lie ? 'rider-lie' : 'rider' }));
+      drawHorse(still, { x, foot, size, flip, value, style: lie ? 'rider-lie' : 'rider' }),
+    );
   });
 }
 
@@ -140,7 +149,10 @@ function riderBox(x, foot, size) {
 function drawHorse(pen, { x, foot, size, flip, value, style }) {
   const pole = x + (flip ? 3 : -3) * size;
   const top = foot - 100 * size;
-  pen.move(pole, foot - 34 * size).line(pole, top).paint('lance');
+  pen
+    .move(pole, foot - 34 * size)
+    .line(pole, top)
+    .paint('lance');
   pen.group({ x, y: foot, scale: size, flip }, () => rider(pen, 'rider-rim'));
   pen.group({ x, y: foot, scale: size, flip }, () => rider(pen, style));
   pen.group({ x: pole, y: top, scale: flagScale(size) }, () => flag(pen, value));
@@ -155,8 +167,10 @@ function drawHorse(pen, { x, foot, size, flip, value, style }) {
 export function ghostsOf(scene, layout) {
   if (scene.hideTraitors) return [];
   const span = Math.max(1, Math.round(scene.trace.header.ticks / 40));
-  return Array.from(scene.index.withheld(scene.t, span).slice(-GHOSTS_MAX), (id) =>
-    ({ id, ...roadOf(scene, layout, id).at(0.35) }));
+  return Array.from(scene.index.withheld(scene.t, span).slice(-GHOSTS_MAX), (id) => ({
+    id,
+    ...roadOf(scene, layout, id).at(0.35),
+  }));
 }
 
 /**
@@ -168,8 +182,9 @@ export function drawGhosts(pen, scene, layout) {
   const size = HORSE * layout.rider;
   for (const { id, x, y, angle } of ghostsOf(scene, layout)) {
     along(pen, roadOf(scene, layout, id)).paint('silence');
-    pen.group({ x, y: y + 8 * size, scale: size, flip: Math.cos(angle) < 0 },
-      () => rider(pen, 'rider-ghost'));
+    pen.group({ x, y: y + 8 * size, scale: size, flip: Math.cos(angle) < 0 }, () =>
+      rider(pen, 'rider-ghost'),
+    );
   }
 }
 
@@ -225,13 +240,20 @@ export function drawCustody(pen, scene, layout) {
  * @returns {{text: string, short?: string, style: string} | null}
  */
 export function labelOf(scene, id) {
-  const { trace: { header, messages }, index, words, names } = scene;
+  const {
+    trace: { header, messages },
+    index,
+    words,
+    names,
+  } = scene;
   const letter = (/** @type {number} */ value) => valueStyle(header.values[value] ?? '?').letter;
   const [held, value] = [letter(messages.held[id]), letter(messages.value[id])];
   const way = isNear(scene, id)
-    ? [...index.path(id), messages.to[id]].map((node) => names[node] || node).join(' › ') : '';
-  const applied =
-    [...new Set(index.interventions.to(id).map(({ kind }) => words.applied[kind]))].join(', ');
+    ? [...index.path(id), messages.to[id]].map((node) => names[node] || node).join(' › ')
+    : '';
+  const applied = [
+    ...new Set(index.interventions.to(id).map(({ kind }) => words.applied[kind])),
+  ].join(', ');
   if (applied) return { text: way ? `${way}: ${applied}` : applied, style: 'label-lie' };
   if (!seenLie(scene, id)) return way ? { text: way, style: 'label' } : null;
   const short = messages.round[id] === 1 ? words.plans(held) : words.heard(held);

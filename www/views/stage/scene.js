@@ -4,8 +4,8 @@
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
-/** @import { Pick } from '../../app/state.js' */
-/** @typedef {import('../../language/strings.js').Strings['stage']} StageWords */
+/** @import { Pick } from '../../store/state.js' */
+/** @typedef {import('../../i18n/strings.js').Strings['stage']} StageWords */
 
 /**
  * @typedef {Object} Scene

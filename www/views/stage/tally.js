@@ -1,7 +1,7 @@
 // Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
 // that wait for its messenger.
 
-import { paramOf } from '../../address/params.js';
+import { paramOf } from '../../store/address/params.js';
 import { glyph } from '../../draw/figures.js';
 import { CAMP } from '../../draw/camp-layout.js';
 import { textWidth } from '../../draw/pen.js';
@@ -44,8 +44,7 @@ function worthOf(most) {
  * @param {Trace['header']} header
  * @returns {boolean}
  */
-export const isDeep = ({ rounds, scenario }) =>
-  rounds > 2 && paramOf(scenario, 'rule') !== 'flat';
+export const isDeep = ({ rounds, scenario }) => rounds > 2 && paramOf(scenario, 'rule') !== 'flat';
 
 /**
  * What the blocks beside a camp count: messages, and once a general decided, the votes it decided
@@ -57,7 +56,8 @@ export const isDeep = ({ rounds, scenario }) =>
 function countsOf(scene, id) {
   const decided = scene.index.decision(scene.t, id) !== null;
   const counts = decided ? scene.lastVotes?.[id] : undefined;
-  return counts ? { counts, decided, worth: worthOf(scene.trace.header.n) }
+  return counts
+    ? { counts, decided, worth: worthOf(scene.trace.header.n) }
     : { counts: scene.index.heard(scene.t, id), decided, worth: brickWorth(scene) };
 }
 
@@ -75,11 +75,18 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
   const middle = x + side * CAMP.score * layout.scale;
   const left = middle - (step * (order.length - 1)) / 2;
   const foot = y + 2;
-  pen.move(middle - step, foot).line(middle + step, foot).paint('shelf');
+  pen
+    .move(middle - step, foot)
+    .line(middle + step, foot)
+    .paint('shelf');
   order.forEach((value, i) => {
     const at = left + i * step;
-    drawColumn(pen, `brick.${values[value]}`, { x: at, y: foot - 1, scale: layout.scale },
-      counts[value] / worth);
+    drawColumn(
+      pen,
+      `brick.${values[value]}`,
+      { x: at, y: foot - 1, scale: layout.scale },
+      counts[value] / worth,
+    );
     glyph(pen, valueStyle(values[value]).shape, at, foot + 5.5, 2.8);
     pen.paint(`dot.${values[value]}`);
   });
@@ -100,8 +107,10 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
  * @returns {boolean}
  */
 function hasNumbers(scene, { scale }, id, text, room) {
-  return (scale >= NUMBERS_FROM && textWidth(text, 11, 700) <= room)
-    || attention(scene, 'node', id) !== null;
+  return (
+    (scale >= NUMBERS_FROM && textWidth(text, 11, 700) <= room) ||
+    attention(scene, 'node', id) !== null
+  );
 }
 
 /**
@@ -161,7 +170,8 @@ export function drawQueue(pen, scene, layout, { id, x, y, side }) {
   const at = x - side * QUEUE_AT * layout.scale;
   const shown = Math.min(count, 5);
   pen.group({ x: at, y: y + 2, scale: Math.max(0.5, layout.scale) }, () =>
-    pen.cached(`queue ${shown}`, QUEUE_BOX, (still) => drawScrolls(still, shown)));
+    pen.cached(`queue ${shown}`, QUEUE_BOX, (still) => drawScrolls(still, shown)),
+  );
   const room = layout.gap - 2 * QUEUE_AT * layout.scale - 8;
   if (hasNumbers(scene, layout, id, String(scene.index.mostHeard), room)) {
     pen.text(String(count), at, y + 16, 'count', { size: 11 });
@@ -173,6 +183,10 @@ export function drawScrolls(pen, count) {
   for (let i = 0; i < count; i++) {
     const top = -8 - i * 5.5;
     pen.rect(-7, top, 14, 8.5).paint('scroll');
-    pen.move(-7, top).line(0, top + 5).line(7, top).paint('scroll-line');
+    pen
+      .move(-7, top)
+      .line(0, top + 5)
+      .line(7, top)
+      .paint('scroll-line');
   }
 }

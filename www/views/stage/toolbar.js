@@ -4,11 +4,11 @@ import { html, nothing } from 'lit';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/item-names.js';
 import { renderOnChange } from '../../ui/template.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { layoutShown, layoutsOf } from './network/layout.js';
 
-/** @import { Store } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Network } from '../../trace/network.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -20,10 +20,13 @@ function layouts({ layout }, store, { header }, net) {
   const layouts = layoutsOf(header, net);
   if (layouts.length < 2) return nothing;
   return html`<div class="layouts" role="group" aria-label=${words.layouts}>
-    ${layouts.map((one) => html`<button class="layout-choice" data-layout=${one}
+    ${layouts.map(
+      (one) => html`<button class="layout-choice" data-layout=${one}
       aria-pressed=${one === shown ? 'true' : 'false'} title=${words.layoutHelp[one]}
       @click=${() => store.dispatch({ type: 'layout', layout: one })}>${
-        words.layout[one]}</button>`)}</div>`;
+        words.layout[one]
+      }</button>`,
+    )}</div>`;
 }
 
 /** @param {Store} store @param {number | null} item */
@@ -44,8 +47,13 @@ function items({ followedItem, names }, store, { list }) {
       const { value } = /** @type {HTMLSelectElement} */ (event.target);
       choose(store, value === '' ? null : Number(value));
     }}><option value="" .selected=${at < 0}>${words.everyItem}</option>
-    ${list.map((item) => html`<option value=${item.id} .selected=${item.id === followedItem}>${
-      itemName(names, item)}</option>`)}</select></label>
+    ${list.map(
+      (item) =>
+        html`<option value=${item.id} .selected=${item.id === followedItem}>${itemName(
+          names,
+          item,
+        )}</option>`,
+    )}</select></label>
     <button class="tool" aria-label=${words.itemBefore} title=${words.itemBefore}
       ?disabled=${at <= 0} @click=${() => step(at - 1)}>${icons.stepBack}</button>
     <button class="tool" aria-label=${words.itemAfter} title=${words.itemAfter}
@@ -59,10 +67,15 @@ function items({ followedItem, names }, store, { list }) {
  * @returns {() => void} unmount
  */
 export function mount(el, store) {
-  return renderOnChange(el, store, (state) => {
-    const run = store.run();
-    const net = run?.index.network;
-    if (!run || !net || state.phase !== 'ready') return nothing;
-    return html`${layouts(state, store, run.trace, net)}${items(state, store, net)}`;
-  }, ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection']);
+  return renderOnChange(
+    el,
+    store,
+    (state) => {
+      const run = store.run();
+      const net = run?.index.network;
+      if (!run || !net || state.phase !== 'ready') return nothing;
+      return html`${layouts(state, store, run.trace, net)}${items(state, store, net)}`;
+    },
+    ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection'],
+  );
 }

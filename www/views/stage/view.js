@@ -7,7 +7,7 @@ import { readPalette } from '../../draw/palette.js';
 import { pixelRatio, watchAppearance } from '../../ui/canvas-view.js';
 import { playbackSpeedAt } from '../../explain/playback-speed.js';
 import { settlementOf } from '../../explain/settlement.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { keepLast } from '../../trace/memoize.js';
 import { drawNetwork, networkAt } from './network/draw.js';
@@ -21,9 +21,9 @@ import { isDeep } from './tally.js';
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Palette } from '../../draw/palette.js' */
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @typedef {import('../../ui/picture.js').Picture} Drawn */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { Choice } from './network/layout.js' */
 /** @import { NetworkScene } from './network/scene.js' */
 /** @import { Scene } from './scene.js' */
@@ -61,8 +61,11 @@ const CORNER = ({ width }) => (width >= 840 ? 56 : 0);
  * @param {Options} [options]
  * @returns {() => void} unmount
  */
-export function mount(el, store, { top = CORNER, soon = (task) => task(),
-  prefix = 'stage-camp' } = {}) {
+export function mount(
+  el,
+  store,
+  { top = CORNER, soon = (task) => task(), prefix = 'stage-camp' } = {},
+) {
   const canvas = el.ownerDocument.createElement('canvas');
   canvas.className = 'stage-canvas';
   canvas.setAttribute('aria-label', strings.views.stage);
@@ -99,9 +102,16 @@ export function mount(el, store, { top = CORNER, soon = (task) => task(),
     },
     dispatch: store.dispatch,
   });
-  const forget = [letGo, store.subscribe(follow), () => canvas.remove(),
+  const forget = [
+    letGo,
+    store.subscribe(follow),
+    () => canvas.remove(),
     // This also paints the first picture, once the page has been laid out.
-    watchAppearance(el, () => { appearance = null; paint(); })];
+    watchAppearance(el, () => {
+      appearance = null;
+      paint();
+    }),
+  ];
   return () => forget.forEach((undo) => undo());
 }
 
@@ -115,7 +125,12 @@ export function picture(store, size) {
   const scene = sceneOf(store);
   if (!scene) return null;
   const { draw } = pictureOf(scene, size, 0);
-  return { size, draw: (pen) => { draw(pen, { ...scene, paused: true, hover: null }); } };
+  return {
+    size,
+    draw: (pen) => {
+      draw(pen, { ...scene, paused: true, hover: null });
+    },
+  };
 }
 
 /**
@@ -129,7 +144,12 @@ export function thumbnail(store, size) {
   if (!scene) return null;
   const bare = { ...scene, paused: false, hover: null, bare: true };
   const { draw } = pictureOf(bare, size, 0);
-  return { size, draw: (pen) => { draw(pen, bare); } };
+  return {
+    size,
+    draw: (pen) => {
+      draw(pen, bare);
+    },
+  };
 }
 
 /** @param {{ run: Store['run'], state: Store['state'] }} store @returns {Scene | null} */
@@ -139,16 +159,38 @@ function sceneOf(store) {
   const { t, playing, selection, hover, hideTraitors, names, why, followedItem, layout } =
     store.state();
   const { trace, index } = run;
-  const scene = { trace, index, t, paused: !playing, selection, hover, hideTraitors, names,
-    past: causalPastOf(run, why) };
+  const scene = {
+    trace,
+    index,
+    t,
+    paused: !playing,
+    selection,
+    hover,
+    hideTraitors,
+    names,
+    past: causalPastOf(run, why),
+  };
   const { votes, network: net } = index;
   if (net) {
-    return { ...scene, words: strings.gossipStage, ...{ votes, net, item: followedItem, layout,
-      settlement: settlementOf(run), pace: playbackSpeedAt(trace, t) } };
+    return {
+      ...scene,
+      words: strings.gossipStage,
+      ...{
+        votes,
+        net,
+        item: followedItem,
+        layout,
+        settlement: settlementOf(run),
+        pace: playbackSpeedAt(trace, t),
+      },
+    };
   }
   if (votes) return { ...scene, words: strings.networkStage, ...{ votes } };
-  return { ...scene, words: strings.stage,
-    lastVotes: isDeep(trace.header) ? run.report.votes : undefined };
+  return {
+    ...scene,
+    words: strings.stage,
+    lastVotes: isDeep(trace.header) ? run.report.votes : undefined,
+  };
 }
 
 /** @param {Scene} scene @returns {Choice | null} */
@@ -191,11 +233,21 @@ function sizeOf({ clientWidth, clientHeight }, zoom) {
  *   chosen layout changes
  */
 function pictureKeeper(top) {
-  const kept = keepLast((/** @type {Run['trace']} */ trace, /** @type {number} */ width,
-    /** @type {number} */ height, /** @type {Choice['net'] | undefined} */ net,
-    /** @type {Choice['layout'] | undefined} */ layout, /** @type {Choice['item']} */ item) =>
-    pictureOf(/** @type {any} */ ({ trace, net, layout, item }), { width, height },
-      top({ width, height })));
+  const kept = keepLast(
+    (
+      /** @type {Run['trace']} */ trace,
+      /** @type {number} */ width,
+      /** @type {number} */ height,
+      /** @type {Choice['net'] | undefined} */ net,
+      /** @type {Choice['layout'] | undefined} */ layout,
+      /** @type {Choice['item']} */ item,
+    ) =>
+      pictureOf(
+        /** @type {any} */ ({ trace, net, layout, item }),
+        { width, height },
+        top({ width, height }),
+      ),
+  );
   return (scene, { width, height }) => {
     const { net, layout, item = null } = choiceOf(scene) ?? {};
     return kept(scene.trace, width, height, net, layout, item);
@@ -205,8 +257,9 @@ function pictureKeeper(top) {
 /** @param {HTMLCanvasElement} canvas @returns {Appearance | null}  null outside a page */
 function appearanceOf(canvas) {
   const style = canvas.ownerDocument.defaultView?.getComputedStyle(canvas);
-  return style ? { palette: readPalette(style),
-    zoom: Number(style.getPropertyValue('--stage-zoom')) || 1 } : null;
+  return style
+    ? { palette: readPalette(style), zoom: Number(style.getPropertyValue('--stage-zoom')) || 1 }
+    : null;
 }
 
 /**
@@ -227,7 +280,8 @@ function paintCanvas(canvas, appearance, scene, pictureFor) {
   const { zoom, palette } = appearance;
   const size = sizeOf(canvas, zoom);
   const [width, height] = [size.width, size.height].map((side) =>
-    Math.round(side * zoom * pixelRatio(view)));
+    Math.round(side * zoom * pixelRatio(view)),
+  );
   if (canvas.width !== width || canvas.height !== height) {
     canvas.width = width;
     canvas.height = height;

@@ -4,8 +4,8 @@ import { VERSION } from '../../trace/items.js';
 import { settlementOf } from '../../explain/settlement.js';
 import { versionLetter } from '../../ui/item-names.js';
 
-/** @import { Run } from '../../app/store.js' */
-/** @import { TableSettings } from '../../app/state.js' */
+/** @import { Run } from '../../store/store.js' */
+/** @import { TableSettings } from '../../store/state.js' */
 /** @import { Item, Items } from '../../trace/items.js' */
 
 /** More cells at once would be slow to draw, and nobody could read them. */
@@ -69,18 +69,39 @@ export function tableModel(run, t, settings, most = { columns: COLUMNS_MAX, rows
   const settled = stage === 'after' ? settlementOf(run)?.settled : undefined;
   const held = settled ?? items.held;
   const sums = settled ? sumsAfter(items, settled, t, made) : sumsBefore(items, t, made);
-  const scene = { items, t, shown, made, show: settings.show, held,
-    balance: run.trace.header.network?.balance ?? 0 };
+  const scene = {
+    items,
+    t,
+    shown,
+    made,
+    show: settings.show,
+    held,
+    balance: run.trace.header.network?.balance ?? 0,
+  };
   const ids = Array.from({ length: peers.to - peers.from }, (_, i) => peers.from + i);
   return {
-    stage, columns, peers, record: recordOf(scene),
-    rows: ids.map((node) => ({ node, cells: cellsOf(scene, node), bad: bad.has(node),
-      falses: sums.falses[node], nones: sums.nones[node],
-      balance: balanceAt(items, t, node, scene.balance) })),
-    heads: shown.map((item) => ({ item, made: item.place < made,
-      falses: sums.columnFalses[item.place] ?? 0, nones: sums.columnNones[item.place] ?? 0,
-      overdraft: item.versions.some(({ balance }) => balance < 0) })),
-    falses: sum(sums.falses), nones: sum(sums.nones), cells: made * items.peers,
+    stage,
+    columns,
+    peers,
+    record: recordOf(scene),
+    rows: ids.map((node) => ({
+      node,
+      cells: cellsOf(scene, node),
+      bad: bad.has(node),
+      falses: sums.falses[node],
+      nones: sums.nones[node],
+      balance: balanceAt(items, t, node, scene.balance),
+    })),
+    heads: shown.map((item) => ({
+      item,
+      made: item.place < made,
+      falses: sums.columnFalses[item.place] ?? 0,
+      nones: sums.columnNones[item.place] ?? 0,
+      overdraft: item.versions.some(({ balance }) => balance < 0),
+    })),
+    falses: sum(sums.falses),
+    nones: sum(sums.nones),
+    cells: made * items.peers,
   };
 }
 
@@ -107,8 +128,10 @@ function sumsBefore(items, t, made) {
     return { none: cover.none, wrong: items.peers - cover.none - right };
   });
   return {
-    falses: tallies.map(({ falses }) => falses), nones: tallies.map(({ held }) => made - held),
-    columnFalses: columns.map(({ wrong }) => wrong), columnNones: columns.map(({ none }) => none),
+    falses: tallies.map(({ falses }) => falses),
+    nones: tallies.map(({ held }) => made - held),
+    columnFalses: columns.map(({ wrong }) => wrong),
+    columnNones: columns.map(({ none }) => none),
   };
 }
 
@@ -142,15 +165,22 @@ function truthOf(value, item) {
 
 /** @param {Scene} scene @param {number} node @returns {Cell[]} */
 function cellsOf(scene, node) {
-  const numbers = scene.show === 'balances' ? balancesOf(scene, node)
-    : scene.show === 'order' ? orderOf(scene, node) : null;
+  const numbers =
+    scene.show === 'balances'
+      ? balancesOf(scene, node)
+      : scene.show === 'order'
+        ? orderOf(scene, node)
+        : null;
   return scene.shown.map((item) => {
     const found = scene.held(scene.t, node, item.place);
     const truth = item.place < scene.made ? truthOf(found?.value, item) : 'unmade';
     const delay = found && scene.show === 'delays' ? found.since - item.tick : null;
     const [count, late] = numbers?.get(item.place) ?? [null, false];
     return {
-      truth, letter: versionLetter(found?.value), number: delay ?? count, late,
+      truth,
+      letter: versionLetter(found?.value),
+      number: delay ?? count,
+      late,
       heat: delay === null ? 0 : heatOf(delay),
       short: scene.show === 'balances' && (count ?? 0) < 0,
     };
@@ -183,12 +213,14 @@ function balancesOf({ items, t, shown, balance }, node) {
 function orderOf({ items, t }, node) {
   /** @type {Map<number, number>} */
   const latest = new Map();
-  return new Map(Array.from(items.arrivals(t, node), (row, i) => {
-    const { place, client, counter } = items.list[items.placeAt(row)];
-    const before = latest.get(client) ?? -1;
-    latest.set(client, Math.max(before, counter));
-    return [place, [i + 1, counter < before]];
-  }));
+  return new Map(
+    Array.from(items.arrivals(t, node), (row, i) => {
+      const { place, client, counter } = items.list[items.placeAt(row)];
+      const before = latest.get(client) ?? -1;
+      latest.set(client, Math.max(before, counter));
+      return [place, [i + 1, counter < before]];
+    }),
+  );
 }
 
 /** @param {Scene} scene @returns {Cell[]} */
@@ -202,8 +234,11 @@ function recordOf({ items, shown, made, show, balance }) {
   return shown.map((item) => {
     const reckons = show === 'balances' && item.place < made;
     return {
-      truth: item.place < made ? 'true' : 'unmade', letter: versionLetter(item.record),
-      number: reckons ? all[item.place] : null, heat: 0, late: false,
+      truth: item.place < made ? 'true' : 'unmade',
+      letter: versionLetter(item.record),
+      number: reckons ? all[item.place] : null,
+      heat: 0,
+      late: false,
       short: reckons && all[item.place] < 0,
     };
   });

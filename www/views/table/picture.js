@@ -4,14 +4,14 @@ import { glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { valueStyle } from '../../draw/values.js';
 import { itemName, nodeName } from '../../ui/item-names.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { tableModel } from './model.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { Cell, TableModel } from './model.js' */
 
 /** @typedef {{left: number, cell: number, wide: number}} Plan  where cells begin, how wide a cell
@@ -40,16 +40,29 @@ export function picture(store, { width }) {
   const left = 16 + SIDE.name + wide * SIDE.sum;
   const columns = Math.max(1, model.heads.length);
   const cell = Math.max(CELL.least, Math.min(CELL.most, (width - left - 16) / columns));
-  const size = { width: Math.max(width, left + columns * cell + 16),
-    height: HEAD + LINE * (model.rows.length + 4) + 16 };
-  const scene = { state: { ...state, table: { ...state.table, show } }, model,
-    numbers: show !== 'versions', plan: { left, cell, wide } };
+  const size = {
+    width: Math.max(width, left + columns * cell + 16),
+    height: HEAD + LINE * (model.rows.length + 4) + 16,
+  };
+  const scene = {
+    state: { ...state, table: { ...state.table, show } },
+    model,
+    numbers: show !== 'versions',
+    plan: { left, cell, wide },
+  };
   return { size, draw: (pen) => draw(pen, scene, run) };
 }
 
 /** @param {Pen} pen @param {Scene} scene @param {Run} run */
 function draw(pen, scene, run) {
-  const { state: { table: { show }, names }, model, plan } = scene;
+  const {
+    state: {
+      table: { show },
+      names,
+    },
+    model,
+    plan,
+  } = scene;
   const { balance, falses, record, peer } = words;
   pen.text(`${words.title}: ${words.show[show]}`, 16, 26, 'heading');
   const said = note(scene);
@@ -57,10 +70,12 @@ function draw(pen, scene, run) {
   pen.text(said, 16, 46, 'note', { size: Math.min(11.5, (11.5 * room) / textWidth(said, 11.5)) });
   const y = HEAD - 6;
   pen.text(peer, 16, y, 'note');
-  [falses, balance].slice(0, plan.wide).forEach((text, i) =>
-    pen.text(text, 16 + SIDE.name + (i + 0.5) * SIDE.sum, y, 'axis-text'));
+  [falses, balance]
+    .slice(0, plan.wide)
+    .forEach((text, i) => pen.text(text, 16 + SIDE.name + (i + 0.5) * SIDE.sum, y, 'axis-text'));
   model.heads.forEach(({ item, made }, i) =>
-    pen.text(itemName(names, item), middle(plan, i), y, made ? 'table-head' : 'axis-text'));
+    pen.text(itemName(names, item), middle(plan, i), y, made ? 'table-head' : 'axis-text'),
+  );
   let top = HEAD;
   if (show === 'versions' || show === 'balances') {
     pen.text(record, 16, top + 16, 'note');
@@ -71,8 +86,11 @@ function draw(pen, scene, run) {
   for (const row of model.rows) {
     const name = nodeName(names, row.node) + (bad.has(row.node) ? ' *' : '');
     pen.text(name, 16, top + 16, 'note-strong');
-    [row.falses, row.balance].slice(0, plan.wide).forEach((sum, i) =>
-      pen.text(words.coins(sum), 16 + SIDE.name + (i + 0.5) * SIDE.sum, top + 16, 'axis-text'));
+    [row.falses, row.balance]
+      .slice(0, plan.wide)
+      .forEach((sum, i) =>
+        pen.text(words.coins(sum), 16 + SIDE.name + (i + 0.5) * SIDE.sum, top + 16, 'axis-text'),
+      );
     drawCells(pen, scene, row.cells, top);
     top += LINE;
   }
@@ -83,7 +101,12 @@ function draw(pen, scene, run) {
 const middle = ({ left, cell }, column) => left + (column + 0.5) * cell;
 
 /** @param {Scene} scene @returns {string} */
-function note({ state: { table: { show } }, model }) {
+function note({
+  state: {
+    table: { show },
+  },
+  model,
+}) {
   if (show === 'versions') {
     return words.falseAll(model.falses, model.cells, model.nones);
   }
@@ -98,11 +121,17 @@ function drawCells(pen, { plan, numbers, state }, cells, top) {
     if (cell.heat > 0) pen.rect(x, top, plan.cell, LINE).paint(`table-heat-${cell.heat}`);
     if (cell.truth === 'unmade') return;
     if (numbers) {
-      const number = state.table.show === 'delays' && cell.number !== null
-        ? Math.round(cell.number / 1000) : cell.number;
+      const number =
+        state.table.show === 'delays' && cell.number !== null
+          ? Math.round(cell.number / 1000)
+          : cell.number;
       if (number === null) return;
-      pen.text(words.coins(number) + (cell.late ? ' ↶' : ''), x + plan.cell / 2, top + 16,
-        cell.short || cell.late ? 'table-wrong' : 'table-number');
+      pen.text(
+        words.coins(number) + (cell.late ? ' ↶' : ''),
+        x + plan.cell / 2,
+        top + 16,
+        cell.short || cell.late ? 'table-wrong' : 'table-number',
+      );
       return;
     }
     if (cell.letter === null) return;
@@ -110,8 +139,12 @@ function drawCells(pen, { plan, numbers, state }, cells, top) {
     const letter = valueStyle(cell.letter).letter;
     glyph(pen, valueStyle(cell.letter).shape, x + plan.cell / 2 - 8, top + LINE / 2, 4);
     pen.paint(clear ? 'flag-shape' : `dot.${cell.letter}`);
-    pen.text(letter, x + plan.cell / 2 + 6, top + 16,
-      clear ? 'cell-text' : `table-letter.${cell.letter}`);
+    pen.text(
+      letter,
+      x + plan.cell / 2 + 6,
+      top + 16,
+      clear ? 'cell-text' : `table-letter.${cell.letter}`,
+    );
   });
 }
 
@@ -124,7 +157,10 @@ function cellStyle({ truth, letter }, numbers) {
 
 /** @param {Pen} pen @param {Scene} scene @param {number} top */
 function drawSums(pen, { model, plan }, top) {
-  const sums = /** @type {const} */ ([[words.sumFalse, 'falses'], [words.sumNone, 'nones']]);
+  const sums = /** @type {const} */ ([
+    [words.sumFalse, 'falses'],
+    [words.sumNone, 'nones'],
+  ]);
   sums.forEach(([name, key], line) => {
     const y = top + line * LINE + 16;
     pen.text(name, 16, y, 'note');

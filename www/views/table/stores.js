@@ -19,8 +19,12 @@
 /** @param {Items} items @param {number} t @param {number} node @param {ArrayLike<number>} values
  *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
 export function storeOf(items, t, node, values, times) {
-  return Array.from(items.arrivals(t, node), (row, i) => ({ rank: i + 1,
-    item: items.list[items.placeAt(row)], value: values[row], since: times[row] }));
+  return Array.from(items.arrivals(t, node), (row, i) => ({
+    rank: i + 1,
+    item: items.list[items.placeAt(row)],
+    value: values[row],
+    since: times[row],
+  }));
 }
 
 /** @param {Entry[]} store @param {Entry[]} other @returns {Marked[]} */
@@ -28,8 +32,13 @@ function marked(store, other) {
   const there = new Map(other.map((entry) => [entry.item.id, entry]));
   return store.map((entry) => {
     const twin = there.get(entry.item.id);
-    const differs = !twin ? 'missing' : twin.value !== entry.value ? 'version'
-      : twin.rank !== entry.rank ? 'place' : 'same';
+    const differs = !twin
+      ? 'missing'
+      : twin.value !== entry.value
+        ? 'version'
+        : twin.rank !== entry.rank
+          ? 'place'
+          : 'same';
     return { ...entry, differs, there: twin?.rank ?? null };
   });
 }
@@ -39,8 +48,10 @@ export function besides(one, other) {
   const [left, right] = [marked(one, other), marked(other, one)];
   const both = left.filter(({ differs }) => differs !== 'missing');
   return {
-    lines: Array.from({ length: Math.max(left.length, right.length) },
-      (_, i) => [left[i] ?? null, right[i] ?? null]),
+    lines: Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [
+      left[i] ?? null,
+      right[i] ?? null,
+    ]),
     both: both.length,
     versions: both.filter(({ differs }) => differs === 'version').length,
     places: both.filter(({ there, rank }) => there !== rank).length,

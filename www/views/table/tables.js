@@ -8,12 +8,11 @@ import { storesShown } from './two-stores.js';
 import { storeOf } from './stores.js';
 import { tableModel } from './model.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../store/store.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { Items } from '../../trace/items.js' */
 /** @import { Cell, TableModel } from './model.js' */
-
 
 const WHOLE = { columns: Infinity, rows: Infinity };
 /** @type {Record<Cell['truth'], string>}  the notebook's words */
@@ -34,8 +33,12 @@ function shown({ t, names, table }, run) {
   const sums = show === 'balances' ? ['falses', 'balance'] : ['falses'];
   return [
     ['peer', ...sums, ...model.heads.map(({ item }) => itemName(names, item))],
-    ...model.rows.map(({ node, falses, balance, cells }) => [nodeName(names, node), falses,
-      ...(show === 'balances' ? [balance] : []), ...cells.map(cell)]),
+    ...model.rows.map(({ node, falses, balance, cells }) => [
+      nodeName(names, node),
+      falses,
+      ...(show === 'balances' ? [balance] : []),
+      ...cells.map(cell),
+    ]),
     ...columnSums(model, sums.length),
   ];
 }
@@ -43,8 +46,10 @@ function shown({ t, names, table }, run) {
 /** @param {TableModel} model @param {number} gap columns before the first item @returns {Cells} */
 function columnSums({ heads }, gap) {
   const blank = new Array(gap).fill(null);
-  return [['falses', ...blank, ...heads.map(({ made, falses }) => (made ? falses : null))],
-    ['empty', ...blank, ...heads.map(({ made, nones }) => (made ? nones : null))]];
+  return [
+    ['falses', ...blank, ...heads.map(({ made, falses }) => (made ? falses : null))],
+    ['empty', ...blank, ...heads.map(({ made, nones }) => (made ? nones : null))],
+  ];
 }
 
 /** @param {State} state @param {Run} run @returns {Cells} */
@@ -52,28 +57,74 @@ function stores(state, run) {
   const items = itemsIn(run);
   const { rows } = run.trace;
   const pair = storesShown(state, items.peers);
-  return [['peer', 'rank', 'item', 'version', 'since_tick'],
-    ...pair.flatMap((node) => storeOf(items, state.t, node, rows.value, rows.time)
-      .map(({ rank, item, value, since }) => [nodeName(state.names, node), rank,
-        itemName(state.names, item), letter(value), since]))];
+  return [
+    ['peer', 'rank', 'item', 'version', 'since_tick'],
+    ...pair.flatMap((node) =>
+      storeOf(items, state.t, node, rows.value, rows.time).map(({ rank, item, value, since }) => [
+        nodeName(state.names, node),
+        rank,
+        itemName(state.names, item),
+        letter(value),
+        since,
+      ]),
+    ),
+  ];
 }
 
 /** @param {State} state @param {Run} run @returns {Cells} */
 function settled({ t, names }, run) {
-  return [['item', 'before_a', 'before_b', 'before_tampered', 'before_none', 'after_a', 'after_b',
-    'after_tampered', 'after_none', 'state', 'version', 'record'],
-  ...itemResults(run, t).map(({ item, before, after, state, value }) => [itemName(names, item),
-    before.a, before.b, before.tampered, before.none, after.a, after.b, after.tampered, after.none,
-    state, letter(value), letter(item.record)])];
+  return [
+    [
+      'item',
+      'before_a',
+      'before_b',
+      'before_tampered',
+      'before_none',
+      'after_a',
+      'after_b',
+      'after_tampered',
+      'after_none',
+      'state',
+      'version',
+      'record',
+    ],
+    ...itemResults(run, t).map(({ item, before, after, state, value }) => [
+      itemName(names, item),
+      before.a,
+      before.b,
+      before.tampered,
+      before.none,
+      after.a,
+      after.b,
+      after.tampered,
+      after.none,
+      state,
+      letter(value),
+      letter(item.record),
+    ]),
+  ];
 }
 
 /** @param {State} state @param {Run} run @returns {Cells} */
 function items({ t, names }, run) {
   const all = itemsIn(run);
-  return [['item', 'client', 'tick', 'version', 'recorded', 'pays', 'balance', 'hash'],
-    ...all.list.slice(0, all.madeBy(t)).flatMap((item) => item.versions.map((version) =>
-      [itemName(names, item), nodeName(names, item.client), item.tick, letter(version.value),
-        version.value === item.record ? 1 : 0, version.diff, version.balance, version.hash]))];
+  return [
+    ['item', 'client', 'tick', 'version', 'recorded', 'pays', 'balance', 'hash'],
+    ...all.list
+      .slice(0, all.madeBy(t))
+      .flatMap((item) =>
+        item.versions.map((version) => [
+          itemName(names, item),
+          nodeName(names, item.client),
+          item.tick,
+          letter(version.value),
+          version.value === item.record ? 1 : 0,
+          version.diff,
+          version.balance,
+          version.hash,
+        ]),
+      ),
+  ];
 }
 
 /** @param {Run} run */

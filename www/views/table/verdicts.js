@@ -5,10 +5,10 @@ import { html } from 'lit';
 import { itemName, versionLetter } from '../../ui/item-names.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { itemResults } from '../../explain/item-results.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 
-/** @import { State } from '../../app/state.js' */
-/** @import { Run } from '../../app/store.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../store/store.js' */
 /** @import { ItemResult } from '../../explain/item-results.js' */
 
 const words = strings.table;
@@ -18,8 +18,9 @@ export function verdictSentence({ item, state, value, held, after }, over) {
   const loyal = after.a + after.b + after.tampered + after.none;
   if (state === 'split') return words.split(words.several(after));
   if (state === 'open') return (over ? words.endOpen : words.open)(after.none);
-  return words.agreed(versionLetter(value), loyal, value === item.record)
-    + words.heldBy[held ?? 'most'];
+  return (
+    words.agreed(versionLetter(value), loyal, value === item.record) + words.heldBy[held ?? 'most']
+  );
 }
 
 /** @param {State} state @param {Run} run */
@@ -36,12 +37,18 @@ export function verdicts({ t, names, selection }, run) {
     <div class="scroll-x" tabindex="0" role="region" aria-label=${words.verdicts}>
     <table class="tally verdict-table"><thead><tr>
       ${Object.values(words.verdictColumns).map((name) => html`<th scope="col">${name}</th>`)}
-    </tr></thead><tbody>${found.map((one) => html`<tr data-verdict=${one.state}
+    </tr></thead><tbody>${found.map(
+      (one) => html`<tr data-verdict=${one.state}
       class=${selection?.kind === 'item' && selection.id === one.item.id ? 'row-chosen' : ''}>
-      <th scope="row"><button class="plain" data-item=${one.item.id}>${
-        itemName(names, one.item)}</button></th>
+      <th scope="row"><button class="plain" data-item=${one.item.id}>${itemName(
+        names,
+        one.item,
+      )}</button></th>
       <td>${coloredText(words.several(one.before))}</td>
-      <td class="verdict-words"><span class="verdict-${one.state === 'open' && over
-        ? 'split' : one.state}" aria-hidden="true">${sign[one.state]}</span> ${
-        coloredText(verdictSentence(one, over))}</td></tr>`)}</tbody></table></div></section>`;
+      <td class="verdict-words"><span class="verdict-${
+        one.state === 'open' && over ? 'split' : one.state
+      }" aria-hidden="true">${sign[one.state]}</span> ${coloredText(
+        verdictSentence(one, over),
+      )}</td></tr>`,
+    )}</tbody></table></div></section>`;
 }

@@ -7,8 +7,8 @@ import { coloredText } from '../../ui/colored-text.js';
 import { renderCells } from '../../ui/cell-view.js';
 import { settlementOf } from '../../explain/settlement.js';
 import { valueStyle } from '../../draw/values.js';
-import { hasPart } from '../../app/state.js';
-import { strings } from '../../language/strings.js';
+import { hasPart } from '../../store/state.js';
+import { strings } from '../../i18n/strings.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { grid } from './grid.js';
 import { COLUMNS_MAX, ROWS_MAX, tableModel } from './model.js';
@@ -18,8 +18,8 @@ import { verdicts } from './verdicts.js';
 export { picture } from './picture.js';
 export { tables } from './tables.js';
 
-/** @import { State, TableSettings } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { State, TableSettings } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { Item, Items } from '../../trace/items.js' */
 /** @import { TableModel } from './model.js' */
 
@@ -33,27 +33,46 @@ const SHOWS = /** @type {TableSettings['show'][]} */ (Object.keys(words.show));
  * @param {(choice: T) => string} name @param {(choice: T) => void} choose
  */
 function choice(legend, choices, chosen, name, choose) {
-  return html`<div class="choices" role="group" aria-label=${legend}>${choices.map((one) => html`
+  return html`<div class="choices" role="group" aria-label=${legend}>${choices.map(
+    (one) => html`
     <button data-choice=${one} aria-pressed=${one === chosen ? 'true' : 'false'}
-      @click=${() => choose(one)}>${name(one)}</button>`)}</div>`;
+      @click=${() => choose(one)}>${name(one)}</button>`,
+  )}</div>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {TableModel} model */
 function controls({ table }, store, run, model) {
   const set = (/** @type {Partial<TableSettings>} */ change) =>
     store.dispatch({ type: 'table', change });
-  return html`${choice(words.showLegend, SHOWS, table.show, (one) => words.show[one],
-    (show) => set({ show }))}
-    ${settlementOf(run) && table.show === 'versions'
-      ? choice(words.stageLegend, /** @type {('before' | 'after')[]} */ (['before', 'after']),
-        model.stage, (one) => words.stage[one], (stage) => set({ stage })) : null}`;
+  return html`${choice(
+    words.showLegend,
+    SHOWS,
+    table.show,
+    (one) => words.show[one],
+    (show) => set({ show }),
+  )}
+    ${
+      settlementOf(run) && table.show === 'versions'
+        ? choice(
+            words.stageLegend,
+            /** @type {('before' | 'after')[]} */ (['before', 'after']),
+            model.stage,
+            (one) => words.stage[one],
+            (stage) => set({ stage }),
+          )
+        : null
+    }`;
 }
 
 /** Buttons to page through a table that is too large to show at once.
  * @param {Store} store @param {TableModel} model */
 function pages(store, { columns, peers }) {
-  const page = (/** @type {string} */ what, /** @type {'column' | 'row'} */ key,
-    /** @type {TableModel['columns']} */ { from, to, all }, /** @type {number} */ step) => {
+  const page = (
+    /** @type {string} */ what,
+    /** @type {'column' | 'row'} */ key,
+    /** @type {TableModel['columns']} */ { from, to, all },
+    /** @type {number} */ step,
+  ) => {
     if (all <= step) return null;
     const move = (/** @type {number} */ to_) =>
       store.dispatch({ type: 'table', change: { [key]: to_ } });
@@ -62,8 +81,12 @@ function pages(store, { columns, peers }) {
       <span>${words.page(what, from + 1, to, all)}</span><button ?disabled=${to >= all}
       @click=${() => move(from + step)}>${words.later}</button></p>`;
   };
-  return html`${page(words.items, 'column', columns, COLUMNS_MAX)}${
-    page(words.peers, 'row', peers, ROWS_MAX)}`;
+  return html`${page(words.items, 'column', columns, COLUMNS_MAX)}${page(
+    words.peers,
+    'row',
+    peers,
+    ROWS_MAX,
+  )}`;
 }
 
 /** The entries of the legend. Which version is the true one differs from run to run.
@@ -73,12 +96,20 @@ function keysOf({ record, rows, heads }) {
   const other = recorded === 'b' ? 'a' : 'b';
   const tampered = rows.some(({ cells }) => cells.some(({ truth }) => truth === 'tampered'));
   const two = heads.some(({ item }) => item.versions.length > 1);
-  return [[`cell-true cell-${recorded}`, valueStyle(recorded).letter, words.trueKey],
-    ...(two ? /** @type {[string, string, string][]} */ (
-      [[`cell-false cell-${other}`, valueStyle(other).letter, words.falseKey]]) : []),
-    ...(tampered ? /** @type {[string, string, string][]} */ (
-      [['cell-tampered cell-t', valueStyle('t').letter, words.tampered]]) : []),
-    ['cell-none', '', words.emptyKey]];
+  return [
+    [`cell-true cell-${recorded}`, valueStyle(recorded).letter, words.trueKey],
+    ...(two
+      ? /** @type {[string, string, string][]} */ ([
+          [`cell-false cell-${other}`, valueStyle(other).letter, words.falseKey],
+        ])
+      : []),
+    ...(tampered
+      ? /** @type {[string, string, string][]} */ ([
+          ['cell-tampered cell-t', valueStyle('t').letter, words.tampered],
+        ])
+      : []),
+    ['cell-none', '', words.emptyKey],
+  ];
 }
 
 /** The legend of the table. @param {Run} run @param {TableModel} model @param {State} state */
@@ -86,10 +117,13 @@ function legend(run, model, { table }) {
   if (table.show !== 'versions') {
     return html`<p class="small quiet">${words.legend[table.show]}</p>`;
   }
-  return html`<p class="small quiet">${model.stage === 'after' ? words.after
-    : words.legend.versions}</p>
-    <p class="small legend">${keysOf(model).map(([style, letter, text]) => html`
-      <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`)}</p>
+  return html`<p class="small quiet">${
+    model.stage === 'after' ? words.after : words.legend.versions
+  }</p>
+    <p class="small legend">${keysOf(model).map(
+      ([style, letter, text]) => html`
+      <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
+    )}</p>
     <p data-sums>${words.falseAll(model.falses, model.cells, model.nones)}</p>`;
 }
 
@@ -110,13 +144,31 @@ function cellSentence({ table, names, t }, run, item) {
   const held = items.held(t, node, item.place);
   const came = settlementOf(run)?.settled(t, node, item.place) ?? null;
   const from = held?.from ?? null;
-  return html`<p>${held
-    ? coloredText(words.cellHolds(who, name, versionLetter(held.value), held.since,
-    held.since - item.tick, from === null ? null : from >= items.peers
-      ? words.clientNode(nodeName(names, from)).toLowerCase()
-      : words.node(nodeName(names, from)).toLowerCase())) : words.cellNone(who, name)}</p>
-    ${came ? html`<p>${coloredText(words.cellSettled(who, name, versionLetter(came.value),
-      came.since))}</p>` : null}`;
+  return html`<p>${
+    held
+      ? coloredText(
+          words.cellHolds(
+            who,
+            name,
+            versionLetter(held.value),
+            held.since,
+            held.since - item.tick,
+            from === null
+              ? null
+              : from >= items.peers
+                ? words.clientNode(nodeName(names, from)).toLowerCase()
+                : words.node(nodeName(names, from)).toLowerCase(),
+          ),
+        )
+      : words.cellNone(who, name)
+  }</p>
+    ${
+      came
+        ? html`<p>${coloredText(
+            words.cellSettled(who, name, versionLetter(came.value), came.since),
+          )}</p>`
+        : null
+    }`;
 }
 
 /** @param {State} state @param {Run} run */
@@ -127,10 +179,12 @@ function details(state, run) {
   return html`<section class="part" data-detail aria-live="polite">
     <h3>${words.item(itemName(state.names, item), item.tick)}</h3>
     ${cellSentence(state, run, item)}
-    <ul>${item.versions.map(({ value, diff, balance, hash }) => html`<li>${
-      coloredText(words.version(versionLetter(value) ?? '', diff, balance, hash))}${
-      value === item.record ? `, ${words.recorded}` : ''}${balance < 0
-      ? html`, <b class="wrong">${words.overdrawn}</b>` : ''}.</li>`)}</ul>
+    <ul>${item.versions.map(
+      ({ value, diff, balance, hash }) =>
+        html`<li>${coloredText(words.version(versionLetter(value) ?? '', diff, balance, hash))}${
+          value === item.record ? `, ${words.recorded}` : ''
+        }${balance < 0 ? html`, <b class="wrong">${words.overdrawn}</b>` : ''}.</li>`,
+    )}</ul>
     ${item.versions.length === 1 ? html`<p class="quiet">${words.oneVersion}</p>` : null}
     </section>`;
 }
@@ -147,13 +201,19 @@ function view(state, store) {
     ${controls(state, store, run, model)}
     ${pair ? html`${pair.controls}${pair.notes}` : legend(run, model, state)}
     <div class="grid-scroll" tabindex="0" role="region" aria-label=${words.title}>${
-      pair ? pair.body : grid(state, model)}</div>
+      pair ? pair.body : grid(state, model)
+    }</div>
     ${pair ? null : pages(store, model)}
     ${details(state, run)}
     ${verdicts(state, run)}
-    ${hasPart(state, 'methods') ? html`<p><button data-action="compare"
+    ${
+      hasPart(state, 'methods')
+        ? html`<p><button data-action="compare"
       @click=${() => store.dispatch({ type: 'dialog', dialog: 'methods' })}>${
-        words.compare}</button></p>` : null}</div>`;
+        words.compare
+      }</button></p>`
+        : null
+    }</div>`;
 }
 
 /** A key of everything that the table shows. It only changes with the time if an item was made,
@@ -177,6 +237,13 @@ export const pictureSize = { width: 700, height: 0 };
  * @returns {() => void} unmount
  */
 export function mount(el, store) {
-  return renderCells(el, store, view, stamp,
-    ['table', 'selection', 'hover', 'names', 'hideTraitors', 'scenario', 'playing']);
+  return renderCells(el, store, view, stamp, [
+    'table',
+    'selection',
+    'hover',
+    'names',
+    'hideTraitors',
+    'scenario',
+    'playing',
+  ]);
 }

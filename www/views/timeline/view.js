@@ -4,14 +4,14 @@
 import { html, svg } from 'lit';
 import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
-import { branchesOf } from '../../app/history.js';
-import { SPEEDS } from '../../app/state.js';
+import { branchesOf } from '../../store/history.js';
+import { SPEEDS } from '../../store/state.js';
 import { placeLabels } from '../../draw/line-labels.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { stepFrom } from '../../app/step.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
 
 const LEAP = 0.1;
 /** Each round has a lane above the slider. */
@@ -22,10 +22,24 @@ const HARMLESS = ['fork', 'first-difference', 'part', 'join'];
 const ROUND_RANK = 30;
 /** The order in which the labels of marks are placed. */
 const RANK = /** @type {Record<string, number>} */ ({
-  'first-unanimous': 0, 'first-wrong-decision': 0, 'first-decision': 2,
-  'first-difference': 1, fork: 0.5, 'first-lie': 40, 'first-silence': 41, 'last-decision': 60,
-  'first-reverse': 0, ship: 1, 'first-tampered': 1, part: 1, join: 2, 'first-reorganise': 3,
-  'first-confirm': 4, 'first-crash': 5, 'first-item': 6, 'first-block': 7,
+  'first-unanimous': 0,
+  'first-wrong-decision': 0,
+  'first-decision': 2,
+  'first-difference': 1,
+  fork: 0.5,
+  'first-lie': 40,
+  'first-silence': 41,
+  'last-decision': 60,
+  'first-reverse': 0,
+  ship: 1,
+  'first-tampered': 1,
+  part: 1,
+  join: 2,
+  'first-reorganise': 3,
+  'first-confirm': 4,
+  'first-crash': 5,
+  'first-item': 6,
+  'first-block': 7,
 });
 /** With more rounds, they share one lane, and only some boundaries are drawn. */
 const ROUNDS_MAX = 60;
@@ -41,8 +55,12 @@ const percent = (state, t) => `${(100 * share(state, t)).toFixed(3)}%`;
 function thinned(bands) {
   const every = Math.ceil(bands.length / ROUNDS_MAX);
   if (every === 1) return bands;
-  return bands.filter((_, place) => place % every === 0).map((band, place) =>
-    ({ ...band, to: bands[Math.min((place + 1) * every, bands.length) - 1].to }));
+  return bands
+    .filter((_, place) => place % every === 0)
+    .map((band, place) => ({
+      ...band,
+      to: bands[Math.min((place + 1) * every, bands.length) - 1].to,
+    }));
 }
 
 /** Draws when each node was offline, one lane for each node. The selected node is highlighted.
@@ -50,14 +68,18 @@ function thinned(bands) {
 function downShapes(state, net) {
   const lane = LANES.height / state.n;
   const chosen = state.selection?.kind === 'node' ? state.selection.id : null;
-  const shapes = Array.from({ length: state.n }, (_, node) => net.offlinePeriods(node)
-    .map(({ from, to }) => svg`<rect class="down ${node === chosen ? 'down-chosen' : ''}"
+  const shapes = Array.from({ length: state.n }, (_, node) =>
+    net.offlinePeriods(node).map(
+      ({ from, to }) => svg`<rect class="down ${node === chosen ? 'down-chosen' : ''}"
       x=${percent(state, from)}
       width="${(100 * share(state, Math.min(to, state.ticks) - from)).toFixed(3)}%"
       y=${node === chosen ? LANES.top : LANES.top + lane * node}
-      height=${node === chosen ? LANES.height : Math.max(lane, 0.6)} />`));
-  return chosen === null ? shapes : [...shapes.slice(0, chosen), ...shapes.slice(chosen + 1),
-    shapes[chosen]];
+      height=${node === chosen ? LANES.height : Math.max(lane, 0.6)} />`,
+    ),
+  );
+  return chosen === null
+    ? shapes
+    : [...shapes.slice(0, chosen), ...shapes.slice(chosen + 1), shapes[chosen]];
 }
 
 /** @param {State} state @param {Run} run */
@@ -68,30 +90,44 @@ function bandShapes(state, run) {
   const lane = LANES.height / Math.max(run.index.votes ? 2 : bands.length, 1);
   const width = (/** @type {number} */ from, /** @type {number} */ to) =>
     `${Math.max(100 * share(state, to - from), 0.2).toFixed(3)}%`;
-  return bands.map(({ from, to, earliest }, place) => svg`
+  return bands.map(
+    ({ from, to, earliest }, place) => svg`
     <rect class="band ${from <= state.t && state.t < to ? 'band-now' : ''}" rx="1"
       x=${percent(state, earliest)} width=${width(earliest, to)}
       y=${LANES.top + lane * (run.index.votes ? place % 2 : place)}
       height=${Math.max(lane - 0.7, 1)} />
-    ${place > 0 && bands.length <= EDGES_MAX ? svg`<line class="band-edge"
+    ${
+      place > 0 && bands.length <= EDGES_MAX
+        ? svg`<line class="band-edge"
       x1=${percent(state, from)}
-      x2=${percent(state, from)} y1="1" y2="29" />` : null}`);
+      x2=${percent(state, from)} y1="1" y2="29" />`
+        : null
+    }`,
+  );
 }
 
 /** Draws the phases of a network. @param {State} state @param {Run} run */
 function phaseShapes(state, run) {
-  return run.index.roundBands().map(({ from, to }, place) => svg`
+  return run.index.roundBands().map(
+    ({ from, to }, place) => svg`
     <rect class="band band-phase" rx="1" x=${percent(state, from)}
       width="${(100 * share(state, to - from)).toFixed(3)}%" y=${LANES.top}
       height=${LANES.height} />
-    ${place > 0 ? svg`<line class="band-edge" x1=${percent(state, from)}
-      x2=${percent(state, from)} y1="1" y2="29" />` : null}`);
+    ${
+      place > 0
+        ? svg`<line class="band-edge" x1=${percent(state, from)}
+      x2=${percent(state, from)} y1="1" y2="29" />`
+        : null
+    }`,
+  );
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
 export function marks({ hideTraitors, compare, history }, { index }) {
-  const parts = compare.phase === 'ready' && compare.first !== null
-    ? [{ kind: /** @type {const} */ ('first-difference'), t: compare.first }] : [];
+  const parts =
+    compare.phase === 'ready' && compare.first !== null
+      ? [{ kind: /** @type {const} */ ('first-difference'), t: compare.first }]
+      : [];
   const forks = new Set(branchesOf(history).flatMap(({ step }) => step.intervention?.t ?? []));
   const forked = Array.from(forks, (t) => ({ kind: /** @type {const} */ ('fork'), t }));
   return [...index.milestones(), ...parts, ...forked]
@@ -102,9 +138,11 @@ export function marks({ hideTraitors, compare, history }, { index }) {
 
 /** @param {State} state @param {Run} run */
 function markShapes(state, run) {
-  return marks(state, run).map(({ kind, t }) => svg`
+  return marks(state, run).map(
+    ({ kind, t }) => svg`
     <line class="mark mark-${kind}" x1=${percent(state, t)} x2=${percent(state, t)}
-      y1="1" y2="29" />`);
+      y1="1" y2="29" />`,
+  );
 }
 
 /** @param {Run} run @returns {(phase: number) => string} */
@@ -115,17 +153,27 @@ function phaseNames({ trace: { header }, index }) {
 
 /** @param {State} state @param {Run} run */
 function labelsOf(state, run) {
-  const nameRound = run.index.network ? phaseNames(run)
-    : run.index.votes ? strings.votes.round : strings.round;
+  const nameRound = run.index.network
+    ? phaseNames(run)
+    : run.index.votes
+      ? strings.votes.round
+      : strings.round;
   const rounds = thinned(run.index.roundBands()).map(({ round, from, to }) => {
     const rank = ROUND_RANK * (1 - share(state, to - from));
     return { text: nameRound(round), t: from, rank, kind: 'round' };
   });
-  const named = marks(state, run).map(({ kind, t }) =>
-    ({ text: strings.mark[kind], t, rank: RANK[kind], kind }));
-  return [...rounds, ...named].map(({ text, t, rank, kind }) => html`
+  const named = marks(state, run).map(({ kind, t }) => ({
+    text: strings.mark[kind],
+    t,
+    rank: RANK[kind],
+    kind,
+  }));
+  return [...rounds, ...named].map(
+    ({ text, t, rank, kind }) => html`
     <span class="label label-${kind}" data-share=${share(state, t)} data-rank=${rank}>${
-      text}</span>`);
+      text
+    }</span>`,
+  );
 }
 
 /** Places the labels so that they do not touch, and hides those without room.
@@ -136,9 +184,14 @@ function settleLabels(el) {
   const spans = /** @type {HTMLElement[]} */ ([...line.querySelectorAll('.label')]);
   if (spans.length === 0) return;
   const room = line.clientWidth;
-  const places = placeLabels(spans.map((span) => ({
-    x: Number(span.dataset.share) * room, width: span.offsetWidth, rank: Number(span.dataset.rank),
-  })), room);
+  const places = placeLabels(
+    spans.map((span) => ({
+      x: Number(span.dataset.share) * room,
+      width: span.offsetWidth,
+      rank: Number(span.dataset.rank),
+    })),
+    room,
+  );
   spans.forEach((span, index) => {
     const place = places[index];
     span.classList.toggle('label-off', place === null);
@@ -166,7 +219,9 @@ function slider(state, store) {
     <div class="track" role="slider" tabindex="0" aria-label=${strings.timeline}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.t}
       aria-valuetext=${(run?.index.network ? strings.network.tick : strings.tick)(
-        state.t, state.ticks)} aria-disabled=${ready ? 'false' : 'true'}
+        state.t,
+        state.ticks,
+      )} aria-disabled=${ready ? 'false' : 'true'}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
         /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
         seekTo(store, event);
@@ -205,15 +260,24 @@ function controls(state, store) {
   return html`<div class="tools">
     ${button(strings.toStart, icons.toStart, seek(0), off)}
     ${button(strings.stepBack, icons.stepBack, () => seek(stepFrom(store, -1))(), off)}
-    ${button(playing ? strings.pause : strings.play, playing ? icons.pause : icons.play,
-      () => store.dispatch({ type: 'play', on: !playing }), off, 'tool-play')}
+    ${button(
+      playing ? strings.pause : strings.play,
+      playing ? icons.pause : icons.play,
+      () => store.dispatch({ type: 'play', on: !playing }),
+      off,
+      'tool-play',
+    )}
     ${button(strings.stepOn, icons.stepOn, () => seek(stepFrom(store, 1))(), off)}
     ${button(strings.toEnd, icons.toEnd, seek(ticks), off)}
     <label class="speed"><span class="unseen">${strings.speed}</span>
-      <select @change=${(/** @type {Event} */ event) => store.dispatch({
-        type: 'speed', speed: Number(/** @type {HTMLSelectElement} */ (event.target).value),
-      })}>${SPEEDS.map((one) => html`<option value=${one} .selected=${one === speed}>${
-        strings.times(one)}</option>`)}</select></label>
+      <select @change=${(/** @type {Event} */ event) =>
+        store.dispatch({
+          type: 'speed',
+          speed: Number(/** @type {HTMLSelectElement} */ (event.target).value),
+        })}>${SPEEDS.map(
+        (one) =>
+          html`<option value=${one} .selected=${one === speed}>${strings.times(one)}</option>`,
+      )}</select></label>
   </div>`;
 }
 
@@ -227,8 +291,9 @@ export function mount(el, store) {
   const watch = new ResizeObserver(() => settleLabels(el));
   const settle = (/** @type {State} */ state) => {
     const { scenario, phase, hideTraitors, history, compare } = state;
-    const key =
-      [scenario, phase, hideTraitors, history.made, compare.phase, compare.first].join(' ');
+    const key = [scenario, phase, hideTraitors, history.made, compare.phase, compare.first].join(
+      ' ',
+    );
     if (key === settled) return;
     settled = key;
     // Called after the page has laid out the timeline. Reading widths here would force an extra
@@ -236,9 +301,26 @@ export function mount(el, store) {
     watch.unobserve(el);
     watch.observe(el);
   };
-  const stop =
-    renderOnChange(el, store, (state) => html`${controls(state, store)}${slider(state, store)}`,
-    ['t', 'phase', 'playing', 'speed', 'scenario', 'ticks', 'hideTraitors', 'selection', 'compare',
-      'history'], settle);
-  return () => { watch.disconnect(); stop(); };
+  const stop = renderOnChange(
+    el,
+    store,
+    (state) => html`${controls(state, store)}${slider(state, store)}`,
+    [
+      't',
+      'phase',
+      'playing',
+      'speed',
+      'scenario',
+      'ticks',
+      'hideTraitors',
+      'selection',
+      'compare',
+      'history',
+    ],
+    settle,
+  );
+  return () => {
+    watch.disconnect();
+    stop();
+  };
 }

@@ -49,8 +49,8 @@ function drawEdge(pen, scene, plan, spot) {
   const to = plan.at(spot.depth, spot.place);
   const heard = reportTree.levels[spot.depth].heard[spot.place];
   const lie = isSeenLie(scene, spot);
-  const style = heard === '-' ? 'branch-empty' : heard === 's' ? 'silence'
-    : lie ? 'lie-strong' : 'branch';
+  const style =
+    heard === '-' ? 'branch-empty' : heard === 's' ? 'silence' : lie ? 'lie-strong' : 'branch';
   pen.group({ opacity: opacityOf(scene, spot) }, () => {
     pen.move(from.x, from.y);
     if (plan.form === 'down') {
@@ -130,7 +130,11 @@ function drawName(pen, plan, { r, inner, text, votes }) {
  * one.
  * @param {Pen} pen @param {TreeScene} scene @param {TreePlan} plan @param {Spot} spot */
 function drawLie(pen, scene, plan, spot) {
-  const { reportTree, trace: { header, messages }, words } = scene;
+  const {
+    reportTree,
+    trace: { header, messages },
+    words,
+  } = scene;
   const message = reportTree.levels[spot.depth].message[spot.place];
   if (message === null || !isSeenLie(scene, spot)) return;
   if (plan.step < 120 && !isLookedAt(scene, spot)) return;
@@ -149,25 +153,37 @@ function drawCounts(pen, scene, plan) {
   const root = reportTree.levels[0];
   pen.rect(0, plan.foot, plan.size.width, plan.size.height - plan.foot).paint('ground-plain');
   if (!root) return;
-  const fold = folded > 0 ? { attack: 0, retreat: 0, answer: '-' }
-    : { attack: root.attack[0], retreat: root.retreat[0], answer: root.answer[0] };
+  const fold =
+    folded > 0
+      ? { attack: 0, retreat: 0, answer: '-' }
+      : { attack: root.attack[0], retreat: root.retreat[0], answer: root.answer[0] };
   const names = [scene.rule, words.flat].map((name) => textWidth(name, 12, 600));
   const bars = { left: Math.max(92, 16 + Math.max(...names)), right: plan.size.width };
   drawBar(pen, bars, plan.foot + 16, scene.rule, fold, words);
   drawBar(pen, bars, plan.foot + 42, words.flat, reportTree.flat, words);
   const note = noteOf(scene, plan);
-  wrapText(note, plan.size.width - 24, 11).slice(0, 2).forEach((line, i) =>
-    pen.text(line, 12, plan.foot + 78 + i * 15, 'note'));
+  wrapText(note, plan.size.width - 24, 11)
+    .slice(0, 2)
+    .forEach((line, i) => pen.text(line, 12, plan.foot + 78 + i * 15, 'note'));
 }
 
 /** @param {TreeScene} scene @param {TreePlan} plan @returns {string} */
 function noteOf({ reportTree, words, why }, plan) {
   const reports = plan.counts.reduce((sum, count) => sum + count, 0);
   if (why !== null) {
-    const count = reportTree.levels.reduce((sum, level) =>
-      sum + [...level[why]].filter((flagged) => flagged === '1').length, 0);
-    const subtrees = why === 'flat' ? 0 : reportTree.levels.slice(1).reduce((sum, level) =>
-      sum + [...level.pivotal].filter((flagged) => flagged === '1').length, 0);
+    const count = reportTree.levels.reduce(
+      (sum, level) => sum + [...level[why]].filter((flagged) => flagged === '1').length,
+      0,
+    );
+    const subtrees =
+      why === 'flat'
+        ? 0
+        : reportTree.levels
+            .slice(1)
+            .reduce(
+              (sum, level) => sum + [...level.pivotal].filter((flagged) => flagged === '1').length,
+              0,
+            );
     return words.pivotal(count, subtrees);
   }
   return plan.form === 'icicle' ? words.icicle(reports, plan.counts.length) : words.legend;
@@ -188,7 +204,8 @@ function drawBar(pen, { left, right: width }, y, name, { attack, retreat, answer
   if (retreat > 0) {
     pen.rect(left + (room * attack) / all, y, (room * retreat) / all, 16).paint('brick.r');
   }
-  pen.text(text, left + room + 8, y + 13, 'note',
-    { size: Math.min(11.5, (11.5 * VOTES_WIDE) / textWidth(text, 11.5)) });
+  pen.text(text, left + room + 8, y + 13, 'note', {
+    size: Math.min(11.5, (11.5 * VOTES_WIDE) / textWidth(text, 11.5)),
+  });
   if (answer !== '-') pen.text(valueStyle(answer).letter, width - 14, y + 13, `answer.${answer}`);
 }

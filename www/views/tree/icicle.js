@@ -19,9 +19,10 @@ export function drawCells(pen, scene, plan) {
     const wide = room / count;
     const top = plan.at(depth, 0).y - plan.r;
     if (wide < CELL_MIN) drawShares(pen, scene, plan, { depth, top, room });
-    else for (let place = 0; place < count; place++) {
-      drawCell(pen, scene, plan, { depth, place, top, wide });
-    }
+    else
+      for (let place = 0; place < count; place++) {
+        drawCell(pen, scene, plan, { depth, place, top, wide });
+      }
   });
 }
 
@@ -76,8 +77,11 @@ function drawShares(pen, scene, plan, { depth, top, room }) {
       counts[shown ? /** @type {'a' | 'r' | '-'} */ (answer[place]) : '-']++;
     }
     let y = top;
-    for (const [value, style] of /** @type {const} */ (
-      [['a', 'cell.a'], ['r', 'cell.r'], ['-', 'empty-cell']])) {
+    for (const [value, style] of /** @type {const} */ ([
+      ['a', 'cell.a'],
+      ['r', 'cell.r'],
+      ['-', 'empty-cell'],
+    ])) {
       const part = (high * counts[value]) / (to - from);
       if (part > 0) pen.rect(SIDE + column * CELL_MIN, y, CELL_MIN, part).paint(style);
       y += part;

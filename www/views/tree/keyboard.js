@@ -2,16 +2,24 @@
 // first child.
 
 /** @import { ReportTree } from '../../pkg/types.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Spot } from './scene.js' */
 
 /** The direction of each key, for each form of the tree: along a level, or towards the leaves.
  * @type {Record<'down' | 'right', Record<string, ['along' | 'deeper', 1 | -1]>>} */
 const STEPS = {
-  down: { ArrowRight: ['along', 1], ArrowLeft: ['along', -1],
-    ArrowDown: ['deeper', 1], ArrowUp: ['deeper', -1] },
-  right: { ArrowDown: ['along', 1], ArrowUp: ['along', -1],
-    ArrowRight: ['deeper', 1], ArrowLeft: ['deeper', -1] },
+  down: {
+    ArrowRight: ['along', 1],
+    ArrowLeft: ['along', -1],
+    ArrowDown: ['deeper', 1],
+    ArrowUp: ['deeper', -1],
+  },
+  right: {
+    ArrowDown: ['along', 1],
+    ArrowUp: ['along', -1],
+    ArrowRight: ['deeper', 1],
+    ArrowLeft: ['deeper', -1],
+  },
 };
 
 /** @param {ReportTree} reportTree @param {Pick | null} selection @returns {Spot | null} */

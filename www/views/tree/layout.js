@@ -57,10 +57,15 @@ function down({ width, height }, { counts, levels, widest }) {
   const row = Math.min(250, (foot - HEAD - 30) / levels);
   const step = (width - 2 * SIDE) / widest;
   return {
-    size: { width, height: foot + FOOT }, form: 'down', counts, foot, step,
+    size: { width, height: foot + FOOT },
+    form: 'down',
+    counts,
+    foot,
+    step,
     r: Math.min(13, step * 0.36, row * 0.2),
     at: (depth, place) => ({
-      x: SIDE + share(counts, depth, place) * (width - 2 * SIDE), y: HEAD + 12 + depth * row,
+      x: SIDE + share(counts, depth, place) * (width - 2 * SIDE),
+      y: HEAD + 12 + depth * row,
     }),
   };
 }
@@ -71,10 +76,15 @@ function right({ width, height }, { counts, levels, widest }) {
   const foot = HEAD + step * widest;
   const column = Math.min(190, (width - SIDE - 44) / Math.max(levels - 1, 1));
   return {
-    size: { width, height: foot + FOOT }, form: 'right', counts, foot, step,
+    size: { width, height: foot + FOOT },
+    form: 'right',
+    counts,
+    foot,
+    step,
     r: Math.min(12, step * 0.4),
     at: (depth, place) => ({
-      x: SIDE + depth * column, y: HEAD + share(counts, depth, place) * step * widest,
+      x: SIDE + depth * column,
+      y: HEAD + share(counts, depth, place) * step * widest,
     }),
   };
 }
@@ -84,10 +94,15 @@ function icicle({ width, height }, { counts, levels, widest }) {
   const foot = Math.max(height, HEAD + 34 * levels + FOOT) - FOOT;
   const row = Math.min(150, (foot - HEAD - 8) / levels);
   return {
-    size: { width, height: foot + FOOT }, form: 'icicle', counts, foot,
-    step: (width - 24) / widest, r: row / 2,
+    size: { width, height: foot + FOOT },
+    form: 'icicle',
+    counts,
+    foot,
+    step: (width - 24) / widest,
+    r: row / 2,
     at: (depth, place) => ({
-      x: 12 + share(counts, depth, place) * (width - 24), y: HEAD + (depth + 0.5) * row,
+      x: 12 + share(counts, depth, place) * (width - 24),
+      y: HEAD + (depth + 0.5) * row,
     }),
   };
 }

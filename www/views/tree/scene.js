@@ -1,11 +1,11 @@
 // The data for a picture of the report tree, and questions about its nodes.
 
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 
-/** @typedef {import('../../language/strings.js').Strings['tree']} TreeWords */
+/** @typedef {import('../../i18n/strings.js').Strings['tree']} TreeWords */
 /**
  * @typedef {Object} TreeScene
  * @property {Trace} trace
@@ -26,8 +26,10 @@
  * selected */
 export function isLookedAt({ reportTree, selection, hover }, { depth, place }) {
   const message = reportTree.levels[depth].message[place];
-  return message !== null && [selection, hover].some((pick) =>
-    pick?.kind === 'message' && pick.id === message);
+  return (
+    message !== null &&
+    [selection, hover].some((pick) => pick?.kind === 'message' && pick.id === message)
+  );
 }
 
 /** @param {TreeScene} scene @param {Spot} spot @returns {boolean} whether it is drawn as a lie */
@@ -47,16 +49,20 @@ export function turns({ reportTree, why }, { depth, place }) {
 export function isOnTheWay(scene, spot) {
   const { reportTree, why } = scene;
   if (why === null || !turnsOnAny(scene)) return true;
-  return turns(scene, spot) || (why === 'alone'
-    && reportTree.levels[spot.depth].pivotal[spot.place] === '1');
+  return (
+    turns(scene, spot) ||
+    (why === 'alone' && reportTree.levels[spot.depth].pivotal[spot.place] === '1')
+  );
 }
 
 /** @param {TreeScene} scene @returns {boolean} whether any single report would change the
  * decision */
 function turnsOnAny({ reportTree, why }) {
   if (why === null) return false;
-  return reportTree.levels.some((level, depth) => level[why].includes('1')
-    || (why === 'alone' && depth > 0 && level.pivotal.includes('1')));
+  return reportTree.levels.some(
+    (level, depth) =>
+      level[why].includes('1') || (why === 'alone' && depth > 0 && level.pivotal.includes('1')),
+  );
 }
 
 /**

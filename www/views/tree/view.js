@@ -5,16 +5,16 @@ import { html, render } from 'lit';
 import { fullName } from '../../ui/node-names.js';
 import * as icons from '../../ui/icons.js';
 import { paintCanvasView, watchAppearance } from '../../ui/canvas-view.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { drawTree } from './draw.js';
 import { messageFor } from './keyboard.js';
 import { layOutTree, nodeAt } from './layout.js';
 
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Pick, State } from '../../app/state.js' */
-/** @import { Run, Store } from '../../app/store.js' */
-/** @import { Commands } from '../../commands/index.js' */
+/** @import { Pick, State } from '../../store/state.js' */
+/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { TreePlan } from './layout.js' */
 /** @import { TreeScene } from './scene.js' */
 
@@ -28,10 +28,16 @@ function sceneOf(store, run) {
   if (!reportTree || reportTree.levels.length === 0 || !valid) return null;
   const flat = valid.values.rule === 'flat';
   return {
-    trace: run.trace, index: run.index, reportTree, selection, hover, hideTraitors,
+    trace: run.trace,
+    index: run.index,
+    reportTree,
+    selection,
+    hover,
+    hideTraitors,
     folded: Math.min(viewSettings.folded ?? 0, reportTree.levels.length - 1),
     why: why === null ? null : flat ? 'flat' : 'alone',
-    rule: strings.ruleName(valid.m ?? 0), words,
+    rule: strings.ruleName(valid.m ?? 0),
+    words,
   };
 }
 
@@ -58,15 +64,20 @@ function tools(store) {
   const folded = Math.min(viewSettings.folded ?? 0, Math.max(last, 0));
   const fold = (/** @type {number} */ to) => () =>
     store.dispatch({ type: 'viewSettings', change: { folded: to } });
-  const lieutenants = Array.from({ length: n }, (_, node) => node)
-    .filter((node) => node !== store.run()?.trace.header.commander);
+  const lieutenants = Array.from({ length: n }, (_, node) => node).filter(
+    (node) => node !== store.run()?.trace.header.commander,
+  );
   return html`<label class="whose"><span class="unseen">${words.choose}</span>
-      <select class="field" @change=${(/** @type {Event} */ event) => store.dispatch(
-        { type: 'select', pick: pickOf(event) })}>${lieutenants.map((node) => html`
-        <option value=${node} .selected=${node === reportTree.node}>${
-          words.of(fullName(state, node))}</option>`)}</select></label>
+      <select class="field" @change=${(/** @type {Event} */ event) =>
+        store.dispatch({ type: 'select', pick: pickOf(event) })}>${lieutenants.map(
+        (node) => html`
+        <option value=${node} .selected=${node === reportTree.node}>${words.of(
+          fullName(state, node),
+        )}</option>`,
+      )}</select></label>
     <span class="zooms"><span class="fold-name" aria-live="polite">${
-      folded >= last && last > 0 ? words.unfolded : words.folded(folded)}</span>
+      folded >= last && last > 0 ? words.unfolded : words.folded(folded)
+    }</span>
       <button class="icon-only" aria-label=${words.unfold} title=${words.unfold}
         ?disabled=${folded >= last} @click=${fold(folded + 1)}>${icons.minus}</button>
       <button class="icon-only" aria-label=${words.fold} title=${words.fold}
@@ -88,9 +99,12 @@ export function mount(el, store, { commands }) {
   const own = el.ownerDocument.createElement('div');
   own.className = 'tree';
   el.append(own);
-  render(html`<div class="canvas-tools"></div><div class="canvas-scroll" tabindex="-1">
+  render(
+    html`<div class="canvas-tools"></div><div class="canvas-scroll" tabindex="-1">
     <canvas class="canvas-view" role="img" tabindex="0"
-      aria-label=${`${words.title}. ${words.keys}`}></canvas></div>`, own);
+      aria-label=${`${words.title}. ${words.keys}`}></canvas></div>`,
+    own,
+  );
   const part = (/** @type {string} */ name) =>
     /** @type {HTMLElement} */ (own.querySelector(`.${name}`));
   const [bar, box] = [part('canvas-tools'), part('canvas-scroll')];
@@ -100,8 +114,13 @@ export function mount(el, store, { commands }) {
     const run = store.run();
     const scene = run && sceneOf(store, run);
     if (!scene || box.clientWidth < 40) return null;
-    return { scene, plan: layOutTree(scene.reportTree,
-      { width: box.clientWidth, height: Math.max(box.clientHeight - 1, 200) }) };
+    return {
+      scene,
+      plan: layOutTree(scene.reportTree, {
+        width: box.clientWidth,
+        height: Math.max(box.clientHeight - 1, 200),
+      }),
+    };
   };
   const draw = () => {
     commands.loadReportTree();
@@ -112,15 +131,23 @@ export function mount(el, store, { commands }) {
     const { scene, plan } = made;
     canvas.style.setProperty('block-size', `${plan.size.height}px`);
     paintCanvasView(canvas, plan.size, (pen) => drawTree(pen, scene, plan));
-    Object.assign(
-      canvas.dataset, { form: plan.form, t: scene.reportTree.t, node: scene.reportTree.node });
+    Object.assign(canvas.dataset, {
+      form: plan.form,
+      t: scene.reportTree.t,
+      node: scene.reportTree.node,
+    });
   };
   const life = new AbortController();
   handle(canvas, store, now, life.signal);
   const unwatch = watchAppearance(box, draw);
   const stop = store.subscribe(draw);
   draw();
-  return () => { stop(); unwatch(); life.abort(); own.remove(); };
+  return () => {
+    stop();
+    unwatch();
+    life.abort();
+    own.remove();
+  };
 }
 
 /**
@@ -137,25 +164,41 @@ function handle(canvas, store, now, signal) {
     const id = spot && made.scene.reportTree.levels[spot.depth].message[spot.place];
     return typeof id === 'number' ? { kind: 'message', id } : null;
   };
-  canvas.addEventListener('pointermove', (event) => {
-    const pick = under(event);
-    canvas.classList.toggle('points', pick !== null);
-    store.dispatch({ type: 'hover', pick });
-  }, { signal });
-  canvas.addEventListener('pointerleave', () =>
-    store.dispatch({ type: 'hover', pick: null }), { signal });
-  canvas.addEventListener('click', (event) => {
-    const pick = under(event);
-    if (pick) store.dispatch({ type: 'select', pick });
-  }, { signal });
-  canvas.addEventListener('keydown', (event) => {
-    const made = now();
-    if (!made || event.ctrlKey || event.metaKey || event.altKey) return;
-    const { scene: { reportTree, selection }, plan } = made;
-    const id = messageFor(reportTree, selection, plan.form, event.key);
-    if (id === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (id !== null) store.dispatch({ type: 'select', pick: { kind: 'message', id } });
-  }, { signal });
+  canvas.addEventListener(
+    'pointermove',
+    (event) => {
+      const pick = under(event);
+      canvas.classList.toggle('points', pick !== null);
+      store.dispatch({ type: 'hover', pick });
+    },
+    { signal },
+  );
+  canvas.addEventListener('pointerleave', () => store.dispatch({ type: 'hover', pick: null }), {
+    signal,
+  });
+  canvas.addEventListener(
+    'click',
+    (event) => {
+      const pick = under(event);
+      if (pick) store.dispatch({ type: 'select', pick });
+    },
+    { signal },
+  );
+  canvas.addEventListener(
+    'keydown',
+    (event) => {
+      const made = now();
+      if (!made || event.ctrlKey || event.metaKey || event.altKey) return;
+      const {
+        scene: { reportTree, selection },
+        plan,
+      } = made;
+      const id = messageFor(reportTree, selection, plan.form, event.key);
+      if (id === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (id !== null) store.dispatch({ type: 'select', pick: { kind: 'message', id } });
+    },
+    { signal },
+  );
 }

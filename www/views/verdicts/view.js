@@ -9,14 +9,19 @@ import { failureText } from '../../ui/program-failure.js';
 import { startSentence } from '../../ui/vote-sentences.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import {
-  confirmedAt, countItems, headsAt, heldAt, madeBy, settling,
+  confirmedAt,
+  countItems,
+  headsAt,
+  heldAt,
+  madeBy,
+  settling,
 } from '../../explain/network-counts.js';
-import { builtInName } from '../../language/core.js';
-import { strings } from '../../language/strings.js';
+import { builtInName } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 import { UNDECIDED } from '../../trace/verdicts.js';
 
-/** @import { Store, Run } from '../../app/store.js' */
-/** @import { State } from '../../app/state.js' */
+/** @import { Store, Run } from '../../store/store.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Valid } from '../../pkg/types.js' */
 
 /** How long the confirmation of a copy is shown. */
@@ -26,8 +31,12 @@ const COPIED_MS = 2500;
 const NAMED_MAX = 3;
 
 const TONE = /** @type {const} */ ({
-  held: 'held', reached: 'held', violated: 'violated', capped: 'violated',
-  vacuous: 'vacuous', undecided: 'undecided',
+  held: 'held',
+  reached: 'held',
+  violated: 'violated',
+  capped: 'violated',
+  vacuous: 'vacuous',
+  undecided: 'undecided',
 });
 
 /** @param {string} name @param {keyof typeof TONE} verdict @param {string} text
@@ -55,9 +64,11 @@ function hiddenVerdict(name) {
 function propertyItem(run, t, property, text, help, { name = property, more = '' } = {}) {
   const { status, nodes } = run?.index.verdict(t, property) ?? UNDECIDED;
   const pick = (/** @type {typeof text} */ texts) =>
-    (typeof texts === 'string' ? texts : texts[status]);
-  const see = run && nodes.length > 0
-    ? strings.seeNodes(nodes.slice(0, NAMED_MAX).map(nodeNamesOf(run.trace.header).name)) : '';
+    typeof texts === 'string' ? texts : texts[status];
+  const see =
+    run && nodes.length > 0
+      ? strings.seeNodes(nodes.slice(0, NAMED_MAX).map(nodeNamesOf(run.trace.header).name))
+      : '';
   return verdictItem(name, status, pick(text), pick(help) + more + see);
 }
 
@@ -65,28 +76,42 @@ function propertyItem(run, t, property, text, help, { name = property, more = ''
 export function verdicts(state, run) {
   const valid = state.preview?.valid;
   if (run && !run.report.verdict) {
-    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
-      verdictItem('error', 'violated', strings.program.noVerdict, failureText(run))}</ul>`;
+    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${verdictItem(
+      'error',
+      'violated',
+      strings.program.noVerdict,
+      failureText(run),
+    )}</ul>`;
   }
   if (valid?.traits.payments) {
     return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
-      run?.index.network ? networkVerdicts(state, run) : null}</ul>`;
+      run?.index.network ? networkVerdicts(state, run) : null
+    }</ul>`;
   }
   if (state.hideTraitors) {
-    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
-      ['agreement', 'validity', 'termination'].map(hiddenVerdict)}</ul>`;
+    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${[
+      'agreement',
+      'validity',
+      'termination',
+    ].map(hiddenVerdict)}</ul>`;
   }
   const { t } = state;
   const peers = valid?.traits.votes ?? false;
   const texts = /** @type {any} */ (strings);
   const { votes } = texts;
   const help = peers ? votes.verdictHelp[builtInName(valid?.algorithm ?? '')] : texts.verdictHelp;
-  const validityHelp = valid?.traits.editable ? votes.promiseHelp[valid.values.promise]
+  const validityHelp = valid?.traits.editable
+    ? votes.promiseHelp[valid.values.promise]
     : help.validity;
-  const exception = valid?.traits.observer ? votes.byObserver
-    : peers && valid?.traits.valid === 'order' ? votes.butCommander : '';
-  const start = peers && run?.index.verdict(t, 'validity').status === 'violated'
-    ? plainText(startSentence(run)) : '';
+  const exception = valid?.traits.observer
+    ? votes.byObserver
+    : peers && valid?.traits.valid === 'order'
+      ? votes.butCommander
+      : '';
+  const start =
+    peers && run?.index.verdict(t, 'validity').status === 'violated'
+      ? plainText(startSentence(run))
+      : '';
   const { validity, termination } = peers ? votes : texts;
   return html`<ul class="verdicts" aria-label=${strings.verdicts}>
     ${propertyItem(run, t, 'agreement', texts.agreement, help.agreement)}
@@ -100,32 +125,45 @@ function networkVerdicts({ t, hideTraitors }, run) {
   const { verdict: text, verdictHelp: help, validityHelp } = strings.network;
   const status = (/** @type {string} */ property) => run.index.verdict(t, property).status;
   /** @param {string} property @param {Record<string, string>} helps */
-  const agreement = (property, helps) => (hideTraitors ? hiddenVerdict('agreement')
-    : propertyItem(run, t, property, text.agreement, helps, { name: 'agreement' }));
+  const agreement = (property, helps) =>
+    hideTraitors
+      ? hiddenVerdict('agreement')
+      : propertyItem(run, t, property, text.agreement, helps, { name: 'agreement' });
   /** A count that is not complete is no failure: the run may end at any time.
    * @param {'heads' | 'confirmed' | 'coverage'} name @param {string} property
    * @param {number} part @param {number} whole */
-  const count = (name, property, part, whole) => verdictItem(name,
-    TONE[status(property)] === 'held' ? 'held' : 'undecided', text[name](part, whole),
-    hideTraitors ? '' : help[name]);
+  const count = (name, property, part, whole) =>
+    verdictItem(
+      name,
+      TONE[status(property)] === 'held' ? 'held' : 'undecided',
+      text[name](part, whole),
+      hideTraitors ? '' : help[name],
+    );
   const made = madeBy(run, t).length;
   if (run.index.network?.blocksOnly || (run.index.chain && settling(run, t))) {
     const { same, peers } = headsAt(run, t);
     const heads = count('heads', 'same_chain', same, peers);
     if (run.trace.items.length === 0) return [heads];
-    return [agreement('agreement', help.finals), heads,
-      status('no_double_spend') === 'undecided' ? null
+    return [
+      agreement('agreement', help.finals),
+      heads,
+      status('no_double_spend') === 'undecided'
+        ? null
         : propertyItem(run, t, 'no_double_spend', text.doubleSpend, help.doubleSpend),
       status('finality') === 'violated'
-        ? propertyItem(run, t, 'finality', text.reversed, help.reversed) : null,
-      count('confirmed', 'termination', confirmedAt(run, t), made)];
+        ? propertyItem(run, t, 'finality', text.reversed, help.reversed)
+        : null,
+      count('confirmed', 'termination', confirmedAt(run, t), made),
+    ];
   }
   if (settling(run, t) && made > 0) {
     if (hideTraitors) return ['agreement', 'validity', 'termination'].map(hiddenVerdict);
     const decided = text.decided(countItems(run, t, 'termination', 'reached'), made);
-    return [agreement('agreement', help.decisions),
+    return [
+      agreement('agreement', help.decisions),
       propertyItem(run, t, 'validity', text.validity, validityHelp),
-      propertyItem(run, t, 'termination', decided, help.decided)];
+      propertyItem(run, t, 'termination', decided, help.decided),
+    ];
   }
   const { cells, all } = heldAt(run, t);
   return [agreement('convergence', help.agreement), count('coverage', 'delivery', cells, all)];
@@ -135,14 +173,14 @@ function networkVerdicts({ t, hideTraitors }, run) {
  * @param {Valid} valid @param {Run | null} run in which more nodes may fail
  * @returns {string} */
 function boundOf({ traits, n, m, bad, conditions, values }, run) {
-  const faulty = new Set([...bad, ...run?.trace.header.bad ?? []].filter((id) => id < n)).size;
+  const faulty = new Set([...bad, ...(run?.trace.header.bad ?? [])].filter((id) => id < n)).size;
   if (values.rule === 'flat') return strings.flatBound;
   if (traits.commander) return strings.bound(n, m ?? 0, bad.length);
   const bounds = /** @type {Record<string, (left: number, right: number) => string>} */ (
-    strings.votes.bound);
+    strings.votes.bound
+  );
   const known = conditions.find(({ name }) => name in bounds);
-  return known ? bounds[known.name](known.left, known.right)
-    : strings.votes.loyalOf(n - faulty, n);
+  return known ? bounds[known.name](known.left, known.right) : strings.votes.loyalOf(n - faulty, n);
 }
 
 /** @param {State} state @param {Run | null} run @param {(digest: string) => void} copy */
@@ -153,11 +191,21 @@ function figures(state, run, copy) {
   const all = run?.trace.messages.length;
   return html`<p class="figures">
     <span>${boundOf(valid, run)}</span>
-    ${run ? html`<span data-figure="messages">${
-      strings.messagesOf(run.index.counts(state.t).arrived, all ?? 0)}</span>` : null}
-    ${digest ? html`<button class="digest" data-digest=${digest} title=${strings.copyDigest}
+    ${
+      run
+        ? html`<span data-figure="messages">${strings.messagesOf(
+            run.index.counts(state.t).arrived,
+            all ?? 0,
+          )}</span>`
+        : null
+    }
+    ${
+      digest
+        ? html`<button class="digest" data-digest=${digest} title=${strings.copyDigest}
       @click=${() => copy(digest)}>${strings.digest}
-      <code>${digest.slice(0, 4)} ${digest.slice(4, 8)}</code></button>` : null}
+      <code>${digest.slice(0, 4)} ${digest.slice(4, 8)}</code></button>`
+        : null
+    }
   </p>`;
 }
 
@@ -171,13 +219,18 @@ function figures(state, run, copy) {
  */
 export function mount(el, store, { copyText, setTimer }) {
   const copy = async (/** @type {string} */ digest) => {
-    const message = await copyText(digest) ? strings.copied : digest;
+    const message = (await copyText(digest)) ? strings.copied : digest;
     const notice = { code: 'COPIED', key: null, message };
     store.dispatch({ type: 'notice', notice });
     setTimer(() => store.dispatch({ type: 'dismiss', notice }), COPIED_MS);
   };
-  return renderOnChange(el, store, (state) => {
-    const run = store.run();
-    return html`${verdicts(state, run)}${figures(state, run, copy)}`;
-  }, ['t', 'phase', 'preview', 'hideTraitors']);
+  return renderOnChange(
+    el,
+    store,
+    (state) => {
+      const run = store.run();
+      return html`${verdicts(state, run)}${figures(state, run, copy)}`;
+    },
+    ['t', 'phase', 'preview', 'hideTraitors'],
+  );
 }

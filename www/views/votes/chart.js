@@ -7,10 +7,10 @@ import { valueStyle } from '../../draw/values.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */
-/** @import { Pick } from '../../app/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { VotesLayout } from './layout.js' */
-/** @typedef {import('../../language/strings.js').Strings['votesChart']} VotesWords */
+/** @typedef {import('../../i18n/strings.js').Strings['votesChart']} VotesWords */
 
 /**
  * @typedef {Object} VotesScene
@@ -40,8 +40,12 @@ export function drawChart(pen, scene, layout) {
     pen.rect(now, chart.top, Math.max(0, size.width - 12 - now), chart.height).paint('later');
   }
   // The height of the caption between chart and strip, in px.
-  pen.move(now, chart.top - 4).line(now, chart.top + chart.height + 4)
-    .move(now, layout.stripTop - 4).line(now, size.height - 8).paint('playhead');
+  pen
+    .move(now, chart.top - 4)
+    .line(now, chart.top + chart.height + 4)
+    .move(now, layout.stripTop - 4)
+    .line(now, size.height - 8)
+    .paint('playhead');
 }
 
 /** Writes the counts at the playhead. @param {Pen} pen @param {VotesScene} scene */
@@ -86,8 +90,9 @@ function sample({ votes }, { left, step, t }) {
 function drawAreas(pen, { trace: { header }, votes }, { chart }, samples) {
   const unit = chart.height / Math.max(1, votes.loyal.length);
   header.values.forEach((name, value) => {
-    const before = samples.map(({ counts }) =>
-      chart.top + unit * counts.slice(0, value).reduce((sum, one) => sum + one, 0));
+    const before = samples.map(
+      ({ counts }) => chart.top + unit * counts.slice(0, value).reduce((sum, one) => sum + one, 0),
+    );
     const under = samples.map(({ counts }, i) => before[i] + unit * counts[value]);
     pen.move(samples[0].x, before[0]);
     for (let i = 1; i < samples.length; i++) {

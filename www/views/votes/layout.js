@@ -55,8 +55,17 @@ export function layOutVotes({ header }, votes, width) {
   };
   return {
     size: { width, height: stripTop + nodes.length * cell + MARGIN.foot },
-    left, step, chart, stripTop, cell, nodes, everyNode, everyRound,
-    rounds: every(votes.rounds + 1, everyRound), x, t,
+    left,
+    step,
+    chart,
+    stripTop,
+    cell,
+    nodes,
+    everyNode,
+    everyRound,
+    rounds: every(votes.rounds + 1, everyRound),
+    x,
+    t,
   };
 }
 

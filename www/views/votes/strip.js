@@ -21,9 +21,9 @@ const LATER = 0.34;
 /** @param {Pen} pen @param {VotesScene} scene @param {VotesLayout} layout */
 export function drawStrip(pen, scene, layout) {
   pen.text(scene.words.strip, 12, layout.stripTop - 53, 'heading');
-  wrapText(noteOf(scene, layout), layout.size.width - 24, 11, ' · ').slice(0, 3).forEach(
-    (line, i) =>
-    pen.text(line, 12, layout.stripTop - 36 + 14 * i, 'note'));
+  wrapText(noteOf(scene, layout), layout.size.width - 24, 11, ' · ')
+    .slice(0, 3)
+    .forEach((line, i) => pen.text(line, 12, layout.stripTop - 36 + 14 * i, 'note'));
   const cells = cellsOf(scene, layout);
   const withLetters = layout.cell >= 11 && layout.step >= 11 && cells.length <= LETTERS_MAX;
   for (const later of [false, true]) {
@@ -45,8 +45,16 @@ function hasProposals({ votes }, { step, everyRound }) {
 
 /** @param {VotesScene} scene @param {VotesLayout} layout @returns {string} */
 function noteOf(scene, layout) {
-  const { words, votes, trace: { header }, hideTraitors, index, t } = scene;
-  return [words.seek,
+  const {
+    words,
+    votes,
+    trace: { header },
+    hideTraitors,
+    index,
+    t,
+  } = scene;
+  return [
+    words.seek,
     ...(layout.rounds.some((round) => round > votes.roundAt(t)) ? [words.later] : []),
     ...(header.bad.length > 0 && !hideTraitors ? [words.faulty] : []),
     ...(votes.loyal.some((id) => index.decidedAt(id) !== null) ? [words.decided] : []),
@@ -59,22 +67,39 @@ function noteOf(scene, layout) {
 
 /** @param {VotesScene} scene @param {VotesLayout} layout @returns {Cell[]} */
 function cellsOf(scene, layout) {
-  const { votes, trace: { header }, index, t, hideTraitors } = scene;
+  const {
+    votes,
+    trace: { header },
+    index,
+    t,
+    hideTraitors,
+  } = scene;
   const over = votes.roundAt(t);
   const wide = layout.step * layout.everyRound;
   const proposals = hasProposals(scene, layout) ? Math.min(16, layout.step * 0.36) : 0;
-  return layout.nodes.flatMap((node, row) => layout.rounds.flatMap((round) => {
-    const name = valueName(header, votes.heldAfter(round, node));
-    if (name === null) return [];
-    const room = round === 0 ? 0 : proposals;
-    const box = {
-      x: layout.left + layout.step * round + room + 0.5,
-      y: layout.stripTop + layout.cell * row + 0.5,
-      width: Math.max(1, wide - room - 1), height: layout.cell - 1,
-    };
-    return [{ name, node, round, box, later: round > over,
-      faulty: !hideTraitors && index.interventions.traitor(votes.endOf(round), node) }];
-  }));
+  return layout.nodes.flatMap((node, row) =>
+    layout.rounds.flatMap((round) => {
+      const name = valueName(header, votes.heldAfter(round, node));
+      if (name === null) return [];
+      const room = round === 0 ? 0 : proposals;
+      const box = {
+        x: layout.left + layout.step * round + room + 0.5,
+        y: layout.stripTop + layout.cell * row + 0.5,
+        width: Math.max(1, wide - room - 1),
+        height: layout.cell - 1,
+      };
+      return [
+        {
+          name,
+          node,
+          round,
+          box,
+          later: round > over,
+          faulty: !hideTraitors && index.interventions.traitor(votes.endOf(round), node),
+        },
+      ];
+    }),
+  );
 }
 
 /** Draws all cells of the same style at once. @param {Pen} pen @param {VotesScene} scene
@@ -100,8 +125,12 @@ function drawCells(pen, { votes, trace: { header } }, cells) {
 /** @param {Pen} pen @param {Cell[]} cells */
 function drawLetters(pen, cells) {
   for (const { name, box, faulty } of cells) {
-    pen.text(valueStyle(name).letter, box.x + box.width / 2, box.y + box.height / 2 + 4,
-      faulty ? 'cell-text-faulty' : 'cell-text');
+    pen.text(
+      valueStyle(name).letter,
+      box.x + box.width / 2,
+      box.y + box.height / 2 + 4,
+      faulty ? 'cell-text-faulty' : 'cell-text',
+    );
   }
 }
 

@@ -2,7 +2,7 @@
 // the strip it also selects a peer.
 
 import { mountSvg } from '../../ui/svg-view.js';
-import { strings } from '../../language/strings.js';
+import { strings } from '../../i18n/strings.js';
 import { keepLast } from '../../trace/memoize.js';
 import { drawChart } from './chart.js';
 import { layOutVotes, votesAt } from './layout.js';
@@ -13,13 +13,14 @@ export { tables } from './tables.js';
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Run, Store } from '../../app/store.js' */
+/** @import { Run, Store } from '../../store/store.js' */
 /** @import { VotesLayout } from './layout.js' */
 
 export const pictureSize = { width: 1000, height: 700 };
 
 const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
-  (run?.index.votes ? layOutVotes(run.trace, run.index.votes, width) : null));
+  run?.index.votes ? layOutVotes(run.trace, run.index.votes, width) : null,
+);
 
 /**
  * @param {HTMLElement} el
@@ -77,20 +78,29 @@ function listen(svg, store, layout, signal) {
     const { left, top } = svg.getBoundingClientRect();
     return place && votesAt(place, event.clientX - left, event.clientY - top);
   };
-  svg.addEventListener('click', (event) => {
-    const found = under(event);
-    if (!found) return;
-    store.dispatch({ type: 'seek', t: found.t });
-    const { node } = found;
-    if (node !== null) store.dispatch({ type: 'select', pick: { kind: 'node', id: node } });
-  }, { signal });
-  svg.addEventListener('pointermove', (event) => {
-    const found = under(event);
-    if (!found) return;
-    const { node, t } = found;
-    store.dispatch({ type: 'hover', pick: node === null ? null : { kind: 'node', id: node } });
-    if (event.buttons & 1) store.dispatch({ type: 'seek', t });
-  }, { signal });
-  svg.addEventListener('pointerleave', () =>
-    store.dispatch({ type: 'hover', pick: null }), { signal });
+  svg.addEventListener(
+    'click',
+    (event) => {
+      const found = under(event);
+      if (!found) return;
+      store.dispatch({ type: 'seek', t: found.t });
+      const { node } = found;
+      if (node !== null) store.dispatch({ type: 'select', pick: { kind: 'node', id: node } });
+    },
+    { signal },
+  );
+  svg.addEventListener(
+    'pointermove',
+    (event) => {
+      const found = under(event);
+      if (!found) return;
+      const { node, t } = found;
+      store.dispatch({ type: 'hover', pick: node === null ? null : { kind: 'node', id: node } });
+      if (event.buttons & 1) store.dispatch({ type: 'seek', t });
+    },
+    { signal },
+  );
+  svg.addEventListener('pointerleave', () => store.dispatch({ type: 'hover', pick: null }), {
+    signal,
+  });
 }

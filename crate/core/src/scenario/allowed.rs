@@ -141,7 +141,7 @@ pub enum Allowed {
         /// Its column, from 1.
         column: u32,
         /// What is wrong.
-        problem: bivouac_program::Problem,
+        problem: bivouac_interpreter::Problem,
     },
     /// So many messages.
     Messages {

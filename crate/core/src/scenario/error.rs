@@ -1,5 +1,5 @@
 //! What is wrong with a scenario's text, as codes with parameters. The sentences for them are in
-//! `www/language`, and in the command in English.
+//! `www/i18n`, and in the command in English.
 
 use super::allowed::Allowed;
 use super::labels;
@@ -87,8 +87,8 @@ impl InputError {
     }
 
     /// A fault of the program in a key, with the line in which it is.
-    pub(crate) fn of_program(key: &str, text: &str, fault: bivouac_program::Fault) -> Self {
-        let bivouac_program::Fault { place, problem } = fault;
+    pub(crate) fn of_program(key: &str, text: &str, fault: bivouac_interpreter::Fault) -> Self {
+        let bivouac_interpreter::Fault { place, problem } = fault;
         let line = text.lines().nth(place.line.saturating_sub(1) as usize).unwrap_or_default();
         let allowed = Allowed::Fault { line: place.line, column: place.column, problem };
         Self::new(Reason::Fault, key, line.trim(), allowed)

@@ -7,7 +7,7 @@ use super::{ParamReader, labels};
 use crate::protocol::{Config, Protocol};
 use crate::simulation::schedule::{Action, Intervention, MessageFault, MessageId};
 use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Tick, Value};
-use bivouac_program::Arguments;
+use bivouac_interpreter::Arguments;
 
 const KEY: &str = "do";
 /// The most entries, and the most characters in the parentheses of one.

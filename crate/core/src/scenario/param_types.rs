@@ -253,7 +253,7 @@ fn value(text: &str) -> Option<Value> {
 
 /// A program without a byte order mark, and with its line ends as Unix writes them.
 fn program(text: &str, max: usize) -> Option<ParamValue> {
-    let text = bivouac_program::source_text(text);
+    let text = bivouac_interpreter::source_text(text);
     let hidden = text.chars().any(|c| c.is_control() && !['\n', '\t'].contains(&c));
     (text.chars().count() <= max && !hidden).then_some(ParamValue::Text(text))
 }

@@ -30,11 +30,13 @@ export function drawGround(pen, scene, { marks }) {
 }
 
 /** The lines between places, and the feet of their labels. @param {Oval[]} regions */
-export const waysBetween = (regions) => regions.flatMap((one, i) =>
-  regions.slice(0, i).map((other, j) => {
-    const [from, to] = [rim(one, other), rim(other, one)];
-    return { i, j, from, to, x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 + 4 };
-  }));
+export const waysBetween = (regions) =>
+  regions.flatMap((one, i) =>
+    regions.slice(0, i).map((other, j) => {
+      const [from, to] = [rim(one, other), rim(other, one)];
+      return { i, j, from, to, x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 + 4 };
+    }),
+  );
 
 /** @param {Pen} pen @param {GossipScene} scene @param {Oval[]} regions */
 function drawRegions(pen, { net, words }, regions) {
@@ -42,11 +44,15 @@ function drawRegions(pen, { net, words }, regions) {
   /** The latency of one direction is half of the round trip. @param {number} one @param {number}
    * other */
   const latency = (one, other) => trips[one * places.length + other] / 2;
-  const labels = waysBetween(regions).map(({ i, j, from, to, x, y }) => {
-    pen.move(from.x, from.y).line(to.x, to.y).paint('region-line');
-    return { text: words.transit(latency(i, j) / MS), x, y };
-  }).filter((one) => !regions.some((oval, i) =>
-    within(oval, one) || touches(one, words.place(places[i]), oval)));
+  const labels = waysBetween(regions)
+    .map(({ i, j, from, to, x, y }) => {
+      pen.move(from.x, from.y).line(to.x, to.y).paint('region-line');
+      return { text: words.transit(latency(i, j) / MS), x, y };
+    })
+    .filter(
+      (one) =>
+        !regions.some((oval, i) => within(oval, one) || touches(one, words.place(places[i]), oval)),
+    );
   for (const { x, y, rx, ry } of regions) pen.ellipse(x, y, rx, ry).paint('region');
   for (const { text, x, y } of labels) pen.text(text, x, y, 'region-ride');
   for (const [i, { x, y, rx, ry }] of regions.entries()) {
@@ -60,8 +66,9 @@ function drawRegions(pen, { net, words }, regions) {
 
 /** Whether a latency touches the title over a place.
  * @param {{text: string, x: number, y: number}} ride @param {string} title @param {Oval} oval */
-const touches = (ride, title, { x, y, ry }) => Math.abs(ride.y - (y - ry - 5)) < LINE
-  && Math.abs(ride.x - x) < textWidth(title + ride.text, SIZE, 700) / 2;
+const touches = (ride, title, { x, y, ry }) =>
+  Math.abs(ride.y - (y - ry - 5)) < LINE &&
+  Math.abs(ride.x - x) < textWidth(title + ride.text, SIZE, 700) / 2;
 
 /** @param {Oval} oval @param {{x: number, y: number}} spot @returns {boolean} */
 const within = (oval, spot) =>
@@ -85,11 +92,17 @@ function drawRace(pen, { net, item, names, words, t }, { left, right, never, foo
   const step = roundStep(length / MS / room) * MS;
   for (let mark = 0; mark <= length; mark += step) {
     const at = x(wave.tick + mark);
-    pen.move(at, foot - 3).line(at, foot + 3).paint('axis');
+    pen
+      .move(at, foot - 3)
+      .line(at, foot + 3)
+      .paint('axis');
     pen.text(words.after(mark / MS), at, foot + 16, 'axis-text');
   }
   if (t >= wave.tick && t < wave.last) {
-    pen.move(x(t), foot - 10).line(x(t), foot + 5).paint('playhead');
+    pen
+      .move(x(t), foot - 10)
+      .line(x(t), foot + 5)
+      .paint('playhead');
   }
   if (never < right + 400 && wave.by.some((kept) => kept === null)) {
     pen.text(words.never, never, foot + 16, 'axis-text-start');

@@ -59,11 +59,12 @@ export function headSteps({ net, index: { chain }, trace: { header } }, parts) {
   const kept = curves.get(net) ?? new Map();
   curves.set(net, kept);
   const key = `heads ${parts}`;
-  const counts = () => Array.from({ length: parts }, (_, i) => {
-    const t = Math.round((header.ticks * (i + 1)) / parts);
-    const best = chain?.best(t);
-    return [net.loyal.filter((node) => chain?.head(t, node) === best).length];
-  });
+  const counts = () =>
+    Array.from({ length: parts }, (_, i) => {
+      const t = Math.round((header.ticks * (i + 1)) / parts);
+      const best = chain?.best(t);
+      return [net.loyal.filter((node) => chain?.head(t, node) === best).length];
+    });
   const found = kept.get(key) ?? { values: [0], counts: counts(), all: net.loyal.length };
   kept.set(key, found);
   return found;

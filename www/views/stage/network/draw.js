@@ -6,9 +6,7 @@ import { DOTS_MAX } from '../scene.js';
 import { drawField } from './field.js';
 import { drawKey, drawTally } from './vote-footer.js';
 import { drawGround } from './background.js';
-import {
-  byForm, drawUndelivered, drawPacksAndBlocks, drawQuiet, drawSigns,
-} from './messages.js';
+import { byForm, drawUndelivered, drawPacksAndBlocks, drawQuiet, drawSigns } from './messages.js';
 import { drawMeters } from './gossip-footer.js';
 import { flagBoxes, flagsMax, messageSpot } from './message-places.js';
 import { drawFlags, drawPaths, drawSayings, drawSilence } from './vote-messages.js';
@@ -18,7 +16,7 @@ import { passesOn } from './scene.js';
 
 /** @import { Plan } from '../../../draw/node-layout.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
-/** @import { Pick } from '../../../app/state.js' */
+/** @import { Pick } from '../../../store/state.js' */
 /** @import { GossipScene, NetworkScene } from './scene.js' */
 
 /** @typedef {'flags' | 'dots' | 'matrix' | 'none'} Form */

@@ -20,8 +20,12 @@ export function drawField(pen, scene, { spots, r }) {
   const alike = new Map();
   spots.forEach((_, id) => {
     const banner = bannerOf(scene, id);
-    const style = bad.has(id) || !banner ? 'peer-faulty'
-      : 'value' in banner ? `peer-value.${banner.value}` : partStyle(banner, scene);
+    const style =
+      bad.has(id) || !banner
+        ? 'peer-faulty'
+        : 'value' in banner
+          ? `peer-value.${banner.value}`
+          : partStyle(banner, scene);
     const list = alike.get(style) ?? [];
     alike.set(style, list);
     list.push(id);
@@ -31,7 +35,13 @@ export function drawField(pen, scene, { spots, r }) {
       pen.rect(spots[id].x - half, spots[id].y - half, 2 * half, 2 * half);
     }
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
-    if (r >= LETTERS_FROM) drawLetters(pen, ids.map((id) => spots[id]), style, r);
+    if (r >= LETTERS_FROM)
+      drawLetters(
+        pen,
+        ids.map((id) => spots[id]),
+        style,
+        r,
+      );
   }
   for (const { x, y, ring } of looked(scene, spots)) {
     pen.rect(x - r - 2, y - r - 2, 2 * r + 4, 2 * r + 4).paint(ring);

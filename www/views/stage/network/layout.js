@@ -10,7 +10,7 @@ import { FOOT, footOf } from './scene.js';
 /** @import { Edges, Size } from '../../../draw/camp-layout.js' */
 /** @import { Room } from '../../../draw/network-layouts.js' */
 /** @import { Network as Drawn, Plan, Point } from '../../../draw/node-layout.js' */
-/** @import { Layout } from '../../../app/state.js' */
+/** @import { Layout } from '../../../store/state.js' */
 /** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Network } from '../../../trace/network.js' */
 
@@ -34,7 +34,8 @@ export function layoutsOf(header, net) {
   if (header.n > NODES_MAX) return ['force'];
   return [
     ...(net.info.places.length > 0 ? /** @type {const} */ (['place']) : []),
-    'force', 'hops',
+    'force',
+    'hops',
     ...(net.list.length > 0 ? /** @type {const} */ (['race']) : []),
   ];
 }
@@ -59,15 +60,19 @@ export function layOutNetwork(trace, size, choice = null, bare = false) {
   // The number of the lowest peer stands above the footer's text, not beside it.
   const foot = footOf(size.height, choice !== null).height + (choice ? 0 : 12);
   const edges = {
-    top: FOOT.caption + rim / 2, right: rim, left: rim,
+    top: FOOT.caption + rim / 2,
+    right: rim,
+    left: rim,
     bottom: (bare ? 8 : foot) + rim / 2,
   };
   const layout = choice && layoutShown(trace.header, choice.net, choice.layout);
   if (!choice || layout === 'force') return planNetwork(network, unit, size, edges);
   const room = roomOf(size, edges);
   const middle = { x: room.x + room.width / 2, y: room.y + room.height / 2 };
-  return planOf(size, edges, middle, { ...placingOf(trace, choice, layout, inner(room)),
-    field: false });
+  return planOf(size, edges, middle, {
+    ...placingOf(trace, choice, layout, inner(room)),
+    field: false,
+  });
 }
 
 /** The margin leaves room for names and captions. @param {Room} room @returns {Room} */
@@ -85,7 +90,10 @@ function placingOf({ header }, { net, item }, layout, room) {
   const wave = net.wave(item ?? net.list[0]?.id ?? -1);
   if (layout === 'race' && wave) {
     const ids = Array.from({ length: header.n }, (_, id) => id);
-    return byRace(ids.map((id) => wave.by[id]?.t ?? null), room);
+    return byRace(
+      ids.map((id) => wave.by[id]?.t ?? null),
+      room,
+    );
   }
   const clients = Array.from({ length: header.clients }, (_, i) => net.peers + i);
   const sources = wave && item !== null ? [wave.client] : clients.length > 0 ? clients : [0];

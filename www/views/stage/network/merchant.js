@@ -13,7 +13,10 @@ export function awning(pen, r) {
   const at = (/** @type {number} */ stripe, /** @type {number} */ wide) =>
     wide * ((2 * stripe) / STRIPES - 1);
   const roof = (/** @type {number} */ from, /** @type {number} */ to) => {
-    pen.move(at(from, 0.8 * half), top).line(at(to, 0.8 * half), top).line(at(to, half), low);
+    pen
+      .move(at(from, 0.8 * half), top)
+      .line(at(to, 0.8 * half), top)
+      .line(at(to, half), low);
     // The lower edge has one round flap for each stripe.
     for (let stripe = to - 1; stripe >= from; stripe--) {
       pen.bend(at(stripe + 0.5, half), low + 0.3 * r, at(stripe, half), low);

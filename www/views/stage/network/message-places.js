@@ -39,7 +39,14 @@ export const flagSize = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
  * The place of a message among those that its sender sent to the same receiver at the same time.
  * @param {NetworkScene} scene @param {number} id @returns {number}
  */
-function laneOf({ trace: { messages: { from, to, queued } } }, id) {
+function laneOf(
+  {
+    trace: {
+      messages: { from, to, queued },
+    },
+  },
+  id,
+) {
   let before = 0;
   for (let i = id - 1; i >= 0 && from[i] === from[id] && queued[i] === queued[id]; i--) {
     if (to[i] === to[id]) before++;
@@ -81,9 +88,14 @@ export function flagBoxes(scene, plan, ids) {
   const looked = (/** @type {number} */ id) => attention(scene, 'message', id) !== null;
   for (const id of [...ids.filter(looked), ...ids.filter((one) => !looked(one))]) {
     const { x, y } = messageSpot(scene, plan, id);
-    const box = programKindOf(scene.trace, id) ? labelBox(scene, plan, id)
-      : { x: x + FLAG.x * size, y: y + FLAG.y * size, width: FLAG.width * size,
-        height: FLAG.height * size };
+    const box = programKindOf(scene.trace, id)
+      ? labelBox(scene, plan, id)
+      : {
+          x: x + FLAG.x * size,
+          y: y + FLAG.y * size,
+          width: FLAG.width * size,
+          height: FLAG.height * size,
+        };
     if (!looked(id) && taken.some((other) => overlap(box, other))) continue;
     taken.push(box);
     flags.set(id, box);
@@ -99,7 +111,10 @@ export function flagBoxes(scene, plan, ids) {
 export function signaturesBeside(scene, plan, flags) {
   const taken = [...discs(plan), ...flags.values()];
   return [...flags].flatMap(([id, flag]) => {
-    const text = scene.index.signers(id).map((node) => scene.names[node] || node).join('·');
+    const text = scene.index
+      .signers(id)
+      .map((node) => scene.names[node] || node)
+      .join('·');
     const box = { ...flag, x: flag.x + flag.width + 1, width: textWidth(text, SIGNATURE) };
     if (text === '' || taken.some((other) => overlap(box, other))) return [];
     taken.push(box);

@@ -118,8 +118,12 @@ export function drawPacksAndBlocks(pen, scene, plan, { pack, block }) {
     const { x, y } = roadOf(scene, plan, id).at(progress(scene, id));
     const signs = blocks.has(id) ? 0 : carriedBy(scene.trace, id).length;
     const half = 4.5 + 4.5 * Math.min(PACK_MAX, signs);
-    const box = { x: x - half, y: y - 4.5, width: 2 * half + (signs > PACK_MAX ? 16 : 0),
-      height: 9 };
+    const box = {
+      x: x - half,
+      y: y - 4.5,
+      width: 2 * half + (signs > PACK_MAX ? 16 : 0),
+      height: 9,
+    };
     const small = many || taken.some((other) => overlap(box, other));
     if (!small) taken.push(box);
     pen.group({ x, y, data: { message: id } }, () => {
@@ -154,7 +158,12 @@ function drawPack(pen, { trace }, id) {
 
 /** @param {Pen} pen @param {GossipScene} scene @param {Plan} plan */
 export function drawUndelivered(pen, scene, plan) {
-  const { trace: { header, rows }, net, t, pace = 1 } = scene;
+  const {
+    trace: { header, rows },
+    net,
+    t,
+    pace = 1,
+  } = scene;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * pace));
   for (const row of net.undelivered(t, span)) {
     const id = rows.message[row];

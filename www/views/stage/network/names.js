@@ -34,14 +34,16 @@ const boxAt = ({ x, y }, width) => ({ x: x - width / 2, y: y - SIZE + 2, width, 
 export const nameSpots = keepLast((/** @type {Plan} */ plan, /** @type {string} */ names) => {
   const { middle, marks, r, spots, size } = plan;
   const texts = names.split('\n');
-  if (marks.race) return spots.map(({ x, y }, id) => ({ name: texts[id], x, y: y + r + 12,
-    crowded: false }));
+  if (marks.race)
+    return spots.map(({ x, y }, id) => ({ name: texts[id], x, y: y + r + 12, crowded: false }));
   const discs = spots.map(({ x, y }) => ({ x: x - r, y: y - r, width: 2 * r, height: 2 * r }));
   const regions = marks.regions ?? [];
-  const taken = [{ x: 0, y: 0, width: size.width, height: 18 },
+  const taken = [
+    { x: 0, y: 0, width: size.width, height: 18 },
     ...waysBetween(regions).map((way) => boxAt(way, RIDE)),
     ...regions.map(({ x, y, rx, ry }) => boxAt({ x, y: y - ry - 5 }, Math.min(PLACE, 2 * rx))),
-    ...(regions.length > 0 ? spots : []).map(({ x, y }) => inboxAt(x, y, r))];
+    ...(regions.length > 0 ? spots : []).map(({ x, y }) => inboxAt(x, y, r)),
+  ];
   return spots.map((spot, id) => {
     const short = texts[id].split(TITLE)[0];
     if (short !== texts[id]) taken.push(boxAt({ x: spot.x, y: spot.y + r + 14 }, LOSS));
@@ -54,18 +56,26 @@ export const nameSpots = keepLast((/** @type {Plan} */ plan, /** @type {string} 
   function placeOf(name, { x, y }) {
     const width = textWidth(name, nameSize(plan));
     const outer = Math.atan2(y - middle.y, x - middle.x);
-    const places = AWAY.flatMap((away) => TURNS.map((turn) => {
-      const angle = outer + (turn * Math.PI) / 8;
-      return { x: x + (r * away + 4 + width / 2) * Math.cos(angle),
-        y: y + (r * away + 9) * Math.sin(angle) + 4 };
-    }));
+    const places = AWAY.flatMap((away) =>
+      TURNS.map((turn) => {
+        const angle = outer + (turn * Math.PI) / 8;
+        return {
+          x: x + (r * away + 4 + width / 2) * Math.cos(angle),
+          y: y + (r * away + 9) * Math.sin(angle) + 4,
+        };
+      }),
+    );
     const free = places.filter((place) => {
       const box = boxAt(place, width);
-      return box.x >= 0 && box.x + width <= size.width
-        && ![...taken, ...discs].some((other) => overlap(box, other));
+      return (
+        box.x >= 0 &&
+        box.x + width <= size.width &&
+        ![...taken, ...discs].some((other) => overlap(box, other))
+      );
     });
-    const clear = [CLEARLY, LEAST].map((times) => free.find((place) =>
-      nearest(place, width, { x, y }) > times)).find(Boolean);
+    const clear = [CLEARLY, LEAST]
+      .map((times) => free.find((place) => nearest(place, width, { x, y }) > times))
+      .find(Boolean);
     return clear && { name, ...clear, crowded: false };
   }
 

@@ -58,8 +58,9 @@ export function drawCutLinks(pen, { index, t }, { spots }) {
 /** @param {NetworkScene} scene @param {number} id @returns {string} the merchant with its title */
 function nameOf(scene, id) {
   const name = scene.names[id] || String(id);
-  return passesOn(scene) && scene.index.ledger?.shop === id 
-    ? name + TITLE + scene.words.shop : name;
+  return passesOn(scene) && scene.index.ledger?.shop === id
+    ? name + TITLE + scene.words.shop
+    : name;
 }
 
 /** @param {Pen} pen @param {NetworkScene} scene @param {Plan} plan */
@@ -81,13 +82,14 @@ export function drawNodes(pen, scene, plan) {
     });
     if (crashed) drawCross(pen, spot, plan.r * 0.9);
     const { name, x, y, crowded } = places[id];
-    const roomy = plan.r >= NAMED && !crowded && (scene.index.ledger?.shop === id
-      || textWidth(name, size) <= Math.max(apart, 30));
+    const roomy =
+      plan.r >= NAMED &&
+      !crowded &&
+      (scene.index.ledger?.shop === id || textWidth(name, size) <= Math.max(apart, 30));
     if (!roomy && attention(scene, 'node', id) === null) return;
     pen.text(name, x, y, 'peer-name', { size });
   });
 }
-
 
 /** @param {Pen} pen @param {NetworkScene} scene @param {number} id @param {number} r */
 function drawNode(pen, scene, id, r) {
@@ -138,6 +140,9 @@ export function badge(pen, r) {
   const size = Math.max(4, r * 0.42);
   const [x, y] = [r * 0.78, r * 0.78];
   pen.ellipse(x, y, size).paint('badge', { width: Math.max(0.8, size / 5) });
-  pen.move(x - size * 0.45, y).line(x - size * 0.1, y + size * 0.36)
-    .line(x + size * 0.48, y - size * 0.36).paint('badge-tick', { width: size / 3.6 });
+  pen
+    .move(x - size * 0.45, y)
+    .line(x - size * 0.1, y + size * 0.36)
+    .line(x + size * 0.48, y - size * 0.36)
+    .paint('badge-tick', { width: size / 3.6 });
 }

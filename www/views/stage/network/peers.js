@@ -22,7 +22,11 @@ const BARS_MAX = 150;
 
 /** @param {Pen} pen @param {GossipScene} scene @param {Plan} plan */
 export function drawLinks(pen, scene, { spots }) {
-  const { trace: { header }, net, t } = scene;
+  const {
+    trace: { header },
+    net,
+    t,
+  } = scene;
   const { recorded, ways } = net.links;
   const part = new Set(net.info.part);
   const parted = net.parted(t);
@@ -35,8 +39,15 @@ export function drawLinks(pen, scene, { spots }) {
     const apart = parted && part.has(one) !== part.has(two);
     const gone = net.offline(t, one) || net.offline(t, two);
     const open = recorded ? ways(t, one, two) : 2;
-    const kind = apart ? 'tie-cut' : gone || open === 0 ? 'link-gone' : open === 1 ? 'link-one'
-      : one === node || two === node ? 'edge-near' : quiet;
+    const kind = apart
+      ? 'tie-cut'
+      : gone || open === 0
+        ? 'link-gone'
+        : open === 1
+          ? 'link-one'
+          : one === node || two === node
+            ? 'edge-near'
+            : quiet;
     kinds[kind].push(edge);
   }
   for (const [style, list] of Object.entries(kinds)) {
@@ -80,7 +91,8 @@ function ripple(pen, scene, id, r) {
   if (age > 1) return;
   const name = valueName(scene.trace.header, kept.value) ?? 'u';
   pen.group({ opacity: 1 - 0.8 * age }, () =>
-    pen.ellipse(0, 0, r * (1.15 + 0.75 * age)).paint(`wave-ring.${name}`));
+    pen.ellipse(0, 0, r * (1.15 + 0.75 * age)).paint(`wave-ring.${name}`),
+  );
 }
 
 /** @param {GossipScene} scene @param {number} id @returns {Kept | null} of the followed item */
@@ -102,7 +114,11 @@ export function drawOnline(pen, scene, id, r, body) {
   pen.group({ opacity: 0.34 }, () => body(pen));
   const far = r * 1.05;
   pen.group({ data: { offline: id } }, () =>
-    pen.move(-far, far).line(far, -far).paint('strike', { width: Math.max(2, r / 5) }));
+    pen
+      .move(-far, far)
+      .line(far, -far)
+      .paint('strike', { width: Math.max(2, r / 5) }),
+  );
 }
 
 /** @param {Pen} pen @param {Exclude<Banner, {value: string} | null>} banner @param {number} made

@@ -8,11 +8,11 @@ import { attention } from '../scene.js';
 /** @import { Network } from '../../../trace/network.js' */
 /** @import { VoteHistory } from '../../../trace/votes.js' */
 /** @import { Wave } from '../../../trace/waves.js' */
-/** @import { Layout } from '../../../app/state.js' */
+/** @import { Layout } from '../../../store/state.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { Settlement } from '../../../explain/settlement.js' */
-/** @typedef {import('../../../language/strings.js').Strings['networkStage']} NetworkWords */
-/** @typedef {import('../../../language/strings.js').Strings['gossipStage']} GossipWords */
+/** @typedef {import('../../../i18n/strings.js').Strings['networkStage']} NetworkWords */
+/** @typedef {import('../../../i18n/strings.js').Strings['gossipStage']} GossipWords */
 
 /**
  * Peers that vote have `votes`. Peers that pass items on have `net`, perhaps a followed item and a
@@ -46,8 +46,13 @@ export function footOf(height, passing) {
   const [tally, legend] = [height >= ROOM.tally, height >= ROOM.legend];
   const charts = passing && height >= ROOM.charts;
   const under = legend ? FOOT.legend : RIM;
-  return { tally, charts, legend, under,
-    height: under + (tally ? FOOT.tally : 0) + (charts ? FOOT.charts : 0) };
+  return {
+    tally,
+    charts,
+    legend,
+    under,
+    height: under + (tally ? FOOT.tally : 0) + (charts ? FOOT.charts : 0),
+  };
 }
 
 /** @param {NetworkScene} scene @returns {scene is GossipScene} */
@@ -81,8 +86,10 @@ export function isNear(scene, id) {
 /** @param {NetworkScene} scene @returns {(node: number) => boolean} by the rows up to t */
 export function decidedBy({ index, t, net, item }) {
   if (net) {
-    return (node) => item != null && node < net.peers
-      && (net.unanimous(t, item) || net.decided(t, node, item) !== null);
+    return (node) =>
+      item != null &&
+      node < net.peers &&
+      (net.unanimous(t, item) || net.decided(t, node, item) !== null);
   }
   return (node) => index.decision(t, node) !== null;
 }
@@ -104,7 +111,13 @@ export function followed({ net, item }) {
 
 /** @param {NetworkScene} scene @param {number} node @returns {Banner} */
 export function bannerOf(scene, node) {
-  const { trace: { header }, index, t, net, item } = scene;
+  const {
+    trace: { header },
+    index,
+    t,
+    net,
+    item,
+  } = scene;
   const { chain } = index;
   if (!net) return valued(header, index.valueHeld(t, node));
   const wave = followed(scene);
@@ -117,8 +130,10 @@ export function bannerOf(scene, node) {
     return { height: chain.heightOf(head), behind: head !== chain.best(t) };
   }
   const values = heldBy(scene, node);
-  return { count: values.reduce((sum, [, many]) => sum + many, 0),
-    parts: values.map(([value, many]) => [valueName(header, value) ?? '', many]) };
+  return {
+    count: values.reduce((sum, [, many]) => sum + many, 0),
+    parts: values.map(([value, many]) => [valueName(header, value) ?? '', many]),
+  };
 }
 
 /**
@@ -143,8 +158,9 @@ export function heldBy({ net, index: { items }, settlement, t }, node) {
  * @param {NetworkScene} scene @param {Wave} wave @param {number} node @returns {number | null} */
 export function versionAt({ settlement, t }, wave, node) {
   const kept = wave.by[node];
-  return settlement?.settled(t, node, wave.place)?.value
-    ?? (kept && kept.t <= t ? kept.value : null);
+  return (
+    settlement?.settled(t, node, wave.place)?.value ?? (kept && kept.t <= t ? kept.value : null)
+  );
 }
 
 /** @param {Trace['header']} header @param {number | null} value @returns {Banner} */

@@ -19,7 +19,13 @@ const BAR = 22;
 
 /** @param {Pen} pen @param {NetworkScene} scene @param {Plan} plan */
 export function drawTally(pen, scene, { size }) {
-  const { trace: { header }, votes, t, words, hideTraitors } = scene;
+  const {
+    trace: { header },
+    votes,
+    t,
+    words,
+    hideTraitors,
+  } = scene;
   const foot = footOf(size.height, false);
   if (!votes || !foot.tally) return;
   const counts = hideTraitors ? everybody(scene) : votes.counts(t);
@@ -57,7 +63,10 @@ function segment(pen, value, count, { x, y, width }) {
   const middle = x + width / 2;
   pen.group({ data: { tally: value, count } }, () => {
     pen.rect(x, y, width, BAR).paint(`cell.${value}`);
-    pen.move(x, y).line(x, y + BAR).paint('bar-edge');
+    pen
+      .move(x, y)
+      .line(x, y + BAR)
+      .paint('bar-edge');
     const text = `${letter} ${count}`;
     const wide = textWidth(text, 14, 700);
     if (width < wide + 8) return;
@@ -118,14 +127,19 @@ export function drawEntries(pen, plan, all, caption) {
 
 /** @param {NetworkScene} scene @param {Plan} plan @param {number} count @param {string} form */
 function captions(scene, { field }, count, form) {
-  const { trace: { header }, words } = scene;
+  const {
+    trace: { header },
+    words,
+  } = scene;
   if (field) {
     const edges = header.edges.length;
     return [words.field(header.n), ...(edges + count > 0 ? [words.hidden(edges, count)] : [])];
   }
-  return [...(edgesHidden(scene) ? [words.ties(header.edges.length)] : []),
+  return [
+    ...(edgesHidden(scene) ? [words.ties(header.edges.length)] : []),
     ...(form === 'dots' ? [words.dots(count)] : []),
-    ...(form === 'matrix' ? [words.matrix(count)] : [])];
+    ...(form === 'matrix' ? [words.matrix(count)] : []),
+  ];
 }
 
 /** @param {Pen} pen @param {NetworkScene} scene @param {boolean} narrow @returns {Entry[]} */
@@ -136,26 +150,47 @@ function keyOf(pen, scene, narrow) {
   const entries = [];
   const plain = { sign: 20, style: 'legend' };
   if (!hideTraitors && header.bad.length > 0) {
-    entries.push({ ...plain, text: words.faulty, draw: (x, y) => {
-      pen.ellipse(x, y, 9).paint('traitor-ring', { width: 1 });
-      pen.group({ x, y, scale: 0.5 }, () => mask(pen));
-    } });
+    entries.push({
+      ...plain,
+      text: words.faulty,
+      draw: (x, y) => {
+        pen.ellipse(x, y, 9).paint('traitor-ring', { width: 1 });
+        pen.group({ x, y, scale: 0.5 }, () => mask(pen));
+      },
+    });
   }
   if (peersOf(scene) < header.n) {
-    entries.push({ ...plain, text: words.client,
-      draw: (x, y) => pen.rect(x - 7, y - 7, 14, 14).paint('mark') });
+    entries.push({
+      ...plain,
+      text: words.client,
+      draw: (x, y) => pen.rect(x - 7, y - 7, 14, 14).paint('mark'),
+    });
   }
   if (trace.signatures.length > 0) {
-    entries.push({ ...plain, text: words.signatures,
-      draw: (x, y) => pen.text('0·2', x - 9, y + 4, 'signature') });
+    entries.push({
+      ...plain,
+      text: words.signatures,
+      draw: (x, y) => pen.text('0·2', x - 9, y + 4, 'signature'),
+    });
   }
   if (loyalOf(scene).some((id) => index.decidedAt(id) !== null)) {
-    entries.push({ ...plain, text: words.decidedLegend,
-      draw: (x, y) => pen.group({ x: x - 14, y: y - 14 }, () => badge(pen, 18)) });
+    entries.push({
+      ...plain,
+      text: words.decidedLegend,
+      draw: (x, y) => pen.group({ x: x - 14, y: y - 14 }, () => badge(pen, 18)),
+    });
   }
   if (!hideTraitors && index.lies.length > 0) {
-    entries.push({ sign: 26, style: 'legend-lie', text: narrow ? words.lieShort : words.lie,
-      draw: (x, y) => pen.move(x - 12, y).line(x + 12, y).paint('lie') });
+    entries.push({
+      sign: 26,
+      style: 'legend-lie',
+      text: narrow ? words.lieShort : words.lie,
+      draw: (x, y) =>
+        pen
+          .move(x - 12, y)
+          .line(x + 12, y)
+          .paint('lie'),
+    });
   }
   return entries;
 }

@@ -48,8 +48,9 @@ export function drawFlags(pen, scene, plan, ids) {
   const flags = flagBoxes(scene, plan, ids);
   for (const id of ids) {
     const { x, y } = messageSpot(scene, plan, id);
-    const value = passesOn(scene) ? pennantOf(scene, id)
-      : valueName(scene.trace.header, scene.trace.messages.value[id]) ?? 'u';
+    const value = passesOn(scene)
+      ? pennantOf(scene, id)
+      : (valueName(scene.trace.header, scene.trace.messages.value[id]) ?? 'u');
     const label = programKindOf(scene.trace, id) ? flags.get(id) : undefined;
     const scale = flags.has(id) && !label ? flagSize(plan) : 1;
     pen.group({ x, y, scale, opacity: litMessage(scene, id), data: { message: id } }, () => {
@@ -94,7 +95,10 @@ function drawLabel(pen, scene, id, value, { x, y, width, height }) {
 /** Writes the value beside the selected messages, and who signed them. @param {Pen} pen
  * @param {NetworkScene} scene @param {Plan} plan @param {number[]} ids */
 export function drawSayings(pen, scene, plan, ids) {
-  const { words, trace: { messages } } = scene;
+  const {
+    words,
+    trace: { messages },
+  } = scene;
   const name = (/** @type {number} */ id) => scene.names[id] || String(id);
   const told = ids.filter((id) => isNear(scene, id)).slice(0, LABELS_MAX);
   for (const id of told) {
@@ -103,14 +107,20 @@ export function drawSayings(pen, scene, plan, ids) {
     if (!lie && !looked) continue;
     const letter = (/** @type {number} */ value) => messageLabel(scene.trace, id, value);
     const [held, value] = [letter(messages.held[id]), letter(messages.value[id])];
-    const said = lie ? words.lieText(held, value)
+    const said = lie
+      ? words.lieText(held, value)
       : `${name(messages.from[id])} › ${name(messages.to[id])}`;
     const signers = looked ? scene.index.signers(id).map(name) : [];
     const text = signers.length > 0 ? `${said}, ${words.signed(signers)}` : said;
     const half = textWidth(text, SAYING, 700) / 2;
     const { x, y } = messageSpot(scene, plan, id);
-    pen.text(text, Math.max(half, Math.min(x, plan.size.width - half)), y + 15,
-      lie ? 'label-lie' : 'label', { size: SAYING });
+    pen.text(
+      text,
+      Math.max(half, Math.min(x, plan.size.width - half)),
+      y + 15,
+      lie ? 'label-lie' : 'label',
+      { size: SAYING },
+    );
   }
 }
 

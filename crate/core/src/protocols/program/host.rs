@@ -9,7 +9,7 @@ use crate::simulation::message_key::Step;
 use crate::simulation::network::latency::ticks;
 use crate::simulation::node::{Context, Effect};
 use crate::terms::{Alphabet, NO_PROPOSAL, NodeId, Round, Value};
-use bivouac_program::{Arguments, Budget, Data, Host, Problem};
+use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -13,7 +13,7 @@ use crate::simulation::message_key::{MessageKey, Step};
 use crate::simulation::network::topology;
 use crate::simulation::node::{Context, Effect, Message, MessageMeta, Node, Timer};
 use crate::terms::{NO_PROPOSAL, NodeId, Round, Tick, Value};
-use bivouac_program::{Argument, Arguments, Budget, Data, Machine, Problem};
+use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 

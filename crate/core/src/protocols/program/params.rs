@@ -8,7 +8,7 @@ use crate::scenario::params::groups::{ANY_GRAPH, INPUTS};
 use crate::scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
 use crate::scenario::{Allowed, InputError, ParamReader, ParamType, Topology, choice};
 use crate::terms::{NodeId, Round};
-use bivouac_program::{Arguments, Data, Handler, Program};
+use bivouac_interpreter::{Arguments, Data, Handler, Program};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 

@@ -12,7 +12,7 @@ use crate::scenario::{InputError, Scenario};
 use crate::simulation::engine::{Engine, Instance, Nodes, Observer, World};
 use crate::terms::{NO_PROPOSAL, NodeId, Tick};
 use crate::trace::{Record, VerdictLog};
-use bivouac_program::{Budget, Fault, Problem};
+use bivouac_interpreter::{Budget, Fault, Problem};
 use std::cell::RefCell;
 use std::rc::Rc;
 

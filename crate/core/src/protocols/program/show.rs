@@ -5,7 +5,7 @@ use super::host::METHODS;
 use super::params::{KEY, ProgramConfig};
 use crate::scenario::InputError;
 use crate::simulation::fields::Fields;
-use bivouac_program::{Arguments, Data, Host, Machine, Problem};
+use bivouac_interpreter::{Arguments, Data, Host, Machine, Problem};
 use std::collections::BTreeMap;
 
 /// The fields of `me` that are shown if a program has no `show`.

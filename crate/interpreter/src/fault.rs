@@ -1,0 +1,358 @@
+//! What can be wrong with a program, as codes with parameters. The sentences for them are in
+//! `www/i18n`.
+
+use serde::Serialize;
+
+/// A place in the text of a program. Lines and columns begin at 1.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Place {
+    /// The line.
+    pub line: u32,
+    /// The column, in characters.
+    pub column: u32,
+}
+
+/// A fault in a program, and its place.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Fault {
+    /// Where it is.
+    pub place: Place,
+    /// What it is.
+    pub problem: Problem,
+}
+
+/// What is wrong.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum Problem {
+    /// Something else belongs here.
+    Expected {
+        /// What belongs here.
+        wanted: &'static str,
+        /// What stands here.
+        found: String,
+    },
+    /// A name belongs here.
+    NeedsName {
+        /// What stands here.
+        found: String,
+    },
+    /// A value belongs here.
+    NeedsValue {
+        /// What stands here.
+        found: String,
+    },
+    /// Nothing can begin with this.
+    Unexpected {
+        /// What stands here.
+        found: String,
+    },
+    /// The line is indented differently from those above it.
+    Indentation,
+    /// A line that ends with a colon needs indented lines below it.
+    NoBlock,
+    /// The meaning of the indentation depends on the width of a tab.
+    Tab,
+    /// A text without a closing quote.
+    OpenText,
+    /// Python has it, but this subset does not.
+    Unsupported {
+        /// What it is.
+        feature: String,
+    },
+    /// Only a name, a field or an entry can get a value.
+    NotAssignable,
+    /// It belongs into a loop.
+    OutsideLoop {
+        /// The word.
+        word: &'static str,
+    },
+    /// It belongs into a function.
+    OutsideFunction {
+        /// The word.
+        word: &'static str,
+    },
+    /// Expressions, blocks or calls are nested too deeply.
+    TooDeep,
+    /// Nothing has this name.
+    UnknownName {
+        /// The name.
+        name: String,
+    },
+    /// Nothing has this name, but something has a similar one.
+    SimilarName {
+        /// The name.
+        name: String,
+        /// The similar one.
+        nearest: String,
+    },
+    /// The variable has no value yet.
+    NoValue {
+        /// Its name.
+        name: String,
+    },
+    /// The operation does not exist for these types.
+    Operation {
+        /// Its sign.
+        sign: &'static str,
+        /// The left type.
+        left: &'static str,
+        /// The right type.
+        right: &'static str,
+    },
+    /// The function or operation does not take this.
+    Type {
+        /// Its name.
+        function: String,
+        /// The type that it got.
+        found: &'static str,
+    },
+    /// The value cannot be called.
+    NotCallable {
+        /// Its type.
+        found: &'static str,
+    },
+    /// The value has no such field or method.
+    NoAttribute {
+        /// Its type.
+        of: &'static str,
+        /// The name.
+        name: String,
+    },
+    /// A value that can change cannot be a key or an element of a set.
+    NotAKey {
+        /// Its type.
+        found: &'static str,
+    },
+    /// The dictionary has no such key.
+    NoKey {
+        /// The key.
+        key: String,
+    },
+    /// The list, tuple or text has no such index.
+    NoIndex {
+        /// The index.
+        index: String,
+        /// The length.
+        length: String,
+    },
+    /// The list does not contain it.
+    NotFound {
+        /// What was looked for.
+        value: String,
+    },
+    /// The function needs another argument.
+    MissingArgument {
+        /// The function.
+        function: String,
+        /// The argument.
+        name: String,
+    },
+    /// The function takes fewer arguments.
+    ManyArguments {
+        /// The function.
+        function: String,
+        /// How many it takes.
+        most: usize,
+    },
+    /// The function has no argument of this name, or has it already.
+    WrongArgument {
+        /// The function.
+        function: String,
+        /// The argument.
+        name: String,
+    },
+    /// There are more or fewer names than values.
+    Unpack {
+        /// How many names.
+        names: usize,
+        /// How many values.
+        values: usize,
+    },
+    /// Division by 0.
+    Division,
+    /// The text is not a number.
+    NotANumber {
+        /// The text.
+        text: String,
+    },
+    /// The function needs at least one value.
+    Empty {
+        /// The function.
+        function: String,
+    },
+    /// The number or the text is too large.
+    TooLarge,
+    /// The function takes too many steps.
+    TooManySteps,
+    /// The node keeps too many values.
+    TooMuchMemory,
+    /// A set has no order.
+    SetOrder,
+    /// `is` cannot compare numbers, texts or tuples.
+    Identity,
+    /// A dictionary or set has changed while a loop goes through it.
+    Changed,
+    /// An `assert` does not hold.
+    Assertion {
+        /// What it says.
+        message: String,
+    },
+    /// The node has no such field or method.
+    NoNodeAttribute {
+        /// The name.
+        name: String,
+        /// Its methods.
+        known: String,
+    },
+    /// The value has no such field or method, but one with a similar name.
+    SimilarAttribute {
+        /// Its type.
+        of: &'static str,
+        /// The name.
+        name: String,
+        /// The similar one.
+        nearest: String,
+    },
+    /// A program cannot change this attribute of the node.
+    ReadOnly {
+        /// The name.
+        name: String,
+    },
+    /// A function stands where its result was meant.
+    NotCalled {
+        /// The name.
+        name: String,
+    },
+    /// A statement only compares with `==`.
+    UnusedComparison,
+    /// A handler is not defined exactly once, by a `def` at the top level.
+    HandlerPlace {
+        /// The handler with its parameters.
+        wanted: String,
+    },
+    /// A handler has too few or too many parameters.
+    HandlerParameters {
+        /// The handler with its parameters.
+        wanted: String,
+    },
+    /// Nobody calls this function, and a handler has a similar name.
+    SimilarHandler {
+        /// The name.
+        name: String,
+        /// The similar one.
+        nearest: String,
+    },
+    /// Nobody calls this function, and it has the parameters of a handler.
+    UnknownHandler {
+        /// The name.
+        name: String,
+        /// The handlers.
+        known: String,
+    },
+    /// The function `show` calls a method of the node.
+    ShowActs {
+        /// The method.
+        name: String,
+    },
+    /// The function `show` returns no dictionary.
+    ShowResult {
+        /// The type of what it returns.
+        found: &'static str,
+    },
+    /// A timer is set, but there is no handler for it.
+    NoTimerHandler,
+    /// A field of the node must outlast the program, but cannot be copied.
+    NotStorable {
+        /// The field.
+        name: String,
+    },
+    /// All nodes together take too many steps.
+    RunSteps {
+        /// The limit.
+        millions: u32,
+    },
+    /// All nodes and their messages need too much memory.
+    RunMemory {
+        /// The limit.
+        megabytes: u32,
+    },
+    /// No message can go to this node.
+    NotANode {
+        /// What was given.
+        found: String,
+        /// The greatest id.
+        most: u32,
+    },
+    /// It is not one of the values that nodes can agree on.
+    NotAValue {
+        /// What was given.
+        found: String,
+        /// The values.
+        values: String,
+    },
+    /// The signature is forged.
+    NotSigned {
+        /// The value.
+        value: String,
+        /// The alleged signers.
+        signers: String,
+    },
+    /// A node cannot change its decision.
+    Decided {
+        /// Its decision.
+        before: String,
+        /// The new value.
+        now: String,
+    },
+    /// A number outside its range.
+    Range {
+        /// What it is for.
+        name: String,
+        /// The least.
+        least: u32,
+        /// The greatest.
+        most: u32,
+    },
+}
+
+/// A result whose error says where it happened.
+pub(crate) type Outcome<T> = Result<T, Box<Fault>>;
+
+impl From<Problem> for Box<Fault> {
+    /// A fault whose place is not known yet.
+    fn from(problem: Problem) -> Self {
+        Box::new(Fault { place: Place::default(), problem })
+    }
+}
+
+/// Gives a fault its place, unless it has one.
+pub(crate) trait At {
+    /// The same result, with a place.
+    #[must_use]
+    fn at(self, place: Place) -> Self;
+}
+
+impl<T> At for Outcome<T> {
+    fn at(mut self, place: Place) -> Self {
+        if let Err(fault) = &mut self
+            && fault.place.line == 0
+        {
+            fault.place = place;
+        }
+        self
+    }
+}
+
+/// A fault at a place.
+pub(crate) fn fault<T>(place: Place, problem: Problem) -> Outcome<T> {
+    Err(Box::new(Fault { place, problem }))
+}
+
+/// A feature that is missing.
+pub(crate) fn unsupported(feature: &str) -> Problem {
+    Problem::Unsupported { feature: feature.into() }
+}

@@ -1,0 +1,37 @@
+//! A subset of Python 3 in which readers write consensus algorithms.
+//!
+//! A program that runs here gives the same result in Python. If a program uses a feature that is
+//! missing here, the error names it. A program has no clock, no files and no randomness of its own:
+//! it asks its [`Host`]. Steps, memory and depth have limits that are the same on every machine.
+//!
+//! ```
+//! use bivouac_interpreter::{Argument, Budget, Data, Machine, Program};
+//! let program = Program::parse("def double(x):\n    return x + x\n").unwrap();
+//! let mut machine = Machine::new(program.into(), &[], Budget::default(), &mut ()).unwrap();
+//! let result = machine.call("double", vec![Argument::Data(Data::Int(21))], &mut ());
+//! assert_eq!(result, Ok(Data::Int(42)));
+//! ```
+
+#![allow(clippy::cast_possible_wrap, reason = "no length comes near 2^63")]
+
+mod budget;
+mod data;
+mod evaluator;
+mod fault;
+mod handlers;
+mod heap;
+mod lexer;
+mod literal;
+mod machine;
+mod parser;
+mod resolver;
+mod syntax;
+mod value;
+
+pub use budget::Budget;
+pub use data::Data;
+pub use fault::{Fault, Place, Problem};
+pub use handlers::Handler;
+pub use lexer::source_text;
+pub use machine::{Argument, Arguments, Host, Machine, Shown};
+pub use syntax::Program;

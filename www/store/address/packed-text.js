@@ -1,0 +1,40 @@
+// Compresses text for a link, and reads it again.
+
+import { deflateSync, strFromU8, strToU8 } from 'fflate';
+
+/** @param {Uint8Array} bytes */
+export const base64url = (bytes) =>
+  btoa(strFromU8(bytes, true)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+
+/** @param {string} text @returns {string} raw deflate, as base64url */
+export const pack = (text) => base64url(deflateSync(strToU8(text)));
+
+/**
+ * @param {string} packed
+ * @param {number} most how many bytes the text may have: a short link can hold gigabytes
+ * @returns {Promise<string | null>} null if it is damaged, incomplete or longer
+ */
+export async function unpack(packed, most) {
+  try {
+    const bytes = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
+    const packedBytes = Uint8Array.from(bytes, (letter) => letter.charCodeAt(0));
+    const reader = new Blob([packedBytes])
+      .stream()
+      .pipeThrough(new DecompressionStream('deflate-raw'))
+      .getReader();
+    const decoder = new TextDecoder('utf-8', { fatal: true });
+    let text = '';
+    for (let size = 0; ;) {
+      const { done, value } = await reader.read();
+      if (done) return text + decoder.decode();
+      size += value.length;
+      if (size > most) {
+        await reader.cancel();
+        return null;
+      }
+      text += decoder.decode(value, { stream: true });
+    }
+  } catch {
+    return null;
+  }
+}

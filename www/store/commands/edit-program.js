@@ -1,0 +1,140 @@
+// The text in the editor for programs. It follows the program of the run on the page. What the
+// reader types is saved as a draft, which comes back whenever that program is on the page.
+
+import { paramOf, programOf, withParams } from '../address/params.js';
+import { CARDS, programIn } from '../../programs/index.js';
+import { PROGRAM } from '../../scenarios/built-in.js';
+
+/** @import { InputError } from '../../pkg/types.js' */
+/** @import { Opened } from '../state.js' */
+/** @import { Store } from '../store.js' */
+/** @import { Client } from '../../worker/client.js' */
+/** @import { Draft, DraftEditor } from '../../platform/documents.js' */
+/** @import { OpenRun } from './open-run.js' */
+
+/**
+ * @typedef {object} EditedProgram
+ * @property {string} text
+ * @property {boolean} isRestored it comes from a draft, and the reader has not run it since
+ * @property {InputError | null} error why it could not be run
+ */
+
+/** The program that a visitor begins with: the first one, among four peers. */
+const FIRST = `${PROGRAM}&n=4&bad=0`;
+
+/** The title of a card of the library does not fit another program.
+ * @param {string} scenario @param {string} py */
+function withProgramText(scenario, py) {
+  const title = paramOf(scenario, 'title');
+  const losesTitle =
+    py !== programIn(scenario) && CARDS.some((card) => paramOf(card.scenario, 'title') === title);
+  return withParams(scenario, losesTitle ? { py, title: null } : { py });
+}
+
+/** @param {Store} store @param {DraftEditor} drafts @param {OpenRun} openRun */
+function followRuns(store, drafts, openRun) {
+  /** The last run with a program. */
+  let [scenario, program] = ['', ''];
+  /** @type {Opened | null} */
+  let openedByEditor = null;
+
+  /** Puts another document into the editor. @param {Draft | null} draft @param {string} [text] */
+  function show(draft, text = draft?.text ?? program) {
+    drafts.select(draft);
+    const change = { text, isRestored: draft !== null, error: null };
+    store.dispatch({ type: 'editProgram', change });
+  }
+
+  function follow() {
+    const state = store.state();
+    if (state.scenario === scenario || !programOf(state)) return;
+    const isTypedEarly = !program && state.program.text !== '';
+    const keepsText =
+      isTypedEarly || programOf(state) === program || state.opened === openedByEditor;
+    [scenario, program] = [state.scenario, programOf(state)];
+    if (keepsText) drafts.rebase(scenario);
+    else show(drafts.find(({ base }) => programIn(base) === programIn(scenario)));
+  }
+  store.subscribe(follow);
+
+  return {
+    show,
+    scenario: () => scenario || FIRST,
+    hasRun: () => scenario !== '',
+    /** Opens a run, and leaves the text as it is. @param {string} text
+     * @param {Opened['from']} from */
+    async open(text, from) {
+      follow();
+      const isNewest = openRun(text, { from });
+      openedByEditor = store.state().opened;
+      return isNewest.finally(follow);
+    },
+  };
+}
+
+/** @param {Store} store @param {Client} engine @param {OpenRun} openRun
+ * @param {DraftEditor} drafts */
+export function createEditProgram(store, engine, openRun, drafts) {
+  const runs = followRuns(store, drafts, openRun);
+  /** @param {Partial<EditedProgram>} change */
+  const update = (change) => store.dispatch({ type: 'editProgram', change });
+  /** @param {string} scenario @returns {Promise<InputError | null>} of its program */
+  async function errorIn(scenario) {
+    // If the engine is broken, the run says so.
+    const preview = await engine.parse(scenario, true).catch(() => null);
+    return preview?.errors.find(({ key }) => key === 'py') ?? null;
+  }
+
+  function showEditor() {
+    // The reader may have opened another run in the meantime.
+    if (programOf(store.state())) store.dispatch({ type: 'tab', tab: 'editor' });
+  }
+
+  /** @param {Draft} draft */
+  async function openProgramDraft(draft) {
+    runs.show(draft);
+    await runs.open(draft.base, 'gallery');
+    showEditor();
+  }
+
+  return {
+    openProgramDraft,
+    /** Shows the program of the run on the page, else the last one, or one to begin with. */
+    async openProgram() {
+      if (programOf(store.state())) {
+        store.dispatch({ type: 'lesson', change: null });
+        return showEditor();
+      }
+      const draft = runs.hasRun() ? null : drafts.find(() => true);
+      if (draft) return openProgramDraft(draft);
+      await openRun(runs.scenario());
+      return showEditor();
+    },
+    /** Opens a program as a new document, and runs it unless it has an error.
+     * @param {string} text */
+    async openProgramText(text, scenario = runs.scenario()) {
+      const withProgram = withProgramText(scenario, text);
+      const error = await errorIn(withProgram);
+      runs.show(null, text);
+      update({ error });
+      await runs.open(error ? scenario : withProgram, 'gallery');
+    },
+    showEditor,
+    /** Shows the program of the run in place of the draft, which stays stored. */
+    closeProgramDraft: () => runs.show(null),
+    /** @param {string} text what the editor holds now */
+    typeProgram(text) {
+      const before = store.state().program;
+      if (text === before.text) return;
+      drafts.save(text, runs.scenario());
+      update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
+    },
+    /** Runs a scenario with the text of the editor. */
+    async runProgram(scenario = store.state().scenario) {
+      const withProgram = withProgramText(scenario, store.state().program.text);
+      const error = await errorIn(withProgram);
+      update({ error, isRestored: false });
+      if (!error) await runs.open(withProgram, 'settings');
+    },
+  };
+}

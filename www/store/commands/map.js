@@ -1,0 +1,137 @@
+// Draws the map over two settings: judges or samples each cell, and shows it as soon as it is
+// known.
+
+import { chunkFor, sampleAll } from '../../worker/sampler.js';
+import { EMPTY, wantsSample } from '../../views/map/cell.js';
+import { byChance, cellsOf, cellText, planOf, requestFor, samePlan } from '../../views/map/plan.js';
+import { algorithmIn } from '../algorithms.js';
+import { strings } from '../../i18n/strings.js';
+import { latest } from './latest.js';
+
+/** @import { Pool } from '../../worker/pool.js' */
+/** @import { MapState } from '../batch-state.js' */
+/** @import { State } from '../state.js' */
+/** @import { MapCell } from '../../views/map/cell.js' */
+/** @import { MapRequest, Plan } from '../../views/map/plan.js' */
+/** @import { Store } from '../store.js' */
+
+const words = strings.map;
+
+/** How many tables of lies are tried for each choice of traitors. */
+const TRIES = 50_000;
+
+/** @param {{ code?: string, message?: string }} error @returns {Partial<MapState>} */
+function failure({ code, message = '' }) {
+  if (code === 'STOPPED') return { phase: 'idle', autoUpdate: false, message: words.stopped };
+  return { phase: 'idle', autoUpdate: false, message: words.failed + message };
+}
+
+/** @param {State} state @returns {{ request: MapRequest, plan: Plan } | null} */
+function planFor(state) {
+  const { map, scenario, preview } = state;
+  const algorithm = algorithmIn(state);
+  if (!algorithm || !preview?.valid || !scenario) return null;
+  const request = requestFor(map.request, algorithm, preview.valid);
+  const plan = planOf(request, scenario, preview.valid);
+  return plan && { request, plan };
+}
+
+/** @param {Plan} plan @returns {number} the largest number of participants in a cell */
+function mostOf(plan) {
+  const sizes = cellsOf(plan).map(({ n }) => Number(n));
+  return Math.max(1, ...sizes.filter(Number.isFinite));
+}
+
+/**
+ * Draws one map: judges or samples every cell, and shows each result at once.
+ * @param {Pool} pool @param {Plan} plan @param {number} chunk how many runs a task has at most
+ * @param {AbortSignal} signal
+ * @param {(change: Partial<MapState>) => void} set
+ */
+async function draw(pool, plan, chunk, signal, set) {
+  const texts = cellsOf(plan).map((_, index) => cellText(plan, index));
+  /** @type {MapCell[]} */
+  let cells = texts.map(() => EMPTY);
+  let left = texts.length;
+  set({ cells, left });
+
+  /** @param {number} index @param {Partial<MapCell>} change */
+  function put(index, change) {
+    if (signal.aborted) return;
+    cells = cells.map((cell, at) => (at === index ? { ...cell, ...change } : cell));
+    set({ cells, left });
+  }
+
+  /** @param {number[]} indexes @param {'sample' | 'verdicts'} request */
+  function sample(indexes, request) {
+    const sampled = indexes.map((at) => (request === 'sample' ? texts[at] : byChance(texts[at])));
+    return sampleAll(pool, sampled, {
+      request,
+      seeds: plan.seeds,
+      chunk,
+      signal,
+      onOutcome: (index, outcome, fault) => {
+        left -= 1;
+        put(indexes[index], { outcome, fault });
+      },
+    });
+  }
+
+  async function judge() {
+    await pool.run(
+      texts.map((text) => ({ judge: { text, tries: TRIES } })),
+      {
+        signal,
+        onAnswer: (index, judgement) => {
+          if (!wantsSample(judgement)) left -= 1;
+          put(index, { judgement, refused: judgement === null });
+        },
+      },
+    );
+    await sample(
+      cells.flatMap(({ judgement }, at) => (wantsSample(judgement) ? [at] : [])),
+      'verdicts',
+    );
+  }
+
+  await (plan.about === 'runs'
+    ? sample(
+        texts.map((_, index) => index),
+        'sample',
+      )
+    : judge());
+  set({ phase: 'idle', left: 0 });
+}
+
+/** Whether the map must be drawn again without a click: it shows another scenario, or its runs are
+ * fast. @param {State} state */
+function isOutdated(state) {
+  const { map, phase } = state;
+  const plan = phase === 'starting' ? null : planFor(state)?.plan;
+  if (!plan || samePlan(plan, map.plan)) return false;
+  const first = map.plan?.algorithm !== plan.algorithm;
+  return first ? algorithmIn(state)?.speed === 'fast' : map.autoUpdate;
+}
+
+/** @param {Store} store @param {Pool} pool */
+export function createDrawMap(store, pool) {
+  const set = (/** @type {Partial<MapState>} */ change) => store.dispatch({ type: 'map', change });
+
+  const drawMap = latest(async (signal) => {
+    const state = store.state();
+    const found = planFor(state);
+    if (!found) return;
+    const { plan } = found;
+    const chunk = chunkFor(algorithmIn(state)?.speed, mostOf(plan));
+    // The first request stays, so that a run that is opened from the map does not change the map.
+    set({ ...found, phase: 'running', autoUpdate: true, cells: [], message: '', selectedCell: 0 });
+    await draw(pool, plan, chunk, signal, set).catch((error) => set(failure(error)));
+  });
+  return {
+    drawMap,
+    /** The view of the map calls this after every change of the state. */
+    updateMap: () => {
+      if (isOutdated(store.state())) drawMap();
+    },
+  };
+}

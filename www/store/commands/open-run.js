@@ -1,0 +1,232 @@
+// Opens a scenario: reads its text, runs it if its cost allows, and shows the run. Opening another
+// scenario stops the one before.
+
+import { EngineError } from '../../worker/engine-error.js';
+import { withoutMoment } from '../address/moment.js';
+import { withParams } from '../address/params.js';
+import { errorText, missedText, noticeText } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
+import { indexInSlices } from '../../trace/trace-index.js';
+import { decode } from '../../trace/decode.js';
+import { latest } from './latest.js';
+
+/** @import { Store } from '../store.js' */
+/** @import { Action, Notice, Opened } from '../state.js' */
+/** @import { Preview } from '../../pkg/types.js' */
+/** @import { Client } from '../../worker/client.js' */
+/** @import { RunAnswer } from '../../pkg/bivouac_wasm.js' */
+
+/**
+ * @typedef {object} Options
+ * @property {boolean} [confirmed] the reader has seen the cost
+ * @property {Notice | null} [notice] what was wrong with the text before the engine read it
+ * @property {string | null} [moment] the name of the moment to show
+ * @property {number} [at] the tick to show, whatever the text names
+ * @property {number} [defaultAt] the tick to show if the text names no moment
+ * @property {number} [step] where the scenario stands in the history, if it was shown before
+ */
+/** @typedef {Opened & Options} Request */
+/** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
+
+/** Where a scenario comes from that another person may have written. */
+const GIVEN = ['link', 'file'];
+/** Codes of notices that do not mean that the run differs from the one in the link. */
+export const HARMLESS = [
+  'UNKNOWN',
+  'MENDED',
+  'APART',
+  'GROUPS',
+  'NO_BLOCKS',
+  'MOSTLY_CHECKS',
+  'UNUSED',
+  'OVERRIDDEN',
+  'TOO_LATE',
+];
+
+/** Says what the page uses instead of a wrong value. @param {string} key
+ * @param {Preview['valid']} valid */
+function instead(key, valid) {
+  if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario'].includes(key)) return [];
+  const used = key !== 'py' && Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
+  return [used === undefined ? strings.shareDialog.leftOut : strings.shareDialog.usedInstead(used)];
+}
+
+/** @param {Preview} preview @returns {Notice[]} what the reader should know of the text */
+function noticesOf({ errors, notices, valid }) {
+  const wrong = errors
+    .filter(({ code }) => code !== 'E_COST')
+    .map((error) => ({
+      code: error.code,
+      key: error.key,
+      message: [errorText(error), ...instead(error.key, valid)].join(' '),
+    }));
+  const worthSaying = notices.map((notice) => ({
+    code: notice.code,
+    key: 'key' in notice ? notice.key : null,
+    message: noticeText(notice),
+  }));
+  return [...wrong, ...worthSaying];
+}
+
+/** A reader who changed a scenario does not expect the digest that it came with.
+ * @param {Request} request */
+const isEdited = ({ from, confirmed }) => !GIVEN.includes(from) && !confirmed;
+
+/** Whether the run changes the one on the page and is quickly computed.
+ * @param {Request} request @param {Preview} preview */
+function isBranch({ from }, { ok, valid }) {
+  return (
+    ok &&
+    (from === 'intervention' || from === 'history') &&
+    ['draw', 'run'].includes(valid?.cost.band ?? '')
+  );
+}
+
+/** @param {Request} request @param {Preview} preview
+ * @returns {Extract<Action, { type: 'read' }>} */
+function reading(request, preview) {
+  const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
+  const sound = notices.every(({ code }) => HARMLESS.includes(code));
+  const matchesLink = sound || (!GIVEN.includes(request.from) && !request.notice);
+  const scenario = withParams(preview.valid?.scenario ?? '', {
+    at: null,
+    ...(isEdited(request) ? { d: null } : {}),
+  });
+  return { type: 'read', preview, notices, matchesLink, scenario };
+}
+
+/** @param {unknown} cause @returns {Action} a sentence for the reader; the scenario stays */
+function trouble(cause) {
+  const code = cause instanceof EngineError ? cause.code : 'FAILED';
+  if (code === 'STOPPED') return { type: 'stop' };
+  const detail = cause instanceof Error ? cause.message : String(cause);
+  const notice = { code, key: null, detail, message: strings.engineTrouble(code, detail) };
+  return { type: 'failed', notice };
+}
+
+/** If a run failed, the one before is not shown any longer. @param {Store} store
+ * @param {Action} action */
+function fail(store, action) {
+  if (action.type === 'failed') store.attach(null);
+  store.dispatch(action);
+}
+
+/** Notices about a finished run: it is not the shared one, or an intervention changed nothing.
+ * @param {Request} request @param {Preview} preview @param {RunAnswer['report']} report
+ * @returns {Action[]} */
+function remarks(request, preview, { digest, interventions = [] }) {
+  /** @type {Action[]} */
+  const found = [];
+  const expected = isEdited(request) ? '' : (preview.valid?.digest ?? '');
+  if (!digest.startsWith(expected)) {
+    const message = strings.replayDiffers(expected, digest);
+    found.push({ type: 'differs', notice: { code: 'E_DIGEST', key: null, message } });
+  }
+  const vain = interventions.find(({ missed }) => missed !== null);
+  if (vain?.missed) {
+    const notice = { code: 'E_MISSED', key: 'do', message: missedText(vain) };
+    found.push({ type: 'notice', notice });
+  }
+  return found;
+}
+
+/** Where the run is shown first.
+ * @param {Store} store @param {Preview} preview @param {Request} request */
+function firstTick(store, preview, { moment, at, defaultAt = 0 }) {
+  if (at !== undefined) return at;
+  const milestones = store.run()?.index.milestones() ?? [];
+  const found = milestones.find(({ kind }) => kind === moment);
+  if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? defaultAt);
+  const message = strings.teaching.noMoment(
+    moment,
+    milestones.map(({ kind }) => kind),
+  );
+  store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
+  return 0;
+}
+
+/**
+ * @param {Store} store
+ * @param {Client} engine
+ * @param {(ms: number) => Promise<void>} pause
+ * @param {() => void} endOthers ends the work that is about the run on the page
+ */
+export function createOpenRun(store, engine, pause, endOthers) {
+  const { dispatch } = store;
+
+  /** The settings need the table of parameters. If the engine is broken, the run says so. */
+  async function describe() {
+    if (store.state().description) return;
+    const description = await engine.describe().catch(() => null);
+    if (description) dispatch({ type: 'described', description });
+  }
+
+  /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
+  async function run(request, preview, signal) {
+    const read = reading(request, preview);
+    // A branch takes the place of the run on the page at once, without an empty stage between them.
+    const replaces = isBranch(request, preview) && store.state().phase === 'ready';
+    if (!replaces) {
+      store.attach(null);
+      dispatch(read);
+      const band = preview.valid?.cost.band ?? 'refuse';
+      if (band === 'refuse') return dispatch({ type: 'refused' });
+      if (band === 'ask' && !request.confirmed) return dispatch({ type: 'asking' });
+      dispatch({ type: 'running' });
+    }
+    const { buffer, report } = await engine.run(read.scenario, {
+      signal,
+      onProgress: (progress) => dispatch({ type: 'progress', progress }),
+    });
+    const trace = decode(buffer);
+    /** The page can draw and listen between two pieces of this work. */
+    const breathe = async () => {
+      await pause(0);
+      signal.throwIfAborted();
+    };
+    const index = await indexInSlices(trace, breathe);
+    await breathe();
+    store.attach({ trace, index, report });
+    if (replaces) dispatch(read);
+    for (const remark of remarks(request, preview, report)) dispatch(remark);
+    const { n, bad, ticks } = trace.header;
+    dispatch({
+      type: 'ready',
+      n,
+      bad,
+      ticks,
+      messages: trace.messages.length,
+      at: firstTick(store, preview, request),
+    });
+  }
+
+  const open = latest(async (signal, /** @type {Request} */ request) => {
+    try {
+      const { plain, moment } = withoutMoment(request.text);
+      const preview = await engine.parse(plain, request.from !== 'link');
+      if (!signal.aborted) await run({ ...request, moment }, preview, signal);
+    } catch (cause) {
+      if (!signal.aborted) fail(store, trouble(cause));
+    }
+  });
+
+  /**
+   * @param {string} text
+   * @param {Partial<Opened> & Options} [how]
+   * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
+   */
+  async function openRun(text, { confirmed, notice, at, defaultAt, ...how } = {}) {
+    endOthers();
+    describe();
+    dispatch({ type: 'open', from: 'gallery', ...how, text });
+    const opened = /** @type {Opened} */ (store.state().opened);
+    await open({ ...opened, confirmed, notice, at, defaultAt });
+    return store.state().opened === opened;
+  }
+
+  function stopRun() {
+    dispatch({ type: 'stop' });
+    open.abort();
+  }
+  return { openRun, stopRun };
+}

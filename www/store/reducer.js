@@ -1,0 +1,206 @@
+// How each action changes the state. Pure: it touches no document, no clock and no worker.
+
+import { isolateName } from '../i18n/given-name.js';
+import { tabsOf } from '../views/index.js';
+import { movedTo, withPlayhead, withStep } from './history.js';
+import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, samePick } from './state.js';
+import { unsavedDraftOf } from './unsaved-draft.js';
+import { isWithheld, withLesson } from '../lessons/state.js';
+
+/** @import { Preview } from '../pkg/types.js' */
+/** @import { Action, Pick, State } from './state.js' */
+
+/** @typedef {{ tab: string, secondTab: string | null }} Tabs */
+
+/** The same tabs, each replaced where the new run does not have it: the first one by the first.
+ * @param {State} state @param {Preview} preview of the new run @returns {Tabs} */
+function keptTabs(state, preview) {
+  const tabs = tabsOf({ preview, hiddenParts: state.hiddenParts });
+  const [first] = tabsOf(state);
+  const kept = (/** @type {string} */ tab) =>
+    tabs.includes(tab) ? tab : tabs[tab === first ? 0 : 1];
+  const [tab, secondTab] = [kept(state.tab), state.secondTab && kept(state.secondTab)];
+  return { tab, secondTab: secondTab === tab ? null : secondTab };
+}
+
+/** No view is shown twice: if both places ask for the same one, the two views change places.
+ * @param {Tabs} state @param {Tabs} requested @returns {Tabs} */
+function withoutDoubles(state, requested) {
+  if (requested.tab !== requested.secondTab) return requested;
+  if (state.secondTab === null) return { tab: state.tab, secondTab: null };
+  return { tab: state.secondTab, secondTab: state.tab };
+}
+
+/** What stays selected when a run changes. Only a branch has the same messages.
+ * @param {State} state */
+function keptSelection({ opened, selection }) {
+  if (opened?.from === 'settings') return selection?.kind === 'node' ? selection : null;
+  return ['intervention', 'history'].includes(opened?.from ?? '') ? selection : null;
+}
+
+/** @param {State} state @param {string} text the scenario that was opened */
+function historyWith({ history, opened }, text) {
+  if (!text || !opened) return history;
+  const { from, play, intervention } = opened;
+  return withStep(history, {
+    text,
+    intervention,
+    whileMoving: from === 'settings' && !play,
+    madeHere: from === 'settings' || from === 'intervention',
+  });
+}
+
+/** The stage follows the item that was selected last. @param {Pick | null} pick */
+function followingItem(pick) {
+  return pick?.kind === 'item' ? { followedItem: pick.id } : {};
+}
+
+/** @param {Pick | null} pick @param {number} n @param {number} messages */
+function keptPick(pick, n, messages) {
+  const most = { node: n, message: messages, item: 0, block: 0 };
+  return pick !== null && pick.id < most[pick.kind] ? pick : null;
+}
+
+/**
+ * One function for each type of action. It returns the parts of the state that change.
+ * @type {{ [K in Action['type']]:
+ *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
+ */
+const CHANGES = {
+  open: (state, { text, from, play = false, intervention = null, step = null }) => {
+    const edited = from === 'settings';
+    const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
+    return {
+      ...(from === 'lesson' ? {} : withLesson(state, null)),
+      opened: { text, from, play, intervention },
+      playing: false,
+      history: movedTo(withPlayhead(state.history, state.t), step),
+      ...(edited
+        ? { unsavedDraft }
+        : {
+            dialog: null,
+            draft: null,
+            draftPreview: null,
+            editedField: null,
+            unsavedDraft: unsavedDraftOf(state),
+          }),
+      // The preview of a lesson follows its text after a pause. A dialog may be open by then.
+      ...(from === 'lesson' && state.lesson?.editing ? { dialog: state.dialog } : {}),
+    };
+  },
+  read: (state, { preview, scenario, notices, matchesLink }) => ({
+    ...NO_RUN,
+    ...keptTabs(state, preview),
+    preview,
+    scenario,
+    notices,
+    matchesLink,
+    selection: keptSelection(state),
+    history: historyWith(state, scenario),
+    table: { ...DEFAULT_TABLE, show: state.table.show },
+    sweep: { ...state.sweep, adv: null },
+    names: (preview.valid?.names ?? []).map(isolateName),
+    // A newer draft stays.
+    ...(state.draft === state.opened?.text ? { draft: null, draftPreview: null } : {}),
+  }),
+  running: () => ({ phase: 'running', progress: null }),
+  asking: () => ({ phase: 'asking', settingsOpen: true }),
+  refused: () => ({ phase: 'refused', settingsOpen: true }),
+  stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
+  progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
+  ready: (state, { ticks, n, bad, at, messages = 0 }) => {
+    const play = state.opened?.play === true;
+    return {
+      phase: 'ready',
+      ticks,
+      n,
+      bad,
+      progress: null,
+      selection: keptPick(state.selection, n, messages),
+      t: Math.min(at, ticks),
+      notStarted: at === 0 && !play,
+      playing: play,
+    };
+  },
+  failed: (state, { notice }) => ({
+    phase: 'failed',
+    progress: null,
+    playing: false,
+    notices: [...state.notices, notice],
+  }),
+  described: (_, { description }) => ({ description }),
+  draft: (_, { text, autoRun, editedField }) => ({ draft: text, autoRun, editedField }),
+  leaveField: () => ({ editedField: null }),
+  draftPreview: (state, { text, preview }) =>
+    state.draft === text ? { draftPreview: preview } : {},
+  answered: (_, { change }) => change,
+  tick: (state, { t }) => {
+    const now = clampTick(state, t);
+    return { t: now, playing: state.playing && now < state.ticks };
+  },
+  seek: (state, { t }) => ({ t: clampTick(state, t), playing: false, notStarted: false }),
+  play: (state, { on }) => {
+    if (!on || state.phase !== 'ready') return { playing: false };
+    return { playing: true, notStarted: false, t: state.t >= state.ticks ? 0 : state.t };
+  },
+  speed: (_, { speed }) => ({ speed }),
+  select: (state, { pick }) =>
+    samePick(state.selection, pick)
+      ? {}
+      : {
+          selection: pick,
+          why: pick === null ? null : state.why,
+          ...followingItem(pick),
+        },
+  hover: (state, { pick }) => (samePick(state.hover, pick) ? {} : { hover: pick }),
+  followItem: (_, { item }) => ({ followedItem: item }),
+  layout: (_, { layout }) => ({ layout }),
+  why: (_, { row }) => ({ why: row }),
+  viewSettings: (state, { change }) => ({ viewSettings: { ...state.viewSettings, ...change } }),
+  hideTraitors: (_, { on }) => ({ hideTraitors: on }),
+  tab: (state, { tab }) =>
+    hasPart(state, tab) ? withoutDoubles(state, { tab, secondTab: state.secondTab }) : {},
+  secondTab: (state, { tab }) => withoutDoubles(state, { tab: state.tab, secondTab: tab }),
+  split: (state, { on }) => ({
+    secondTab: on ? (tabsOf(state).find((tab) => tab !== state.tab) ?? null) : null,
+  }),
+  theme: (_, { theme }) => ({ theme }),
+  savePower: (_, { on }) => ({ savePower: on }),
+  dialog: (state, { dialog, term = null }) =>
+    dialog === null || hasPart(state, dialog) ? { dialog, term, playing: false } : {},
+  explainAlgorithm: (_, { algorithm }) => ({ explainedAlgorithm: algorithm }),
+  settings: (state, { open }) => (hasPart(state, 'settings') ? { settingsOpen: open } : {}),
+  sweep: (state, { change }) => ({ sweep: { ...state.sweep, ...change } }),
+  table: (state, { change }) => ({ table: { ...state.table, ...change } }),
+  methods: (state, { change }) => ({ methods: { ...state.methods, ...change } }),
+  map: (state, { change }) => ({ map: { ...state.map, ...change } }),
+  search: (state, { change }) => ({ search: { ...state.search, ...change } }),
+  embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
+  compare: (state, { change, ticks = state.ticks }) => ({
+    compare: { ...state.compare, ...change },
+    ticks,
+    t: Math.min(state.t, ticks),
+  }),
+  lesson: (state, { change }) => withLesson(state, change),
+  stalled: (_, { stalled }) => ({ stalled }),
+  editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
+  discardDraft: () => ({ unsavedDraft: null }),
+  notice: (state, { notice }) => ({
+    notices: [...state.notices.filter((one) => one.message !== notice.message), notice],
+  }),
+  differs: (state, { notice }) => ({ notices: [...state.notices, notice], matchesLink: false }),
+  dismiss: (state, { notice }) => ({ notices: state.notices.filter((one) => one !== notice) }),
+};
+
+/**
+ * @param {State} state @param {Action} action
+ * @returns {State} the same object when nothing changed
+ */
+export function reduce(state, action) {
+  if (isWithheld(state, action)) return state;
+  const change = /** @type {(state: State, action: Action) => Partial<State>} */ (
+    CHANGES[action.type]
+  )(state, action);
+  const keys = /** @type {(keyof State)[]} */ (Object.keys(change));
+  return keys.some((key) => state[key] !== change[key]) ? { ...state, ...change } : state;
+}

@@ -1,0 +1,313 @@
+// The state of the page as one plain value: its type, its first value, and the actions that change
+// it. reducer.js says what each action changes.
+
+import { NO_HISTORY } from './history.js';
+import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
+
+/** @import { EditedProgram } from './commands/edit-program.js' */
+/** @import { Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree,
+ *   SearchReport, PathMessages } from '../pkg/types.js' */
+/** @import { Intervention } from './address/interventions.js' */
+/** @import { LessonState } from '../lessons/state.js' */
+/** @import { History } from './history.js' */
+/** @import { MapState, Sweep, MethodComparison } from './batch-state.js' */
+
+/** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
+ *   | 'failed'} Phase */
+/** @typedef {{ kind: 'node' | 'message' | 'item' | 'block', id: number }} Pick what is selected or
+ *   hovered */
+/** @typedef {import('../trace/time-scale.js').By} By */
+/** @typedef {{ by: By, zoom: number, folded: number | null }} ViewSettings the time scale, the
+ *   zoom, and how many levels of a report tree are folded (null: all) */
+/** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
+/** @typedef {'gallery' | 'help' | 'share' | 'export' | 'sweep' | 'methods'
+ *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
+/** @typedef {'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has it */
+/** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
+/** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
+
+/**
+ * The scenario that was opened last.
+ * @typedef {object} Opened
+ * @property {string} text as it was written
+ * @property {'link' | 'gallery' | 'settings' | 'intervention' | 'history' | 'file'
+ *   | 'lesson'} from
+ * @property {boolean} play start playing as soon as the run is ready
+ * @property {Intervention | null} intervention what makes this branch of a run
+ */
+
+/**
+ * The field of the settings that the reader edits. It says what was typed until the reader leaves
+ * it.
+ * @typedef {object} EditedField
+ * @property {string} key the field's parameter @property {string} value what was typed
+ * @property {string} base the scenario's text when the editing began
+ */
+/**
+ * The scenario that the reader edits in the settings.
+ * @typedef {object} Draft
+ * @property {string} text
+ * @property {boolean} autoRun it runs by itself if it is quickly computed
+ * @property {EditedField | null} editedField
+ */
+
+/**
+ * What the table of peers and items shows.
+ * @typedef {object} TableSettings
+ * @property {'versions' | 'delays' | 'balances' | 'order' | 'stores'} show
+ * @property {'before' | 'after' | null} stage before or after versions were settled; null: by time
+ * @property {[number, number] | null} stores the two peers whose stores are compared
+ * @property {number} column @property {number} row where a table begins that is too large to show
+ * @property {{ node: number, item: number } | null} cell that is selected
+ */
+/**
+ * The search for the worst lie: its progress and its result.
+ * @typedef {object} Search
+ * @property {'idle' | 'running'} phase
+ * @property {string} text the scenario whose traitors are searched
+ * @property {number} budget how many tables are tried at most
+ * @property {number} tried @property {number} harm so far
+ * @property {SearchReport | null} report @property {string} message
+ */
+/**
+ * The settings of the dialog that embeds this run in another page. Sizes are in px.
+ * @typedef {object} EmbedSettings
+ * @property {'iframe' | 'element'} form
+ * @property {number} width @property {number} height
+ * @property {string} controls @property {string} view @property {string} theme
+ * @property {string} mode
+ * @property {'on' | 'off'} moment start at the playhead
+ * @property {'on' | 'off'} autoplay @property {'on' | 'off'} narration
+ * @property {'on' | 'off'} links @property {'on' | 'off'} seedlock
+ * @property {'play' | 'hold'} slide
+ */
+/**
+ * A second run, compared with the first.
+ * @typedef {object} Comparison
+ * @property {string} text the scenario that was asked for
+ * @property {'off' | 'running' | 'ready' | 'failed'} phase
+ * @property {string} message what went wrong
+ * @property {Preview | null} preview the core's reading of it
+ * @property {number | null} first the tick at which the two first differ
+ */
+/**
+ * @typedef {object} State
+ * @property {Phase} phase
+ * @property {Opened | null} opened
+ * @property {string} scenario canonical text of what is shown, without the playhead
+ * @property {Preview | null} preview the core's reading of it
+ * @property {string[]} names given names of the nodes, may be shorter than n
+ * @property {number} n @property {number[]} bad ids of the traitors
+ * @property {number} t the playhead, a tick @property {number} ticks the last tick
+ * @property {boolean} playing @property {number} speed
+ * @property {boolean} notStarted nothing was played yet: the big Play button is shown
+ * @property {Pick | null} selection @property {Pick | null} hover
+ * @property {number | null} followedItem the item whose spread the stage shows
+ * @property {Layout} layout
+ * @property {boolean} hideTraitors
+ * @property {number | null} why the row whose causes are shown
+ * @property {ViewSettings} viewSettings
+ * @property {string | null} secondTab the name of a second view, where the page is wide
+ * @property {string} tab the name of the open view
+ * @property {Theme} theme @property {DialogName} dialog
+ * @property {boolean} savePower the animation has 30 pictures a second at most
+ * @property {string | null} term the glossary's entry to show
+ * @property {string | null} explainedAlgorithm the algorithm that is explained, null: the run's
+ * @property {boolean} settingsOpen
+ * @property {string | null} draft the scenario text in the settings, null until it is edited
+ * @property {boolean} autoRun the draft runs by itself when it is cheap
+ * @property {EditedField | null} editedField
+ * @property {Preview | null} draftPreview the core's reading of the draft
+ * @property {Description | null} description the parameter table
+ * @property {Progress | null} progress of the run that is computed
+ * @property {Reply | null} answers how the selected general would vote now
+ * @property {EditedProgram} program what the editor for programs holds
+ * @property {ProgramCall | null} programCall what a peer's program did last
+ * @property {LineMoments | null} lineMoments when a line of the program ran
+ * @property {ReportTree | null} reportTree what a general heard, and from whom
+ * @property {Notice[]} notices
+ * @property {Sweep} sweep @property {Comparison} compare
+ * @property {TableSettings} table @property {MethodComparison} methods
+ * @property {Search} search @property {MapState} map
+ * @property {EmbedSettings} embed
+ * @property {PathMessages | null} pathMessages messages of a run that is too large to be sent
+ * @property {History} history what was opened or made here, step by step
+ * @property {boolean} matchesLink false: this is not the run the link asked for
+ * @property {string | null} unsavedDraft an edited text that never ran, when another was opened
+ * @property {boolean} stalled the engine has been silent for a while
+ * @property {LessonState | null} lesson the one that is open
+ * @property {readonly string[]} hiddenParts what this page does not show: names of views, dialogs,
+ *   tools and places; a page in a frame leaves some to the whole page (embed/parts.js)
+ */
+
+/**
+ * @typedef {({ type: 'open', text: string, from: Opened['from'], step?: number }
+ *     & Partial<Opened>)
+ *   | { type: 'read', preview: Preview, scenario: string, notices: Notice[], matchesLink: boolean }
+ *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
+ *   | { type: 'progress', progress: Progress }
+ *   | { type: 'ready', ticks: number, n: number, bad: number[], at: number, messages?: number }
+ *   | { type: 'failed', notice: Notice }
+ *   | { type: 'described', description: Description }
+ *   | ({ type: 'draft' } & Draft) | { type: 'leaveField' }
+ *   | { type: 'editProgram', change: Partial<EditedProgram> }
+ *   | { type: 'draftPreview', text: string, preview: Preview }
+ *   | { type: 'answered',
+ *     change: { answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
+ *       programCall?: ProgramCall | null, lineMoments?: LineMoments } }
+ *   | { type: 'tick', t: number } | { type: 'seek', t: number }
+ *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
+ *   | { type: 'select', pick: Pick | null } | { type: 'hover', pick: Pick | null }
+ *   | { type: 'followItem', item: number | null } | { type: 'layout', layout: Layout }
+ *   | { type: 'why', row: number | null }
+ *   | { type: 'viewSettings', change: Partial<ViewSettings> }
+ *   | { type: 'hideTraitors', on: boolean } | { type: 'tab', tab: string }
+ *   | { type: 'secondTab', tab: string } | { type: 'split', on: boolean }
+ *   | { type: 'theme', theme: Theme } | { type: 'savePower', on: boolean }
+ *   | { type: 'dialog', dialog: DialogName, term?: string }
+ *   | { type: 'explainAlgorithm', algorithm: string }
+ *   | { type: 'settings', open: boolean }
+ *   | { type: 'sweep', change: Partial<Sweep> }
+ *   | { type: 'table', change: Partial<TableSettings> }
+ *   | { type: 'methods', change: Partial<MethodComparison> }
+ *   | { type: 'search', change: Partial<Search> }
+ *   | { type: 'embed', change: Partial<EmbedSettings> }
+ *   | { type: 'compare', change: Partial<Comparison>, ticks?: number }
+ *   | { type: 'map', change: Partial<MapState> }
+ *   | { type: 'lesson', change: Partial<LessonState> | null }
+ *   | { type: 'stalled', stalled: boolean } | { type: 'discardDraft' }
+ *   | { type: 'notice', notice: Notice } | { type: 'differs', notice: Notice }
+ *   | { type: 'dismiss', notice: Notice }} Action
+ */
+
+export const SPEEDS = Object.freeze([0.25, 0.5, 1, 2, 4, 8, 32]);
+
+/** @type {TableSettings} */
+export const DEFAULT_TABLE = Object.freeze({
+  show: 'versions',
+  stage: null,
+  stores: null,
+  column: 0,
+  row: 0,
+  cell: null,
+});
+
+/** A table takes some microseconds, so a search ends within a few seconds unless it is extended. */
+export const SEARCH_BUDGET = 500000;
+export const SEARCH_BUDGET_MAX = 64 * SEARCH_BUDGET;
+/** @type {Search} */
+const NO_SEARCH = Object.freeze({
+  phase: 'idle',
+  text: '',
+  budget: SEARCH_BUDGET,
+  tried: 0,
+  harm: 0,
+  report: null,
+  message: '',
+});
+/** @type {EmbedSettings} */
+const DEFAULT_EMBED = Object.freeze({
+  form: 'iframe',
+  width: 720,
+  height: 480,
+  controls: 'basic',
+  view: 'stage',
+  theme: 'auto',
+  mode: 'explore',
+  moment: 'off',
+  autoplay: 'off',
+  narration: 'on',
+  links: 'on',
+  seedlock: 'off',
+  slide: 'play',
+});
+/** @type {Comparison} */
+const NO_COMPARISON = Object.freeze({
+  text: '',
+  phase: 'off',
+  message: '',
+  preview: null,
+  first: null,
+});
+/** @type {ViewSettings} */
+const DEFAULT_VIEW_SETTINGS = Object.freeze({ by: 'events', zoom: 0, folded: null });
+
+/** What is known of a run; a new run begins with these values. */
+export const NO_RUN = Object.freeze({
+  t: 0,
+  ticks: 0,
+  n: 0,
+  bad: [],
+  playing: false,
+  notStarted: true,
+  selection: null,
+  hover: null,
+  followedItem: null,
+  why: null,
+  answers: null,
+  reportTree: null,
+  programCall: null,
+  lineMoments: null,
+  explainedAlgorithm: null,
+  progress: null,
+  compare: NO_COMPARISON,
+  pathMessages: null,
+});
+
+/** @type {State} */
+export const START = Object.freeze({
+  ...NO_RUN,
+  bad: [],
+  phase: 'starting',
+  opened: null,
+  scenario: '',
+  preview: null,
+  names: [],
+  speed: 1,
+  layout: 'place',
+  viewSettings: DEFAULT_VIEW_SETTINGS,
+  hideTraitors: false,
+  tab: 'inspector',
+  secondTab: null,
+  theme: 'auto',
+  savePower: false,
+  dialog: null,
+  term: null,
+  settingsOpen: false,
+  draft: null,
+  autoRun: false,
+  editedField: null,
+  draftPreview: null,
+  description: null,
+  notices: [],
+  matchesLink: true,
+  history: NO_HISTORY,
+  unsavedDraft: null,
+  stalled: false,
+  program: { text: '', isRestored: false, error: null },
+  sweep: NO_SWEEP,
+  table: DEFAULT_TABLE,
+  methods: NO_METHODS,
+  search: NO_SEARCH,
+  embed: DEFAULT_EMBED,
+  map: NO_MAP,
+  lesson: null,
+  hiddenParts: ['openPage'],
+});
+
+/** @param {{ hiddenParts: readonly string[] }} state @param {string} part
+ * @returns {boolean} whether the page shows a view, a dialog, a tool or a place */
+export const hasPart = ({ hiddenParts }, part) => !hiddenParts.includes(part);
+
+/** @param {Pick | null} a @param {Pick | null} b */
+export function samePick(a, b) {
+  return a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
+}
+
+/**
+ * @param {State} state @param {number} t
+ * @returns {number} t as a tick of the run
+ */
+export function clampTick(state, t) {
+  return Math.min(Math.max(Math.round(t), 0), state.ticks);
+}

@@ -1,0 +1,90 @@
+// Holds the immutable state of the page. Listeners are called at most once a frame, however many
+// actions changed the state. The large buffers of a run are beside the state, so they are never
+// copied.
+
+import { concealed } from '../trace/conceal.js';
+import { oncePer } from '../trace/memoize.js';
+import { indexTrace } from '../trace/trace-index.js';
+
+/** @import { State, Action } from './state.js' */
+/** @import { Trace } from '../trace/decode.js' */
+/** @import { Index } from '../trace/trace-index.js' */
+/** @import { Generals, Report } from '../pkg/types.js' */
+
+/** @typedef {{ trace: Trace, index: Index, report: Report & Partial<Generals> }} Run where peers
+ *   vote, the report lacks the parts about generals */
+/** @typedef {(state: State, previous: State) => void} Listener */
+
+/**
+ * @typedef {object} Store
+ * @property {() => State} state the state now; a new object after every change
+ * @property {() => Run | null} run the finished run on the page; while the traitors are hidden, it
+ *   does not say who they are
+ * @property {(action: Action) => void} dispatch
+ * @property {() => Run | null} other the run that is compared with it
+ * @property {(run: Run | null) => void} attach sets the run on the page; only commands/open-run.js
+ *   calls it
+ * @property {(run: Run | null) => void} attachOther sets the other run; only commands/compare.js
+ *   calls it
+ * @property {(listener: Listener) => () => void} subscribe returns how to stop listening
+ */
+
+/** The run without anything that shows who is faulty. */
+export const hiddenRun = oncePer((/** @type {Run} */ { trace, report }) => {
+  const hidden = concealed(trace);
+  return { trace: hidden, index: indexTrace(hidden), report };
+});
+
+/**
+ * @param {(state: State, action: Action) => State} reduce
+ * @param {State} initial
+ * @param {(notify: () => void) => void} schedule runs `notify` soon, once; a frame's paint
+ * @returns {Store}
+ */
+export function createStore(reduce, initial, schedule) {
+  let state = initial;
+  let announced = initial;
+  /** @type {Run | null} */
+  let run = null;
+  /** @type {Run | null} */
+  let other = null;
+  /** @type {Set<Listener>} */
+  const listeners = new Set();
+
+  /** @param {Run | null} known */
+  const shown = (known) => (known && state.hideTraitors ? hiddenRun(known) : known);
+
+  function notify() {
+    const previous = announced;
+    announced = state;
+    if (announced === previous) return;
+    // A listener may have unsubscribed while the others were called.
+    for (const listener of [...listeners]) {
+      if (listeners.has(listener)) listener(announced, previous);
+    }
+  }
+
+  return {
+    state: () => state,
+    run: () => shown(run),
+    other: () => shown(other),
+    attach(next) {
+      run = next;
+    },
+    attachOther(next) {
+      other = next;
+    },
+    dispatch(action) {
+      const next = reduce(state, action);
+      if (next === state) return;
+      state = next;
+      schedule(notify);
+    },
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => {
+        listeners.delete(listener);
+      };
+    },
+  };
+}

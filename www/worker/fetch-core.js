@@ -1,0 +1,50 @@
+// The compiled core: from a file beside the page, or from within embed.html.
+
+import wasmUrl from '../pkg/bivouac_wasm_bg.wasm?url';
+
+/** @param {Document} page
+ * @returns {HTMLElement | null} in embed.html, the element that holds the core, gzipped and as
+ *   base64 */
+export const containedCore = (page) => page.getElementById('core');
+
+/** @param {string} packed @returns {Response} what a server would answer */
+function unpacked(packed) {
+  const letters = atob(packed);
+  const bytes = new Uint8Array(letters.length);
+  for (let i = 0; i < bytes.length; i += 1) bytes[i] = letters.charCodeAt(i);
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+  return new Response(stream, { headers: { 'Content-Type': 'application/wasm' } });
+}
+
+/** @type {Promise<WebAssembly.Module> | null} */
+let core = null;
+
+/** Compiles the core, once for all workers. @param {Document} page */
+export function loadCore(page) {
+  if (!core) {
+    const packed = containedCore(page)?.textContent;
+    core = compile(async () => (packed ? unpacked(packed) : download(wasmUrl)));
+    // Without a network, the next request tries again.
+    core.catch(() => {
+      core = null;
+    });
+  }
+  return core;
+}
+
+/** @param {string} url */
+async function download(url) {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${url}`);
+  return response;
+}
+
+/** @param {() => Promise<Response>} get @returns {Promise<WebAssembly.Module>} */
+async function compile(get) {
+  try {
+    return await WebAssembly.compileStreaming(get());
+  } catch {
+    // Some servers send the file with another type, which compileStreaming refuses.
+    return WebAssembly.compile(await (await get()).arrayBuffer());
+  }
+}
