@@ -1,0 +1,90 @@
+// The rules for scripts: ESLint's recommended ones, the order of the page's folders, and that data
+// never becomes HTML. A comment cannot switch a rule off.
+
+import js from '@eslint/js';
+import { defineConfig, globalIgnores } from 'eslint/config';
+import { createNodeResolver, importX } from 'eslint-plugin-import-x';
+import globals from 'globals';
+
+/** The folders of www/, from the bottom. Each imports only itself and those before it. */
+const FOLDERS = [
+  'pkg',
+  'platform',
+  'i18n',
+  'trace',
+  'programs',
+  'scenarios',
+  'draw',
+  'worker',
+  'store',
+  'ui',
+  'views',
+  'lessons',
+  'app',
+  'embed',
+  'guides',
+];
+
+const ZONES = [
+  ...FOLDERS.map((folder, index) => ({
+    target: `www/${folder}`,
+    from: 'www',
+    except: ['style', ...FOLDERS.slice(0, index + 1)],
+    message: `${folder}/ may import only: ${FOLDERS.slice(0, index).join(', ')}.`,
+  })),
+  {
+    target: ['www/ui', 'www/views'],
+    from: ['www/worker', 'www/pkg'],
+    message: 'Views never call the worker. They read the store and dispatch actions.',
+  },
+];
+
+const HTML_SINK = '/^(innerHTML|outerHTML|insertAdjacentHTML|setHTMLUnsafe)$/';
+const AS_TEXT = 'Data never becomes HTML. Use textContent or a template of Lit.';
+
+const UNSAFE_SYNTAX = [
+  { selector: `Identifier[name=${HTML_SINK}], Literal[value=${HTML_SINK}]`, message: AS_TEXT },
+  { selector: `TemplateElement[value.raw=/(inner|outer)HTML/]`, message: AS_TEXT },
+  { selector: 'Identifier[name=/^unsafe(HTML|SVG|MathML|Static)$/]', message: AS_TEXT },
+  { selector: '[object.name="document"][property.name=/^write(ln)?$/]', message: AS_TEXT },
+  {
+    selector: 'TaggedTemplateExpression TemplateElement[value.raw=/\\sstyle=/]',
+    message: 'The content security policy blocks style attributes. Use a class.',
+  },
+];
+
+export default defineConfig(
+  globalIgnores(['target', 'dist', 'test-results', '**/pkg']),
+  js.configs.recommended,
+  {
+    linterOptions: { noInlineConfig: true },
+    languageOptions: { globals: globals.browser },
+    plugins: { 'import-x': importX },
+    settings: { 'import-x/resolver-next': [createNodeResolver()] },
+    rules: {
+      'import-x/no-cycle': ['error', { ignoreExternal: true }],
+      'no-unused-vars': ['error', { ignoreRestSiblings: true }],
+      'no-warning-comments': 'error',
+    },
+  },
+  { ignores: ['www/**'], languageOptions: { globals: globals.node } },
+  {
+    files: ['www/**/*.js'],
+    rules: {
+      'import-x/no-restricted-paths': ['error', { basePath: import.meta.dirname, zones: ZONES }],
+      'no-restricted-syntax': ['error', ...UNSAFE_SYNTAX],
+      'no-eval': 'error',
+      'no-new-func': 'error',
+    },
+  },
+  {
+    files: ['www/**/*.js'],
+    ignores: ['www/main.js', ...FOLDERS.map((folder) => `www/${folder}/**`)],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        { selector: 'Program', message: 'This file is in none of FOLDERS in eslint.config.js.' },
+      ],
+    },
+  },
+);
