@@ -1,5 +1,6 @@
 // Fetches the sentences of one language.
 
+import { setLanguage } from './index.js';
 import { setStrings } from './strings.js';
 
 /** @import { Strings } from './strings.js' */
@@ -11,4 +12,6 @@ const LANGUAGES = {
 };
 
 /** @param {string} language one of those above @returns {Promise<void>} */
-export const loadLanguage = async (language) => setStrings(await LANGUAGES[language]());
+export async function loadLanguage(language) {
+  await Promise.all([setLanguage(language), LANGUAGES[language]().then(setStrings)]);
+}

@@ -3,6 +3,7 @@
 // crate/xtask/build/vite.config.js` serves the page during development.
 
 import { fileURLToPath } from 'node:url';
+import { catalogs } from './catalogs.js';
 import { oneFile } from './one-file.js';
 import { pagePolicy } from './policy.js';
 
@@ -39,7 +40,7 @@ export const page = {
   base: './',
   publicDir: false,
   resolve,
-  plugins: [preloadPage, pagePolicy()],
+  plugins: [catalogs, preloadPage, pagePolicy()],
   build: {
     outDir: '../dist',
     emptyOutDir: true,
@@ -87,7 +88,7 @@ export const embed = {
   base: './',
   publicDir: false,
   resolve,
-  plugins: [leaveOut, oneFile('embed.html')],
+  plugins: [catalogs, leaveOut, oneFile('embed.html')],
   build: {
     emptyOutDir: false,
     target,

@@ -1,0 +1,31 @@
+// The Vite plugin that gives browsers the sentences. It replaces www/i18n/catalogs.js, which reads
+// the disk. Each language but English becomes a module that is fetched when it is chosen.
+
+import { catalogFiles, LANGUAGES, loadCatalog } from '../../../www/i18n/catalogs.js';
+
+const PREFIX = 'virtual:catalog/';
+
+const loaders = Object.keys(LANGUAGES)
+  .filter((tag) => tag !== 'en')
+  .map((tag) => `'${tag}': () => import('${PREFIX}${tag}')`);
+
+const FOR_BROWSERS = `
+  export { default as ENGLISH } from '${PREFIX}en';
+  export const LANGUAGES = ${JSON.stringify(LANGUAGES)};
+  const LOADERS = { ${loaders.join(', ')} };
+  export const loadCatalog = async (language) => (await LOADERS[language]()).default;
+  export const reportMistake = (message) => console.error(message);`;
+
+/** @type {import('vite').Plugin} */
+export const catalogs = {
+  name: 'bivouac-catalogs',
+  resolveId: (id) => (id.startsWith(PREFIX) ? `\0${id}` : null),
+  async load(id) {
+    if (id.endsWith('/www/i18n/catalogs.js')) return FOR_BROWSERS;
+    if (!id.startsWith(`\0${PREFIX}`)) return null;
+    const language = id.slice(1 + PREFIX.length);
+    for (const path of catalogFiles(language)) this.addWatchFile(path);
+    const withoutComments = (await loadCatalog(language)).replace(/^#.*\n/gm, '');
+    return `export default ${JSON.stringify(withoutComments)};`;
+  },
+};

@@ -1,0 +1,56 @@
+// Finds the languages and their Fluent files on disk. A catalog is the text of all files of one
+// language. This module runs in Node. For browsers, crate/xtask/build/catalogs.js replaces it by
+// one with the same exports, which contains what was found here.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { FluentResource } from '@fluent/bundle';
+
+const I18N = fileURLToPath(new URL('.', import.meta.url));
+const PROGRAMS = join(I18N, '../programs');
+
+/** @param {string} folder @returns {string[]} the paths of what it contains */
+const pathsIn = (folder) =>
+  readdirSync(folder)
+    .sort()
+    .map((name) => join(folder, name));
+
+/** Only in Node. @param {string} language @returns {string[]} the paths of its Fluent files */
+export const catalogFiles = (language) => [
+  ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
+  ...pathsIn(PROGRAMS)
+    .map((folder) => join(folder, `${language}.ftl`))
+    .filter(existsSync),
+];
+
+/** @param {string} language */
+const readCatalog = (language) =>
+  catalogFiles(language)
+    .map((path) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n'))
+    .join('\n');
+
+/** @param {string} tag the name of a folder */
+function describeLanguage(tag) {
+  const [message] = new FluentResource(readFileSync(join(I18N, tag, 'language.ftl'), 'utf8')).body;
+  return { name: String(message.value), dir: String(message.attributes.direction) };
+}
+
+/** By tag, English first: the language's own name, and its writing direction.
+ * @type {Record<string, { name: string, dir: string }>} */
+export const LANGUAGES = Object.fromEntries(
+  ['en', ...readdirSync(I18N).sort()]
+    .filter((tag) => existsSync(join(I18N, tag, 'language.ftl')))
+    .map((tag) => [tag, describeLanguage(tag)]),
+);
+
+/** The English catalog is always there, because it fills the gaps of the others. */
+export const ENGLISH = readCatalog('en');
+
+/** @param {string} language any but English @returns {Promise<string>} */
+export const loadCatalog = async (language) => readCatalog(language);
+
+/** Stops a test or a build. A browser only logs the mistake. @type {(message: string) => void} */
+export const reportMistake = (message) => {
+  throw new Error(message);
+};

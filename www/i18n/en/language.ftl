@@ -1,0 +1,4 @@
+# The language's own name for the menu, and its writing direction: ltr or rtl. This comes first.
+language = English
+    .direction = ltr
+language-percent = { $value }{ "\u00A0" }%

@@ -1,0 +1,117 @@
+// Sentences, numbers and lists in the reader's language. The sentences are Fluent files
+// (https://projectfluent.org) in the folders beside this file. main.js sets the language before it
+// loads the rest of the page, and it never changes afterwards: another language reloads the page.
+//
+// Two things are added to Fluent. A line break in a sentence is a space, so that files can be
+// wrapped. CAPITALIZE($name) begins an argument with a capital letter.
+
+import { FluentBundle, FluentResource } from '@fluent/bundle';
+import { ENGLISH, loadCatalog, reportMistake } from './catalogs.js';
+
+/** Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
+ * count as missing.
+ * @typedef {Record<string, string | number | boolean | null | undefined>} Arguments */
+
+/** @param {string} text */
+export const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** @param {string} tag @param {string} catalog */
+function createBundle(tag, catalog) {
+  const bundle = new FluentBundle(tag, {
+    useIsolating: false,
+    transform: (text) => text.replaceAll('\n', ' '),
+    functions: { CAPITALIZE: ([text]) => (typeof text === 'string' ? capitalize(text) : text) },
+  });
+  bundle.addResource(new FluentResource(catalog));
+  return bundle;
+}
+
+const english = createBundle('en', ENGLISH);
+/** Where a sentence is looked for, in this order. */
+let bundles = [english];
+/** The tag of the reader's language, such as `de`. */
+export let language = 'en';
+
+/** @param {string} tag one of LANGUAGES @param {(tag: string) => Promise<string>} [load] */
+export async function setLanguage(tag, load = loadCatalog) {
+  bundles = tag === 'en' ? [english] : [createBundle(tag, await load(tag)), english];
+  language = tag;
+}
+
+/** @param {FluentBundle} bundle @param {string} id */
+function patternOf(bundle, id) {
+  const [name, attribute] = id.split('.');
+  const message = bundle.getMessage(name);
+  return (attribute === undefined ? message?.value : message?.attributes[attribute]) ?? null;
+}
+
+/** @param {Arguments} args */
+function toVariables(args) {
+  /** @type {Record<string, string | number>} */
+  const variables = {};
+  for (const [name, value] of Object.entries(args)) {
+    if (value === null || value === undefined) continue;
+    variables[name] = typeof value === 'boolean' ? String(value) : value;
+  }
+  return variables;
+}
+
+/** @param {string} id @returns {boolean} whether there is such a sentence */
+export const has = (id) => bundles.some((bundle) => patternOf(bundle, id) !== null);
+
+/**
+ * A sentence in the reader's language, or else in English. An unknown id and a missing argument
+ * throw in Node. A browser logs them and shows the id or the argument's name.
+ * @param {string} id `message` or `message.attribute` @param {Arguments} [args] @returns {string}
+ */
+export function t(id, args) {
+  for (const bundle of bundles) {
+    const pattern = patternOf(bundle, id);
+    if (pattern === null) continue;
+    /** @type {Error[]} */
+    const errors = [];
+    const text = bundle.formatPattern(pattern, args && toVariables(args), errors);
+    if (errors.length > 0) reportMistake(`Sentence ${id}: ${errors[0].message}`);
+    return text;
+  }
+  reportMistake(`Sentence ${id}: no Fluent file defines it`);
+  return id;
+}
+
+/** Creating a format takes too long for every frame. @type {Map<string, Intl.NumberFormat>} */
+const numberFormats = new Map();
+
+/** @param {number | bigint} value @param {Intl.NumberFormatOptions} [options] */
+export function formatNumber(value, options) {
+  const key = language + JSON.stringify(options);
+  const format = numberFormats.get(key) ?? new Intl.NumberFormat(language, options);
+  numberFormats.set(key, format);
+  return format.format(value);
+}
+
+/** "A, B and C", or "A, B or C" as a disjunction. The page's English is British.
+ * @param {string[]} items @param {Intl.ListFormatType} [type] */
+export const formatList = (items, type = 'conjunction') =>
+  new Intl.ListFormat(language === 'en' ? 'en-GB' : language, { type }).format(items);
+
+/**
+ * Rounds to these decimal places, or to as many more as it takes to tell the value from `ends`. So
+ * "nearly all" never becomes "all". A mean is a share, too, if a measure is 0 or 1, or per mille.
+ * @param {number} value @param {number} places @returns {number}
+ */
+export function rounded(value, places, ends = [0, 1, 1000]) {
+  const near = Math.round(value * 10 ** places) / 10 ** places;
+  return near !== value && ends.includes(near) ? rounded(value, places + 1, ends) : near;
+}
+
+/** @param {number} share from 0 to 1 @returns {string} such as "33.3 %" or "99.98 %" */
+export function formatPercent(share) {
+  const value = formatNumber(rounded(100 * share, 1, [0, 100]), { maximumFractionDigits: 20 });
+  return t('language-percent', { value });
+}
+
+/** A share without decimal places, for narrow cells. @param {number} share from 0 to 1 */
+export function formatShortPercent(share) {
+  const near = rounded(100 * share, 0, [0, 100]);
+  return t('language-percent', { value: Number.isInteger(near) ? near : near < 1 ? '<1' : '>99' });
+}
