@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { termsIn } from '../../www/ui/glossary-links.js';
 import { withParams } from '../../www/store/address/params.js';
-import * as steps from '../../www/explain/algorithm-step.js';
+import * as steps from '../../www/views/algorithm/step.js';
 import { de } from '../../www/i18n/de/index.js';
 import { en } from '../../www/i18n/en/index.js';
 import { SOURCES } from '../../www/i18n/citations.js';

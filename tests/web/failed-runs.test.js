@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { encodeValue } from '../../www/store/address/params.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { tellEvents } from '../../www/embed/events.js';
-import { itemResults } from '../../www/explain/item-results.js';
+import { itemResults } from '../../www/views/table/item-results.js';
 import { sweepCells } from '../../www/ui/dialogs/batch-tables.js';
 import { runState } from '../../www/views/map/cell.js';
 import { narrationOf } from '../../www/views/narration/view.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as interventions from '../../www/store/address/interventions.js';
 import { paramOf } from '../../www/store/address/params.js';
-import { pendingMessages } from '../../www/explain/pending-messages.js';
+import { pendingMessages } from '../../www/ui/interventions/pending-messages.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { concealed } from '../../www/trace/conceal.js';
 import { decode } from '../../www/trace/decode.js';

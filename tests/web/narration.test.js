@@ -7,7 +7,7 @@ import { plainText } from '../../www/ui/colored-text.js';
 import { START } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/line-labels.js';
 import { eventToNarrate } from '../../www/explain/general-narration.js';
-import { playbackSpeedAt, playbackSections } from '../../www/explain/playback-speed.js';
+import { playbackSpeedAt, playbackSections } from '../../www/trace/playback-speed.js';
 import { nextStepOf } from '../../www/explain/reason.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { settlementOf } from '../../www/explain/settlement.js';
+import { settlementOf } from '../../www/trace/settlement.js';
 import { coverageSteps, flowSteps } from '../../www/views/stage/network/curves.js';
 import { drawNetwork, networkAt } from '../../www/views/stage/network/draw.js';
 import { layOutNetwork } from '../../www/views/stage/network/layout.js';

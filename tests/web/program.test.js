@@ -8,7 +8,7 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
 import { stepFrom } from '../../www/app/step.js';
-import { itemResults } from '../../www/explain/item-results.js';
+import { itemResults } from '../../www/views/table/item-results.js';
 import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { errorText } from '../../www/i18n/core.js';

@@ -7,7 +7,7 @@ import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { judgeSuspects } from '../../www/explain/suspects.js';
+import { judgeSuspects } from '../../www/lessons/suspects.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { accuseText, liesText, textOfDay } from '../../www/lessons/game.js';
 import { parseLesson } from '../../www/lessons/parse.js';

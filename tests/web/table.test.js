@@ -7,15 +7,15 @@ import { plainText } from '../../www/ui/colored-text.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { tabsOf } from '../../www/views/index.js';
-import { itemResults } from '../../www/explain/item-results.js';
-import { settlementOf } from '../../www/explain/settlement.js';
+import { itemResults } from '../../www/views/table/item-results.js';
+import { settlementOf } from '../../www/trace/settlement.js';
 import {
   methodsOf,
   methodText,
   settledOf,
   withoutMethod,
 } from '../../www/store/commands/methods.js';
-import { wilsonInterval } from '../../www/explain/wilson-interval.js';
+import { wilsonInterval } from '../../www/ui/wilson-interval.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { COLUMNS_MAX, stageAt, tableModel } from '../../www/views/table/model.js';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { lieutenantOf } from '../../www/explain/lieutenant.js';
+import { lieutenantOf } from '../../www/store/lieutenant.js';
 import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';

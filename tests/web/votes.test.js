@@ -7,7 +7,7 @@ import { plainText } from '../../www/ui/colored-text.js';
 import { forAlgorithm, settingsOf } from '../../www/ui/settings/visible.js';
 import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
 import { tabsOf } from '../../www/views/index.js';
-import { lastHeard } from '../../www/explain/last-heard.js';
+import { lastHeard } from '../../www/trace/last-heard.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { UNSURE, valueName } from '../../www/trace/votes.js';

@@ -1,7 +1,7 @@
 // Turns real time into ticks while the state says "playing". The only place that moves the
 // playhead by itself; every picture then follows from the tick.
 
-import { playbackSpeedAt, startOf } from '../explain/playback-speed.js';
+import { playbackSpeedAt, startOf } from '../trace/playback-speed.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Frame } from './animation-frame.js' */

@@ -1,6 +1,6 @@
 // Finds the next or the previous moment at which the sentence above the animation changes.
 
-import { startOf } from '../explain/playback-speed.js';
+import { startOf } from '../trace/playback-speed.js';
 import { narrationOf } from '../views/narration/view.js';
 
 /** @import { Store } from '../store/store.js' */

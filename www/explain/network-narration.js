@@ -3,8 +3,8 @@
 
 import { upperBound } from '../trace/binary-search.js';
 import { factsOf } from './event-facts.js';
-import { headsAt, madeBy } from './network-counts.js';
-import { settlementOf } from './settlement.js';
+import { headsAt, madeBy } from '../trace/network-counts.js';
+import { settlementOf } from '../trace/settlement.js';
 import { valueName } from '../trace/votes.js';
 import { tallyWave } from '../trace/waves.js';
 

@@ -6,7 +6,7 @@ import { upperBound } from '../trace/binary-search.js';
 import { oncePer } from '../trace/memoize.js';
 import { valueName } from '../trace/votes.js';
 import { factsOf } from './event-facts.js';
-import { lastHeard } from './last-heard.js';
+import { lastHeard } from '../trace/last-heard.js';
 
 /** @import { Run } from '../store/store.js' */
 /** @import { Facts } from './event-facts.js' */

@@ -2,8 +2,9 @@
 // (https://projectfluent.org) in the folders beside this file. main.js sets the language before it
 // loads the rest of the page, and it never changes afterwards: another language reloads the page.
 //
-// Two things are added to Fluent. A line break in a sentence is a space, so that files can be
-// wrapped. CAPITALIZE($name) begins an argument with a capital letter.
+// Three things are added to Fluent. A line break in a sentence is a space, so that files can be
+// wrapped. CAPITALIZE($name) begins an argument with a capital letter. INFLECT($node, "form") puts
+// the name of a node into a grammatical case, as names.ftl defines it.
 
 import { FluentBundle, FluentResource } from '@fluent/bundle';
 import { ENGLISH, loadCatalog, reportMistake } from './catalogs.js';
@@ -20,7 +21,15 @@ function createBundle(tag, catalog) {
   const bundle = new FluentBundle(tag, {
     useIsolating: false,
     transform: (text) => text.replaceAll('\n', ' '),
-    functions: { CAPITALIZE: ([text]) => (typeof text === 'string' ? capitalize(text) : text) },
+    functions: {
+      CAPITALIZE: ([text]) => (typeof text === 'string' ? capitalize(text) : text),
+      INFLECT: ([name, form]) =>
+        t('node-inflected', {
+          name: String(name),
+          form: String(form),
+          commander: name === t('node-commander'),
+        }),
+    },
   });
   bundle.addResource(new FluentResource(catalog));
   return bundle;

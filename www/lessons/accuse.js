@@ -2,7 +2,7 @@
 // traitors. Then the page says how many choices fit the messages, and who the traitors were.
 
 import { html, nothing } from 'lit';
-import { judgeSuspects } from '../explain/suspects.js';
+import { judgeSuspects } from './suspects.js';
 import { fullName } from '../ui/node-names.js';
 import * as icons from '../ui/icons.js';
 import { strings } from '../i18n/strings.js';
@@ -56,7 +56,7 @@ export function accusePart(accusation, store) {
     }</div>`;
 }
 
-/** @param {Accusation} accusation @param {import('../explain/suspects.js').Judgement} judgement
+/** @param {Accusation} accusation @param {import('./suspects.js').Judgement} judgement
  * @param {string[]} traitors */
 const outcome = ({ reached }, { fits, fitting, all }, traitors) => html`<div
   class="outcome ${fits ? 'outcome-right' : 'outcome-wrong'}">

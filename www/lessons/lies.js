@@ -2,7 +2,7 @@
 // again.
 
 import { html, nothing } from 'lit';
-import { pendingMessages } from '../explain/pending-messages.js';
+import { pendingMessages } from '../ui/interventions/pending-messages.js';
 import { nodeNamesOf } from '../ui/node-names.js';
 import { about } from '../ui/interventions/lies.js';
 import { valueNumber, valueWord } from '../ui/value.js';
@@ -10,7 +10,7 @@ import { strings } from '../i18n/strings.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Run, Store } from '../store/store.js' */
-/** @import { MessageGroup, PendingMessage } from '../explain/pending-messages.js' */
+/** @import { MessageGroup, PendingMessage } from '../ui/interventions/pending-messages.js' */
 /** @import { LessonControl } from './control.js' */
 
 const words = strings.teaching.lies;

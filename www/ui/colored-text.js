@@ -2,11 +2,9 @@
 // the sentence is text and stays text.
 
 import { html } from 'lit';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 
 const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;
-/** Marks without a text are the values of generals. @type {Record<string, number>} */
-const NUMBER = { a: 1, r: 0 };
 
 /** @param {string} sentence */
 function pieces(sentence) {
@@ -15,7 +13,7 @@ function pieces(sentence) {
   for (let hit = MARK.exec(rest); hit; hit = MARK.exec(rest)) {
     const letter = hit[1];
     found.push({ text: rest.slice(0, hit.index), letter: null });
-    found.push({ text: hit[2] ?? strings.value(NUMBER[letter] ?? null), letter });
+    found.push({ text: hit[2] ?? ('ar'.includes(letter) ? t(`value-${letter}`) : hit[0]), letter });
     rest = rest.slice(hit.index + hit[0].length);
   }
   return [...found, { text: rest, letter: null }].filter((piece) => piece.text);

@@ -4,7 +4,7 @@ import { nodeNamesOf } from './node-names.js';
 import { failureText } from './program-failure.js';
 import { networkNarrationAt } from '../explain/network-narration.js';
 import { namesIn } from '../explain/network-facts.js';
-import { confirmedAt, countItems, headsAt, heldAt, settling } from '../explain/network-counts.js';
+import { confirmedAt, countItems, headsAt, heldAt, settling } from '../trace/network-counts.js';
 import { strings } from '../i18n/strings.js';
 import { itemName } from './item-names.js';
 

@@ -2,11 +2,12 @@
 
 import { namesIn } from '../explain/network-facts.js';
 import { algorithmTitle } from '../i18n/core.js';
+import { capitalize, t } from '../i18n/index.js';
 import { strings } from '../i18n/strings.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
-/** @import { NodeNames } from '../i18n/en/index.js' */
+/** @typedef {{ name: (node: number) => string, commander: number | null }} NodeNames */
 
 /** The commander is always the first general. */
 export const COMMANDER = 0;
@@ -19,13 +20,12 @@ export const COMMANDER = 0;
  * @returns {NodeNames}
  */
 function namesOf({ commander, peers, given }) {
-  const { peer, client } = strings.network;
   return {
     commander,
     name: (node) => {
-      const called = given[node] || node;
-      if (commander === null) return (node >= peers ? client : peer)(called);
-      return node === commander && !given[node] ? strings.commander : strings.general(called);
+      const name = given[node] || String(node);
+      if (commander === null) return t(node >= peers ? 'node-client' : 'node-peer', { name });
+      return t(node === commander && !given[node] ? 'node-commander' : 'node-general', { name });
     },
   };
 }
@@ -42,7 +42,7 @@ export const nodeNamesOf = (header) =>
 export function fullName({ preview, names }, node) {
   const { traits, n = 0 } = preview?.valid ?? {};
   const commander = traits?.commander === false ? null : COMMANDER;
-  return strings.capital(namesOf({ commander, peers: n, given: names }).name(node));
+  return capitalize(namesOf({ commander, peers: n, given: names }).name(node));
 }
 
 /** @param {State} state @returns {string} */

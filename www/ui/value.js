@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { CORNERS, valueStyle } from '../draw/values.js';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 
 /** @param {string} letter @returns {string} its shape as a path in a box of 10 */
 function outline(letter) {
@@ -26,7 +26,7 @@ export function shape(letter) {
 export function valueWord(value, otherwise = '—') {
   const letter = letterOf(value);
   if (!letter) return html`<span class="quiet">${otherwise}</span>`;
-  return html`<b class="value value-${letter}">${shape(letter)} ${strings.value(value)}</b>`;
+  return html`<b class="value value-${letter}">${shape(letter)} ${t(`value-${letter}`)}</b>`;
 }
 
 /** @param {string | null | undefined} letter as the core's reports write it */
@@ -38,4 +38,11 @@ export function valueNumber(letter) {
 export function voteWord(letter, otherwise = '—') {
   if (letter === null) return html`<span class="quiet">${otherwise}</span>`;
   return html`<b class="value value-${letter}">${shape(letter)} ${valueStyle(letter).letter}</b>`;
+}
+
+/** A value as an argument of a sentence, which coloredText colours: "attack" among generals, else
+ * its letter. @param {{ commander: number | null }} header @param {string | null} letter */
+export function markedValue({ commander }, letter) {
+  if (letter === null) return t('value-none');
+  return `{${letter}:${commander === null ? valueStyle(letter).letter : t(`value-${letter}.inline`)}}`;
 }

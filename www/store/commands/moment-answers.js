@@ -2,7 +2,7 @@
 // view calls these functions whenever it is drawn. The engine is asked if the moment or the node is
 // new.
 
-import { lieutenantOf } from '../../explain/lieutenant.js';
+import { lieutenantOf } from '../lieutenant.js';
 import { latest } from './latest.js';
 
 /** @import { Run, Store } from '../store.js' */

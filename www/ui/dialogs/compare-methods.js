@@ -9,7 +9,7 @@ import {
   settledOf,
   withoutMethod,
 } from '../../store/commands/methods.js';
-import { wilsonInterval } from '../../explain/wilson-interval.js';
+import { wilsonInterval } from '../wilson-interval.js';
 import { strings } from '../../i18n/strings.js';
 
 /** @import { Store } from '../../store/store.js' */

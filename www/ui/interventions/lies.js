@@ -6,12 +6,12 @@ import { live } from 'lit/directives/live.js';
 import { say } from '../../store/address/interventions.js';
 import { nodeNamesOf } from '../node-names.js';
 import { saidWord } from './name.js';
-import { pendingMessages } from '../../explain/pending-messages.js';
+import { pendingMessages } from './pending-messages.js';
 import { strings } from '../../i18n/strings.js';
 
 /** @import { Run } from '../../store/store.js' */
 /** @import { Branch, RunMoment } from '../../store/address/interventions.js' */
-/** @import { MessageGroup, PendingMessage } from '../../explain/pending-messages.js' */
+/** @import { MessageGroup, PendingMessage } from './pending-messages.js' */
 
 const words = strings.interventions;
 /** How many choices are shown at most. */

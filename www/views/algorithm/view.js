@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary-links.js';
 import { renderOnChange } from '../../ui/template.js';
-import { algorithmStepAt } from '../../explain/algorithm-step.js';
+import { algorithmStepAt } from './step.js';
 import { SOURCES } from '../../i18n/citations.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';

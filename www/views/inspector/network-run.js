@@ -7,7 +7,7 @@ import { nodeName } from '../../ui/item-names.js';
 import { networkEnding } from '../../ui/network-sentences.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { fact } from './vote-run.js';
-import { heldAt } from '../../explain/network-counts.js';
+import { heldAt } from '../../trace/network-counts.js';
 import { SECOND } from '../../trace/network-header.js';
 import { interventionList } from '../../ui/interventions/list.js';
 import { strings } from '../../i18n/strings.js';

@@ -9,7 +9,7 @@ import { fullName } from '../../ui/node-names.js';
 import { voteWord } from '../../ui/value.js';
 import { countBars, fact } from './vote-run.js';
 import { whyPart } from '../../ui/why.js';
-import { heardAbout, lastHeard } from '../../explain/last-heard.js';
+import { heardAbout, lastHeard } from '../../trace/last-heard.js';
 import { valueName } from '../../trace/votes.js';
 import { strings } from '../../i18n/strings.js';
 

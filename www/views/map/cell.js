@@ -2,7 +2,7 @@
 // run shows it. Only a theorem or a complete search may say "held"; samples are called samples.
 
 import { seeded } from './plan.js';
-import { wilsonInterval } from '../../explain/wilson-interval.js';
+import { wilsonInterval } from '../../ui/wilson-interval.js';
 
 /** @import { Distribution, Finding, InputError, Judgement, Outcome } from '../../pkg/types.js' */
 

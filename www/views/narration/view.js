@@ -13,7 +13,7 @@ import { messageCount, refusalOf } from '../../ui/cost.js';
 import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/problems.js';
 import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
-import { playbackSpeedAt, playbackSectionAt } from '../../explain/playback-speed.js';
+import { playbackSpeedAt, playbackSectionAt } from '../../trace/playback-speed.js';
 import { roundAt, eventToNarrate } from '../../explain/general-narration.js';
 import { loyalDeciders } from '../../explain/reason.js';
 import { current } from '../../store/history.js';

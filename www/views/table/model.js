@@ -1,7 +1,7 @@
 // The table of peers and items as plain values: the visible cells and the sums.
 
 import { VERSION } from '../../trace/items.js';
-import { settlementOf } from '../../explain/settlement.js';
+import { settlementOf } from '../../trace/settlement.js';
 import { versionLetter } from '../../ui/item-names.js';
 
 /** @import { Run } from '../../store/store.js' */

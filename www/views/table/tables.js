@@ -2,8 +2,8 @@
 // item, and all items.
 
 import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
-import { itemResults } from '../../explain/item-results.js';
-import { settlementOf } from '../../explain/settlement.js';
+import { itemResults } from './item-results.js';
+import { settlementOf } from '../../trace/settlement.js';
 import { storesShown } from './two-stores.js';
 import { storeOf } from './stores.js';
 import { tableModel } from './model.js';

@@ -4,12 +4,12 @@
 import { html } from 'lit';
 import { itemName, versionLetter } from '../../ui/item-names.js';
 import { coloredText } from '../../ui/colored-text.js';
-import { itemResults } from '../../explain/item-results.js';
+import { itemResults } from './item-results.js';
 import { strings } from '../../i18n/strings.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../store/store.js' */
-/** @import { ItemResult } from '../../explain/item-results.js' */
+/** @import { ItemResult } from './item-results.js' */
 
 const words = strings.table;
 

@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { renderCells } from '../../ui/cell-view.js';
-import { settlementOf } from '../../explain/settlement.js';
+import { settlementOf } from '../../trace/settlement.js';
 import { valueStyle } from '../../draw/values.js';
 import { hasPart } from '../../store/state.js';
 import { strings } from '../../i18n/strings.js';

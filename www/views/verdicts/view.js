@@ -15,7 +15,7 @@ import {
   heldAt,
   madeBy,
   settling,
-} from '../../explain/network-counts.js';
+} from '../../trace/network-counts.js';
 import { builtInName } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
 import { UNDECIDED } from '../../trace/verdicts.js';

@@ -10,7 +10,7 @@ import { attention } from '../scene.js';
 /** @import { Wave } from '../../../trace/waves.js' */
 /** @import { Layout } from '../../../store/state.js' */
 /** @import { Scene } from '../scene.js' */
-/** @import { Settlement } from '../../../explain/settlement.js' */
+/** @import { Settlement } from '../../../trace/settlement.js' */
 /** @typedef {import('../../../i18n/strings.js').Strings['networkStage']} NetworkWords */
 /** @typedef {import('../../../i18n/strings.js').Strings['gossipStage']} GossipWords */
 

@@ -3,11 +3,11 @@
 // vector is only in the report of the core. Versions on which gossip already agreed are not decided
 // again.
 
-import { VERSION } from '../trace/items.js';
-import { oncePer } from '../trace/memoize.js';
+import { VERSION } from './items.js';
+import { oncePer } from './memoize.js';
 
 /** @import { Run } from '../store/store.js' */
-/** @import { Items } from '../trace/items.js' */
+/** @import { Items } from './items.js' */
 
 /** @type {Record<string, number>} */
 const NUMBERS = { a: VERSION.a, b: VERSION.b, t: VERSION.tampered };

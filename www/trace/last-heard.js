@@ -1,7 +1,7 @@
 // What a peer heard last: in randomised agreement the messages of one phase, in a vote the last
 // message of each neighbour.
 
-import { valueName } from '../trace/votes.js';
+import { valueName } from './votes.js';
 
 /** @import { Run } from '../store/store.js' */
 /** @import { Count } from '../i18n/en/votes.js' */

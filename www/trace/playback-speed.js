@@ -2,9 +2,9 @@
 // enough for a lesson. The time before the first item and the time after gossip have speeds of
 // their own, so that the reader neither waits long nor misses them.
 
-import { oncePer } from '../trace/memoize.js';
+import { oncePer } from './memoize.js';
 
-/** @import { Trace } from '../trace/decode.js' */
+/** @import { Trace } from './decode.js' */
 
 /**
  * `from` and `to` are ticks, `pace` is in ticks per millisecond at 1x.

@@ -1,11 +1,11 @@
 // The result for each item when peers decide between versions: who held which version before and
 // after, and whether they agree. The counts are from the rows, the verdict is that of the core.
 
-import { VERSION } from '../trace/items.js';
-import { settlementOf } from './settlement.js';
+import { VERSION } from '../../trace/items.js';
+import { settlementOf } from '../../trace/settlement.js';
 
-/** @import { Run } from '../store/store.js' */
-/** @import { Item } from '../trace/items.js' */
+/** @import { Run } from '../../store/store.js' */
+/** @import { Item } from '../../trace/items.js' */
 
 /** @typedef {Record<'a' | 'b' | 'tampered' | 'none', number>} Counts  of honest peers */
 /**

@@ -1,7 +1,7 @@
 // Chooses the lieutenant whose report tree is shown: the selected one, or else the first loyal one.
 
-/** @import { State } from '../store/state.js' */
-/** @import { Run } from '../store/store.js' */
+/** @import { State } from './state.js' */
+/** @import { Run } from './store.js' */
 
 /**
  * @param {Pick<State, 'selection' | 'why' | 'reportTree'>} state

@@ -1,9 +1,9 @@
 // Counts in a network at t: how far the items have spread, how many peers have the most common
 // chain, how many items are final, and how many have a certain verdict of the core.
 
-/** @import { Network } from '../trace/network.js' */
+/** @import { Network } from './network.js' */
 /** @import { Run } from '../store/store.js' */
-/** @import { Item } from '../trace/items.js' */
+/** @import { Item } from './items.js' */
 /** @import { Status } from '../pkg/types.js' */
 
 /** @param {Run} run @returns {Network} */

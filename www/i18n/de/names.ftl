@@ -1,0 +1,26 @@
+node-general = General { $name }
+node-commander = der Befehlshaber
+node-peer = Peer { $name }
+node-client = Client { $name }
+# INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ. "von" und "zu" enthalten die Präposition.
+node-inflected =
+    { $commander ->
+        [true]
+            { $form ->
+                [von] vom Befehlshaber
+                [zu] zum Befehlshaber
+                [den] den Befehlshaber
+               *[dem] dem Befehlshaber
+            }
+       *[false]
+            { $form ->
+                [von] von { $name }
+                [zu] zu { $name }
+               *[other] { $name }
+            }
+    }
+value-a = Angriff
+    .inline = Angriff
+value-r = Rückzug
+    .inline = Rückzug
+value-none = nichts

@@ -1,0 +1,17 @@
+## Nodes. $name is a number or the name that the scenario gives.
+
+node-general = General { $name }
+node-commander = the commander
+node-peer = peer { $name }
+node-client = client { $name }
+# What INFLECT($node, "form") gives in any sentence. A language with cases selects on $form, whose
+# names it chooses itself, and on $commander.
+node-inflected = { $name }
+
+## The values of generals: alone, and inside a sentence.
+
+value-a = Attack
+    .inline = attack
+value-r = Retreat
+    .inline = retreat
+value-none = nothing
