@@ -1,9 +1,9 @@
 //! The limits of programs on time, memory and nesting. A program beyond them ends with an error
 //! that names the line.
 
-use bivouac_interpreter::{Budget, Fault, Machine, Problem, Program};
+use bivouac_interpreter::{Budget, Error, Machine, Problem, Program};
 
-fn run(program: &str, calls: u32) -> Result<(), Fault> {
+fn run(program: &str, calls: u32) -> Result<(), Error> {
     let mut machine =
         Machine::new(Program::parse(program)?.into(), &[], Budget::default(), &mut ())?;
     for _ in 0..calls {
@@ -18,9 +18,9 @@ fn endless(first: &str, again: &str) -> String {
 }
 
 fn ends_with(program: &str, wanted: &Problem) {
-    let fault = run(program, 1).expect_err(program);
-    assert_eq!(fault.problem, *wanted, "{program}");
-    assert!(fault.place.line > 0, "{program}");
+    let error = run(program, 1).expect_err(program);
+    assert_eq!(error.problem, *wanted, "{program}");
+    assert!(error.location.line > 0, "{program}");
 }
 
 #[test]
@@ -54,9 +54,9 @@ fn endless_programs_are_stopped() {
         ends_with(&format!("def f():\n    return {value}\n"), &Problem::TooManySteps);
     }
     for value in ["10 ** 10 ** 6", "1 << 10 ** 9", "3 ** 10 ** 30", "f'{1:2000}'"] {
-        let fault = run(&format!("def f():\n    return {value}\n"), 1).expect_err(value);
-        let refused = matches!(fault.problem, Problem::TooLarge | Problem::Unsupported { .. });
-        assert!(refused, "{value}: {fault:?}");
+        let error = run(&format!("def f():\n    return {value}\n"), 1).expect_err(value);
+        let refused = matches!(error.problem, Problem::TooLarge | Problem::Unsupported { .. });
+        assert!(refused, "{value}: {error:?}");
     }
 }
 

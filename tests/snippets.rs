@@ -6,14 +6,14 @@
 #[path = "support/written.rs"]
 mod written;
 
-use bivouac_interpreter::{Budget, Fault, Host, Machine, Problem, Program};
+use bivouac_interpreter::{Budget, Error, Host, Machine, Problem, Program};
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/program").join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/program").join(name)
 }
 
 fn read(name: &str) -> String {
@@ -42,7 +42,7 @@ impl Host for Printer {
     }
 }
 
-fn output(snippet: &str) -> Result<String, Fault> {
+fn output(snippet: &str) -> Result<String, Error> {
     let mut printer = Printer::default();
     Machine::new(Program::parse(snippet)?.into(), &[], Budget::default(), &mut printer)?;
     Ok(printer.0)
@@ -95,7 +95,7 @@ fn snippets_give_the_same_as_in_python_or_are_refused_by_name() {
         match (output(snippet), expected) {
             (Ok(got), Some(expected)) if got == *expected => {}
             (Err(_), None) => {}
-            (Err(fault), Some(_)) if refuses(&fault.problem) => refused += 1,
+            (Err(error), Some(_)) if refuses(&error.problem) => refused += 1,
             (got, expected) => wrong.push(format!("{snippet}{got:?}\nPython: {expected:?}\n")),
         }
     }

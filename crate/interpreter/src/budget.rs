@@ -2,7 +2,7 @@
 //!
 //! Sizes are fixed estimates, never measured. So a run ends at the same step on every machine.
 
-use crate::fault::Problem;
+use crate::error::Problem;
 use std::cell::Cell;
 use std::rc::Rc;
 

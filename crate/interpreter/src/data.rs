@@ -1,7 +1,7 @@
 //! Values outside the memory of a program: the content of messages, and the arguments and results
 //! of the host's functions.
 
-use crate::evaluator::{float_text, quoted};
+use crate::evaluator::{float_repr, str_repr};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
@@ -11,13 +11,13 @@ use std::fmt;
 pub enum Data {
     /// `None`.
     None,
-    /// A truth value.
+    /// A bool.
     Bool(bool),
-    /// A whole number.
+    /// An integer.
     Int(i64),
     /// A number with a fraction.
     Float(f64),
-    /// A text.
+    /// A string.
     Text(String),
     /// A list.
     List(Vec<Data>),
@@ -32,7 +32,7 @@ pub enum Data {
 }
 
 impl Data {
-    /// As Python's `str` writes it: a text has no quotes.
+    /// As Python's `str` writes it: a string has no quotes.
     pub fn to_text(&self) -> String {
         if let Self::Text(text) = self { text.clone() } else { self.to_string() }
     }
@@ -64,9 +64,9 @@ impl fmt::Display for Data {
         match self {
             Self::None => f.write_str("None"),
             Self::Bool(truth) => f.write_str(if *truth { "True" } else { "False" }),
-            Self::Int(whole) => write!(f, "{whole}"),
-            Self::Float(number) => f.write_str(&float_text(*number)),
-            Self::Text(text) => f.write_str(&quoted(text)),
+            Self::Int(int) => write!(f, "{int}"),
+            Self::Float(number) => f.write_str(&float_repr(*number)),
+            Self::Text(text) => f.write_str(&str_repr(text)),
             Self::List(items) => write!(f, "[{}]", list(items)),
             Self::Tuple(items) if items.len() == 1 => write!(f, "({},)", items[0]),
             Self::Tuple(items) => write!(f, "({})", list(items)),
@@ -83,12 +83,12 @@ impl fmt::Display for Data {
 
 impl Serialize for Data {
     /// As JSON. A type that JSON lacks is an object with one key, such as `{"tuple":[1,2]}`. A
-    /// number that JavaScript cannot hold is a text under the key `repr`.
+    /// number that JavaScript cannot hold is a string under the key `repr`.
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match self {
             Self::None => to.serialize_none(),
             Self::Bool(truth) => truth.serialize(to),
-            Self::Int(whole) if whole.unsigned_abs() < 1 << 53 => whole.serialize(to),
+            Self::Int(int) if int.unsigned_abs() < 1 << 53 => int.serialize(to),
             Self::Float(number) if number.is_finite() => number.serialize(to),
             Self::Int(_) | Self::Float(_) => to.collect_map([("repr", self.to_string())]),
             Self::Text(text) => text.serialize(to),
@@ -108,7 +108,7 @@ impl From<&str> for Data {
 }
 
 impl From<u32> for Data {
-    fn from(whole: u32) -> Self {
-        Self::Int(whole.into())
+    fn from(int: u32) -> Self {
+        Self::Int(int.into())
     }
 }

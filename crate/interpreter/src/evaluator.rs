@@ -12,17 +12,15 @@ mod format;
 mod iterate;
 mod numbers;
 mod operators;
-mod slices;
-mod sort;
-mod texts;
+mod strings;
 
-pub(crate) use format::{float_text, quoted};
+pub(crate) use format::{float_repr, str_repr};
 
+use crate::ast::{Expression, ExpressionKind, Operator, Program, Statement, StatementKind};
 use crate::budget::Budget;
-use crate::fault::{At, Outcome, Problem, fault, unsupported};
+use crate::error::{At, Problem, Result, error, unsupported};
 use crate::heap::{Handle, Heap, Object};
 use crate::machine::Host;
-use crate::syntax::{Expression, Kind, Operator, Program, Statement, StatementKind};
 use crate::value::Value;
 
 /// A call of a function, with everything that it may use.
@@ -57,20 +55,20 @@ const DEPTH_MAX: u32 = 400;
 const LINES_MAX: usize = 10_000;
 
 /// A program's number as a count that fits every `usize`. No call has the steps for a greater one.
-fn count(whole: i64) -> usize {
-    whole.clamp(0, i32::MAX.into()) as usize
+fn count(int: i64) -> usize {
+    int.clamp(0, i32::MAX.into()) as usize
 }
 
 impl Evaluator<'_> {
     /// Counts steps, and checks the memory of the run.
-    pub(crate) fn spend(&mut self, steps: usize) -> Outcome<()> {
+    pub(crate) fn spend(&mut self, steps: usize) -> Result<()> {
         let left = self.steps.checked_sub(steps as u64);
         self.steps = left.ok_or(Problem::TooManySteps)?;
         Ok(self.budget.fits(self.heap.bytes() - self.counted)?)
     }
 
     /// Does something nested, unless it is nested too deeply.
-    pub(crate) fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Outcome<T>) -> Outcome<T> {
+    pub(crate) fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         if self.depth >= DEPTH_MAX {
             return Err(Problem::TooDeep.into());
         }
@@ -81,16 +79,16 @@ impl Evaluator<'_> {
     }
 
     /// Runs the statements of a block, whose variables are in `frame`.
-    pub(crate) fn block(&mut self, block: &[Statement], frame: Handle) -> Outcome<Flow> {
+    pub(crate) fn block(&mut self, block: &[Statement], frame: Handle) -> Result<Flow> {
         for statement in block {
-            self.spend(1).at(statement.place)?;
+            self.spend(1).at(statement.location)?;
             if let Some(lines) = &mut self.lines
                 && lines.len() < LINES_MAX
             {
-                lines.push(statement.place.line);
+                lines.push(statement.location.line);
             }
             let flow = self.nested(|inner| inner.statement(&statement.kind, frame));
-            match flow.at(statement.place)? {
+            match flow.at(statement.location)? {
                 Flow::Next => {}
                 other => return Ok(other),
             }
@@ -98,31 +96,31 @@ impl Evaluator<'_> {
         Ok(Flow::Next)
     }
 
-    fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Outcome<Flow> {
+    fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
         match statement {
             StatementKind::Expression(value) => self.discard(value, frame)?,
             StatementKind::Assign(targets, value) => {
                 let value = self.eval(value, frame)?;
                 targets.iter().try_for_each(|target| self.assign(target, value, frame))?;
             }
-            StatementKind::Augment(target, operator, value) => {
+            StatementKind::AugAssign(target, operator, value) => {
                 self.augment(target, *operator, value, frame)?;
             }
             StatementKind::Delete(targets) => {
                 targets
                     .iter()
-                    .try_for_each(|target| self.delete(target, frame).at(target.place))?;
+                    .try_for_each(|target| self.delete(target, frame).at(target.location))?;
             }
-            StatementKind::If(branches, otherwise) => {
+            StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
-                    if self.holds(condition, frame)? {
+                    if self.test(condition, frame)? {
                         return self.block(body, frame);
                     }
                 }
-                return self.block(otherwise, frame);
+                return self.block(orelse, frame);
             }
-            StatementKind::While(condition, body, otherwise) => {
-                while self.holds(condition, frame)? {
+            StatementKind::While(condition, body, orelse) => {
+                while self.test(condition, frame)? {
                     self.spend(1)?;
                     match self.block(body, frame)? {
                         Flow::Break => return Ok(Flow::Next),
@@ -130,12 +128,12 @@ impl Evaluator<'_> {
                         Flow::Next | Flow::Continue => {}
                     }
                 }
-                return self.block(otherwise, frame);
+                return self.block(orelse, frame);
             }
-            StatementKind::For(target, source, body, otherwise) => {
+            StatementKind::For(target, source, body, orelse) => {
                 let items = self.eval(source, frame)?;
-                let items = self.iterator(items).at(source.place)?;
-                while let Some(item) = self.next(items).at(source.place)? {
+                let items = self.iterator(items).at(source.location)?;
+                while let Some(item) = self.next(items).at(source.location)? {
                     self.assign(target, item, frame)?;
                     match self.block(body, frame)? {
                         Flow::Break => return Ok(Flow::Next),
@@ -143,9 +141,9 @@ impl Evaluator<'_> {
                         Flow::Next | Flow::Continue => {}
                     }
                 }
-                return self.block(otherwise, frame);
+                return self.block(orelse, frame);
             }
-            StatementKind::Define(target, number) => {
+            StatementKind::FunctionDef(target, number) => {
                 let function = self.function(*number, frame)?;
                 self.assign(target, function, frame)?;
             }
@@ -164,22 +162,26 @@ impl Evaluator<'_> {
     }
 
     /// An expression as a statement. The name of a function alone is a mistake.
-    fn discard(&mut self, expression: &Expression, frame: Handle) -> Outcome<()> {
+    fn discard(&mut self, expression: &Expression, frame: Handle) -> Result<()> {
         let value = self.eval(expression, frame)?;
         match &expression.kind {
-            Kind::Name(name, _) | Kind::Attribute(_, name) if self.kind(value) == "function" => {
-                fault(expression.place, Problem::NotCalled { name: name.to_string() })
+            ExpressionKind::Name(name, _) | ExpressionKind::Attribute(_, name)
+                if self.type_name(value) == "function" =>
+            {
+                error(expression.location, Problem::NotCalled { name: name.to_string() })
             }
             _ => Ok(()),
         }
     }
 
     /// The value of a condition. A method, as in `if me.toss:`, would always be true.
-    fn condition(&mut self, condition: &Expression, frame: Handle) -> Outcome<Value> {
+    fn condition(&mut self, condition: &Expression, frame: Handle) -> Result<Value> {
         let value = self.eval(condition, frame)?;
         match (&condition.kind, self.object(value)) {
-            (Kind::Attribute(_, name), Some(Object::Method(_, method))) if name == method => {
-                fault(condition.place, Problem::NotCalled { name: name.to_string() })
+            (ExpressionKind::Attribute(_, name), Some(Object::Method(_, method)))
+                if name == method =>
+            {
+                error(condition.location, Problem::NotCalled { name: name.to_string() })
             }
             _ => Ok(value),
         }
@@ -190,17 +192,17 @@ impl Evaluator<'_> {
         condition: &Expression,
         message: Option<&Expression>,
         frame: Handle,
-    ) -> Outcome<()> {
-        if self.holds(condition, frame)? {
+    ) -> Result<()> {
+        if self.test(condition, frame)? {
             return Ok(());
         }
         let message = message.map(|message| self.eval(message, frame)).transpose()?;
-        let message = message.map_or(Ok(String::new()), |message| self.text_of(message))?;
-        fault(condition.place, Problem::Assertion { message })
+        let message = message.map_or(Ok(String::new()), |message| self.str(message))?;
+        error(condition.location, Problem::Assertion { message })
     }
 
     /// Whether a condition is true.
-    pub(crate) fn holds(&mut self, condition: &Expression, frame: Handle) -> Outcome<bool> {
+    pub(crate) fn test(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
         let value = self.condition(condition, frame)?;
         Ok(self.truth(value))
     }
@@ -211,33 +213,33 @@ impl Evaluator<'_> {
         target: &Expression,
         value: Value,
         frame: Handle,
-    ) -> Outcome<()> {
+    ) -> Result<()> {
         match &target.kind {
-            Kind::Name(_, binding) => {
+            ExpressionKind::Name(_, binding) => {
                 *self.variable(*binding, frame) = Some(value);
                 Ok(())
             }
-            Kind::Attribute(of, name) => {
+            ExpressionKind::Attribute(of, name) => {
                 let of = self.eval(of, frame)?;
-                self.set_attribute(of, name, value).at(target.place)
+                self.set_attribute(of, name, value).at(target.location)
             }
-            Kind::Index(two) => {
+            ExpressionKind::Subscript(two) => {
                 let of = self.eval(&two[0], frame)?;
                 let index = self.eval(&two[1], frame)?;
-                self.set_entry(of, index, value).at(target.place)
+                self.set_item(of, index, value).at(target.location)
             }
-            Kind::Tuple(parts) | Kind::List(parts) => {
-                let values = self.items(value).at(target.place)?;
+            ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
+                let values = self.items(value).at(target.location)?;
                 if values.len() != parts.len() {
                     let (names, values) = (parts.len(), values.len());
-                    return fault(target.place, Problem::Unpack { names, values });
+                    return error(target.location, Problem::Unpack { names, values });
                 }
                 let pairs = parts.iter().zip(values);
                 self.nested(|inner| {
                     pairs.into_iter().try_for_each(|(part, value)| inner.assign(part, value, frame))
                 })
             }
-            _ => fault(target.place, Problem::NotAssignable),
+            _ => error(target.location, Problem::NotAssignable),
         }
     }
 
@@ -248,46 +250,48 @@ impl Evaluator<'_> {
         operator: Operator,
         value: &Expression,
         frame: Handle,
-    ) -> Outcome<()> {
-        let place = target.place;
+    ) -> Result<()> {
+        let location = target.location;
         match &target.kind {
-            Kind::Attribute(of, name) => {
+            ExpressionKind::Attribute(of, name) => {
                 let of = self.eval(of, frame)?;
-                let old = self.attribute(of, name).at(place)?;
+                let old = self.attribute(of, name).at(location)?;
                 let value = self.eval(value, frame)?;
-                let new = self.changed(operator, old, value).at(place)?;
-                self.set_attribute(of, name, new).at(place)
+                let new = self.in_place(operator, old, value).at(location)?;
+                self.set_attribute(of, name, new).at(location)
             }
-            Kind::Index(two) => {
+            ExpressionKind::Subscript(two) => {
                 let of = self.eval(&two[0], frame)?;
                 let index = self.eval(&two[1], frame)?;
-                let old = self.entry(of, index).at(place)?;
+                let old = self.get_item(of, index).at(location)?;
                 let value = self.eval(value, frame)?;
-                let new = self.changed(operator, old, value).at(place)?;
-                self.set_entry(of, index, new).at(place)
+                let new = self.in_place(operator, old, value).at(location)?;
+                self.set_item(of, index, new).at(location)
             }
             _ => {
                 let old = self.eval(target, frame)?;
                 let value = self.eval(value, frame)?;
-                let new = self.changed(operator, old, value).at(place)?;
+                let new = self.in_place(operator, old, value).at(location)?;
                 self.assign(target, new, frame)
             }
         }
     }
 
-    fn delete(&mut self, target: &Expression, frame: Handle) -> Outcome<()> {
+    fn delete(&mut self, target: &Expression, frame: Handle) -> Result<()> {
         match &target.kind {
-            Kind::Name(name, binding) => {
+            ExpressionKind::Name(name, binding) => {
                 let variable = self.variable(*binding, frame);
                 let removed = variable.take();
                 removed.map(drop).ok_or_else(|| Problem::NoValue { name: name.to_string() }.into())
             }
-            Kind::Index(two) => {
+            ExpressionKind::Subscript(two) => {
                 let of = self.eval(&two[0], frame)?;
                 let index = self.eval(&two[1], frame)?;
-                self.remove_entry(of, index)
+                self.del_item(of, index)
             }
-            Kind::Attribute(..) | Kind::Slice(_) => Err(unsupported("del").into()),
+            ExpressionKind::Attribute(..) | ExpressionKind::Slice(_) => {
+                Err(unsupported("del").into())
+            }
             _ => Err(Problem::NotAssignable.into()),
         }
     }
@@ -295,10 +299,10 @@ impl Evaluator<'_> {
     /// The variable of a binding.
     pub(crate) fn variable(
         &mut self,
-        binding: crate::syntax::Binding,
+        binding: crate::ast::Binding,
         frame: Handle,
     ) -> &mut Option<Value> {
-        let crate::syntax::Binding::Variable(levels, slot) = binding else {
+        let crate::ast::Binding::Variable(levels, slot) = binding else {
             unreachable!("a name that is assigned is a variable")
         };
         let frame = self.frame(frame, levels);

@@ -1,9 +1,9 @@
 //! Checks the handlers of a program: the functions that its host calls. A program may leave out
-//! each of them, so one with a wrong name or in a wrong place would never run, without any error.
+//! each of them, so one with a wrong name or in a wrong location would never run, without any error.
 
-use crate::fault::{Fault, Problem};
+use crate::ast::{Definition, Function, Program};
+use crate::error::{Error, Problem};
 use crate::resolver::nearest;
-use crate::syntax::{Definition, Function, Program};
 
 /// The name of a handler, and the names of its parameters.
 pub type Handler = (&'static str, &'static [&'static str]);
@@ -28,24 +28,24 @@ impl Program {
         text: &str,
         handlers: &[Handler],
         rare: &[Handler],
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, Error> {
         let program = Self::parse(text)?;
         for definition in &program.definitions {
             let unused = rare.iter().filter(|_| !program.used.contains(&definition.name));
             let mut known = handlers.iter().chain(unused);
             let problem = match known.find(|(name, _)| **name == *definition.name) {
-                Some(handler) => program.wrong_form(definition, handler),
-                None => program.wrong_name(definition, handlers, rare, text),
+                Some(handler) => program.check_signature(definition, handler),
+                None => program.check_name(definition, handlers, rare, text),
             };
             if let Some(problem) = problem {
-                return Err(Fault { place: definition.place, problem });
+                return Err(Error { location: definition.location, problem });
             }
         }
         Ok(program)
     }
 
     /// What is wrong with a definition that has the name of a handler.
-    fn wrong_form(&self, definition: &Definition, handler: &Handler) -> Option<Problem> {
+    fn check_signature(&self, definition: &Definition, handler: &Handler) -> Option<Problem> {
         if !definition.global && self.used.contains(&definition.name) {
             return None;
         }
@@ -59,7 +59,7 @@ impl Program {
 
     /// A function that nobody calls is a mistake if it looks like a handler that is missing. A call
     /// in a comment counts, because readers take out lines to see what they are for.
-    fn wrong_name(
+    fn check_name(
         &self,
         found: &Definition,
         handlers: &[Handler],

@@ -7,7 +7,7 @@ mod dict;
 
 pub(crate) use dict::{Dict, Key};
 
-use crate::syntax::Comprehension;
+use crate::ast::Comprehension;
 use crate::value::Value;
 use num_bigint::BigInt;
 use std::ops::Range;
@@ -21,7 +21,7 @@ pub(crate) struct Handle(u32);
 pub(crate) enum Object {
     /// Nothing: its number can be used again.
     Free,
-    Text(Arc<str>),
+    Str(Arc<str>),
     Big(BigInt),
     Tuple(Vec<Value>),
     List(Vec<Value>),
@@ -56,11 +56,11 @@ pub(crate) enum Iter {
     Sequence(Handle, u64),
     /// The same from the end: how many are left.
     Reversed(Handle, u64),
-    /// A dictionary, the places of the entries that are left, and its version at the start.
+    /// A dictionary, the locations of the entries that are left, and its version at the start.
     Dict {
         view: View,
         of: Handle,
-        places: Range<usize>,
+        indices: Range<usize>,
         version: u64,
         reversed: bool,
     },
@@ -73,7 +73,7 @@ pub(crate) enum Iter {
     /// It is computing its next value.
     Running,
     /// It stays at its end, even if its source grows.
-    Ended,
+    Exhausted,
 }
 
 /// The objects.
@@ -82,15 +82,15 @@ pub(crate) struct Heap {
     objects: Vec<Object>,
     free: Vec<u32>,
     /// The size of all objects that were allocated since the last collection, in bytes.
-    fresh: usize,
+    allocated: usize,
     /// The size of all objects that were left after it.
-    kept: usize,
+    live: usize,
     /// The size of the unused slots between these objects.
     gaps: usize,
 }
 
 /// How many bytes may be allocated before a collection.
-const FRESH_MIN: usize = 2_048;
+const COLLECT_BYTES_MIN: usize = 2_048;
 /// Estimates of sizes. They do not depend on the machine.
 const OBJECT_BYTES: usize = 80;
 pub(crate) const VALUE_BYTES: usize = 16;
@@ -99,7 +99,7 @@ pub(crate) const FIELD_BYTES: usize = 48;
 impl Heap {
     pub(crate) fn add(&mut self, mut object: Object) -> Handle {
         shrink(&mut object);
-        self.fresh += size(&object);
+        self.allocated += size(&object);
         if let Some(number) = self.free.pop() {
             self.objects[number as usize] = object;
             return Handle(number);
@@ -117,45 +117,45 @@ impl Heap {
     }
 
     /// Counts bytes that were added to an object.
-    pub(crate) fn grown(&mut self, bytes: usize) {
-        self.fresh += bytes;
+    pub(crate) fn count_growth(&mut self, bytes: usize) {
+        self.allocated += bytes;
     }
 
     /// About how much memory it takes, with the objects that are not removed yet.
     pub(crate) fn bytes(&self) -> u64 {
-        (self.kept + self.gaps + self.fresh) as u64
+        (self.live + self.gaps + self.allocated) as u64
     }
 
     /// Removes objects that cannot be reached from `roots`, if much was allocated. Returns how many
     /// bytes were left after the last collection.
     pub(crate) fn collect(&mut self, roots: impl Iterator<Item = Value>) -> usize {
-        if self.fresh < FRESH_MIN.max(self.kept + self.gaps) {
-            return self.kept;
+        if self.allocated < COLLECT_BYTES_MIN.max(self.live + self.gaps) {
+            return self.live;
         }
-        let mut reached = vec![false; self.objects.len()];
+        let mut marked = vec![false; self.objects.len()];
         let mut open: Vec<Value> = roots.collect();
-        (self.kept, self.fresh) = (0, 0);
+        (self.live, self.allocated) = (0, 0);
         while let Some(value) = open.pop() {
             let Value::Object(Handle(number)) = value else { continue };
-            if !std::mem::replace(&mut reached[number as usize], true) {
+            if !std::mem::replace(&mut marked[number as usize], true) {
                 let object = &mut self.objects[number as usize];
                 shrink(object);
-                self.kept += size(object);
-                refers(object, &mut open);
+                self.live += size(object);
+                trace(object, &mut open);
             }
         }
-        self.objects.truncate(reached.iter().rposition(|&is| is).map_or(0, |last| last + 1));
+        self.objects.truncate(marked.iter().rposition(|&is| is).map_or(0, |last| last + 1));
         self.objects.shrink_to(2 * self.objects.len());
         self.free = Vec::new();
         // Low numbers are used first, so that the end can be cut off.
         for (number, object) in self.objects.iter_mut().enumerate().rev() {
-            if !reached[number] {
+            if !marked[number] {
                 *object = Object::Free;
                 self.free.push(number as u32);
             }
         }
         self.gaps = self.free.len() * OBJECT_BYTES;
-        self.kept
+        self.live
     }
 }
 
@@ -170,8 +170,8 @@ fn shrink(object: &mut Object) {
 fn size(object: &Object) -> usize {
     OBJECT_BYTES
         + match object {
-            Object::Text(text) => text.len(),
-            Object::Big(whole) => whole.bits() as usize / 8,
+            Object::Str(text) => text.len(),
+            Object::Big(int) => int.bits() as usize / 8,
             // A list doubles its memory when it grows.
             Object::List(values) => 2 * VALUE_BYTES * values.len(),
             Object::Tuple(values) => VALUE_BYTES * values.len(),
@@ -187,9 +187,9 @@ fn size(object: &Object) -> usize {
 }
 
 /// Adds the values that an object refers to.
-fn refers(object: &Object, out: &mut Vec<Value>) {
+fn trace(object: &Object, out: &mut Vec<Value>) {
     match object {
-        Object::Free | Object::Text(_) | Object::Big(_) | Object::Range(_) => {}
+        Object::Free | Object::Str(_) | Object::Big(_) | Object::Range(_) => {}
         Object::Tuple(values) | Object::List(values) => out.extend(values),
         Object::Dict(dict) | Object::Set(dict) => {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
@@ -200,7 +200,7 @@ fn refers(object: &Object, out: &mut Vec<Value>) {
             | Iter::Reversed(of, _)
             | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
-            Iter::Running | Iter::Ended => {}
+            Iter::Running | Iter::Exhausted => {}
             Iter::Generator(_, frame, open) => {
                 out.extend(open.iter().chain([frame]).map(|&one| Value::Object(one)));
             }

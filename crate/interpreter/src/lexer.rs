@@ -1,6 +1,6 @@
 //! Splits a program into tokens, indentation included.
 
-use crate::fault::{Outcome, Place, Problem, fault, unsupported};
+use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::parser::LINE_END;
 use num_bigint::BigInt;
 use std::sync::Arc;
@@ -8,12 +8,12 @@ use std::sync::Arc;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Token {
     Name(Arc<str>),
-    Whole(BigInt),
+    Int(BigInt),
     Float(f64),
-    Text(String),
+    Str(String),
     /// The text between the quotes of an f-string, and where it begins.
-    Format(String, Place),
-    Sign(&'static str),
+    Format(String, Location),
+    Symbol(&'static str),
     Newline,
     Indent,
     Dedent,
@@ -22,7 +22,7 @@ pub(crate) enum Token {
 
 /// Longer ones first.
 #[rustfmt::skip]
-const SIGNS: [&str; 47] = [
+const SYMBOLS: [&str; 47] = [
     "**=", "//=", "<<=", ">>=", "...", "**", "//", "<<", ">>", "==", "!=", "<=", ">=", "->", ":=",
     "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "@=", "+", "-", "*", "/", "%", "<", ">", "=",
     "(", ")", "[", "]", "{", "}", ",", ":", ".", ";", "&", "|", "^", "~", "@",
@@ -30,10 +30,10 @@ const SIGNS: [&str; 47] = [
 
 struct Lexer<'a> {
     rest: &'a str,
-    place: Place,
-    tokens: Vec<(Token, Place)>,
+    location: Location,
+    tokens: Vec<(Token, Location)>,
     /// The open brackets. Between them, lines and indentation mean nothing.
-    open: Vec<(&'static str, Place)>,
+    open: Vec<(&'static str, Location)>,
     /// The indentation of each open block: in columns, with a tab stop every 8, and in characters.
     indents: Vec<(usize, usize)>,
 }
@@ -45,14 +45,14 @@ pub fn source_text(file: &str) -> String {
 }
 
 /// The tokens of a program.
-pub(crate) fn tokens(text: &str) -> Outcome<Vec<(Token, Place)>> {
+pub(crate) fn tokens(text: &str) -> Result<Vec<(Token, Location)>> {
     let text = source_text(text);
-    let mut lexer = Lexer::new(&text, Place { line: 1, column: 1 });
+    let mut lexer = Lexer::new(&text, Location { line: 1, column: 1 });
     lexer.indentation()?;
     while lexer.token()? {}
-    if let Some(&(bracket, place)) = lexer.open.last() {
-        return fault(
-            place,
+    if let Some(&(bracket, location)) = lexer.open.last() {
+        return error(
+            location,
             Problem::Expected { wanted: closing(bracket), found: LINE_END.into() },
         );
     }
@@ -65,9 +65,9 @@ pub(crate) fn tokens(text: &str) -> Outcome<Vec<(Token, Place)>> {
 }
 
 /// The tokens of an expression in an f-string.
-pub(crate) fn tokens_inside(text: &str, place: Place) -> Outcome<Vec<(Token, Place)>> {
-    let mut lexer = Lexer::new(text, place);
-    lexer.open.push(("", place));
+pub(crate) fn tokens_inside(text: &str, location: Location) -> Result<Vec<(Token, Location)>> {
+    let mut lexer = Lexer::new(text, location);
+    lexer.open.push(("", location));
     while lexer.token()? {}
     lexer.push(Token::End);
     Ok(lexer.tokens)
@@ -82,21 +82,21 @@ fn closing(bracket: &str) -> &'static str {
 }
 
 impl<'a> Lexer<'a> {
-    fn new(rest: &'a str, place: Place) -> Self {
-        Self { rest, place, tokens: Vec::new(), open: Vec::new(), indents: vec![(0, 0)] }
+    fn new(rest: &'a str, location: Location) -> Self {
+        Self { rest, location, tokens: Vec::new(), open: Vec::new(), indents: vec![(0, 0)] }
     }
 
     fn push(&mut self, token: Token) {
-        self.tokens.push((token, self.place));
+        self.tokens.push((token, self.location));
     }
 
     /// Skips this many bytes.
     fn skip(&mut self, bytes: usize) {
         let (before, rest) = self.rest.split_at(bytes);
-        for letter in before.chars() {
-            self.place = match letter {
-                '\n' => Place { line: self.place.line + 1, column: 1 },
-                _ => Place { column: self.place.column + 1, ..self.place },
+        for ch in before.chars() {
+            self.location = match ch {
+                '\n' => Location { line: self.location.line + 1, column: 1 },
+                _ => Location { column: self.location.column + 1, ..self.location },
             };
         }
         self.rest = rest;
@@ -111,7 +111,7 @@ impl<'a> Lexer<'a> {
     }
 
     /// Reads the spaces at the start of a line. Lines without code do not count.
-    fn indentation(&mut self) -> Outcome<()> {
+    fn indentation(&mut self) -> Result<()> {
         loop {
             let length = self.rest.len() - self.rest.trim_start_matches([' ', '\t']).len();
             let after = |column, byte| if byte == b'\t' { column / 8 * 8 + 8 } else { column + 1 };
@@ -130,7 +130,7 @@ impl<'a> Lexer<'a> {
     }
 
     /// Opens or closes blocks. As in Python, both ways to measure a line must give the same result.
-    fn indent(&mut self, width: usize, length: usize) -> Outcome<()> {
+    fn indent(&mut self, width: usize, length: usize) -> Result<()> {
         let mut block = self.indents[self.indents.len() - 1];
         if width > block.0 {
             self.indents.push((width, length));
@@ -141,15 +141,15 @@ impl<'a> Lexer<'a> {
             self.push(Token::Dedent);
             block = self.indents[self.indents.len() - 1];
             if width > block.0 {
-                return fault(self.place, Problem::Indentation);
+                return error(self.location, Problem::Indentation);
             }
         }
         let consistent = width.cmp(&block.0) == length.cmp(&block.1);
-        if consistent { Ok(()) } else { fault(self.place, Problem::Tab) }
+        if consistent { Ok(()) } else { error(self.location, Problem::Tab) }
     }
 
     /// Reads the next token. Says whether there was one.
-    fn token(&mut self) -> Outcome<bool> {
+    fn token(&mut self) -> Result<bool> {
         let Some(first) = self.rest.chars().next() else { return Ok(false) };
         match first {
             '\n' if self.open.is_empty() => {
@@ -169,9 +169,9 @@ impl<'a> Lexer<'a> {
         Ok(true)
     }
 
-    fn word(&mut self) -> Outcome<()> {
-        let letter = |c: char| c.is_alphanumeric() || c == '_';
-        let end = self.rest.find(|c| !letter(c)).unwrap_or(self.rest.len());
+    fn word(&mut self) -> Result<()> {
+        let ch = |c: char| c.is_alphanumeric() || c == '_';
+        let end = self.rest.find(|c| !ch(c)).unwrap_or(self.rest.len());
         let word = &self.rest[..end];
         if end <= 2
             && !["if", "in", "is", "or"].contains(&word)
@@ -184,29 +184,29 @@ impl<'a> Lexer<'a> {
         Ok(())
     }
 
-    fn sign(&mut self, first: char) -> Outcome<()> {
-        let Some(sign) = SIGNS.into_iter().find(|sign| self.rest.starts_with(sign)) else {
-            return fault(self.place, Problem::Unexpected { found: first.into() });
+    fn sign(&mut self, first: char) -> Result<()> {
+        let Some(sign) = SYMBOLS.into_iter().find(|sign| self.rest.starts_with(sign)) else {
+            return error(self.location, Problem::Unexpected { found: first.into() });
         };
         match sign {
-            "(" | "[" | "{" => self.open.push((sign, self.place)),
+            "(" | "[" | "{" => self.open.push((sign, self.location)),
             ")" | "]" | "}" => {
                 let wanted = self.open.pop().map(|(bracket, _)| closing(bracket));
                 if wanted.is_none() {
-                    return fault(self.place, Problem::Unexpected { found: sign.into() });
+                    return error(self.location, Problem::Unexpected { found: sign.into() });
                 }
                 if let Some(wanted) = wanted.filter(|&wanted| wanted != sign) {
-                    return fault(self.place, Problem::Expected { wanted, found: sign.into() });
+                    return error(self.location, Problem::Expected { wanted, found: sign.into() });
                 }
             }
             _ => {}
         }
-        self.push(Token::Sign(sign));
+        self.push(Token::Symbol(sign));
         self.skip(sign.len());
         Ok(())
     }
 
-    fn number(&mut self) -> Outcome<()> {
+    fn number(&mut self) -> Result<()> {
         let bytes = self.rest.as_bytes();
         let prefix = self.rest.get(..2).unwrap_or_default().to_ascii_lowercase();
         let radix = match &*prefix {
@@ -227,8 +227,8 @@ impl<'a> Lexer<'a> {
         let zeros = radix == 10 && digits.len() > 1 && digits.bytes().all(|b| b.is_ascii_digit());
         let octal = zeros && digits.starts_with('0') && digits.bytes().any(|byte| byte != b'0');
         let plain = digits.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
-        let token = if let Some(whole) = BigInt::parse_bytes(digits.as_bytes(), radix) {
-            Some(Token::Whole(whole)).filter(|_| !octal)
+        let token = if let Some(int) = BigInt::parse_bytes(digits.as_bytes(), radix) {
+            Some(Token::Int(int)).filter(|_| !octal)
         } else {
             digits.parse().ok().filter(|_| radix == 10 && plain).map(Token::Float)
         };
@@ -236,69 +236,69 @@ impl<'a> Lexer<'a> {
         let stray = |at| bytes[at] == b'_' && !(digit(at + 1) && (radix != 10 || digit(at - 1)));
         let Some(token) = token.filter(|_| !(1..end).any(stray)) else {
             let found = self.rest[..end].into();
-            return fault(self.place, Problem::NotANumber { text: found });
+            return error(self.location, Problem::NotANumber { text: found });
         };
         self.push(token);
         self.skip(end);
         Ok(())
     }
 
-    /// Reads a text with its prefix, such as `f`.
-    fn text(&mut self, prefix: &str) -> Outcome<()> {
+    /// Reads a string with its prefix, such as `f`.
+    fn text(&mut self, prefix: &str) -> Result<()> {
         let kind = prefix.to_ascii_lowercase();
         if !["", "f", "r", "u"].contains(&&*kind) {
-            return fault(self.place, unsupported(&format!("{prefix}\"…\"")));
+            return error(self.location, unsupported(&format!("{prefix}\"…\"")));
         }
         let start = &self.rest[prefix.len()..];
         let triple = start.starts_with("\"\"\"") || start.starts_with("'''");
         let quote = &start[..if triple { 3 } else { 1 }];
         let inside = &start[quote.len()..];
         let Some(end) = end_of_text(inside, quote) else {
-            return fault(self.place, Problem::OpenText);
+            return error(self.location, Problem::OpenText);
         };
         let text = &inside[..end];
-        let whole = prefix.len() + 2 * quote.len() + end;
-        let place = self.place;
+        let length = prefix.len() + 2 * quote.len() + end;
+        let location = self.location;
         let token = match &*kind {
             "f" => {
-                let column = place.column + (prefix.len() + quote.len()) as u32;
-                Token::Format(text.into(), Place { column, ..place })
+                let column = location.column + (prefix.len() + quote.len()) as u32;
+                Token::Format(text.into(), Location { column, ..location })
             }
-            "r" => Token::Text(text.into()),
-            _ => Token::Text(unescape(text, place)?),
+            "r" => Token::Str(text.into()),
+            _ => Token::Str(unescape(text, location)?),
         };
         self.push(token);
-        self.skip(whole);
+        self.skip(length);
         Ok(())
     }
 }
 
-/// Where a text ends: at its quote, unless a backslash stands before it.
+/// Where a string ends: at its quote, unless a backslash stands before it.
 fn end_of_text(text: &str, quote: &str) -> Option<usize> {
     let mut escaped = false;
-    for (at, letter) in text.char_indices() {
+    for (at, ch) in text.char_indices() {
         if escaped {
             escaped = false;
         } else if text[at..].starts_with(quote) {
             return Some(at);
-        } else if letter == '\n' && quote.len() == 1 {
+        } else if ch == '\n' && quote.len() == 1 {
             return None;
         } else {
-            escaped = letter == '\\';
+            escaped = ch == '\\';
         }
     }
     None
 }
 
 /// The text without its escapes.
-pub(crate) fn unescape(text: &str, place: Place) -> Outcome<String> {
+pub(crate) fn unescape(text: &str, location: Location) -> Result<String> {
     let (mut out, mut rest) = (String::with_capacity(text.len()), text);
     while let Some(at) = rest.find('\\') {
         out.push_str(&rest[..at]);
-        let mut letters = rest[at + 1..].chars();
-        let letter = letters.next().unwrap_or('\\');
-        rest = letters.as_str();
-        let digits = match letter {
+        let mut chars = rest[at + 1..].chars();
+        let ch = chars.next().unwrap_or('\\');
+        rest = chars.as_str();
+        let digits = match ch {
             'x' => 2,
             'u' => 4,
             'U' => 8,
@@ -307,23 +307,23 @@ pub(crate) fn unescape(text: &str, place: Place) -> Outcome<String> {
         if digits > 0 {
             let code = rest.get(..digits).and_then(|code| u32::from_str_radix(code, 16).ok());
             let Some(found) = code.and_then(char::from_u32) else {
-                return fault(place, Problem::Unexpected { found: format!("\\{letter}") });
+                return error(location, Problem::Unexpected { found: format!("\\{ch}") });
             };
             out.push(found);
             rest = &rest[digits..];
             continue;
         }
-        match letter {
+        match ch {
             'n' => out.push('\n'),
             't' => out.push('\t'),
             'r' => out.push('\r'),
             '\n' => {}
-            '\\' | '\'' | '"' => out.push(letter),
+            '\\' | '\'' | '"' => out.push(ch),
             'a' | 'b' | 'f' | 'v' | 'N' | '0'..='7' => {
-                return fault(place, unsupported(&format!("\\{letter}")));
+                return error(location, unsupported(&format!("\\{ch}")));
             }
             // As in Python, a backslash before another letter is a backslash.
-            _ => out.extend(['\\', letter]),
+            _ => out.extend(['\\', ch]),
         }
     }
     out.push_str(rest);

@@ -14,10 +14,11 @@
 
 #![allow(clippy::cast_possible_wrap, reason = "no length comes near 2^63")]
 
+mod ast;
 mod budget;
 mod data;
+mod error;
 mod evaluator;
-mod fault;
 mod handlers;
 mod heap;
 mod lexer;
@@ -25,13 +26,12 @@ mod literal;
 mod machine;
 mod parser;
 mod resolver;
-mod syntax;
 mod value;
 
+pub use ast::Program;
 pub use budget::Budget;
 pub use data::Data;
-pub use fault::{Fault, Place, Problem};
+pub use error::{Error, Location, Problem};
 pub use handlers::Handler;
 pub use lexer::source_text;
 pub use machine::{Argument, Arguments, Host, Machine, Shown};
-pub use syntax::Program;

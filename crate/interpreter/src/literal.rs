@@ -1,9 +1,9 @@
 //! Reads and writes arguments that consist only of literals, such as `'x', log=[(1, None)]`. No
 //! code runs for them.
 
+use crate::ast::{Constant, Expression, ExpressionKind, Program, StatementKind};
 use crate::data::Data;
 use crate::machine::Arguments;
-use crate::syntax::{Constant, Expression, Kind, Program, StatementKind};
 use crate::value::Value;
 use std::fmt;
 
@@ -12,9 +12,9 @@ impl Arguments {
     pub fn parse(text: &str) -> Option<Self> {
         let program = Program::parse(&format!("print({text})\n")).ok()?;
         let [statement] = program.functions[0].body.as_slice() else { return None };
-        let StatementKind::Expression(whole) = &statement.kind else { return None };
-        let Kind::Call(call) = &whole.kind else { return None };
-        let Kind::Name(..) = call.function.kind else { return None };
+        let StatementKind::Expression(value) = &statement.kind else { return None };
+        let ExpressionKind::Call(call) = &value.kind else { return None };
+        let ExpressionKind::Name(..) = call.function.kind else { return None };
         let named = call.named.iter();
         let named = named.map(|(name, value)| Some((name.to_string(), program.literal(value)?)));
         Some(Self {
@@ -39,30 +39,34 @@ impl Program {
 
     fn literal(&self, expression: &Expression) -> Option<Data> {
         Some(match &expression.kind {
-            Kind::Value(Value::None) => Data::None,
-            Kind::Value(Value::Bool(truth)) => Data::Bool(*truth),
-            Kind::Value(Value::Int(whole)) => Data::Int(*whole),
-            Kind::Value(Value::Float(number)) if number.is_finite() => Data::Float(*number),
-            Kind::Constant(index) => match &self.constants[*index] {
-                Constant::Text(text) => Data::Text(text.clone()),
+            ExpressionKind::Value(Value::None) => Data::None,
+            ExpressionKind::Value(Value::Bool(truth)) => Data::Bool(*truth),
+            ExpressionKind::Value(Value::Int(int)) => Data::Int(*int),
+            ExpressionKind::Value(Value::Float(number)) if number.is_finite() => {
+                Data::Float(*number)
+            }
+            ExpressionKind::Constant(index) => match &self.constants[*index] {
+                Constant::Str(text) => Data::Text(text.clone()),
                 Constant::Big(_) => return None,
             },
-            Kind::Negative(inner) => match self.literal(inner)? {
-                Data::Int(whole) => Data::Int(whole.checked_neg()?),
+            ExpressionKind::Negative(inner) => match self.literal(inner)? {
+                Data::Int(int) => Data::Int(int.checked_neg()?),
                 Data::Float(number) => Data::Float(-number),
                 _ => return None,
             },
-            Kind::List(items) => Data::List(self.literals(items)?),
-            Kind::Tuple(items) => Data::Tuple(self.literals(items)?),
-            Kind::Set(items) => Data::Set(self.literals(items).filter(|it| it.iter().all(is_key))?),
-            Kind::Dict(items) => {
+            ExpressionKind::List(items) => Data::List(self.literals(items)?),
+            ExpressionKind::Tuple(items) => Data::Tuple(self.literals(items)?),
+            ExpressionKind::Set(items) => {
+                Data::Set(self.literals(items).filter(|it| it.iter().all(is_key))?)
+            }
+            ExpressionKind::Dict(items) => {
                 let pair = |two: &[Expression]| {
                     Some((self.literal(&two[0]).filter(is_key)?, self.literal(&two[1])?))
                 };
                 Data::Dict(items.chunks(2).map(pair).collect::<Option<_>>()?)
             }
-            Kind::Call(call) if call.arguments.is_empty() && call.named.is_empty() => {
-                let is_set = matches!(&call.function.kind, Kind::Name(name, _) if **name == *"set");
+            ExpressionKind::Call(call) if call.arguments.is_empty() && call.named.is_empty() => {
+                let is_set = matches!(&call.function.kind, ExpressionKind::Name(name, _) if **name == *"set");
                 is_set.then_some(Data::Set(Vec::new()))?
             }
             _ => return None,

@@ -1,11 +1,11 @@
 //! One node's copy of a program, and the functions that the program can call on the node.
 
+use crate::ast::{Constant, Program};
 use crate::budget::Budget;
 use crate::data::Data;
+use crate::error::{At, Error, Location, Problem, Result};
 use crate::evaluator::Evaluator;
-use crate::fault::{At, Fault, Outcome, Place, Problem};
 use crate::heap::{Handle, Heap, Object};
-use crate::syntax::{Constant, Program};
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -42,7 +42,7 @@ pub trait Host {
         Ok(())
     }
 
-    /// The program prints a text.
+    /// The program prints a string.
     ///
     /// # Errors
     /// There is no memory for it.
@@ -69,8 +69,8 @@ impl Arguments {
     /// # Errors
     /// There is none.
     pub fn take(&mut self, function: &str, name: &str) -> Result<Data, Problem> {
-        if let Some(place) = self.named.iter().position(|(known, _)| known == name) {
-            return Ok(self.named.remove(place).1);
+        if let Some(index) = self.named.iter().position(|(known, _)| known == name) {
+            return Ok(self.named.remove(index).1);
         }
         if self.values.is_empty() {
             return Err(Problem::MissingArgument { function: function.into(), name: name.into() });
@@ -83,8 +83,8 @@ impl Arguments {
     /// # Errors
     /// The first argument that is left.
     pub fn end(&self, function: &str) -> Result<(), Problem> {
-        let place = (!self.values.is_empty()).then(|| self.values[0].to_string());
-        let left = self.named.first().map(|(name, _)| name.clone()).or(place);
+        let extra = (!self.values.is_empty()).then(|| self.values[0].to_string());
+        let left = self.named.first().map(|(name, _)| name.clone()).or(extra);
         match left {
             Some(name) => Err(Problem::WrongArgument { function: function.into(), name }),
             None => Ok(()),
@@ -119,7 +119,7 @@ pub struct Machine {
 /// The function with which a program says what readers see of its node.
 const SHOW: &str = "show";
 
-/// Named values for readers. One that cannot leave the program is a text, as Python writes it.
+/// Named values for readers. One that cannot leave the program is a string, as Python writes it.
 pub type Shown = Vec<(String, Result<Data, String>)>;
 
 /// The most fields that are shown.
@@ -127,9 +127,9 @@ const SHOWN_MAX: usize = 100;
 /// The most steps of one call. Copying a value is a step, too.
 const STEPS_MAX: u64 = 100_000;
 /// The most bytes that a node may keep between two calls.
-const KEPT_MAX: usize = 4_000_000;
+const LIVE_BYTES_MAX: usize = 4_000_000;
 /// For a run, it is a step to allocate this many bytes, as for a message that has arrived.
-const BYTES_A_STEP: u64 = 64;
+const BYTES_PER_STEP: u64 = 64;
 
 impl Machine {
     /// Runs the program once from top to bottom, which defines its functions. The node begins with
@@ -142,11 +142,11 @@ impl Machine {
         fields: &[(&str, Data)],
         budget: Budget,
         host: &mut dyn Host,
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, Error> {
         let mut heap = Heap::default();
         let constant = |constant: &Constant| match constant {
-            Constant::Text(text) => Object::Text((&**text).into()),
-            Constant::Big(whole) => Object::Big(whole.clone()),
+            Constant::Str(text) => Object::Str((&**text).into()),
+            Constant::Big(int) => Object::Big(int.clone()),
         };
         let constants = program.constants.iter();
         let constants = constants.map(|one| Value::Object(heap.add(constant(one)))).collect();
@@ -160,9 +160,9 @@ impl Machine {
         }
         let program = machine.program.clone();
         let mut evaluator = machine.evaluator(&program, host);
-        evaluator.block(&program.functions[0].body, globals).map_err(|fault| *fault)?;
+        evaluator.block(&program.functions[0].body, globals).map_err(|error| *error)?;
         let steps = STEPS_MAX - evaluator.steps;
-        machine.count(steps).at(Place { line: 1, column: 1 }).map_err(|fault| *fault)?;
+        machine.count(steps).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
         Ok(machine)
     }
 
@@ -190,9 +190,9 @@ impl Machine {
         name: &str,
         arguments: Vec<Argument>,
         host: &mut dyn Host,
-    ) -> Result<Data, Fault> {
+    ) -> Result<Data, Error> {
         let result = self.try_call(name, arguments, host);
-        result.or_else(|fault| Err(fault).at(self.place_of(name))).map_err(|fault| *fault)
+        result.or_else(|error| Err(error).at(self.location_of(name))).map_err(|error| *error)
     }
 
     fn try_call(
@@ -200,7 +200,7 @@ impl Machine {
         name: &str,
         arguments: Vec<Argument>,
         host: &mut dyn Host,
-    ) -> Outcome<Data> {
+    ) -> Result<Data> {
         let program = self.program.clone();
         let function = self.global(name)?;
         if let Some(lines) = &mut self.lines {
@@ -210,17 +210,17 @@ impl Machine {
         let mut evaluator = self.evaluator(&program, host);
         let arguments = arguments.into_iter().map(|argument| match argument {
             Argument::Me => Value::Object(me),
-            Argument::Data(data) => evaluator.value_of(&data),
+            Argument::Data(data) => evaluator.import_data(&data),
         });
         let arguments = arguments.collect();
         let result = evaluator.call(function, arguments, Vec::new())?;
-        let result = evaluator.data_of(result).unwrap_or(Data::None);
+        let result = evaluator.export(result).unwrap_or(Data::None);
         let steps = STEPS_MAX - evaluator.steps;
         self.count(steps)?;
         Ok(result)
     }
 
-    fn global(&self, name: &str) -> Outcome<Value> {
+    fn global(&self, name: &str) -> Result<Value> {
         let slot = self.program.globals.iter().position(|known| **known == *name);
         let value = match self.heap.get(self.globals) {
             Object::Frame(slots, _) => slot.and_then(|slot| slots[slot]),
@@ -231,17 +231,17 @@ impl Machine {
 
     /// The dictionary that `show(me)` returns, or else the fields of the node with these names; and
     /// the steps that this took. It works on a copy with its own budget, so it changes nothing.
-    pub fn show(&self, names: &[&str], host: &mut dyn Host) -> (Result<Shown, Fault>, u64) {
+    pub fn show(&self, names: &[&str], host: &mut dyn Host) -> (Result<Shown, Error>, u64) {
         let mut steps = 0;
         if self.program.defines(SHOW) {
             let shown = self.on_copy(host, &mut steps, |evaluator| {
                 let me = vec![Value::Object(self.me)];
                 let result = evaluator.call(self.global(SHOW)?, me, Vec::new())?;
                 let Some(Object::Dict(dict)) = evaluator.object(result) else {
-                    return Err(Problem::ShowResult { found: evaluator.kind(result) }.into());
+                    return Err(Problem::ShowResult { found: evaluator.type_name(result) }.into());
                 };
                 let entries: Vec<_> = dict.entries().take(SHOWN_MAX).collect();
-                let field = |(name, value)| Ok((evaluator.text_of(name)?, value));
+                let field = |(name, value)| Ok((evaluator.str(name)?, value));
                 entries.into_iter().map(field).collect()
             });
             // A function that the program calls itself may have this name for another purpose.
@@ -263,8 +263,8 @@ impl Machine {
         &self,
         host: &mut dyn Host,
         steps: &mut u64,
-        select: impl FnOnce(&mut Evaluator) -> Outcome<Vec<(String, Value)>>,
-    ) -> Result<Shown, Fault> {
+        select: impl FnOnce(&mut Evaluator) -> Result<Vec<(String, Value)>>,
+    ) -> Result<Shown, Error> {
         let mut copy = Self {
             program: self.program.clone(),
             heap: self.heap.clone(),
@@ -275,18 +275,18 @@ impl Machine {
         };
         let mut evaluator = copy.evaluator(&self.program, host);
         let shown = select(&mut evaluator).map(|fields| {
-            let mut data = |value| evaluator.data_of(value).map_err(|_| evaluator.shown(value));
+            let mut data = |value| evaluator.export(value).map_err(|_| evaluator.preview(value));
             fields.into_iter().map(|(name, value)| (name, data(value))).collect()
         });
-        *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / BYTES_A_STEP;
-        shown.at(self.place_of(SHOW)).map_err(|fault| *fault)
+        *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / BYTES_PER_STEP;
+        shown.at(self.location_of(SHOW)).map_err(|error| *error)
     }
 
     /// Removes unused values after a call, and counts its steps and what is left.
-    fn count(&mut self, steps: u64) -> Outcome<()> {
-        self.budget.spend(steps + (self.heap.bytes() - self.counted) / BYTES_A_STEP)?;
+    fn count(&mut self, steps: u64) -> Result<()> {
+        self.budget.spend(steps + (self.heap.bytes() - self.counted) / BYTES_PER_STEP)?;
         let roots = [self.globals, self.me].map(Value::Object);
-        if self.heap.collect(self.constants.iter().copied().chain(roots)) > KEPT_MAX {
+        if self.heap.collect(self.constants.iter().copied().chain(roots)) > LIVE_BYTES_MAX {
             return Err(Problem::TooMuchMemory.into());
         }
         self.budget.free(self.counted);
@@ -295,9 +295,9 @@ impl Machine {
     }
 
     /// Where the body of a function begins.
-    fn place_of(&self, name: &str) -> Place {
+    fn location_of(&self, name: &str) -> Location {
         let function = &self.program.functions[self.program.top_level(name).unwrap_or(0)];
-        function.body.first().map_or(Place::default(), |first| first.place)
+        function.body.first().map_or(Location::default(), |first| first.location)
     }
 
     /// A field of the node.
@@ -305,30 +305,32 @@ impl Machine {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return None };
         let value = fields.iter().find(|(known, _)| **known == *name).map(|(_, value)| *value)?;
         let program = self.program.clone();
-        let mut nobody = ();
-        self.evaluator(&program, &mut nobody).data_of(value).ok()
+        let mut no_host = ();
+        self.evaluator(&program, &mut no_host).export(value).ok()
     }
 
     /// Stops the program and frees its memory. Returns the value of one field, if it has one.
     ///
     /// # Errors
     /// The value cannot be copied: it is too large, or contains a function.
-    pub fn into_field(mut self, name: &str) -> Result<Option<Data>, Fault> {
+    pub fn into_field(mut self, name: &str) -> Result<Option<Data>, Error> {
         self.budget.free(std::mem::take(&mut self.counted));
         let Object::Record(_, fields) = self.heap.get(self.me) else { return Ok(None) };
         if fields.iter().all(|(known, _)| **known != *name) {
             return Ok(None);
         }
         let problem = Problem::NotStorable { name: name.into() };
-        self.field(name).map(Some).ok_or(Fault { place: Place { line: 1, column: 1 }, problem })
+        self.field(name)
+            .map(Some)
+            .ok_or(Error { location: Location { line: 1, column: 1 }, problem })
     }
 
     /// Sets a field of the node.
     pub fn set_field(&mut self, name: &str, data: &Data) {
         let program = self.program.clone();
-        let (me, mut nobody) = (self.me, ());
-        let mut evaluator = self.evaluator(&program, &mut nobody);
-        let value = evaluator.value_of(data);
+        let (me, mut no_host) = (self.me, ());
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let value = evaluator.import_data(data);
         evaluator.set_field(me, name, value);
     }
 
@@ -337,9 +339,9 @@ impl Machine {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return Vec::new() };
         let fields = fields.clone();
         let program = self.program.clone();
-        let mut nobody = ();
-        let evaluator = self.evaluator(&program, &mut nobody);
-        let text = |value| evaluator.shown(value);
+        let mut no_host = ();
+        let evaluator = self.evaluator(&program, &mut no_host);
+        let text = |value| evaluator.preview(value);
         fields.into_iter().map(|(name, value)| (name.to_string(), text(value))).collect()
     }
 }

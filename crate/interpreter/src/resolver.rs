@@ -1,11 +1,11 @@
 //! Resolves all names before a program runs. Each one is a variable of a function around it, or a
 //! built-in function. A name that a function assigns anywhere is a variable of that function.
 
-use crate::fault::{Outcome, Place, Problem, fault};
-use crate::syntax::{
-    Binding, Clause, Comprehension, Definition, Expression, Function, Kind, Program, Statement,
-    StatementKind,
+use crate::ast::{
+    Binding, Clause, Comprehension, Definition, Expression, ExpressionKind, Function, Program,
+    Statement, StatementKind,
 };
+use crate::error::{Location, Problem, Result, error};
 use crate::value::Builtin;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -31,7 +31,7 @@ struct Resolver {
 }
 
 /// The same program with resolved names.
-pub(crate) fn resolve(program: Program) -> Outcome<Program> {
+pub(crate) fn resolve(program: Program) -> Result<Program> {
     let Program { functions, constants, .. } = program;
     let mut resolver = Resolver { functions, ..Resolver::default() };
     let scope = resolver.function(0)?;
@@ -41,7 +41,7 @@ pub(crate) fn resolve(program: Program) -> Outcome<Program> {
 
 impl Resolver {
     /// Resolves the names of a function, and returns its variables.
-    fn function(&mut self, number: usize) -> Outcome<Scope> {
+    fn function(&mut self, number: usize) -> Result<Scope> {
         let mut function = std::mem::take(&mut self.functions[number]);
         let parameters = function.parameters.iter().map(|parameter| parameter.name.clone());
         let mut scope = Scope { names: parameters.collect(), ..Scope::default() };
@@ -58,11 +58,11 @@ impl Resolver {
         Ok(scope)
     }
 
-    fn block(&mut self, body: &mut [Statement]) -> Outcome<()> {
+    fn block(&mut self, body: &mut [Statement]) -> Result<()> {
         body.iter_mut().try_for_each(|statement| self.statement(&mut statement.kind))
     }
 
-    fn statement(&mut self, statement: &mut StatementKind) -> Outcome<()> {
+    fn statement(&mut self, statement: &mut StatementKind) -> Result<()> {
         match statement {
             StatementKind::Expression(value) | StatementKind::Return(Some(value)) => {
                 self.expression(value)
@@ -71,30 +71,30 @@ impl Resolver {
                 self.expression(value)?;
                 targets.iter_mut().try_for_each(|target| self.define(target, None))
             }
-            StatementKind::Augment(target, _, value) => {
+            StatementKind::AugAssign(target, _, value) => {
                 self.expression(target)?;
                 self.expression(value)
             }
             StatementKind::Delete(targets) => self.all(targets),
-            StatementKind::If(branches, otherwise) => {
+            StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
                     self.expression(condition)?;
                     self.block(body)?;
                 }
-                self.block(otherwise)
+                self.block(orelse)
             }
-            StatementKind::While(condition, body, otherwise) => {
+            StatementKind::While(condition, body, orelse) => {
                 self.expression(condition)?;
                 self.block(body)?;
-                self.block(otherwise)
+                self.block(orelse)
             }
-            StatementKind::For(target, source, body, otherwise) => {
+            StatementKind::For(target, source, body, orelse) => {
                 self.expression(source)?;
                 self.expression(target)?;
                 self.block(body)?;
-                self.block(otherwise)
+                self.block(orelse)
             }
-            StatementKind::Define(target, number) => {
+            StatementKind::FunctionDef(target, number) => {
                 self.define(target, Some(*number))?;
                 self.inner_function(*number)
             }
@@ -112,18 +112,20 @@ impl Resolver {
     }
 
     /// Resolves the target of an assignment or of a `def`.
-    fn define(&mut self, target: &mut Expression, function: Option<usize>) -> Outcome<()> {
-        let Kind::Name(name, binding) = &mut target.kind else { return self.expression(target) };
-        let (place, global) = (target.place, self.scopes.len() == 1);
-        *binding = self.binding(name, place)?;
+    fn define(&mut self, target: &mut Expression, function: Option<usize>) -> Result<()> {
+        let ExpressionKind::Name(name, binding) = &mut target.kind else {
+            return self.expression(target);
+        };
+        let (location, global) = (target.location, self.scopes.len() == 1);
+        *binding = self.binding(name, location)?;
         if global || function.is_some() {
-            self.definitions.push(Definition { name: name.clone(), place, function, global });
+            self.definitions.push(Definition { name: name.clone(), location, function, global });
         }
         Ok(())
     }
 
     /// Defaults belong to the function around the definition.
-    fn inner_function(&mut self, number: usize) -> Outcome<()> {
+    fn inner_function(&mut self, number: usize) -> Result<()> {
         let mut parameters = std::mem::take(&mut self.functions[number].parameters);
         for default in parameters.iter_mut().filter_map(|parameter| parameter.default.as_mut()) {
             self.expression(default)?;
@@ -132,26 +134,28 @@ impl Resolver {
         self.function(number).map(drop)
     }
 
-    fn all(&mut self, expressions: &mut [Expression]) -> Outcome<()> {
+    fn all(&mut self, expressions: &mut [Expression]) -> Result<()> {
         expressions.iter_mut().try_for_each(|expression| self.expression(expression))
     }
 
-    fn expression(&mut self, expression: &mut Expression) -> Outcome<()> {
-        let place = expression.place;
+    fn expression(&mut self, expression: &mut Expression) -> Result<()> {
+        let location = expression.location;
         match &mut expression.kind {
-            Kind::Name(name, binding) => {
+            ExpressionKind::Name(name, binding) => {
                 self.used.insert(name.clone());
-                *binding = self.binding(name, place)?;
+                *binding = self.binding(name, location)?;
                 Ok(())
             }
-            Kind::Lambda(number) => self.inner_function(*number),
-            Kind::Comprehension(comprehension) => self.comprehension(Arc::make_mut(comprehension)),
+            ExpressionKind::Lambda(number) => self.inner_function(*number),
+            ExpressionKind::Comprehension(comprehension) => {
+                self.comprehension(Arc::make_mut(comprehension))
+            }
             _ => expression.each_child(&mut |child| self.expression(child)),
         }
     }
 
     /// A comprehension has variables of its own. Its first source is evaluated outside.
-    fn comprehension(&mut self, comprehension: &mut Comprehension) -> Outcome<()> {
+    fn comprehension(&mut self, comprehension: &mut Comprehension) -> Result<()> {
         let Comprehension { elements, clauses, slots, .. } = comprehension;
         let first = clauses.first_mut().expect("a comprehension has a clause");
         self.expression(&mut first.source)?;
@@ -160,8 +164,8 @@ impl Resolver {
             declare_target(&clause.target, &mut scope);
         }
         self.scopes.push(scope);
-        for (place, Clause { target, source, conditions }) in clauses.iter_mut().enumerate() {
-            if place > 0 {
+        for (index, Clause { target, source, conditions }) in clauses.iter_mut().enumerate() {
+            if index > 0 {
                 self.expression(source)?;
             }
             self.expression(target)?;
@@ -172,7 +176,7 @@ impl Resolver {
         Ok(())
     }
 
-    fn binding(&self, name: &Arc<str>, place: Place) -> Outcome<Binding> {
+    fn binding(&self, name: &Arc<str>, location: Location) -> Result<Binding> {
         let last = self.scopes.len() - 1;
         let (mut global, mut outside) = (false, false);
         for (level, scope) in self.scopes.iter().rev().enumerate() {
@@ -190,8 +194,8 @@ impl Resolver {
         let known = self.scopes.iter().flat_map(|scope| &scope.names).map(|name| &**name);
         let name = name.to_string();
         match nearest(&name, known).or_else(|| nearest(&name, Builtin::names())) {
-            Some(nearest) => fault(place, Problem::SimilarName { nearest, name }),
-            None => fault(place, Problem::UnknownName { name }),
+            Some(nearest) => error(location, Problem::SimilarName { nearest, name }),
+            None => error(location, Problem::UnknownName { name }),
         }
     }
 }
@@ -207,28 +211,28 @@ pub(crate) fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> O
 }
 
 /// Adds the variables that a statement assigns.
-fn declare(statement: &Statement, scope: &mut Scope) -> Outcome<()> {
+fn declare(statement: &Statement, scope: &mut Scope) -> Result<()> {
     match &statement.kind {
         StatementKind::Assign(targets, _) | StatementKind::Delete(targets) => {
             declare_targets(targets, scope);
         }
-        StatementKind::Augment(target, ..) | StatementKind::Define(target, _) => {
+        StatementKind::AugAssign(target, ..) | StatementKind::FunctionDef(target, _) => {
             declare_target(target, scope);
         }
-        StatementKind::If(branches, otherwise) => {
-            let blocks = branches.iter().map(|(_, body)| body).chain([otherwise]);
+        StatementKind::If(branches, orelse) => {
+            let blocks = branches.iter().map(|(_, body)| body).chain([orelse]);
             return blocks.flatten().try_for_each(|inner| declare(inner, scope));
         }
-        StatementKind::While(_, body, otherwise) | StatementKind::For(_, _, body, otherwise) => {
+        StatementKind::While(_, body, orelse) | StatementKind::For(_, _, body, orelse) => {
             if let StatementKind::For(target, ..) = &statement.kind {
                 declare_target(target, scope);
             }
-            return body.iter().chain(otherwise).try_for_each(|inner| declare(inner, scope));
+            return body.iter().chain(orelse).try_for_each(|inner| declare(inner, scope));
         }
         StatementKind::Global(names) | StatementKind::Nonlocal(names) => {
             let assigned = names.iter().find(|name| scope.names.contains(name));
             if let Some(name) = assigned {
-                return fault(statement.place, Problem::Unexpected { found: name.to_string() });
+                return error(statement.location, Problem::Unexpected { found: name.to_string() });
             }
             let global = matches!(statement.kind, StatementKind::Global(_));
             let list = if global { &mut scope.global } else { &mut scope.nonlocal };
@@ -247,8 +251,10 @@ fn declare_targets(targets: &[Expression], scope: &mut Scope) {
 
 fn declare_target(target: &Expression, scope: &mut Scope) {
     match &target.kind {
-        Kind::Name(name, _) if !scope.names.contains(name) => scope.names.push(name.clone()),
-        Kind::Tuple(parts) | Kind::List(parts) => {
+        ExpressionKind::Name(name, _) if !scope.names.contains(name) => {
+            scope.names.push(name.clone())
+        }
+        ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
             declare_targets(parts, scope);
         }
         _ => {}

@@ -14,11 +14,11 @@ pub(crate) enum Value {
 }
 
 impl Value {
-    /// A whole number; a truth value counts as 0 or 1.
-    pub(crate) fn whole(self) -> Option<i64> {
+    /// An integer; a bool counts as 0 or 1.
+    pub(crate) fn as_int(self) -> Option<i64> {
         match self {
             Self::Bool(truth) => Some(i64::from(truth)),
-            Self::Int(whole) => Some(whole),
+            Self::Int(int) => Some(int),
             _ => None,
         }
     }

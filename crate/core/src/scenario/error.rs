@@ -87,10 +87,10 @@ impl InputError {
     }
 
     /// A fault of the program in a key, with the line in which it is.
-    pub(crate) fn of_program(key: &str, text: &str, fault: bivouac_interpreter::Fault) -> Self {
-        let bivouac_interpreter::Fault { place, problem } = fault;
-        let line = text.lines().nth(place.line.saturating_sub(1) as usize).unwrap_or_default();
-        let allowed = Allowed::Fault { line: place.line, column: place.column, problem };
+    pub(crate) fn of_program(key: &str, text: &str, fault: bivouac_interpreter::Error) -> Self {
+        let bivouac_interpreter::Error { location, problem } = fault;
+        let line = text.lines().nth(location.line.saturating_sub(1) as usize).unwrap_or_default();
+        let allowed = Allowed::Fault { line: location.line, column: location.column, problem };
         Self::new(Reason::Fault, key, line.trim(), allowed)
     }
 

@@ -1,7 +1,7 @@
 //! Reads and assigns attributes: the fields of the node and of messages, and methods.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem, unsupported};
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{FIELD_BYTES, Handle, Object};
 use crate::resolver::nearest;
 use crate::value::Value;
@@ -50,33 +50,37 @@ impl Evaluator<'_> {
     }
 
     fn methods(&self, of: Value) -> &'static [&'static str] {
-        if of == Value::Object(self.me) { self.host.methods() } else { methods(self.kind(of)).0 }
+        if of == Value::Object(self.me) {
+            self.host.methods()
+        } else {
+            methods(self.type_name(of)).0
+        }
     }
 
     /// The value of a field; `None` for a method. Any other name is an error.
-    pub(super) fn field(&self, of: Value, name: &str) -> Outcome<Option<Value>> {
+    pub(super) fn field(&self, of: Value, name: &str) -> Result<Option<Value>> {
         match self.fields(of).iter().find(|(known, _)| **known == *name) {
             Some((_, value)) => Ok(Some(*value)),
             None if self.methods(of).contains(&name) => Ok(None),
-            None => self.no_attribute(of, name),
+            None => self.attribute_error(of, name),
         }
     }
 
     /// A field or a method.
-    pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Outcome<Value> {
+    pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Value> {
         Ok(self.field(of, name)?.unwrap_or_else(|| self.add(Object::Method(of, name.clone()))))
     }
 
-    pub(super) fn set_attribute(&mut self, of: Value, name: &str, value: Value) -> Outcome<()> {
+    pub(super) fn set_attribute(&mut self, of: Value, name: &str, value: Value) -> Result<()> {
         let (Value::Object(handle), Some(Object::Record(..))) = (of, self.object(of)) else {
-            return self.wrong_type(&format!(".{name} ="), of);
+            return self.type_error(&format!(".{name} ="), of);
         };
         if handle == self.me {
             if self.host.is_read_only(name) || self.host.methods().contains(&name) {
                 return Err(Problem::ReadOnly { name: name.into() }.into());
             }
             if self.host.watches(name) {
-                let data = self.data_of(value)?;
+                let data = self.export(value)?;
                 self.host.set(name, &data)?;
             }
         }
@@ -91,12 +95,12 @@ impl Evaluator<'_> {
             *old = value;
         } else {
             fields.push((name.into(), value));
-            self.heap.grown(FIELD_BYTES + name.len());
+            self.heap.count_growth(FIELD_BYTES + name.len());
         }
     }
 
     /// Refuses to change a list that is a read-only field of the node.
-    pub(super) fn may_change(&self, list: Value) -> Outcome<()> {
+    pub(super) fn check_mutable(&self, list: Value) -> Result<()> {
         let mut fields = self.fields(Value::Object(self.me)).iter();
         match fields.find(|(name, value)| *value == list && self.host.is_read_only(name)) {
             Some((name, _)) => Err(Problem::ReadOnly { name: name.to_string() }.into()),
@@ -104,8 +108,8 @@ impl Evaluator<'_> {
         }
     }
 
-    pub(super) fn no_attribute<T>(&self, value: Value, name: &str) -> Outcome<T> {
-        let of = self.kind(value);
+    pub(super) fn attribute_error<T>(&self, value: Value, name: &str) -> Result<T> {
+        let of = self.type_name(value);
         if let Value::Builtin(builtin) = value {
             return Err(unsupported(&format!("{}.{name}", builtin.name())).into());
         }

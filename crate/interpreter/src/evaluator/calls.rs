@@ -1,39 +1,39 @@
 //! Calls: of the program's functions, of built-in functions, and of methods.
 
 use super::{Evaluator, Flow};
-use crate::fault::{At, Outcome, Problem};
+use crate::ast::{Call, ExpressionKind};
+use crate::error::{At, Problem, Result};
 use crate::heap::{Handle, Object};
 use crate::machine::Arguments;
-use crate::syntax::{Call, Kind};
 use crate::value::Value;
 use std::sync::Arc;
 
 /// Arguments with names.
-pub(super) type Named = Vec<(Arc<str>, Value)>;
+pub(super) type Keywords = Vec<(Arc<str>, Value)>;
 
 impl Evaluator<'_> {
     /// Evaluates a call.
-    pub(super) fn called(&mut self, call: &Call, frame: Handle) -> Outcome<Value> {
+    pub(super) fn eval_call(&mut self, call: &Call, frame: Handle) -> Result<Value> {
         // A method that is called at once needs no value of its own.
         let method = match &call.function.kind {
-            Kind::Attribute(of, name) => Some((self.eval(of, frame)?, name)),
+            ExpressionKind::Attribute(of, name) => Some((self.eval(of, frame)?, name)),
             _ => None,
         };
         let function = match method {
             Some((of, name)) => self.field(of, name)?,
             None => Some(self.eval(&call.function, frame)?),
         };
-        let arguments = self.all(&call.arguments, frame)?;
-        let mut named = Named::new();
+        let arguments = self.eval_all(&call.arguments, frame)?;
+        let mut keywords = Keywords::new();
         for (name, argument) in &call.named {
-            if named.iter().any(|(other, _)| other == name) {
+            if keywords.iter().any(|(other, _)| other == name) {
                 return Err(Problem::Unexpected { found: name.to_string() }.into());
             }
-            named.push((name.clone(), self.eval(argument, frame)?));
+            keywords.push((name.clone(), self.eval(argument, frame)?));
         }
         match (function, method) {
-            (Some(function), _) => self.call(function, arguments, named),
-            (None, Some((of, name))) => self.method(of, name, arguments, named),
+            (Some(function), _) => self.call(function, arguments, keywords),
+            (None, Some((of, name))) => self.method(of, name, arguments, keywords),
             (None, None) => unreachable!("a call has a function or a method"),
         }
     }
@@ -43,33 +43,33 @@ impl Evaluator<'_> {
         &mut self,
         function: Value,
         arguments: Vec<Value>,
-        named: Named,
-    ) -> Outcome<Value> {
+        keywords: Keywords,
+    ) -> Result<Value> {
         if let Value::Builtin(builtin) = function {
-            return self.builtin(builtin, &arguments, &named);
+            return self.builtin(builtin, &arguments, &keywords);
         }
         let Value::Object(handle) = function else {
-            return Err(Problem::NotCallable { found: self.kind(function) }.into());
+            return Err(Problem::NotCallable { found: self.type_name(function) }.into());
         };
         match self.heap.get(handle) {
             Object::Function(number, frame, defaults) => {
                 let (number, frame, defaults) = (*number, *frame, defaults.clone());
-                self.own_function(number, frame, (arguments, named, defaults))
+                self.call_function(number, frame, (arguments, keywords, defaults))
             }
             Object::Method(of, name) => {
                 let (of, name) = (*of, name.clone());
-                self.method(of, &name, arguments, named)
+                self.method(of, &name, arguments, keywords)
             }
-            _ => Err(Problem::NotCallable { found: self.kind(function) }.into()),
+            _ => Err(Problem::NotCallable { found: self.type_name(function) }.into()),
         }
     }
 
-    fn own_function(
+    fn call_function(
         &mut self,
         number: usize,
         outer: Handle,
-        (mut slots, named, defaults): (Vec<Value>, Named, Vec<Option<Value>>),
-    ) -> Outcome<Value> {
+        (mut slots, keywords, defaults): (Vec<Value>, Keywords, Vec<Option<Value>>),
+    ) -> Result<Value> {
         let program = self.program;
         let function = &program.functions[number];
         let name = || function.name.to_string();
@@ -77,22 +77,22 @@ impl Evaluator<'_> {
             let most = function.parameters.len();
             return Err(Problem::ManyArguments { function: name(), most }.into());
         }
-        let given = slots.len();
+        let args = slots.len();
         let mut slots: Vec<Option<Value>> = slots.drain(..).map(Some).collect();
         slots.resize(function.slots, None);
-        for (argument, value) in named {
-            let place = function.parameters.iter().position(|one| one.name == argument);
-            let Some(place) = place.filter(|&place| place >= given) else {
+        for (argument, value) in keywords {
+            let index = function.parameters.iter().position(|one| one.name == argument);
+            let Some(index) = index.filter(|&index| index >= args) else {
                 let name = argument.to_string();
                 return Err(
                     Problem::WrongArgument { function: function.name.to_string(), name }.into()
                 );
             };
-            slots[place] = Some(value);
+            slots[index] = Some(value);
         }
-        for (place, parameter) in function.parameters.iter().enumerate() {
-            slots[place] = slots[place].or(defaults[place]);
-            if slots[place].is_none() {
+        for (index, parameter) in function.parameters.iter().enumerate() {
+            slots[index] = slots[index].or(defaults[index]);
+            if slots[index].is_none() {
                 let missing = parameter.name.to_string();
                 return Err(Problem::MissingArgument { function: name(), name: missing }.into());
             }
@@ -109,50 +109,58 @@ impl Evaluator<'_> {
         of: Value,
         name: &Arc<str>,
         arguments: Vec<Value>,
-        named: Named,
-    ) -> Outcome<Value> {
+        keywords: Keywords,
+    ) -> Result<Value> {
         self.spend(1)?;
-        let Value::Object(handle) = of else { return self.no_attribute(of, name) };
+        let Value::Object(handle) = of else { return self.attribute_error(of, name) };
         if handle == self.me {
-            return self.asked(name, arguments, named);
+            return self.call_host(name, arguments, keywords);
         }
         match self.heap.get(handle) {
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text = text.clone();
-                self.text_method(&text, name, &arguments, &named)
+                self.str_method(&text, name, &arguments, &keywords)
             }
-            Object::List(_) => self.list_method(handle, name, &arguments, &named),
-            Object::Tuple(_) => self.tuple_method(handle, name, &arguments, &named),
-            Object::Dict(_) => self.dict_method(handle, name, &arguments, &named),
-            Object::Set(_) => self.set_method(handle, name, &arguments, &named),
-            _ => self.no_attribute(of, name),
+            Object::List(_) => self.list_method(handle, name, &arguments, &keywords),
+            Object::Tuple(_) => self.tuple_method(handle, name, &arguments, &keywords),
+            Object::Dict(_) => self.dict_method(handle, name, &arguments, &keywords),
+            Object::Set(_) => self.set_method(handle, name, &arguments, &keywords),
+            _ => self.attribute_error(of, name),
         }
     }
 
     /// Asks the host for something.
-    fn asked(&mut self, name: &str, arguments: Vec<Value>, named: Named) -> Outcome<Value> {
-        let values = arguments.into_iter().map(|value| self.data_of(value));
-        let values = values.collect::<Outcome<Vec<_>>>()?;
-        let named = named.into_iter();
-        let named = named.map(|(name, value)| Ok((name.to_string(), self.data_of(value)?)));
-        let named = named.collect::<Outcome<Vec<_>>>()?;
-        let answer = self.host.call(name, Arguments { values, named })?;
-        Ok(self.value_of(&answer))
+    fn call_host(
+        &mut self,
+        name: &str,
+        arguments: Vec<Value>,
+        keywords: Keywords,
+    ) -> Result<Value> {
+        let values = arguments.into_iter().map(|value| self.export(value));
+        let values = values.collect::<Result<Vec<_>>>()?;
+        let keywords = keywords.into_iter();
+        let keywords = keywords.map(|(name, value)| Ok((name.to_string(), self.export(value)?)));
+        let keywords = keywords.collect::<Result<Vec<_>>>()?;
+        let answer = self.host.call(name, Arguments { values, named: keywords })?;
+        Ok(self.import_data(&answer))
     }
 
     /// Refuses arguments with names.
-    pub(super) fn no_names(function: &str, named: &Named) -> Outcome<()> {
-        let Some((name, _)) = named.first() else { return Ok(()) };
+    pub(super) fn no_keywords(function: &str, keywords: &Keywords) -> Result<()> {
+        let Some((name, _)) = keywords.first() else { return Ok(()) };
         let name = name.to_string();
         Err(Problem::WrongArgument { function: function.into(), name }.into())
     }
 
-    /// The argument at a place, which must be there.
-    pub(super) fn argument(function: &str, given: &[Value], place: usize) -> Outcome<Value> {
+    /// The argument at a position, which must be there.
+    pub(super) fn argument(function: &str, args: &[Value], index: usize) -> Result<Value> {
         let missing = || Problem::MissingArgument {
             function: function.into(),
-            name: (place + 1).to_string(),
+            name: (index + 1).to_string(),
         };
-        given.get(place).copied().ok_or_else(|| missing().into()).at(crate::fault::Place::default())
+        args.get(index)
+            .copied()
+            .ok_or_else(|| missing().into())
+            .at(crate::error::Location::default())
     }
 }

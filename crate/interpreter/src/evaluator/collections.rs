@@ -1,52 +1,52 @@
 //! Entries, slices and methods of lists, tuples, dictionaries and sets.
 
 use super::Evaluator;
-use super::calls::Named;
-use crate::fault::{Outcome, Problem};
+use super::calls::Keywords;
+use crate::ast::Operator;
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Handle, Object, VALUE_BYTES, View};
-use crate::syntax::Operator;
 use crate::value::Value;
 
 impl Evaluator<'_> {
     /// `of[index]`.
-    pub(super) fn entry(&mut self, of: Value, index: Value) -> Outcome<Value> {
-        let Value::Object(handle) = of else { return self.wrong_type("[]", of) };
+    pub(super) fn get_item(&mut self, of: Value, index: Value) -> Result<Value> {
+        let Value::Object(handle) = of else { return self.type_error("[]", of) };
         if let Object::Dict(_) = self.heap.get(handle) {
             let key = self.key(index)?;
             let found = self.dict(handle).get(&key);
             return match found {
                 Some(value) => Ok(value),
-                None => Err(Problem::NoKey { key: self.shown(index) }.into()),
+                None => Err(Problem::NoKey { key: self.preview(index) }.into()),
             };
         }
-        let Some(length) = self.length(of) else { return self.wrong_type("[]", of) };
+        let Some(length) = self.length(of) else { return self.type_error("[]", of) };
         match self.heap.get(handle) {
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text = text.clone();
-                let place = self.index(index, length as usize)?;
-                self.spend(place / 16)?;
-                self.text(text.chars().nth(place).map(String::from).unwrap_or_default())
+                let position = self.index(index, length as usize)?;
+                self.spend(position / 16)?;
+                self.new_str(text.chars().nth(position).map(String::from).unwrap_or_default())
             }
             Object::List(_) | Object::Tuple(_) | Object::Range(_) => {
                 Ok(self.item(handle, self.position(index, length)?).unwrap_or(Value::None))
             }
-            _ => self.wrong_type("[]", of),
+            _ => self.type_error("[]", of),
         }
     }
 
-    /// The place that an index names; a negative one counts from the end.
-    fn position(&self, index: Value, length: u64) -> Outcome<u64> {
-        let Some(whole) = index.whole() else { return self.wrong_type("[]", index) };
-        let place = if whole < 0 { whole.saturating_add(length as i64) } else { whole };
-        let place = u64::try_from(place).ok().filter(|&place| place < length);
-        place.ok_or_else(|| {
-            Problem::NoIndex { index: whole.to_string(), length: length.to_string() }.into()
+    /// The position that an index names; a negative one counts from the end.
+    fn position(&self, index: Value, length: u64) -> Result<u64> {
+        let Some(int) = index.as_int() else { return self.type_error("[]", index) };
+        let position = if int < 0 { int.saturating_add(length as i64) } else { int };
+        let position = u64::try_from(position).ok().filter(|&position| position < length);
+        position.ok_or_else(|| {
+            Problem::NoIndex { index: int.to_string(), length: length.to_string() }.into()
         })
     }
 
-    /// The same in a list or a text. Only a range can be longer than a `usize` counts.
-    fn index(&self, index: Value, length: usize) -> Outcome<usize> {
-        self.position(index, length as u64).map(|place| place as usize)
+    /// The same in a list or a string. Only a range can be longer than a `usize` counts.
+    fn index(&self, index: Value, length: usize) -> Result<usize> {
+        self.position(index, length as u64).map(|position| position as usize)
     }
 
     pub(super) fn dict(&mut self, handle: Handle) -> &mut Dict {
@@ -64,12 +64,12 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn append(&mut self, list: Handle, item: Value) {
-        self.heap.grown(2 * VALUE_BYTES);
+        self.heap.count_growth(2 * VALUE_BYTES);
         self.sequence(list).push(item);
     }
 
     /// Adds items to a list. An iterator sees those that it has added.
-    pub(super) fn extend(&mut self, list: Handle, more: Value) -> Outcome<()> {
+    pub(super) fn extend(&mut self, list: Handle, more: Value) -> Result<()> {
         if let (Value::Object(more), Some(Object::Iterator(_))) = (more, self.object(more)) {
             while let Some(item) = self.next(more)? {
                 self.append(list, item);
@@ -82,48 +82,48 @@ impl Evaluator<'_> {
         Ok(())
     }
 
-    pub(super) fn set_item(&mut self, dict: Handle, name: Value, value: Value) -> Outcome<()> {
+    pub(super) fn insert(&mut self, dict: Handle, name: Value, value: Value) -> Result<()> {
         let key = self.key(name)?;
         let dict = self.dict(dict);
         let before = dict.bytes();
         dict.set(key, (name, value));
         let added = dict.bytes() - before;
-        self.heap.grown(added);
+        self.heap.count_growth(added);
         Ok(())
     }
 
     /// `of[index] = value`.
-    pub(super) fn set_entry(&mut self, of: Value, index: Value, value: Value) -> Outcome<()> {
-        let Value::Object(handle) = of else { return self.wrong_type("[] =", of) };
+    pub(super) fn set_item(&mut self, of: Value, index: Value, value: Value) -> Result<()> {
+        let Value::Object(handle) = of else { return self.type_error("[] =", of) };
         match self.heap.get(handle) {
-            Object::Dict(_) => self.set_item(handle, index, value),
+            Object::Dict(_) => self.insert(handle, index, value),
             Object::List(items) => {
-                self.may_change(of)?;
-                let place = self.index(index, items.len())?;
-                self.sequence(handle)[place] = value;
+                self.check_mutable(of)?;
+                let position = self.index(index, items.len())?;
+                self.sequence(handle)[position] = value;
                 Ok(())
             }
-            _ => self.wrong_type("[] =", of),
+            _ => self.type_error("[] =", of),
         }
     }
 
     /// `del of[index]`.
-    pub(super) fn remove_entry(&mut self, of: Value, index: Value) -> Outcome<()> {
-        let Value::Object(handle) = of else { return self.wrong_type("del", of) };
+    pub(super) fn del_item(&mut self, of: Value, index: Value) -> Result<()> {
+        let Value::Object(handle) = of else { return self.type_error("del", of) };
         match self.heap.get(handle) {
             Object::Dict(_) => {
                 let key = self.key(index)?;
                 let removed = self.dict(handle).remove(&key).map(drop);
-                removed.ok_or_else(|| Problem::NoKey { key: self.shown(index) }.into())
+                removed.ok_or_else(|| Problem::NoKey { key: self.preview(index) }.into())
             }
             Object::List(items) => {
-                self.may_change(of)?;
-                let (place, length) = (self.index(index, items.len())?, items.len());
-                self.spend((length - place) / 16)?;
-                self.sequence(handle).remove(place);
+                self.check_mutable(of)?;
+                let (position, length) = (self.index(index, items.len())?, items.len());
+                self.spend((length - position) / 16)?;
+                self.sequence(handle).remove(position);
                 Ok(())
             }
-            _ => self.wrong_type("del", of),
+            _ => self.type_error("del", of),
         }
     }
 
@@ -131,57 +131,60 @@ impl Evaluator<'_> {
         &mut self,
         list: Handle,
         name: &str,
-        given: &[Value],
-        named: &Named,
-    ) -> Outcome<Value> {
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
         let value = Value::Object(list);
         if !["count", "index", "copy"].contains(&name) {
-            self.may_change(value)?;
+            self.check_mutable(value)?;
         }
         if name == "sort" {
-            Self::at_most(name, given, 0)?;
+            Self::check_arity(name, args, 0)?;
             // As in CPython, a key function sees an empty list.
             let items = Object::List(std::mem::take(self.sequence(list)));
             let items = self.add(items);
-            let sorted = self.sorted(items, named)?;
+            let sorted = self.sorted(items, keywords)?;
             if !self.sequence(list).is_empty() {
                 return Err(Problem::Changed.into());
             }
             *self.sequence(list) = sorted;
             return Ok(Value::None);
         }
-        Self::no_names(name, named)?;
+        Self::no_keywords(name, keywords)?;
         let length = self.sequence(list).len();
         let arguments = match name {
             "append" | "extend" | "remove" | "pop" | "count" | "index" => 1,
             "insert" => 2,
             "clear" | "reverse" | "copy" => 0,
-            _ => return self.no_attribute(value, name),
+            _ => return self.attribute_error(value, name),
         };
-        Self::at_most(name, given, arguments)?;
-        let first = || Self::argument(name, given, 0);
+        Self::check_arity(name, args, arguments)?;
+        let first = || Self::argument(name, args, 0);
         match name {
             "append" => self.append(list, first()?),
             "extend" => self.extend(list, first()?)?,
             "insert" => {
-                let Some(place) = first()?.whole() else { return self.wrong_type(name, first()?) };
-                let place = if place < 0 { place.saturating_add(length as i64) } else { place };
-                let item = Self::argument(name, given, 1)?;
+                let Some(position) = first()?.as_int() else {
+                    return self.type_error(name, first()?);
+                };
+                let position =
+                    if position < 0 { position.saturating_add(length as i64) } else { position };
+                let item = Self::argument(name, args, 1)?;
                 self.spend(length / 16)?;
-                self.heap.grown(2 * VALUE_BYTES);
-                self.sequence(list).insert(place.clamp(0, length as i64) as usize, item);
+                self.heap.count_growth(2 * VALUE_BYTES);
+                self.sequence(list).insert(position.clamp(0, length as i64) as usize, item);
             }
             "remove" => {
-                let place = self.place_of(list, first()?)?;
-                self.sequence(list).remove(place);
+                let position = self.index_of(list, first()?)?;
+                self.sequence(list).remove(position);
             }
             "pop" => {
                 if length == 0 {
                     return Err(Problem::Empty { function: name.into() }.into());
                 }
-                let place = given.first().map_or(Ok(length - 1), |&at| self.index(at, length))?;
-                self.spend((length - place) / 16)?;
-                return Ok(self.sequence(list).remove(place));
+                let position = args.first().map_or(Ok(length - 1), |&at| self.index(at, length))?;
+                self.spend((length - position) / 16)?;
+                return Ok(self.sequence(list).remove(position));
             }
             "clear" => self.sequence(list).clear(),
             "reverse" => {
@@ -192,7 +195,7 @@ impl Evaluator<'_> {
                 let items = self.items(value)?;
                 return Ok(self.add(Object::List(items)));
             }
-            _ => return self.tuple_method(list, name, given, named),
+            _ => return self.tuple_method(list, name, args, keywords),
         }
         Ok(Value::None)
     }
@@ -202,14 +205,14 @@ impl Evaluator<'_> {
         &mut self,
         of: Handle,
         name: &str,
-        given: &[Value],
-        named: &Named,
-    ) -> Outcome<Value> {
-        Self::no_names(name, named)?;
-        Self::at_most(name, given, 1)?;
-        let item = Self::argument(name, given, 0)?;
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
+        Self::no_keywords(name, keywords)?;
+        Self::check_arity(name, args, 1)?;
+        let item = Self::argument(name, args, 0)?;
         if name == "index" {
-            return self.place_of(of, item).map(|place| Value::Int(place as i64));
+            return self.index_of(of, item).map(|position| Value::Int(position as i64));
         }
         let mut count = 0;
         for other in self.items(Value::Object(of))? {
@@ -219,30 +222,30 @@ impl Evaluator<'_> {
     }
 
     /// Where an item is.
-    fn place_of(&mut self, of: Handle, item: Value) -> Outcome<usize> {
-        for (place, other) in self.items(Value::Object(of))?.into_iter().enumerate() {
+    fn index_of(&mut self, of: Handle, item: Value) -> Result<usize> {
+        for (position, other) in self.items(Value::Object(of))?.into_iter().enumerate() {
             if self.equal(item, other)? {
-                return Ok(place);
+                return Ok(position);
             }
         }
-        Err(Problem::NotFound { value: self.shown(item) }.into())
+        Err(Problem::NotFound { value: self.preview(item) }.into())
     }
 
     pub(super) fn dict_method(
         &mut self,
         dict: Handle,
         name: &str,
-        given: &[Value],
-        named: &Named,
-    ) -> Outcome<Value> {
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
         let most = match name {
             "get" | "pop" | "setdefault" => 2,
             "update" => 1,
             "keys" | "values" | "items" | "copy" | "clear" | "popitem" => 0,
-            _ => return self.no_attribute(Value::Object(dict), name),
+            _ => return self.attribute_error(Value::Object(dict), name),
         };
-        Self::no_names(name, named)?;
-        Self::at_most(name, given, most)?;
+        Self::no_keywords(name, keywords)?;
+        Self::check_arity(name, args, most)?;
         let view = match name {
             "keys" => Some(View::Keys),
             "values" => Some(View::Values),
@@ -258,32 +261,32 @@ impl Evaluator<'_> {
             "popitem" => {
                 let last = self.dict(dict).entries().next_back();
                 let (key, value) = last.ok_or(Problem::Empty { function: name.into() })?;
-                self.remove_entry(Value::Object(dict), key)?;
+                self.del_item(Value::Object(dict), key)?;
                 return Ok(self.add(Object::Tuple(vec![key, value])));
             }
-            "update" => self.update(dict, Self::argument(name, given, 0)?)?,
-            _ => return self.dict_lookup(dict, name, given),
+            "update" => self.update(dict, Self::argument(name, args, 0)?)?,
+            _ => return self.dict_lookup(dict, name, args),
         }
         Ok(Value::None)
     }
 
     /// `get`, `pop` and `setdefault`.
-    fn dict_lookup(&mut self, dict: Handle, name: &str, given: &[Value]) -> Outcome<Value> {
-        let index = Self::argument(name, given, 0)?;
+    fn dict_lookup(&mut self, dict: Handle, name: &str, args: &[Value]) -> Result<Value> {
+        let index = Self::argument(name, args, 0)?;
         let key = self.key(index)?;
         let found = match name {
             "pop" => self.dict(dict).remove(&key).map(|(_, value)| value),
             _ => self.dict(dict).get(&key),
         };
-        let default = given.get(1).copied();
+        let default = args.get(1).copied();
         match (found, name) {
             (Some(value), _) => Ok(value),
             (None, "pop") if default.is_none() => {
-                Err(Problem::NoKey { key: self.shown(index) }.into())
+                Err(Problem::NoKey { key: self.preview(index) }.into())
             }
             (None, "setdefault") => {
                 let value = default.unwrap_or(Value::None);
-                self.set_item(dict, index, value)?;
+                self.insert(dict, index, value)?;
                 Ok(value)
             }
             _ => Ok(default.unwrap_or(Value::None)),
@@ -291,23 +294,21 @@ impl Evaluator<'_> {
     }
 
     /// Adds the entries of another dictionary, or pairs. An iterator sees those that it has added.
-    pub(super) fn update(&mut self, dict: Handle, more: Value) -> Outcome<()> {
+    pub(super) fn update(&mut self, dict: Handle, more: Value) -> Result<()> {
         if let Some(Object::Dict(more)) = self.object(more) {
             let entries: Vec<_> = more.entries().collect();
-            return entries
-                .into_iter()
-                .try_for_each(|(key, value)| self.set_item(dict, key, value));
+            return entries.into_iter().try_for_each(|(key, value)| self.insert(dict, key, value));
         }
         let pairs = self.iterator(more)?;
         while let Some(pair) = self.next(pairs)? {
-            let [name, value] = self.items(pair)?[..] else { return self.wrong_type("dict", pair) };
-            self.set_item(dict, name, value)?;
+            let [name, value] = self.items(pair)?[..] else { return self.type_error("dict", pair) };
+            self.insert(dict, name, value)?;
         }
         Ok(())
     }
 
     /// A copy of a dictionary or a set.
-    pub(super) fn copy(&mut self, of: Handle) -> Outcome<Handle> {
+    pub(super) fn copy(&mut self, of: Handle) -> Result<Handle> {
         let steps = self.dict(of).len();
         self.spend(steps)?;
         Ok(self.heap.add(self.heap.get(of).clone()))
@@ -317,14 +318,14 @@ impl Evaluator<'_> {
         &mut self,
         set: Handle,
         name: &str,
-        given: &[Value],
-        named: &Named,
-    ) -> Outcome<Value> {
-        Self::no_names(name, named)?;
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
+        Self::no_keywords(name, keywords)?;
         let value = Value::Object(set);
         let most = usize::from(!["copy", "clear", "pop"].contains(&name));
-        Self::at_most(name, given, most)?;
-        let other = || Self::argument(name, given, 0);
+        Self::check_arity(name, args, most)?;
+        let other = || Self::argument(name, args, 0);
         let operator = match name {
             "union" | "update" => Operator::Or,
             "intersection" | "intersection_update" => Operator::And,
@@ -350,7 +351,7 @@ impl Evaluator<'_> {
                 }
                 return Ok(Value::Bool(true));
             }
-            _ => return self.set_element(set, name, given),
+            _ => return self.set_element(set, name, args),
         };
         let result = if name.ends_with("update") { set } else { self.copy(set)? };
         self.change_set(result, operator, other()?)?;
@@ -367,13 +368,13 @@ impl Evaluator<'_> {
         set: Handle,
         operator: Operator,
         mut other: Value,
-    ) -> Outcome<()> {
+    ) -> Result<()> {
         if operator == Operator::And {
             return self.intersect(set, other);
         }
         if operator == Operator::Xor || other == Value::Object(set) {
             let items = self.items_in_any_order(other)?;
-            other = self.set_of(items)?;
+            other = self.new_set(items)?;
         }
         let items = self.iterator_in_any_order(other)?;
         while let Some(item) = self.next(items)? {
@@ -382,16 +383,16 @@ impl Evaluator<'_> {
                 self.dict(set).remove(&key).is_some()
             };
             if !removed && operator != Operator::Subtract {
-                self.set_item(set, item, Value::None)?;
+                self.insert(set, item, Value::None)?;
             }
         }
         Ok(())
     }
 
     /// Of equal elements, such as `1` and `True`, Python keeps that of the smaller set.
-    fn intersect(&mut self, set: Handle, other: Value) -> Outcome<()> {
+    fn intersect(&mut self, set: Handle, other: Value) -> Result<()> {
         let own = Value::Object(set);
-        let larger = self.kind(other) == "set" && self.length(other) > self.length(own);
+        let larger = self.type_name(other) == "set" && self.length(other) > self.length(own);
         let (source, filter) = if larger { (own, other) } else { (other, own) };
         let mut common = Vec::new();
         for item in self.items_in_any_order(source)? {
@@ -400,19 +401,69 @@ impl Evaluator<'_> {
             }
         }
         self.dict(set).clear();
-        common.into_iter().try_for_each(|item| self.set_item(set, item, Value::None))
+        common.into_iter().try_for_each(|item| self.insert(set, item, Value::None))
     }
 
-    fn set_element(&mut self, set: Handle, name: &str, given: &[Value]) -> Outcome<Value> {
-        let item = Self::argument(name, given, 0)?;
+    fn set_element(&mut self, set: Handle, name: &str, args: &[Value]) -> Result<Value> {
+        let item = Self::argument(name, args, 0)?;
         if name == "add" {
-            return self.set_item(set, item, Value::None).map(|()| Value::None);
+            return self.insert(set, item, Value::None).map(|()| Value::None);
         }
         let key = self.key(item)?;
         let removed = self.dict(set).remove(&key).is_some();
         if name == "remove" && !removed {
-            return Err(Problem::NoKey { key: self.shown(item) }.into());
+            return Err(Problem::NoKey { key: self.preview(item) }.into());
         }
         Ok(Value::None)
+    }
+}
+
+impl Evaluator<'_> {
+    /// `of[first:end:step]`.
+    pub(super) fn slice(&mut self, of: Value, ends: &[Value]) -> Result<Value> {
+        let Some(length) = self.length(of) else { return self.type_error("[:]", of) };
+        if self.type_name(of) == "range" {
+            return Err(unsupported("range(…)[:]").into());
+        }
+        let indices = self.slice_indices(ends, length)?;
+        self.spend(indices.len())?;
+        let Value::Object(handle) = of else { return self.type_error("[:]", of) };
+        let object = match self.heap.get(handle) {
+            Object::Str(text) => {
+                let chars: Vec<char> = text.chars().collect();
+                self.spend(chars.len() / 8)?;
+                return self
+                    .new_str(indices.iter().map(|&position| chars[position]).collect::<String>());
+            }
+            Object::List(items) => Object::List(indices.iter().map(|&at| items[at]).collect()),
+            Object::Tuple(items) => Object::Tuple(indices.iter().map(|&at| items[at]).collect()),
+            _ => return self.type_error("[:]", of),
+        };
+        Ok(self.add(object))
+    }
+
+    fn slice_indices(&mut self, ends: &[Value], length: u64) -> Result<Vec<usize>> {
+        let mut ints = [None; 3];
+        for (int, &end) in ints.iter_mut().zip(ends) {
+            *int = end.as_int();
+            if end != Value::None && int.is_none() {
+                return self.type_error("[:]", end);
+            }
+        }
+        let [first, end, step] = ints;
+        let (step, length) = (step.unwrap_or(1), length as i64);
+        if step == 0 {
+            return Err(Problem::Range { name: "[::0]".into(), least: 1, most: u32::MAX }.into());
+        }
+        let from_end =
+            |position: i64| if position < 0 { position.saturating_add(length) } else { position };
+        let (low, high) = if step > 0 { (0, length) } else { (-1, length - 1) };
+        let (start, after) = if step > 0 { (low, high) } else { (high, low) };
+        let first = first.map_or(start, |position| from_end(position).clamp(low, high));
+        let end = end.map_or(after, |position| from_end(position).clamp(low, high));
+        let before_end = |&position: &i64| if step > 0 { position < end } else { position > end };
+        let next = |&position: &i64| position.checked_add(step);
+        let indices = std::iter::successors(Some(first), next).take_while(before_end);
+        Ok(indices.map(|position| position as usize).collect())
     }
 }

@@ -1,10 +1,11 @@
-//! Compares values.
+//! Compares and sorts values.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem, unsupported};
+use super::calls::Keywords;
+use crate::ast::Comparison;
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Object, View};
-use crate::syntax::Comparison;
-use crate::value::Value;
+use crate::value::{Builtin, Value};
 use std::cmp::Ordering;
 
 fn is_nan(value: Value) -> bool {
@@ -12,11 +13,13 @@ fn is_nan(value: Value) -> bool {
 }
 
 impl Evaluator<'_> {
-    pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Outcome<bool> {
+    pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
         Ok(match sign {
-            Comparison::Equal | Comparison::Unequal if is_nan(left) => sign == Comparison::Unequal,
+            Comparison::Equal | Comparison::NotEqual if is_nan(left) => {
+                sign == Comparison::NotEqual
+            }
             Comparison::Equal => self.equal(left, right)?,
-            Comparison::Unequal => !self.equal(left, right)?,
+            Comparison::NotEqual => !self.equal(left, right)?,
             Comparison::In => self.contains(right, left)?,
             Comparison::NotIn => !self.contains(right, left)?,
             Comparison::Is => self.identical(left, right)?,
@@ -28,13 +31,13 @@ impl Evaluator<'_> {
         })
     }
 
-    /// Whether two values are the same object. Python does not say when equal numbers or texts are.
-    fn identical(&self, left: Value, right: Value) -> Outcome<bool> {
+    /// Whether two values are the same object. Python does not say when equal numbers or strings are.
+    fn identical(&self, left: Value, right: Value) -> Result<bool> {
         let single = |value| matches!(value, Value::None | Value::Bool(_) | Value::Builtin(_));
         let plain = |value| match value {
             Value::Int(_) | Value::Float(_) => true,
             Value::Object(handle) => {
-                matches!(self.heap.get(handle), Object::Text(_) | Object::Big(_) | Object::Tuple(_))
+                matches!(self.heap.get(handle), Object::Str(_) | Object::Big(_) | Object::Tuple(_))
             }
             _ => false,
         };
@@ -45,7 +48,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether two values are equal.
-    pub(super) fn equal(&mut self, left: Value, right: Value) -> Outcome<bool> {
+    pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
         self.spend(1)?;
         if let Some(order) = self.number_order(left, right) {
             // In a list, Python takes NaN as equal to itself only if it is the same object.
@@ -68,7 +71,7 @@ impl Evaluator<'_> {
             return Ok(true);
         }
         match (self.heap.get(one), self.heap.get(other)) {
-            (Object::Text(one), Object::Text(other)) => Ok(one == other),
+            (Object::Str(one), Object::Str(other)) => Ok(one == other),
             (Object::List(one), Object::List(other))
             | (Object::Tuple(one), Object::Tuple(other)) => {
                 if one.len() != other.len() {
@@ -105,17 +108,17 @@ impl Evaluator<'_> {
         )
     }
 
-    fn is_subset(&mut self, part: Value, whole: Value) -> Outcome<bool> {
+    fn is_subset(&mut self, part: Value, superset: Value) -> Result<bool> {
         let items = self.iterator_in_any_order(part)?;
         while let Some(item) = self.next(items)? {
-            if !self.nested(|inner| inner.contains(whole, item))? {
+            if !self.nested(|inner| inner.contains(superset, item))? {
                 return Ok(false);
             }
         }
         Ok(true)
     }
 
-    fn all_equal(&mut self, pairs: Vec<(Value, Value)>) -> Outcome<bool> {
+    fn all_equal(&mut self, pairs: Vec<(Value, Value)>) -> Result<bool> {
         self.spend(pairs.len() / 16)?;
         self.nested(|inner| {
             for (one, other) in pairs {
@@ -134,18 +137,18 @@ impl Evaluator<'_> {
         left: Value,
         right: Value,
         sign: &'static str,
-    ) -> Outcome<Option<Ordering>> {
+    ) -> Result<Option<Ordering>> {
         self.spend(1)?;
         if let Some(order) = self.number_order(left, right) {
             return Ok(order);
         }
         let wrong = |inner: &Self| {
-            let (left, right) = (inner.kind(left), inner.kind(right));
+            let (left, right) = (inner.type_name(left), inner.type_name(right));
             Err(Problem::Operation { sign, left, right }.into())
         };
         let (Value::Object(one), Value::Object(other)) = (left, right) else { return wrong(self) };
         match (self.heap.get(one), self.heap.get(other)) {
-            (Object::Text(one), Object::Text(other)) => Ok(Some(one.cmp(other))),
+            (Object::Str(one), Object::Str(other)) => Ok(Some(one.cmp(other))),
             (Object::List(one), Object::List(other))
             | (Object::Tuple(one), Object::Tuple(other)) => {
                 let lengths = one.len().cmp(&other.len());
@@ -170,7 +173,7 @@ impl Evaluator<'_> {
         &mut self,
         pairs: Vec<(Value, Value)>,
         sign: &'static str,
-    ) -> Outcome<Option<Option<Ordering>>> {
+    ) -> Result<Option<Option<Ordering>>> {
         self.spend(pairs.len() / 16)?;
         self.nested(|inner| {
             for (one, other) in pairs {
@@ -183,15 +186,15 @@ impl Evaluator<'_> {
     }
 
     /// Whether a value has an item, a key or a part.
-    pub(super) fn contains(&mut self, of: Value, item: Value) -> Outcome<bool> {
-        let Value::Object(handle) = of else { return self.wrong_type("in", of) };
+    pub(super) fn contains(&mut self, of: Value, item: Value) -> Result<bool> {
+        let Value::Object(handle) = of else { return self.type_error("in", of) };
         match self.heap.get(handle) {
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text = text.clone();
                 self.spend(text.len() / 16)?;
-                match self.as_text(item) {
+                match self.as_str(item) {
                     Some(part) => Ok(text.contains(&*part)),
-                    None => self.wrong_type("in", item),
+                    None => self.type_error("in", item),
                 }
             }
             Object::Dict(_) | Object::Set(_) => {
@@ -218,5 +221,104 @@ impl Evaluator<'_> {
                 Ok(false)
             }
         }
+    }
+}
+
+/// The key by which a value is compared, and the value.
+type Keyed = (Value, Value);
+
+impl Evaluator<'_> {
+    /// `sorted(values, key=…, reverse=…)`.
+    pub(super) fn sorted(&mut self, values: Value, keywords: &Keywords) -> Result<Vec<Value>> {
+        let (mut key, mut reverse) = (Value::None, false);
+        for (name, value) in keywords {
+            match &**name {
+                "key" => key = *value,
+                "reverse" => match value.as_int() {
+                    Some(int) => reverse = int != 0,
+                    None => return self.type_error("reverse", *value),
+                },
+                _ => Self::no_keywords("sorted", &vec![(name.clone(), *value)])?,
+            }
+        }
+        let keyed = self.keyed(values, key)?;
+        let sorted = self.merge_sorted(keyed, reverse)?;
+        Ok(sorted.into_iter().map(|(_, value)| value).collect())
+    }
+
+    /// The values with their keys. With keys, the order of equal ones matters, and a set has none.
+    fn keyed(&mut self, values: Value, key: Value) -> Result<Vec<Keyed>> {
+        if key == Value::None {
+            let items = self.items_in_any_order(values)?;
+            return Ok(items.into_iter().map(|item| (item, item)).collect());
+        }
+        let items = self.items(values)?;
+        items.into_iter().map(|item| Ok((self.call(key, vec![item], Vec::new())?, item))).collect()
+    }
+
+    /// Merge sort. Equal values keep their order, even if the greatest comes first.
+    fn merge_sorted(&mut self, mut keyed: Vec<Keyed>, reverse: bool) -> Result<Vec<Keyed>> {
+        if keyed.len() < 2 {
+            return Ok(keyed);
+        }
+        let right = keyed.split_off(keyed.len() / 2);
+        let left = self.merge_sorted(keyed, reverse)?;
+        let right = self.merge_sorted(right, reverse)?;
+        let mut merged = Vec::with_capacity(left.len() + right.len());
+        let (mut left, mut right) = (left.into_iter().peekable(), right.into_iter().peekable());
+        while let (Some(&(one, _)), Some(&(other, _))) = (left.peek(), right.peek()) {
+            let order = self.full_order(one, other)?;
+            let swaps = order == if reverse { Ordering::Less } else { Ordering::Greater };
+            merged.extend(if swaps { right.next() } else { left.next() });
+        }
+        merged.extend(left);
+        merged.extend(right);
+        Ok(merged)
+    }
+
+    /// The order of two values that must have one.
+    fn full_order(&mut self, one: Value, other: Value) -> Result<Ordering> {
+        let order = self.order(one, other, "<")?;
+        let (left, right) = (self.type_name(one), self.type_name(other));
+        order.ok_or_else(|| Problem::Operation { sign: "<", left, right }.into())
+    }
+
+    /// `min` and `max`: of one list, or of several values.
+    pub(super) fn min_or_max(
+        &mut self,
+        function: Builtin,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Result<Value> {
+        let name = function.name();
+        let (mut key, mut default) = (Value::None, None);
+        for (argument, value) in keywords {
+            match &**argument {
+                "key" => key = *value,
+                "default" if args.len() == 1 => default = Some(*value),
+                _ => return Self::no_keywords(name, keywords).map(|()| Value::None),
+            }
+        }
+        let first = Self::argument(name, args, 0)?;
+        let several = args.len() > 1;
+        let values = if several { self.add(Object::List(args.to_vec())) } else { first };
+        let wanted = if function == Builtin::Max { Ordering::Greater } else { Ordering::Less };
+        let mut best: Option<Keyed> = None;
+        let items = if key == Value::None {
+            self.iterator_in_any_order(values)?
+        } else {
+            self.iterator(values)?
+        };
+        while let Some(value) = self.next(items)? {
+            let by =
+                if key == Value::None { value } else { self.call(key, vec![value], Vec::new())? };
+            let better = match best {
+                Some((before, _)) => self.full_order(by, before)? == wanted,
+                None => true,
+            };
+            best = if better { Some((by, value)) } else { best };
+        }
+        let found = best.map(|(_, value)| value).or(default);
+        found.ok_or_else(|| Problem::Empty { function: name.into() }.into())
     }
 }

@@ -3,7 +3,7 @@
 use super::Evaluator;
 use super::iterate::range_length;
 use crate::data::Data;
-use crate::fault::{Outcome, Problem, unsupported};
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Key, Object, View};
 use crate::value::Value;
 use num_bigint::BigInt;
@@ -11,11 +11,11 @@ use num_traits::{FromPrimitive, ToPrimitive};
 use std::sync::Arc;
 
 /// The longest text, in bytes.
-const TEXT_MAX: usize = 65_536;
+const STR_BYTES_MAX: usize = 65_536;
 
 impl Evaluator<'_> {
     /// The name of a value's type.
-    pub(crate) fn kind(&self, value: Value) -> &'static str {
+    pub(crate) fn type_name(&self, value: Value) -> &'static str {
         let handle = match value {
             Value::None => return "None",
             Value::Bool(_) => return "bool",
@@ -27,7 +27,7 @@ impl Evaluator<'_> {
         };
         match self.heap.get(handle) {
             Object::Big(_) => "int",
-            Object::Text(_) => "str",
+            Object::Str(_) => "str",
             Object::Tuple(_) => "tuple",
             Object::List(_) => "list",
             Object::Dict(_) => "dict",
@@ -49,7 +49,7 @@ impl Evaluator<'_> {
         match value {
             Value::None => false,
             Value::Bool(truth) => truth,
-            Value::Int(whole) => whole != 0,
+            Value::Int(int) => int != 0,
             Value::Float(number) => number != 0.0,
             Value::Builtin(_) => true,
             Value::Object(_) => self.length(value) != Some(0),
@@ -60,8 +60,8 @@ impl Evaluator<'_> {
     pub(super) fn length(&self, value: Value) -> Option<u64> {
         let Value::Object(handle) = value else { return None };
         match self.heap.get(handle) {
-            Object::Text(text) if text.is_ascii() => Some(text.len() as u64),
-            Object::Text(text) => Some(text.chars().count() as u64),
+            Object::Str(text) if text.is_ascii() => Some(text.len() as u64),
+            Object::Str(text) => Some(text.chars().count() as u64),
             Object::Tuple(items) | Object::List(items) => Some(items.len() as u64),
             Object::Dict(dict) | Object::Set(dict) => Some(dict.len() as u64),
             Object::Range(range) => Some(range_length(*range)),
@@ -71,12 +71,12 @@ impl Evaluator<'_> {
     }
 
     /// The key of a value in a dictionary or a set.
-    pub(super) fn key(&mut self, value: Value) -> Outcome<Key> {
+    pub(super) fn key(&mut self, value: Value) -> Result<Key> {
         self.spend(1)?;
         let handle = match value {
             Value::None => return Ok(Key::None),
             Value::Bool(_) | Value::Int(_) => {
-                return Ok(Key::Whole(value.whole().unwrap_or_default()));
+                return Ok(Key::Int(value.as_int().unwrap_or_default()));
             }
             Value::Float(number) if number.is_nan() => return Err(unsupported("{nan}").into()),
             Value::Float(number) => return Ok(float_key(number)),
@@ -84,15 +84,15 @@ impl Evaluator<'_> {
             Value::Object(handle) => handle,
         };
         match self.heap.get(handle) {
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text = text.clone();
                 self.spend(text.len() / 64)?;
-                Ok(Key::Text(text))
+                Ok(Key::Str(text))
             }
-            Object::Big(whole) => {
-                let whole = whole.clone();
-                self.spend(whole.bits() as usize / 128)?;
-                Ok(Key::Big(whole))
+            Object::Big(int) => {
+                let int = int.clone();
+                self.spend(int.bits() as usize / 128)?;
+                Ok(Key::Big(int))
             }
             Object::Tuple(items) => {
                 let items = items.clone();
@@ -101,63 +101,63 @@ impl Evaluator<'_> {
             }
             Object::Function(..) | Object::Record(..) => Ok(Key::Object(handle)),
             Object::Range(_) | Object::Iterator(_) | Object::Method(..) => {
-                self.wrong_type("dict", value)
+                self.type_error("dict", value)
             }
-            _ => Err(Problem::NotAKey { found: self.kind(value) }.into()),
+            _ => Err(Problem::NotAKey { found: self.type_name(value) }.into()),
         }
     }
 
     /// A new text, unless it is too long.
-    pub(super) fn text(&mut self, text: impl Into<Arc<str>> + AsRef<str>) -> Outcome<Value> {
+    pub(super) fn new_str(&mut self, text: impl Into<Arc<str>> + AsRef<str>) -> Result<Value> {
         let length = text.as_ref().len();
-        if length > TEXT_MAX {
+        if length > STR_BYTES_MAX {
             return Err(Problem::TooLarge.into());
         }
         self.spend(1 + length / 16)?;
-        Ok(self.add(Object::Text(text.into())))
+        Ok(self.add(Object::Str(text.into())))
     }
 
     /// The text in a value.
-    pub(super) fn as_text(&self, value: Value) -> Option<Arc<str>> {
+    pub(super) fn as_str(&self, value: Value) -> Option<Arc<str>> {
         let Value::Object(handle) = value else { return None };
         match self.heap.get(handle) {
-            Object::Text(text) => Some(text.clone()),
+            Object::Str(text) => Some(text.clone()),
             _ => None,
         }
     }
 
     /// The value as [`Data`]. Functions and the node itself cannot leave the program.
-    pub(crate) fn data_of(&mut self, value: Value) -> Outcome<Data> {
+    pub(crate) fn export(&mut self, value: Value) -> Result<Data> {
         self.spend(1)?;
         let handle = match value {
             Value::None => return Ok(Data::None),
             Value::Bool(truth) => return Ok(Data::Bool(truth)),
-            Value::Int(whole) => return Ok(Data::Int(whole)),
+            Value::Int(int) => return Ok(Data::Int(int)),
             Value::Float(number) => return Ok(Data::Float(number)),
-            Value::Builtin(_) => return self.wrong_type("send", value),
+            Value::Builtin(_) => return self.type_error("send", value),
             Value::Object(handle) => handle,
         };
         match self.heap.get(handle) {
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text = text.to_string();
                 self.spend(text.len() / 16)?;
                 Ok(Data::Text(text))
             }
             Object::List(items) => {
                 let items = items.clone();
-                self.all_data(items).map(Data::List)
+                self.export_all(items).map(Data::List)
             }
             Object::Tuple(items) => {
                 let items = items.clone();
-                self.all_data(items).map(Data::Tuple)
+                self.export_all(items).map(Data::Tuple)
             }
             Object::Set(set) => {
                 let in_order = set.keys().filter_map(|key| Some(set.entry_of(key)?.0)).collect();
-                self.all_data(in_order).map(Data::Set)
+                self.export_all(in_order).map(Data::Set)
             }
             Object::Dict(dict) => {
                 let (keys, values) = dict.entries().unzip();
-                let (keys, values) = (self.all_data(keys)?, self.all_data(values)?);
+                let (keys, values) = (self.export_all(keys)?, self.export_all(values)?);
                 Ok(Data::Dict(keys.into_iter().zip(values).collect()))
             }
             Object::Record(kind, fields) if handle != self.me => {
@@ -165,36 +165,36 @@ impl Evaluator<'_> {
                 let (names, values): (Vec<_>, _) = fields.into_iter().unzip();
                 self.spend(names.iter().map(|name| name.len() / 16).sum())?;
                 let names = names.iter().map(ToString::to_string);
-                Ok(Data::Record(kind, names.zip(self.all_data(values)?).collect()))
+                Ok(Data::Record(kind, names.zip(self.export_all(values)?).collect()))
             }
-            Object::Big(whole) => match whole.to_i64() {
+            Object::Big(int) => match int.to_i64() {
                 Some(small) => Ok(Data::Int(small)),
                 None => Err(Problem::TooLarge.into()),
             },
-            _ => self.wrong_type("send", value),
+            _ => self.type_error("send", value),
         }
     }
 
-    fn all_data(&mut self, values: Vec<Value>) -> Outcome<Vec<Data>> {
+    fn export_all(&mut self, values: Vec<Value>) -> Result<Vec<Data>> {
         // The step of each value is reserved before its memory: a long list may contain itself.
         self.spend(values.len())?;
         let mut all = Vec::with_capacity(values.len());
         for value in values {
             self.steps += 1;
-            all.push(self.nested(|inner| inner.data_of(value))?);
+            all.push(self.nested(|inner| inner.export(value))?);
         }
         Ok(all)
     }
 
     /// A value from [`Data`].
-    pub(crate) fn value_of(&mut self, data: &Data) -> Value {
-        let mut all = |items: &[Data]| items.iter().map(|item| self.value_of(item)).collect();
+    pub(crate) fn import_data(&mut self, data: &Data) -> Value {
+        let mut all = |items: &[Data]| items.iter().map(|item| self.import_data(item)).collect();
         let object = match data {
             Data::None => return Value::None,
             Data::Bool(truth) => return Value::Bool(*truth),
-            Data::Int(whole) => return Value::Int(*whole),
+            Data::Int(int) => return Value::Int(*int),
             Data::Float(number) => return Value::Float(*number),
-            Data::Text(text) => Object::Text((&**text).into()),
+            Data::Text(text) => Object::Str((&**text).into()),
             Data::List(items) => Object::List(all(items)),
             Data::Tuple(items) => Object::Tuple(all(items)),
             Data::Set(items) => Object::Set(self.dict_of(items.iter().map(|item| (item, None)))),
@@ -202,7 +202,8 @@ impl Evaluator<'_> {
                 Object::Dict(self.dict_of(pairs.iter().map(|(key, value)| (key, Some(value)))))
             }
             Data::Record(kind, fields) => {
-                let field = |(name, data): &(String, Data)| ((&**name).into(), self.value_of(data));
+                let field =
+                    |(name, data): &(String, Data)| ((&**name).into(), self.import_data(data));
                 Object::Record(kind, fields.iter().map(field).collect())
             }
         };
@@ -212,8 +213,8 @@ impl Evaluator<'_> {
     fn dict_of<'d>(&mut self, pairs: impl Iterator<Item = (&'d Data, Option<&'d Data>)>) -> Dict {
         let mut dict = Dict::default();
         for (name, value) in pairs {
-            let value = value.map_or(Value::None, |value| self.value_of(value));
-            let name = self.value_of(name);
+            let value = value.map_or(Value::None, |value| self.import_data(value));
+            let name = self.import_data(name);
             if let Ok(key) = self.key(name) {
                 dict.set(key, (name, value));
             }
@@ -222,13 +223,13 @@ impl Evaluator<'_> {
     }
 }
 
-/// A number that is whole is the same key as that whole number.
+/// A number that is whole is the same key as that integer.
 fn float_key(number: f64) -> Key {
     if number.fract() != 0.0 {
         return Key::Float(number.to_bits());
     }
     match BigInt::from_f64(number) {
-        Some(big) => big.to_i64().map_or(Key::Big(big), Key::Whole),
+        Some(big) => big.to_i64().map_or(Key::Big(big), Key::Int),
         _ => Key::Float(number.to_bits()),
     }
 }

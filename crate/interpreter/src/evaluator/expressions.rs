@@ -1,27 +1,31 @@
 //! Evaluates expressions.
 
 use super::Evaluator;
-use crate::fault::{At, Outcome, Problem, fault};
+use crate::ast::{
+    Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
+};
+use crate::error::{At, Problem, Result, error};
 use crate::heap::{Dict, Handle, Iter, Object};
-use crate::syntax::{Binding, Comparison, Comprehension, Expression, Kind, Makes, Piece};
 use crate::value::Value;
 use std::sync::Arc;
 
 impl Evaluator<'_> {
     /// The value of an expression, whose variables are in `frame`.
-    pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Outcome<Value> {
+    pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
         match &expression.kind {
-            Kind::Value(value) => Ok(*value),
-            Kind::Constant(number) => Ok(self.constants[*number]),
-            Kind::Name(name, binding) => self.named(name, *binding, frame).at(expression.place),
+            ExpressionKind::Value(value) => Ok(*value),
+            ExpressionKind::Constant(number) => Ok(self.constants[*number]),
+            ExpressionKind::Name(name, binding) => {
+                self.load(name, *binding, frame).at(expression.location)
+            }
             _ => {
-                self.spend(1).at(expression.place)?;
-                self.nested(|inner| inner.compound(&expression.kind, frame)).at(expression.place)
+                self.spend(1).at(expression.location)?;
+                self.nested(|inner| inner.compound(&expression.kind, frame)).at(expression.location)
             }
         }
     }
 
-    fn named(&mut self, name: &Arc<str>, binding: Binding, frame: Handle) -> Outcome<Value> {
+    fn load(&mut self, name: &Arc<str>, binding: Binding, frame: Handle) -> Result<Value> {
         if let Binding::Builtin(builtin) = binding {
             return Ok(Value::Builtin(builtin));
         }
@@ -29,70 +33,76 @@ impl Evaluator<'_> {
         value.ok_or_else(|| Problem::NoValue { name: name.to_string() }.into())
     }
 
-    fn compound(&mut self, kind: &Kind, frame: Handle) -> Outcome<Value> {
+    fn compound(&mut self, kind: &ExpressionKind, frame: Handle) -> Result<Value> {
         Ok(match kind {
-            Kind::Value(_) | Kind::Constant(_) | Kind::Name(..) => {
+            ExpressionKind::Value(_) | ExpressionKind::Constant(_) | ExpressionKind::Name(..) => {
                 unreachable!("these have no parts")
             }
-            Kind::Tuple(parts) => {
-                let parts = self.all(parts, frame)?;
+            ExpressionKind::Tuple(parts) => {
+                let parts = self.eval_all(parts, frame)?;
                 self.add(Object::Tuple(parts))
             }
-            Kind::List(parts) => {
-                let parts = self.all(parts, frame)?;
+            ExpressionKind::List(parts) => {
+                let parts = self.eval_all(parts, frame)?;
                 self.add(Object::List(parts))
             }
-            Kind::Set(parts) => {
-                let parts = self.all(parts, frame)?;
-                self.set_of(parts)?
+            ExpressionKind::Set(parts) => {
+                let parts = self.eval_all(parts, frame)?;
+                self.new_set(parts)?
             }
-            Kind::Dict(parts) => {
+            ExpressionKind::Dict(parts) => {
                 let mut dict = Dict::default();
                 for pair in parts.chunks(2) {
                     let (name, value) = (self.eval(&pair[0], frame)?, self.eval(&pair[1], frame)?);
-                    dict.set(self.key(name).at(pair[0].place)?, (name, value));
+                    dict.set(self.key(name).at(pair[0].location)?, (name, value));
                 }
                 self.add(Object::Dict(dict))
             }
-            Kind::Format(pieces) => self.formatted(pieces, frame)?,
-            Kind::Not(one) => Value::Bool(!self.holds(one, frame)?),
-            Kind::Negative(one) | Kind::Positive(one) | Kind::Invert(one) => {
+            ExpressionKind::Format(pieces) => self.formatted(pieces, frame)?,
+            ExpressionKind::Not(one) => Value::Bool(!self.test(one, frame)?),
+            ExpressionKind::Negative(one)
+            | ExpressionKind::Positive(one)
+            | ExpressionKind::Invert(one) => {
                 let value = self.eval(one, frame)?;
                 self.unary(kind, value)?
             }
-            Kind::And(two) => {
+            ExpressionKind::And(two) => {
                 let left = self.condition(&two[0], frame)?;
                 if self.truth(left) { self.condition(&two[1], frame)? } else { left }
             }
-            Kind::Or(two) => {
+            ExpressionKind::Or(two) => {
                 let left = self.condition(&two[0], frame)?;
                 if self.truth(left) { left } else { self.eval(&two[1], frame)? }
             }
-            Kind::If(three) => {
-                let way = if self.holds(&three[0], frame)? { 1 } else { 2 };
+            ExpressionKind::If(three) => {
+                let way = if self.test(&three[0], frame)? { 1 } else { 2 };
                 self.eval(&three[way], frame)?
             }
-            Kind::Binary(operator, two) => {
+            ExpressionKind::Binary(operator, two) => {
                 let (left, right) = (self.eval(&two[0], frame)?, self.eval(&two[1], frame)?);
                 self.binary(*operator, left, right)?
             }
-            Kind::Compare(operands, signs) => Value::Bool(self.chain(operands, signs, frame)?),
-            Kind::Attribute(of, name) => {
+            ExpressionKind::Compare(operands, signs) => {
+                Value::Bool(self.chain(operands, signs, frame)?)
+            }
+            ExpressionKind::Attribute(of, name) => {
                 let of = self.eval(of, frame)?;
                 self.attribute(of, name)?
             }
-            Kind::Index(two) => {
+            ExpressionKind::Subscript(two) => {
                 let (of, index) = (self.eval(&two[0], frame)?, self.eval(&two[1], frame)?);
-                self.entry(of, index)?
+                self.get_item(of, index)?
             }
-            Kind::Slice(four) => {
+            ExpressionKind::Slice(four) => {
                 let of = self.eval(&four[0], frame)?;
-                let ends = self.all(&four[1..], frame)?;
+                let ends = self.eval_all(&four[1..], frame)?;
                 self.slice(of, &ends)?
             }
-            Kind::Call(call) => self.called(call, frame)?,
-            Kind::Comprehension(comprehension) => self.comprehension(comprehension, frame)?,
-            Kind::Lambda(number) => self.function(*number, frame)?,
+            ExpressionKind::Call(call) => self.eval_call(call, frame)?,
+            ExpressionKind::Comprehension(comprehension) => {
+                self.comprehension(comprehension, frame)?
+            }
+            ExpressionKind::Lambda(number) => self.function(*number, frame)?,
         })
     }
 
@@ -102,7 +112,7 @@ impl Evaluator<'_> {
         operands: &[Expression],
         signs: &[Comparison],
         frame: Handle,
-    ) -> Outcome<bool> {
+    ) -> Result<bool> {
         let mut left = self.eval(&operands[0], frame)?;
         for (sign, right) in signs.iter().zip(&operands[1..]) {
             let right = self.eval(right, frame)?;
@@ -114,7 +124,7 @@ impl Evaluator<'_> {
         Ok(true)
     }
 
-    pub(super) fn all(&mut self, parts: &[Expression], frame: Handle) -> Outcome<Vec<Value>> {
+    pub(super) fn eval_all(&mut self, parts: &[Expression], frame: Handle) -> Result<Vec<Value>> {
         self.spend(parts.len() / 8)?;
         parts.iter().map(|part| self.eval(part, frame)).collect()
     }
@@ -129,7 +139,7 @@ impl Evaluator<'_> {
         Value::Object(self.heap.add(object))
     }
 
-    pub(super) fn set_of(&mut self, values: Vec<Value>) -> Outcome<Value> {
+    pub(super) fn new_set(&mut self, values: Vec<Value>) -> Result<Value> {
         let mut set = Dict::default();
         for value in values {
             set.set(self.key(value)?, (value, Value::None));
@@ -137,49 +147,49 @@ impl Evaluator<'_> {
         Ok(self.add(Object::Set(set)))
     }
 
-    fn formatted(&mut self, pieces: &[Piece], frame: Handle) -> Outcome<Value> {
+    fn formatted(&mut self, pieces: &[FormatPart], frame: Handle) -> Result<Value> {
         let mut text = String::new();
         for piece in pieces {
             match piece {
-                Piece::Text(plain) => text.push_str(plain),
-                Piece::Value { value, repr, format } => {
-                    let place = value.place;
+                FormatPart::Text(plain) => text.push_str(plain),
+                FormatPart::Value { value, repr, format } => {
+                    let location = value.location;
                     let mut value = self.eval(value, frame)?;
                     if *repr {
-                        let written = self.repr(value).at(place)?;
-                        value = self.text(written).at(place)?;
+                        let written = self.repr(value).at(location)?;
+                        value = self.new_str(written).at(location)?;
                     }
-                    text.push_str(&self.format(value, format).at(place)?);
+                    text.push_str(&self.format(value, format).at(location)?);
                 }
             }
         }
-        self.text(text)
+        self.new_str(text)
     }
 
     /// The first source is evaluated at once. A generator evaluates the rest when it is used.
-    fn comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Outcome<Value> {
+    fn comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Result<Value> {
         let first = &code.clauses[0].source;
         let source = self.eval(first, outer)?;
-        let mut open = vec![self.iterator(source).at(first.place)?];
+        let mut open = vec![self.iterator(source).at(first.location)?];
         let frame = self.heap.add(Object::Frame(vec![None; code.slots], Some(outer)));
-        let made = self.heap.add(match code.makes {
-            Makes::List => Object::List(Vec::new()),
-            Makes::Set => Object::Set(Dict::default()),
-            Makes::Dict => Object::Dict(Dict::default()),
-            Makes::Generator => {
+        let result = self.heap.add(match code.kind {
+            ComprehensionKind::List => Object::List(Vec::new()),
+            ComprehensionKind::Set => Object::Set(Dict::default()),
+            ComprehensionKind::Dict => Object::Dict(Dict::default()),
+            ComprehensionKind::Generator => {
                 return Ok(self.add(Object::Iterator(Iter::Generator(code.clone(), frame, open))));
             }
         });
         while let Some(element) = self.next_element(code, frame, &mut open)? {
-            if code.makes == Makes::List {
-                self.append(made, element);
+            if code.kind == ComprehensionKind::List {
+                self.append(result, element);
             } else {
                 let value =
                     code.elements.get(1).map(|value| self.eval(value, frame)).transpose()?;
-                self.set_item(made, element, value.unwrap_or(Value::None))?;
+                self.insert(result, element, value.unwrap_or(Value::None))?;
             }
         }
-        Ok(Value::Object(made))
+        Ok(Value::Object(result))
     }
 
     /// The next element or key of a comprehension. `open` has an iterator for each open clause.
@@ -188,16 +198,16 @@ impl Evaluator<'_> {
         code: &Comprehension,
         frame: Handle,
         open: &mut Vec<Handle>,
-    ) -> Outcome<Option<Value>> {
+    ) -> Result<Option<Value>> {
         'items: while let Some(&source) = open.last() {
             let clause = &code.clauses[open.len() - 1];
-            let Some(item) = self.next(source).at(clause.source.place)? else {
+            let Some(item) = self.next(source).at(clause.source.location)? else {
                 open.pop();
                 continue;
             };
             self.assign(&clause.target, item, frame)?;
             for condition in &clause.conditions {
-                if !self.holds(condition, frame)? {
+                if !self.test(condition, frame)? {
                     continue 'items;
                 }
             }
@@ -205,13 +215,13 @@ impl Evaluator<'_> {
                 return self.eval(&code.elements[0], frame).map(Some);
             };
             let source = self.eval(&inner.source, frame)?;
-            open.push(self.iterator(source).at(inner.source.place)?);
+            open.push(self.iterator(source).at(inner.source.location)?);
         }
         Ok(None)
     }
 
     /// The function of a definition, with its defaults.
-    pub(super) fn function(&mut self, number: usize, frame: Handle) -> Outcome<Value> {
+    pub(super) fn function(&mut self, number: usize, frame: Handle) -> Result<Value> {
         let program = self.program;
         let mut defaults = Vec::new();
         for parameter in &program.functions[number].parameters {
@@ -221,18 +231,18 @@ impl Evaluator<'_> {
         Ok(self.add(Object::Function(number, frame, defaults)))
     }
 
-    /// A fault about an argument of a function.
-    pub(super) fn wrong_type<T>(&self, function: &str, value: Value) -> Outcome<T> {
-        Err(Problem::Type { function: function.into(), found: self.kind(value) }.into())
+    /// An error about an argument of a function.
+    pub(super) fn type_error<T>(&self, function: &str, value: Value) -> Result<T> {
+        Err(Problem::Type { function: function.into(), found: self.type_name(value) }.into())
     }
 
     /// Refuses more arguments than a function takes.
-    pub(super) fn at_most(function: &str, given: &[Value], most: usize) -> Outcome<()> {
-        if given.len() <= most {
+    pub(super) fn check_arity(function: &str, args: &[Value], most: usize) -> Result<()> {
+        if args.len() <= most {
             return Ok(());
         }
-        fault(
-            crate::fault::Place::default(),
+        error(
+            crate::error::Location::default(),
             Problem::ManyArguments { function: function.into(), most },
         )
     }

@@ -1,8 +1,8 @@
-//! Values as texts: `str`, `repr` and the formats of f-strings.
+//! Values as strings: `str`, `repr` and the formats of f-strings.
 
 use super::Evaluator;
 use super::numbers::Number;
-use crate::fault::{Outcome, Problem, unsupported};
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Object, View};
 use crate::value::Value;
 
@@ -23,8 +23,8 @@ struct Format {
 
 impl Evaluator<'_> {
     /// A value as `str` writes it.
-    pub(crate) fn text_of(&mut self, value: Value) -> Outcome<String> {
-        match self.as_text(value) {
+    pub(crate) fn str(&mut self, value: Value) -> Result<String> {
+        match self.as_str(value) {
             Some(text) => self.spend(text.len() / 16).map(|()| text.to_string()),
             None => self.repr(value),
         }
@@ -32,7 +32,7 @@ impl Evaluator<'_> {
 
     /// A value as `repr` writes it. A set with several elements is refused, because Python does not
     /// always write it in the same order.
-    pub(super) fn repr(&mut self, value: Value) -> Outcome<String> {
+    pub(super) fn repr(&mut self, value: Value) -> Result<String> {
         let mut text = String::new();
         self.write(value, &mut text, 0, usize::MAX)?;
         self.spend(text.len() / 16)?;
@@ -40,7 +40,7 @@ impl Evaluator<'_> {
     }
 
     /// A value as the page shows it, cut to a limited length.
-    pub(crate) fn shown(&self, value: Value) -> String {
+    pub(crate) fn preview(&self, value: Value) -> String {
         let mut text = String::new();
         // Here a set may be written in any order.
         let _ = self.write(value, &mut text, 0, SHOWN_MAX);
@@ -50,12 +50,12 @@ impl Evaluator<'_> {
         text
     }
 
-    fn write(&self, value: Value, out: &mut String, depth: u32, most: usize) -> Outcome<()> {
+    fn write(&self, value: Value, out: &mut String, depth: u32, most: usize) -> Result<()> {
         let handle = match value {
             Value::None => return push(out, "None"),
             Value::Bool(truth) => return push(out, if truth { "True" } else { "False" }),
-            Value::Int(whole) => return push(out, &whole.to_string()),
-            Value::Float(number) => return push(out, &float_text(number)),
+            Value::Int(int) => return push(out, &int.to_string()),
+            Value::Float(number) => return push(out, &float_repr(number)),
             Value::Builtin(_) if most == usize::MAX => {
                 return Err(unsupported("print(function)").into());
             }
@@ -71,18 +71,18 @@ impl Evaluator<'_> {
         }
         let mut all = |items: &[Value], ends: [&str; 2]| {
             out.push_str(ends[0]);
-            for (place, &item) in items.iter().enumerate() {
+            for (index, &item) in items.iter().enumerate() {
                 if out.len() > most {
                     break;
                 }
-                out.push_str(if place > 0 { ", " } else { "" });
+                out.push_str(if index > 0 { ", " } else { "" });
                 self.write(item, out, depth + 1, most)?;
             }
             push(out, ends[1])
         };
         match self.heap.get(handle) {
-            Object::Text(text) => push(out, &quoted(text)),
-            Object::Big(whole) => push(out, &whole.to_string()),
+            Object::Str(text) => push(out, &str_repr(text)),
+            Object::Big(int) => push(out, &int.to_string()),
             Object::List(items) => all(items, ["[", "]"]),
             Object::Tuple(items) => all(items, ["(", if items.len() == 1 { ",)" } else { ")" }]),
             Object::Set(set) if set.len() == 0 => push(out, "set()"),
@@ -98,7 +98,7 @@ impl Evaluator<'_> {
             Object::Range([from, to, step]) => push(out, &format!("range({from}, {to}, {step})")),
             Object::View(view, dict) => {
                 let Object::Dict(dict) = self.heap.get(*dict) else { return push(out, "") };
-                let kind = self.kind(value);
+                let kind = self.type_name(value);
                 let items = dict.entries().map(|(key, value)| match view {
                     View::Keys => key,
                     View::Values | View::Items => value,
@@ -110,17 +110,17 @@ impl Evaluator<'_> {
             }
             // Python writes the memory address of these.
             _ if most == usize::MAX => Err(unsupported("print(function)").into()),
-            _ => push(out, self.kind(value)),
+            _ => push(out, self.type_name(value)),
         }
     }
 
-    fn write_dict(&self, dict: &Dict, out: &mut String, depth: u32, most: usize) -> Outcome<()> {
+    fn write_dict(&self, dict: &Dict, out: &mut String, depth: u32, most: usize) -> Result<()> {
         out.push('{');
-        for (place, (key, value)) in dict.entries().enumerate() {
+        for (index, (key, value)) in dict.entries().enumerate() {
             if out.len() > most {
                 break;
             }
-            out.push_str(if place > 0 { ", " } else { "" });
+            out.push_str(if index > 0 { ", " } else { "" });
             self.write(key, out, depth + 1, most)?;
             out.push_str(": ");
             self.write(value, out, depth + 1, most)?;
@@ -129,14 +129,14 @@ impl Evaluator<'_> {
     }
 
     /// A value as an f-string writes it in a format.
-    pub(super) fn format(&mut self, value: Value, format: &str) -> Outcome<String> {
+    pub(super) fn format(&mut self, value: Value, format: &str) -> Result<String> {
         if format.is_empty() {
-            return self.text_of(value);
+            return self.str(value);
         }
         let parsed = Format::read(format);
         let parsed = parsed.ok_or_else(|| unsupported(&format!("{{:{format}}}")))?;
         self.spend(parsed.width + parsed.precision.unwrap_or(0))?;
-        if let Some(text) = self.as_text(value) {
+        if let Some(text) = self.as_str(value) {
             let plain = parsed.kind.is_none_or(|kind| kind == 's') && !parsed.commas;
             if !plain || parsed.align == Some('=') {
                 return Err(unsupported(&format!("{{:{format}}}")).into());
@@ -145,46 +145,46 @@ impl Evaluator<'_> {
             let cut = text.chars().take(parsed.precision.unwrap_or(usize::MAX)).collect();
             return Ok(parsed.pad(cut, '<'));
         }
-        let Some(number) = self.number(value) else { return self.wrong_type("format", value) };
+        let Some(number) = self.number(value) else { return self.type_error("format", value) };
         let text = parsed.number(number).ok_or_else(|| unsupported(&format!("{{:{format}}}")))?;
         Ok(parsed.pad(text, '>'))
     }
 }
 
 #[allow(clippy::unnecessary_wraps, reason = "it ends the writing of a value")]
-fn push(out: &mut String, text: &str) -> Outcome<()> {
+fn push(out: &mut String, text: &str) -> Result<()> {
     out.push_str(text);
     Ok(())
 }
 
-/// A text in quotes, as Python writes it.
-pub(crate) fn quoted(text: &str) -> String {
+/// A string in quotes, as Python writes it.
+pub(crate) fn str_repr(text: &str) -> String {
     let quote = if text.contains('\'') && !text.contains('"') { '"' } else { '\'' };
     let mut out = String::from(quote);
-    for letter in text.chars() {
-        match letter {
+    for ch in text.chars() {
+        match ch {
             '\n' => out.push_str("\\n"),
             '\t' => out.push_str("\\t"),
             '\r' => out.push_str("\\r"),
             '\\' => out.push_str("\\\\"),
-            _ if letter == quote => out.extend(['\\', quote]),
-            _ if is_printable(letter) => out.push(letter),
-            ..='\u{ff}' => out.push_str(&format!("\\x{:02x}", u32::from(letter))),
-            '\u{100}'..='\u{ffff}' => out.push_str(&format!("\\u{:04x}", u32::from(letter))),
-            _ => out.push_str(&format!("\\U{:08x}", u32::from(letter))),
+            _ if ch == quote => out.extend(['\\', quote]),
+            _ if is_printable(ch) => out.push(ch),
+            ..='\u{ff}' => out.push_str(&format!("\\x{:02x}", u32::from(ch))),
+            '\u{100}'..='\u{ffff}' => out.push_str(&format!("\\u{:04x}", u32::from(ch))),
+            _ => out.push_str(&format!("\\U{:08x}", u32::from(ch))),
         }
     }
     out.push(quote);
     out
 }
 
-/// Beyond ASCII, Rust escapes the same characters as Python, unless they begin a text.
-fn is_printable(letter: char) -> bool {
-    matches!(letter, ' '..='~') || format!(" {letter}").escape_debug().count() == 2
+/// Beyond ASCII, Rust escapes the same characters as Python, unless they begin a string.
+fn is_printable(ch: char) -> bool {
+    matches!(ch, ' '..='~') || format!(" {ch}").escape_debug().count() == 2
 }
 
 /// The shortest digits that stand for a number, with an exponent where Python writes one.
-pub(crate) fn float_text(number: f64) -> String {
+pub(crate) fn float_repr(number: f64) -> String {
     if !number.is_finite() {
         return if number.is_nan() { "nan".into() } else { format!("{number}") };
     }
@@ -201,17 +201,16 @@ pub(crate) fn float_text(number: f64) -> String {
 
 impl Format {
     fn read(text: &str) -> Option<Self> {
-        let letters: Vec<char> = text.chars().collect();
-        let is_align =
-            |letter: Option<&char>| letter.is_some_and(|letter| "<>^=".contains(*letter));
-        let (fill, align, mut rest) = if is_align(letters.get(1)) {
-            (letters[0], Some(letters[1]), &letters[2..])
-        } else if is_align(letters.first()) {
-            (' ', Some(letters[0]), &letters[1..])
+        let chars: Vec<char> = text.chars().collect();
+        let is_align = |ch: Option<&char>| ch.is_some_and(|ch| "<>^=".contains(*ch));
+        let (fill, align, mut rest) = if is_align(chars.get(1)) {
+            (chars[0], Some(chars[1]), &chars[2..])
+        } else if is_align(chars.first()) {
+            (' ', Some(chars[0]), &chars[1..])
         } else {
-            (' ', None, &letters[..])
+            (' ', None, &chars[..])
         };
-        let zero = !is_align(letters.get(1)) && rest.first() == Some(&'0');
+        let zero = !is_align(chars.get(1)) && rest.first() == Some(&'0');
         let width = digits(&mut rest).unwrap_or(0);
         let commas = rest.first() == Some(&',');
         rest = &rest[usize::from(commas)..];
@@ -232,12 +231,10 @@ impl Format {
     /// A number without its padding; `None` if the format does not fit it.
     fn number(&self, number: Number) -> Option<String> {
         let text = match (self.kind, number) {
-            (None | Some('d'), Number::Whole(whole)) if self.precision.is_none() => {
-                whole.to_string()
-            }
-            (None | Some('d'), Number::Big(whole)) if self.precision.is_none() => whole.to_string(),
-            (None, Number::Float(number)) if self.precision.is_none() => float_text(number),
-            (Some(kind @ ('f' | '%')), Number::Whole(whole)) => self.decimal(whole as f64, kind),
+            (None | Some('d'), Number::Int(int)) if self.precision.is_none() => int.to_string(),
+            (None | Some('d'), Number::Big(int)) if self.precision.is_none() => int.to_string(),
+            (None, Number::Float(number)) if self.precision.is_none() => float_repr(number),
+            (Some(kind @ ('f' | '%')), Number::Int(int)) => self.decimal(int as f64, kind),
             (Some(kind @ ('f' | '%')), Number::Float(number)) => self.decimal(number, kind),
             _ => return None,
         };
@@ -268,9 +265,9 @@ impl Format {
     }
 }
 
-/// Takes a whole number from the front.
+/// Takes an integer from the front.
 fn digits(rest: &mut &[char]) -> Option<usize> {
-    let count = rest.iter().take_while(|letter| letter.is_ascii_digit()).count();
+    let count = rest.iter().take_while(|ch| ch.is_ascii_digit()).count();
     let (number, after) = rest.split_at(count);
     *rest = after;
     (count > 0).then(|| number.iter().collect::<String>().parse().unwrap_or(usize::MAX))
@@ -279,11 +276,11 @@ fn digits(rest: &mut &[char]) -> Option<usize> {
 /// A comma after every three digits before the point.
 fn with_commas(text: &str) -> String {
     let (sign, number) = text.split_at(usize::from(text.starts_with('-')));
-    let end = number.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(number.len());
-    let (whole, rest) = number.split_at(end);
+    let end = number.find(|ch: char| !ch.is_ascii_digit()).unwrap_or(number.len());
+    let (int, rest) = number.split_at(end);
     let mut out = String::from(sign);
-    for (place, digit) in whole.chars().enumerate() {
-        if place > 0 && (whole.len() - place).is_multiple_of(3) {
+    for (index, digit) in int.chars().enumerate() {
+        if index > 0 && (int.len() - index).is_multiple_of(3) {
             out.push(',');
         }
         out.push(digit);

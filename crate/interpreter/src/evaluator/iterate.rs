@@ -1,33 +1,33 @@
 //! Iterates over values.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem, unsupported};
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Handle, Iter, Object, View};
 use crate::value::Value;
 
 impl Evaluator<'_> {
     /// An iterator over a value.
-    pub(super) fn iterator(&mut self, of: Value) -> Outcome<Handle> {
-        let Value::Object(handle) = of else { return self.wrong_type("for", of) };
+    pub(super) fn iterator(&mut self, of: Value) -> Result<Handle> {
+        let Value::Object(handle) = of else { return self.type_error("for", of) };
         let iterator = match self.heap.get(handle) {
             Object::Iterator(_) => return Ok(handle),
             Object::List(_) | Object::Tuple(_) | Object::Range(_) => Iter::Sequence(handle, 0),
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text = text.clone();
-                let letters = self.letters(&text)?;
-                Iter::Sequence(self.heap.add(Object::Tuple(letters)), 0)
+                let chars = self.chars(&text)?;
+                Iter::Sequence(self.heap.add(Object::Tuple(chars)), 0)
             }
             Object::Dict(_) => self.entries(View::Keys, handle, false),
             &Object::View(view, of) => self.entries(view, of, false),
             Object::Set(set) if set.len() <= 1 => self.entries(View::Keys, handle, false),
             Object::Set(_) => return Err(Problem::SetOrder.into()),
-            _ => return self.wrong_type("for", of),
+            _ => return self.type_error("for", of),
         };
         Ok(self.heap.add(Object::Iterator(iterator)))
     }
 
     /// The same for a function whose result does not depend on the order. So a set is allowed.
-    pub(super) fn iterator_in_any_order(&mut self, of: Value) -> Outcome<Handle> {
+    pub(super) fn iterator_in_any_order(&mut self, of: Value) -> Result<Handle> {
         let (Value::Object(set), Some(Object::Set(_))) = (of, self.object(of)) else {
             return self.iterator(of);
         };
@@ -36,17 +36,17 @@ impl Evaluator<'_> {
     }
 
     /// An iterator that begins at the end of a value.
-    pub(super) fn reversed(&mut self, of: Value) -> Outcome<Iter> {
+    pub(super) fn reversed(&mut self, of: Value) -> Result<Iter> {
         let (Value::Object(handle), Some(length)) = (of, self.length(of)) else {
-            return self.wrong_type("reversed", of);
+            return self.type_error("reversed", of);
         };
         Ok(match self.heap.get(handle) {
             Object::Dict(_) => self.entries(View::Keys, handle, true),
             &Object::View(view, of) => self.entries(view, of, true),
-            Object::Set(_) => return self.wrong_type("reversed", of),
-            Object::Text(_) => {
-                let letters = self.items(of)?;
-                Iter::Reversed(self.heap.add(Object::Tuple(letters)), length)
+            Object::Set(_) => return self.type_error("reversed", of),
+            Object::Str(_) => {
+                let chars = self.items(of)?;
+                Iter::Reversed(self.heap.add(Object::Tuple(chars)), length)
             }
             _ => Iter::Reversed(handle, length),
         })
@@ -54,32 +54,32 @@ impl Evaluator<'_> {
 
     fn entries(&mut self, view: View, of: Handle, reversed: bool) -> Iter {
         let dict = self.dict(of);
-        Iter::Dict { view, of, places: dict.places(), version: dict.version(), reversed }
+        Iter::Dict { view, of, indices: dict.indices(), version: dict.version(), reversed }
     }
 
-    /// The letters of a text, each as a text.
-    pub(super) fn letters(&mut self, text: &str) -> Outcome<Vec<Value>> {
+    /// The letters of a string, each as a string.
+    pub(super) fn chars(&mut self, text: &str) -> Result<Vec<Value>> {
         self.spend(text.len())?;
-        let letters = text.chars().map(|letter| Object::Text(letter.to_string().into()));
-        Ok(letters.map(|letter| Value::Object(self.heap.add(letter))).collect())
+        let chars = text.chars().map(|ch| Object::Str(ch.to_string().into()));
+        Ok(chars.map(|ch| Value::Object(self.heap.add(ch))).collect())
     }
 
     /// The next value, if there is one. It takes a step.
-    pub(super) fn next(&mut self, iterator: Handle) -> Outcome<Option<Value>> {
+    pub(super) fn next(&mut self, iterator: Handle) -> Result<Option<Value>> {
         self.spend(1)?;
         let Object::Iterator(state) = self.heap.get_mut(iterator) else {
             unreachable!("only an iterator has a next value")
         };
         let mut state = std::mem::replace(state, Iter::Running);
         let found = self.nested(|inner| inner.step(&mut state))?;
-        let state = if found.is_some() { state } else { Iter::Ended };
+        let state = if found.is_some() { state } else { Iter::Exhausted };
         *self.heap.get_mut(iterator) = Object::Iterator(state);
         Ok(found)
     }
 
-    fn step(&mut self, state: &mut Iter) -> Outcome<Option<Value>> {
+    fn step(&mut self, state: &mut Iter) -> Result<Option<Value>> {
         match state {
-            Iter::Ended => Ok(None),
+            Iter::Exhausted => Ok(None),
             Iter::Running => Err(unsupported("g = (next(g) for …)").into()),
             Iter::Generator(code, frame, open) => self.next_element(code, *frame, open),
             Iter::Sequence(of, next) => {
@@ -91,12 +91,12 @@ impl Evaluator<'_> {
                 *left = next;
                 Ok(self.item(*of, next))
             }
-            Iter::Dict { view, of, places, version, reversed } => {
+            Iter::Dict { view, of, indices, version, reversed } => {
                 let dict = self.dict(*of);
                 if dict.version() != *version {
                     return Err(Problem::Changed.into());
                 }
-                let mut entries = places.filter_map(|place| dict.entry(place));
+                let mut entries = indices.filter_map(|index| dict.entry(index));
                 let entry = if *reversed { entries.next_back() } else { entries.next() };
                 Ok(entry.map(|(key, value)| match view {
                     View::Keys => key,
@@ -124,11 +124,11 @@ impl Evaluator<'_> {
             }
             Iter::Filter(function, of) => loop {
                 let Some(item) = self.next(*of)? else { return Ok(None) };
-                let kept = match function {
+                let live = match function {
                     Value::None => item,
                     _ => self.call(*function, vec![item], Vec::new())?,
                 };
-                if self.truth(kept) {
+                if self.truth(live) {
                     return Ok(Some(item));
                 }
             },
@@ -147,7 +147,7 @@ impl Evaluator<'_> {
     }
 
     /// All items, as a list.
-    pub(super) fn items(&mut self, of: Value) -> Outcome<Vec<Value>> {
+    pub(super) fn items(&mut self, of: Value) -> Result<Vec<Value>> {
         if let Value::Object(handle) = of
             && let Object::List(items) | Object::Tuple(items) = self.heap.get(handle)
         {
@@ -164,7 +164,7 @@ impl Evaluator<'_> {
     }
 
     /// The same for a function whose result does not depend on the order. So a set is allowed.
-    pub(super) fn items_in_any_order(&mut self, of: Value) -> Outcome<Vec<Value>> {
+    pub(super) fn items_in_any_order(&mut self, of: Value) -> Result<Vec<Value>> {
         let iterator = self.iterator_in_any_order(of)?;
         self.items(Value::Object(iterator))
     }

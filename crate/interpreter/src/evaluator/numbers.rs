@@ -1,23 +1,23 @@
-//! Arithmetic as in Python: whole numbers of any size, and floats of 64 bits.
+//! Arithmetic as in Python: integers of any size, and floats of 64 bits.
 
 use super::Evaluator;
-use crate::fault::{Outcome, Problem};
+use crate::ast::{ExpressionKind, Operator};
+use crate::error::{Problem, Result};
 use crate::heap::Object;
-use crate::syntax::{Kind, Operator};
 use crate::value::Value;
 use num_bigint::BigInt;
 use num_traits::{FromPrimitive, Signed, ToPrimitive, Zero};
 use std::cmp::Ordering;
 
-/// The most bits of a whole number.
+/// The most bits of an integer.
 const BITS_MAX: u64 = 16_384;
-/// Above this, not every whole number is an `f64`.
+/// Above this, not every integer is an `f64`.
 const EXACT_MAX: u64 = 1 << 53;
 
 /// A number of any kind.
 #[derive(Clone, Debug)]
 pub(super) enum Number {
-    Whole(i64),
+    Int(i64),
     Big(BigInt),
     Float(f64),
 }
@@ -25,7 +25,7 @@ pub(super) enum Number {
 impl Number {
     fn big(self) -> Option<BigInt> {
         match self {
-            Self::Whole(whole) => Some(whole.into()),
+            Self::Int(int) => Some(int.into()),
             Self::Big(big) => Some(big),
             Self::Float(_) => None,
         }
@@ -34,7 +34,7 @@ impl Number {
     /// The number as an `f64`, if that is exact.
     fn float(&self) -> Option<f64> {
         match self {
-            Self::Whole(whole) => (whole.unsigned_abs() <= EXACT_MAX).then_some(*whole as f64),
+            Self::Int(int) => (int.unsigned_abs() <= EXACT_MAX).then_some(*int as f64),
             Self::Big(_) => None,
             Self::Float(number) => Some(*number),
         }
@@ -42,7 +42,7 @@ impl Number {
 }
 
 impl Evaluator<'_> {
-    /// The number in a value. A truth value is 0 or 1.
+    /// The number in a value. A bool is 0 or 1.
     pub(super) fn number(&self, value: Value) -> Option<Number> {
         match value {
             Value::Float(number) => Some(Number::Float(number)),
@@ -50,12 +50,12 @@ impl Evaluator<'_> {
                 Object::Big(big) => Some(Number::Big(big.clone())),
                 _ => None,
             },
-            _ => value.whole().map(Number::Whole),
+            _ => value.as_int().map(Number::Int),
         }
     }
 
-    /// A whole number of any size, unless it is too large.
-    pub(super) fn whole(&mut self, number: BigInt) -> Outcome<Value> {
+    /// An integer of any size, unless it is too large.
+    pub(super) fn new_int(&mut self, number: BigInt) -> Result<Value> {
         if let Some(small) = number.to_i64() {
             return Ok(Value::Int(small));
         }
@@ -82,22 +82,22 @@ impl Evaluator<'_> {
     }
 
     /// `-value` and the like.
-    pub(super) fn unary(&mut self, kind: &Kind, value: Value) -> Outcome<Value> {
+    pub(super) fn unary(&mut self, kind: &ExpressionKind, value: Value) -> Result<Value> {
         let sign = match kind {
-            Kind::Negative(_) => "-",
-            Kind::Positive(_) => "+",
+            ExpressionKind::Negative(_) => "-",
+            ExpressionKind::Positive(_) => "+",
             _ => "~",
         };
         match (sign, self.number(value)) {
             ("-", Some(Number::Float(number))) => Ok(Value::Float(-number)),
             ("+", Some(Number::Float(_))) => Ok(value),
-            ("~", Some(Number::Float(_))) | (_, None) => self.wrong_type(sign, value),
+            ("~", Some(Number::Float(_))) | (_, None) => self.type_error(sign, value),
             (_, Some(number)) => {
-                let whole = number.big().expect("a whole number");
-                self.whole(match sign {
-                    "-" => -whole,
-                    "+" => whole,
-                    _ => -whole - 1,
+                let int = number.big().expect("a int number");
+                self.new_int(match sign {
+                    "-" => -int,
+                    "+" => int,
+                    _ => -int - 1,
                 })
             }
         }
@@ -109,8 +109,8 @@ impl Evaluator<'_> {
         operator: Operator,
         left: Number,
         right: Number,
-    ) -> Outcome<Option<Value>> {
-        if let (Number::Whole(left), Number::Whole(right)) = (&left, &right)
+    ) -> Result<Option<Value>> {
+        if let (Number::Int(left), Number::Int(right)) = (&left, &right)
             && let Some(result) = small(operator, *left, *right)
         {
             return Ok(Some(Value::Int(result)));
@@ -126,18 +126,18 @@ impl Evaluator<'_> {
         let (Some(left), Some(right)) = (left.big(), right.big()) else { return Ok(None) };
         self.spend((left.bits() + right.bits()) as usize / 128)?;
         let result = large(operator, &left, &right)?;
-        result.map(|result| self.whole(result)).transpose()
+        result.map(|result| self.new_int(result)).transpose()
     }
 
     /// The whole part of a float.
-    pub(super) fn truncated(&mut self, number: f64) -> Outcome<Value> {
-        let whole = BigInt::from_f64(number.trunc());
-        let whole = whole.ok_or_else(|| Problem::NotANumber { text: format!("{number}") })?;
-        self.whole(whole)
+    pub(super) fn truncated(&mut self, number: f64) -> Result<Value> {
+        let int = BigInt::from_f64(number.trunc());
+        let int = int.ok_or_else(|| Problem::NotANumber { text: format!("{number}") })?;
+        self.new_int(int)
     }
 }
 
-fn mixed_order(whole: &BigInt, number: f64) -> Option<Ordering> {
+fn mixed_order(int: &BigInt, number: f64) -> Option<Ordering> {
     if number.is_nan() {
         return None;
     }
@@ -145,7 +145,7 @@ fn mixed_order(whole: &BigInt, number: f64) -> Option<Ordering> {
         return Some(if number > 0.0 { Ordering::Less } else { Ordering::Greater });
     };
     let fraction = if number.fract() == 0.0 { Ordering::Equal } else { Ordering::Less };
-    Some(whole.cmp(&floor).then(fraction))
+    Some(int.cmp(&floor).then(fraction))
 }
 
 /// The result for numbers of 64 bits; `None` if it needs more bits, and for a division by 0.
@@ -154,42 +154,42 @@ fn small(operator: Operator, left: i64, right: i64) -> Option<i64> {
         Operator::Add => left.checked_add(right),
         Operator::Subtract => left.checked_sub(right),
         Operator::Multiply => left.checked_mul(right),
-        Operator::Floor => {
+        Operator::FloorDivide => {
             let rounds = left.checked_rem(right)? != 0 && (left < 0) != (right < 0);
             Some(left.checked_div(right)? - i64::from(rounds))
         }
-        Operator::Remainder => {
+        Operator::Modulo => {
             let rest = left.checked_rem(right)?;
             Some(if rest != 0 && (rest < 0) != (right < 0) { rest + right } else { rest })
         }
         Operator::And => Some(left & right),
         Operator::Or => Some(left | right),
         Operator::Xor => Some(left ^ right),
-        Operator::Right if right >= 0 => Some(left >> right.min(63)),
+        Operator::RightShift if right >= 0 => Some(left >> right.min(63)),
         _ => None,
     }
 }
 
-fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Outcome<Option<BigInt>> {
+fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<BigInt>> {
     let too_large = || Problem::TooLarge;
     let shift = || right.to_u32().filter(|&shift| u64::from(shift) <= BITS_MAX);
     let result = match operator {
         Operator::Add => left + right,
         Operator::Subtract => left - right,
         Operator::Multiply => left * right,
-        Operator::Floor | Operator::Remainder if right.is_zero() => {
+        Operator::FloorDivide | Operator::Modulo if right.is_zero() => {
             return Err(Problem::Division.into());
         }
-        Operator::Floor | Operator::Remainder => {
+        Operator::FloorDivide | Operator::Modulo => {
             let (quotient, rest) = (left / right, left % right);
             let rounds = !rest.is_zero() && rest.is_negative() != right.is_negative();
             match operator {
-                Operator::Floor => quotient - i32::from(rounds),
+                Operator::FloorDivide => quotient - i32::from(rounds),
                 _ if rounds => rest + right,
                 _ => rest,
             }
         }
-        Operator::Power | Operator::Left | Operator::Right if right.is_negative() => {
+        Operator::Power | Operator::LeftShift | Operator::RightShift if right.is_negative() => {
             return Ok(None);
         }
         Operator::Power => {
@@ -204,8 +204,8 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Outcome<Option<Bi
                 None => return Err(Problem::TooLarge.into()),
             }
         }
-        Operator::Left => left << shift().ok_or_else(too_large)?,
-        Operator::Right => match shift() {
+        Operator::LeftShift => left << shift().ok_or_else(too_large)?,
+        Operator::RightShift => match shift() {
             Some(shift) => left >> shift,
             None => BigInt::from(if left.is_negative() { -1 } else { 0 }),
         },
@@ -218,8 +218,8 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Outcome<Option<Bi
 }
 
 /// The result for floats. There are no powers, because they differ between machines.
-fn floats(operator: Operator, left: f64, right: f64) -> Outcome<Option<f64>> {
-    let divides = matches!(operator, Operator::Divide | Operator::Floor | Operator::Remainder);
+fn floats(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
+    let divides = matches!(operator, Operator::Divide | Operator::FloorDivide | Operator::Modulo);
     if divides && right == 0.0 {
         return Err(Problem::Division.into());
     }
@@ -228,8 +228,8 @@ fn floats(operator: Operator, left: f64, right: f64) -> Outcome<Option<f64>> {
         Operator::Subtract => left - right,
         Operator::Multiply => left * right,
         Operator::Divide => left / right,
-        Operator::Floor => floored(left, right).0,
-        Operator::Remainder => floored(left, right).1,
+        Operator::FloorDivide => floored(left, right).0,
+        Operator::Modulo => floored(left, right).1,
         _ => return Ok(None),
     }))
 }

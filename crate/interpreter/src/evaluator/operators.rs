@@ -1,9 +1,9 @@
 //! Operators with two operands.
 
 use super::{Evaluator, count};
-use crate::fault::{Outcome, Problem, unsupported};
+use crate::ast::Operator;
+use crate::error::{Problem, Result, unsupported};
 use crate::heap::{Dict, Object};
-use crate::syntax::Operator;
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ impl Evaluator<'_> {
         operator: Operator,
         left: Value,
         right: Value,
-    ) -> Outcome<Value> {
+    ) -> Result<Value> {
         if let (Some(one), Some(other)) = (self.number(left), self.number(right)) {
             let truths = matches!((left, right), (Value::Bool(_), Value::Bool(_)));
             let logical = matches!(operator, Operator::And | Operator::Or | Operator::Xor);
@@ -21,7 +21,7 @@ impl Evaluator<'_> {
                 return Err(unsupported("1.5 ** 0.5").into());
             }
             let Some(result) = self.arithmetic(operator, one, other)? else {
-                return self.no_operation(operator, left, right);
+                return self.operand_error(operator, left, right);
             };
             return Ok(match result {
                 Value::Int(truth) if truths && logical => Value::Bool(truth != 0),
@@ -29,37 +29,37 @@ impl Evaluator<'_> {
             });
         }
         match operator {
-            Operator::Add => self.joined(left, right),
-            Operator::Multiply => self.repeated(left, right),
-            Operator::Remainder if self.as_text(left).is_some() => Err(unsupported("\"%\"").into()),
+            Operator::Add => self.concat(left, right),
+            Operator::Multiply => self.repeat(left, right),
+            Operator::Modulo if self.as_str(left).is_some() => Err(unsupported("\"%\"").into()),
             Operator::Or | Operator::And | Operator::Subtract | Operator::Xor => {
-                self.combined(operator, left, right)
+                self.set_operation(operator, left, right)
             }
-            _ => self.no_operation(operator, left, right),
+            _ => self.operand_error(operator, left, right),
         }
     }
 
-    /// Only powers of whole numbers are the same on every machine.
+    /// Only powers of integers are the same on every machine.
     fn has_power(&self, base: Value, exponent: Value) -> bool {
-        let negative = exponent.whole().is_some_and(|whole| whole < 0);
-        self.kind(base) != "float" && self.kind(exponent) != "float" && !negative
+        let negative = exponent.as_int().is_some_and(|int| int < 0);
+        self.type_name(base) != "float" && self.type_name(exponent) != "float" && !negative
     }
 
     /// `old += value` and the like change a list, a set or a dictionary in place, as Python does.
-    pub(super) fn changed(&mut self, operator: Operator, old: Value, new: Value) -> Outcome<Value> {
+    pub(super) fn in_place(&mut self, operator: Operator, old: Value, new: Value) -> Result<Value> {
         let Value::Object(handle) = old else { return self.binary(operator, old, new) };
-        self.may_change(old)?;
+        self.check_mutable(old)?;
         match (self.heap.get(handle), operator) {
             (Object::List(_), Operator::Add) => self.extend(handle, new)?,
             (Object::List(_), Operator::Multiply) => {
-                if let Value::Object(repeated) = self.repeated(old, new)? {
-                    let repeated = std::mem::replace(self.heap.get_mut(repeated), Object::Free);
-                    *self.heap.get_mut(handle) = repeated;
+                if let Value::Object(repeat) = self.repeat(old, new)? {
+                    let repeat = std::mem::replace(self.heap.get_mut(repeat), Object::Free);
+                    *self.heap.get_mut(handle) = repeat;
                 }
             }
             (Object::Dict(_), Operator::Or) => self.update(handle, new)?,
             (Object::Set(_), Operator::Or | Operator::And | Operator::Subtract | Operator::Xor)
-                if self.kind(new) == "set" =>
+                if self.type_name(new) == "set" =>
             {
                 self.change_set(handle, operator, new)?;
             }
@@ -68,66 +68,66 @@ impl Evaluator<'_> {
         Ok(old)
     }
 
-    fn no_operation<T>(&self, operator: Operator, left: Value, right: Value) -> Outcome<T> {
-        let (left, right) = (self.kind(left), self.kind(right));
+    fn operand_error<T>(&self, operator: Operator, left: Value, right: Value) -> Result<T> {
+        let (left, right) = (self.type_name(left), self.type_name(right));
         Err(Problem::Operation { sign: sign(operator), left, right }.into())
     }
 
-    fn joined(&mut self, left: Value, right: Value) -> Outcome<Value> {
-        if let (Some(one), Some(other)) = (self.as_text(left), self.as_text(right)) {
-            return self.text([&*one, &*other].concat());
+    fn concat(&mut self, left: Value, right: Value) -> Result<Value> {
+        if let (Some(one), Some(other)) = (self.as_str(left), self.as_str(right)) {
+            return self.new_str([&*one, &*other].concat());
         }
         let (Value::Object(one), Value::Object(other)) = (left, right) else {
-            return self.no_operation(Operator::Add, left, right);
+            return self.operand_error(Operator::Add, left, right);
         };
-        let (joined, list) = match (self.heap.get(one), self.heap.get(other)) {
+        let (concat, list) = match (self.heap.get(one), self.heap.get(other)) {
             (Object::List(one), Object::List(other)) => ([&one[..], other].concat(), true),
             (Object::Tuple(one), Object::Tuple(other)) => ([&one[..], other].concat(), false),
-            _ => return self.no_operation(Operator::Add, left, right),
+            _ => return self.operand_error(Operator::Add, left, right),
         };
-        self.spend(joined.len())?;
-        Ok(self.add(if list { Object::List(joined) } else { Object::Tuple(joined) }))
+        self.spend(concat.len())?;
+        Ok(self.add(if list { Object::List(concat) } else { Object::Tuple(concat) }))
     }
 
-    /// A text, a list or a tuple several times.
-    fn repeated(&mut self, left: Value, right: Value) -> Outcome<Value> {
-        let (of, times) = match (left.whole(), right.whole()) {
+    /// A string, a list or a tuple several times.
+    fn repeat(&mut self, left: Value, right: Value) -> Result<Value> {
+        let (of, times) = match (left.as_int(), right.as_int()) {
             (None, Some(times)) => (left, times),
             (Some(times), None) => (right, times),
-            _ => return self.no_operation(Operator::Multiply, left, right),
+            _ => return self.operand_error(Operator::Multiply, left, right),
         };
         let Value::Object(handle) = of else {
-            return self.no_operation(Operator::Multiply, left, right);
+            return self.operand_error(Operator::Multiply, left, right);
         };
         let times = count(times);
         let length = count(self.length(of).unwrap_or(0) as i64).saturating_mul(times);
-        if matches!(self.heap.get(handle), Object::Text(_) | Object::List(_) | Object::Tuple(_)) {
+        if matches!(self.heap.get(handle), Object::Str(_) | Object::List(_) | Object::Tuple(_)) {
             self.spend(length)?;
         }
         let object = match self.heap.get(handle) {
-            Object::Text(text) => {
+            Object::Str(text) => {
                 let text: Arc<str> = text.repeat(if length > 0 { times } else { 0 }).into();
-                return self.text(text);
+                return self.new_str(text);
             }
             Object::List(items) if length == 0 => Object::List(items[..0].to_vec()),
             Object::Tuple(items) if length == 0 => Object::Tuple(items[..0].to_vec()),
             Object::List(items) => Object::List(items.repeat(times)),
             Object::Tuple(items) => Object::Tuple(items.repeat(times)),
-            _ => return self.no_operation(Operator::Multiply, left, right),
+            _ => return self.operand_error(Operator::Multiply, left, right),
         };
         Ok(self.add(object))
     }
 
     /// Operators of sets and of what is like a set, and `|` of dictionaries.
-    fn combined(&mut self, operator: Operator, left: Value, right: Value) -> Outcome<Value> {
-        let kinds = (self.kind(left), self.kind(right));
+    fn set_operation(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
+        let kinds = (self.type_name(left), self.type_name(right));
         if let (Value::Object(one), Operator::Or, ("dict", "dict")) = (left, operator, kinds) {
             let both = self.copy(one)?;
             self.update(both, right)?;
             return Ok(Value::Object(both));
         }
         if !(self.is_set_like(left) && self.is_set_like(right)) {
-            return self.no_operation(operator, left, right);
+            return self.operand_error(operator, left, right);
         }
         let set = self.heap.add(Object::Set(Dict::default()));
         self.change_set(set, Operator::Or, left)?;
@@ -142,13 +142,13 @@ fn sign(operator: Operator) -> &'static str {
         Operator::Subtract => "-",
         Operator::Multiply => "*",
         Operator::Divide => "/",
-        Operator::Floor => "//",
-        Operator::Remainder => "%",
+        Operator::FloorDivide => "//",
+        Operator::Modulo => "%",
         Operator::Power => "**",
         Operator::And => "&",
         Operator::Or => "|",
         Operator::Xor => "^",
-        Operator::Left => "<<",
-        Operator::Right => ">>",
+        Operator::LeftShift => "<<",
+        Operator::RightShift => ">>",
     }
 }

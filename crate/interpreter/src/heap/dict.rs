@@ -11,21 +11,21 @@ use std::sync::Arc;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Key {
     None,
-    Whole(i64),
+    Int(i64),
     Big(BigInt),
     /// The bits of a number that is not whole.
     Float(u64),
-    Text(Arc<str>),
+    Str(Arc<str>),
     Tuple(Vec<Key>),
     Builtin(&'static str),
     Object(Handle),
 }
 
 impl Key {
-    /// About how much memory it takes. A text shares its memory with the value.
+    /// About how much memory it takes. A string shares its memory with the value.
     fn bytes(&self) -> usize {
         32 + match self {
-            Self::Big(whole) => whole.bits() as usize / 8,
+            Self::Big(int) => int.bits() as usize / 8,
             Self::Tuple(keys) => keys.iter().map(Self::bytes).sum(),
             _ => 0,
         }
@@ -43,7 +43,7 @@ impl From<Builtin> for Key {
 pub(crate) struct Dict {
     /// Removed entries leave a gap until there are many.
     entries: Vec<Option<(Value, Value)>>,
-    places: BTreeMap<Key, usize>,
+    indices: BTreeMap<Key, usize>,
     key_bytes: usize,
     /// It changes whenever a key is added or removed.
     version: u64,
@@ -64,7 +64,7 @@ impl Dict {
     }
 
     pub(crate) fn len(&self) -> usize {
-        self.places.len()
+        self.indices.len()
     }
 
     pub(crate) fn get(&self, key: &Key) -> Option<Value> {
@@ -73,20 +73,20 @@ impl Dict {
 
     /// The key as it was first given, and the value.
     pub(crate) fn entry_of(&self, key: &Key) -> Option<(Value, Value)> {
-        self.entry(*self.places.get(key)?)
+        self.entry(*self.indices.get(key)?)
     }
 
     pub(crate) fn contains(&self, key: &Key) -> bool {
-        self.places.contains_key(key)
+        self.indices.contains_key(key)
     }
 
-    /// The entry at a place; `None` for a gap or the end.
-    pub(crate) fn entry(&self, place: usize) -> Option<(Value, Value)> {
-        self.entries.get(place).copied().flatten()
+    /// The entry at a position; `None` for a gap or the end.
+    pub(crate) fn entry(&self, index: usize) -> Option<(Value, Value)> {
+        self.entries.get(index).copied().flatten()
     }
 
-    /// The places of all entries and gaps.
-    pub(crate) fn places(&self) -> Range<usize> {
+    /// The positions of all entries and gaps.
+    pub(crate) fn indices(&self) -> Range<usize> {
         0..self.entries.len()
     }
 
@@ -95,30 +95,30 @@ impl Dict {
     }
 
     pub(crate) fn keys(&self) -> impl Iterator<Item = &Key> {
-        self.places.keys()
+        self.indices.keys()
     }
 
-    /// Sets an entry. A key that is there keeps its place.
+    /// Sets an entry. A key that is there keeps its position.
     pub(crate) fn set(&mut self, key: Key, (name, value): (Value, Value)) {
-        if let Some(&place) = self.places.get(&key) {
-            self.entries[place] = self.entry(place).map(|(name, _)| (name, value));
+        if let Some(&index) = self.indices.get(&key) {
+            self.entries[index] = self.entry(index).map(|(name, _)| (name, value));
         } else {
             self.version += 1;
             self.key_bytes += key.bytes();
-            self.places.insert(key, self.entries.len());
+            self.indices.insert(key, self.entries.len());
             self.entries.push(Some((name, value)));
         }
     }
 
     pub(crate) fn remove(&mut self, key: &Key) -> Option<(Value, Value)> {
-        let place = self.places.remove(key)?;
+        let index = self.indices.remove(key)?;
         self.version += 1;
         self.key_bytes -= key.bytes();
-        let entry = self.entries[place].take();
+        let entry = self.entries[index].take();
         while self.entries.last().is_some_and(Option::is_none) {
             self.entries.pop();
         }
-        if self.entries.len() > 16 + 2 * self.places.len() {
+        if self.entries.len() > 16 + 2 * self.indices.len() {
             self.close_gaps();
         }
         if self.entries.capacity() > 3 * self.entries.len() {
@@ -137,8 +137,8 @@ impl Dict {
                 before
             })
             .collect();
-        for place in self.places.values_mut() {
-            *place = moved[*place] - 1;
+        for index in self.indices.values_mut() {
+            *index = moved[*index] - 1;
         }
         self.entries.retain(Option::is_some);
     }

@@ -1,12 +1,12 @@
 //! Parses expressions. Each function reads the operators of one precedence, the lowest first.
 
 use super::{KEYWORDS, Parser, assignable, operator, variable};
-use crate::fault::{Outcome, Place, Problem, fault, unsupported};
-use crate::lexer::Token;
-use crate::syntax::{
-    Call, Clause, Comparison, Comprehension, Constant, Expression, Function, Kind, Makes, Operator,
-    Statement, StatementKind,
+use crate::ast::{
+    Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
+    ExpressionKind, Function, Operator, Statement, StatementKind,
 };
+use crate::error::{Location, Problem, Result, error, unsupported};
+use crate::lexer::Token;
 use crate::value::Value;
 use num_traits::ToPrimitive;
 use std::sync::Arc;
@@ -17,84 +17,84 @@ const LEVELS: [&[&str]; 6] =
 
 impl Parser {
     /// One expression, or several with commas, which are a tuple.
-    pub(super) fn expressions(&mut self) -> Outcome<Expression> {
-        let place = self.place();
+    pub(super) fn expressions(&mut self) -> Result<Expression> {
+        let location = self.location();
         let first = self.expression()?;
-        if !self.sees(",") {
+        if !self.check(",") {
             return Ok(first);
         }
         let mut parts = vec![first];
-        while self.takes(",") {
+        while self.eat(",") {
             let over = matches!(
                 self.peek(),
-                Token::Newline | Token::End | Token::Sign("=" | ")" | "]" | "}" | ":" | ";")
+                Token::Newline | Token::End | Token::Symbol("=" | ")" | "]" | "}" | ":" | ";")
             );
             if over {
                 break;
             }
             parts.push(self.expression()?);
         }
-        Expression::new(place, Kind::Tuple(parts))
+        Expression::new(location, ExpressionKind::Tuple(parts))
     }
 
-    pub(super) fn expression(&mut self) -> Outcome<Expression> {
+    pub(super) fn expression(&mut self) -> Result<Expression> {
         self.nested(|parser| {
-            let place = parser.place();
-            if parser.takes("lambda") {
-                return parser.lambda(place);
+            let location = parser.location();
+            if parser.eat("lambda") {
+                return parser.lambda(location);
             }
             let value = parser.disjunction()?;
-            if parser.sees(":=") {
-                return fault(parser.place(), unsupported(":="));
+            if parser.check(":=") {
+                return error(parser.location(), unsupported(":="));
             }
-            if !parser.takes("if") {
+            if !parser.eat("if") {
                 return Ok(value);
             }
             let condition = parser.disjunction()?;
-            parser.needs("else")?;
-            let otherwise = parser.expression()?;
-            Expression::new(place, Kind::If(Box::new([condition, value, otherwise])))
+            parser.expect("else")?;
+            let orelse = parser.expression()?;
+            Expression::new(location, ExpressionKind::If(Box::new([condition, value, orelse])))
         })
     }
 
     /// A lambda is a function that returns its expression.
-    fn lambda(&mut self, place: Place) -> Outcome<Expression> {
+    fn lambda(&mut self, location: Location) -> Result<Expression> {
         let parameters = self.parameters(":", false)?;
         let value = self.expression()?;
-        let body = vec![Statement { place, kind: StatementKind::Return(Some(value)) }];
+        let body = vec![Statement { location, kind: StatementKind::Return(Some(value)) }];
         let number = self.function(Function { name: "lambda".into(), parameters, body, slots: 0 });
-        Expression::new(place, Kind::Lambda(number))
+        Expression::new(location, ExpressionKind::Lambda(number))
     }
 
-    fn disjunction(&mut self) -> Outcome<Expression> {
+    fn disjunction(&mut self) -> Result<Expression> {
         let mut left = self.conjunction()?;
-        while self.takes("or") {
+        while self.eat("or") {
             let two = Box::new([left, self.conjunction()?]);
-            left = Expression::new(two[0].place, Kind::Or(two))?;
+            left = Expression::new(two[0].location, ExpressionKind::Or(two))?;
         }
         Ok(left)
     }
 
-    fn conjunction(&mut self) -> Outcome<Expression> {
+    fn conjunction(&mut self) -> Result<Expression> {
         let mut left = self.negation()?;
-        while self.takes("and") {
+        while self.eat("and") {
             let two = Box::new([left, self.negation()?]);
-            left = Expression::new(two[0].place, Kind::And(two))?;
+            left = Expression::new(two[0].location, ExpressionKind::And(two))?;
         }
         Ok(left)
     }
 
-    fn negation(&mut self) -> Outcome<Expression> {
-        let place = self.place();
-        if self.takes("not") {
+    fn negation(&mut self) -> Result<Expression> {
+        let location = self.location();
+        if self.eat("not") {
             let one = Box::new(self.nested(Self::negation)?);
-            return Expression::new(place, Kind::Not(one));
+            return Expression::new(location, ExpressionKind::Not(one));
         }
         self.comparison()
     }
 
-    fn comparison(&mut self) -> Outcome<Expression> {
-        let place = self.place();
+    fn comparison(&mut self) -> Result<Expression> {
+        let location = self.location();
         let mut operands = vec![self.operand()?];
         let mut signs = Vec::new();
         while let Some(sign) = self.comparison_sign()? {
@@ -104,243 +104,248 @@ impl Parser {
         if signs.is_empty() {
             return Ok(operands.remove(0));
         }
-        Expression::new(place, Kind::Compare(operands, signs))
+        Expression::new(location, ExpressionKind::Compare(operands, signs))
     }
 
-    fn comparison_sign(&mut self) -> Outcome<Option<Comparison>> {
+    fn comparison_sign(&mut self) -> Result<Option<Comparison>> {
         let signs = ["==", "!=", "<=", ">=", "<", ">", "in", "is", "not"];
-        let Some(sign) = signs.into_iter().find(|sign| self.takes(sign)) else { return Ok(None) };
+        let Some(sign) = signs.into_iter().find(|sign| self.eat(sign)) else { return Ok(None) };
         Ok(Some(match sign {
             "==" => Comparison::Equal,
-            "!=" => Comparison::Unequal,
+            "!=" => Comparison::NotEqual,
             "<=" => Comparison::LessEqual,
             ">=" => Comparison::GreaterEqual,
             "<" => Comparison::Less,
             ">" => Comparison::Greater,
             "in" => Comparison::In,
-            "is" if self.takes("not") => Comparison::IsNot,
+            "is" if self.eat("not") => Comparison::IsNot,
             "is" => Comparison::Is,
             _ => {
-                self.needs("in")?;
+                self.expect("in")?;
                 Comparison::NotIn
             }
         }))
     }
 
     /// An expression without comparisons.
-    pub(super) fn operand(&mut self) -> Outcome<Expression> {
+    pub(super) fn operand(&mut self) -> Result<Expression> {
         self.binary(0)
     }
 
-    fn binary(&mut self, level: usize) -> Outcome<Expression> {
+    fn binary(&mut self, level: usize) -> Result<Expression> {
         let Some(signs) = LEVELS.get(level) else { return self.unary() };
         let mut left = self.binary(level + 1)?;
-        while let Some(sign) = signs.iter().find(|sign| self.takes(sign)) {
+        while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
             let operator = operator(sign).expect("each sign has its operator");
             let two = Box::new([left, self.binary(level + 1)?]);
-            left = Expression::new(two[0].place, Kind::Binary(operator, two))?;
+            left = Expression::new(two[0].location, ExpressionKind::Binary(operator, two))?;
         }
         Ok(left)
     }
 
-    fn unary(&mut self) -> Outcome<Expression> {
-        let place = self.place();
-        let Some(sign) = ["-", "+", "~"].into_iter().find(|sign| self.takes(sign)) else {
+    fn unary(&mut self) -> Result<Expression> {
+        let location = self.location();
+        let Some(sign) = ["-", "+", "~"].into_iter().find(|sign| self.eat(sign)) else {
             return self.power();
         };
         let one = Box::new(self.nested(Self::unary)?);
         Expression::new(
-            place,
+            location,
             match sign {
-                "-" => Kind::Negative(one),
-                "+" => Kind::Positive(one),
-                _ => Kind::Invert(one),
+                "-" => ExpressionKind::Negative(one),
+                "+" => ExpressionKind::Positive(one),
+                _ => ExpressionKind::Invert(one),
             },
         )
     }
 
-    fn power(&mut self) -> Outcome<Expression> {
+    fn power(&mut self) -> Result<Expression> {
         let base = self.postfix()?;
-        if !self.takes("**") {
+        if !self.eat("**") {
             return Ok(base);
         }
         let two = Box::new([base, self.nested(Self::unary)?]);
-        Expression::new(two[0].place, Kind::Binary(Operator::Power, two))
+        Expression::new(two[0].location, ExpressionKind::Binary(Operator::Power, two))
     }
 
-    fn postfix(&mut self) -> Outcome<Expression> {
+    fn postfix(&mut self) -> Result<Expression> {
         let mut value = self.atom()?;
         loop {
-            let place = self.place();
-            value = if self.takes(".") {
-                let place = self.place();
+            let location = self.location();
+            value = if self.eat(".") {
+                let location = self.location();
                 let name = self.name()?;
-                Expression::new(place, Kind::Attribute(Box::new(value), name))?
-            } else if self.takes("(") {
+                Expression::new(location, ExpressionKind::Attribute(Box::new(value), name))?
+            } else if self.eat("(") {
                 let (arguments, named) = self.arguments()?;
                 let call = Call { function: value, arguments, named };
-                Expression::new(call.function.place, Kind::Call(Box::new(call)))?
-            } else if self.takes("[") {
-                self.subscript(value, place)?
+                Expression::new(call.function.location, ExpressionKind::Call(Box::new(call)))?
+            } else if self.eat("[") {
+                self.subscript(value, location)?
             } else {
                 return Ok(value);
             };
         }
     }
 
-    fn subscript(&mut self, of: Expression, place: Place) -> Outcome<Expression> {
-        let none = || Expression::new(place, Kind::Value(Value::None));
-        let first = if self.sees(":") { none()? } else { self.expressions()? };
-        if self.takes("]") {
-            return Expression::new(place, Kind::Index(Box::new([of, first])));
+    fn subscript(&mut self, of: Expression, location: Location) -> Result<Expression> {
+        let none = || Expression::new(location, ExpressionKind::Value(Value::None));
+        let first = if self.check(":") { none()? } else { self.expressions()? };
+        if self.eat("]") {
+            return Expression::new(location, ExpressionKind::Subscript(Box::new([of, first])));
         }
-        self.needs(":")?;
-        let end = if self.sees("]") || self.sees(":") { none()? } else { self.expression()? };
-        let stepped = self.takes(":") && !self.sees("]");
+        self.expect(":")?;
+        let end = if self.check("]") || self.check(":") { none()? } else { self.expression()? };
+        let stepped = self.eat(":") && !self.check("]");
         let step = if stepped { self.expression()? } else { none()? };
-        self.needs("]")?;
-        Expression::new(place, Kind::Slice(Box::new([of, first, end, step])))
+        self.expect("]")?;
+        Expression::new(location, ExpressionKind::Slice(Box::new([of, first, end, step])))
     }
 
     #[allow(clippy::type_complexity, reason = "the two kinds of arguments of a call")]
-    fn arguments(&mut self) -> Outcome<(Vec<Expression>, Vec<(Arc<str>, Expression)>)> {
+    fn arguments(&mut self) -> Result<(Vec<Expression>, Vec<(Arc<str>, Expression)>)> {
         let (mut arguments, mut named) = (Vec::new(), Vec::new());
-        while !self.takes(")") {
-            let place = self.place();
-            if self.sees("*") || self.sees("**") {
-                return fault(place, unsupported("*"));
+        while !self.eat(")") {
+            let location = self.location();
+            if self.check("*") || self.check("**") {
+                return error(location, unsupported("*"));
             }
             let argument = self.expression()?;
             match argument.kind {
-                Kind::Name(name, _) if self.takes("=") => named.push((name, self.expression()?)),
-                _ if self.sees("for") && arguments.is_empty() && named.is_empty() => {
-                    let makes = Makes::Generator;
-                    arguments.push(self.comprehension(place, makes, vec![argument])?);
-                    self.needs(")")?;
+                ExpressionKind::Name(name, _) if self.eat("=") => {
+                    named.push((name, self.expression()?))
+                }
+                _ if self.check("for") && arguments.is_empty() && named.is_empty() => {
+                    let kind = ComprehensionKind::Generator;
+                    arguments.push(self.comprehension(location, kind, vec![argument])?);
+                    self.expect(")")?;
                     break;
                 }
                 _ if !named.is_empty() => return self.expected("="),
                 _ => arguments.push(argument),
             }
-            if !self.sees(")") {
-                self.needs(",")?;
+            if !self.check(")") {
+                self.expect(",")?;
             }
         }
         Ok((arguments, named))
     }
 
-    fn atom(&mut self) -> Outcome<Expression> {
-        let place = self.place();
+    fn atom(&mut self) -> Result<Expression> {
+        let location = self.location();
         let found = self.found();
         let kind = match self.advance() {
             Token::Name(name) => match &*name {
-                "None" => Kind::Value(Value::None),
-                "True" => Kind::Value(Value::Bool(true)),
-                "False" => Kind::Value(Value::Bool(false)),
+                "None" => ExpressionKind::Value(Value::None),
+                "True" => ExpressionKind::Value(Value::Bool(true)),
+                "False" => ExpressionKind::Value(Value::Bool(false)),
                 word if KEYWORDS.contains(&word) => {
-                    return fault(place, Problem::Unexpected { found });
+                    return error(location, Problem::Unexpected { found });
                 }
-                _ => return variable(place, name),
+                _ => return variable(location, name),
             },
-            Token::Whole(whole) => match whole.to_i64() {
-                Some(small) => Kind::Value(Value::Int(small)),
-                None => self.constant(Constant::Big(whole)),
+            Token::Int(int) => match int.to_i64() {
+                Some(small) => ExpressionKind::Value(Value::Int(small)),
+                None => self.constant(Constant::Big(int)),
             },
-            Token::Float(number) => Kind::Value(Value::Float(number)),
-            Token::Text(text) => self.texts(text)?,
+            Token::Float(number) => ExpressionKind::Value(Value::Float(number)),
+            Token::Str(text) => self.strings(text)?,
             Token::Format(text, start) => self.formats(&text, start)?,
-            Token::Sign("(") => return self.nested(|parser| parser.parentheses(place)),
-            Token::Sign("[") => return self.nested(|parser| parser.list(place)),
-            Token::Sign("{") => return self.nested(|parser| parser.braces(place)),
-            Token::Sign("*") => return fault(place, unsupported("*")),
+            Token::Symbol("(") => return self.nested(|parser| parser.parentheses(location)),
+            Token::Symbol("[") => return self.nested(|parser| parser.list(location)),
+            Token::Symbol("{") => return self.nested(|parser| parser.braces(location)),
+            Token::Symbol("*") => return error(location, unsupported("*")),
             Token::Newline | Token::Indent | Token::Dedent | Token::End => {
-                return fault(place, Problem::NeedsValue { found });
+                return error(location, Problem::NeedsValue { found });
             }
-            Token::Sign(_) => return fault(place, Problem::Unexpected { found }),
+            Token::Symbol(_) => return error(location, Problem::Unexpected { found }),
         };
-        Expression::new(place, kind)
+        Expression::new(location, kind)
     }
 
-    pub(super) fn constant(&mut self, constant: Constant) -> Kind {
+    pub(super) fn constant(&mut self, constant: Constant) -> ExpressionKind {
         let known = self.constants.iter().position(|other| *other == constant);
-        Kind::Constant(known.unwrap_or_else(|| {
+        ExpressionKind::Constant(known.unwrap_or_else(|| {
             self.constants.push(constant);
             self.constants.len() - 1
         }))
     }
 
-    fn parentheses(&mut self, place: Place) -> Outcome<Expression> {
-        if self.takes(")") {
-            return Expression::new(place, Kind::Tuple(Vec::new()));
+    fn parentheses(&mut self, location: Location) -> Result<Expression> {
+        if self.eat(")") {
+            return Expression::new(location, ExpressionKind::Tuple(Vec::new()));
         }
         let mut inside = self.expressions()?;
-        if self.sees("for") {
-            inside = self.comprehension(place, Makes::Generator, vec![inside])?;
+        if self.check("for") {
+            inside = self.comprehension(location, ComprehensionKind::Generator, vec![inside])?;
         }
-        self.needs(")")?;
-        inside.place = place;
+        self.expect(")")?;
+        inside.location = location;
         Ok(inside)
     }
 
-    fn list(&mut self, place: Place) -> Outcome<Expression> {
+    fn list(&mut self, location: Location) -> Result<Expression> {
         let mut parts = Vec::new();
-        while !self.takes("]") {
+        while !self.eat("]") {
             parts.push(self.expression()?);
-            if parts.len() == 1 && self.sees("for") {
-                let list = self.comprehension(place, Makes::List, parts)?;
-                self.needs("]")?;
+            if parts.len() == 1 && self.check("for") {
+                let list = self.comprehension(location, ComprehensionKind::List, parts)?;
+                self.expect("]")?;
                 return Ok(list);
             }
-            if !self.sees("]") {
-                self.needs(",")?;
+            if !self.check("]") {
+                self.expect(",")?;
             }
         }
-        Expression::new(place, Kind::List(parts))
+        Expression::new(location, ExpressionKind::List(parts))
     }
 
     /// A dictionary or a set.
-    fn braces(&mut self, place: Place) -> Outcome<Expression> {
-        let (mut parts, mut dict) = (Vec::new(), self.sees("}"));
-        while !self.takes("}") {
+    fn braces(&mut self, location: Location) -> Result<Expression> {
+        let (mut parts, mut dict) = (Vec::new(), self.check("}"));
+        while !self.eat("}") {
             let first = parts.is_empty();
             parts.push(self.expression()?);
-            dict |= first && self.sees(":");
+            dict |= first && self.check(":");
             if dict {
-                self.needs(":")?;
+                self.expect(":")?;
                 parts.push(self.expression()?);
             }
-            if first && self.sees("for") {
-                let makes = if dict { Makes::Dict } else { Makes::Set };
-                let made = self.comprehension(place, makes, parts)?;
-                self.needs("}")?;
-                return Ok(made);
+            if first && self.check("for") {
+                let kind = if dict { ComprehensionKind::Dict } else { ComprehensionKind::Set };
+                let result = self.comprehension(location, kind, parts)?;
+                self.expect("}")?;
+                return Ok(result);
             }
-            if !self.sees("}") {
-                self.needs(",")?;
+            if !self.check("}") {
+                self.expect(",")?;
             }
         }
-        Expression::new(place, if dict { Kind::Dict(parts) } else { Kind::Set(parts) })
+        Expression::new(
+            location,
+            if dict { ExpressionKind::Dict(parts) } else { ExpressionKind::Set(parts) },
+        )
     }
 
     fn comprehension(
         &mut self,
-        place: Place,
-        makes: Makes,
+        location: Location,
+        kind: ComprehensionKind,
         elements: Vec<Expression>,
-    ) -> Outcome<Expression> {
+    ) -> Result<Expression> {
         let mut clauses = Vec::new();
-        while self.takes("for") {
+        while self.eat("for") {
             let target = self.targets()?;
             assignable(&target)?;
-            self.needs("in")?;
+            self.expect("in")?;
             let source = self.disjunction()?;
             let mut conditions = Vec::new();
-            while self.takes("if") {
+            while self.eat("if") {
                 conditions.push(self.disjunction()?);
             }
             clauses.push(Clause { target, source, conditions });
         }
-        let comprehension = Comprehension { makes, elements, clauses, slots: 0 };
-        Expression::new(place, Kind::Comprehension(Arc::new(comprehension)))
+        let comprehension = Comprehension { kind, elements, clauses, slots: 0 };
+        Expression::new(location, ExpressionKind::Comprehension(Arc::new(comprehension)))
     }
 }

@@ -12,7 +12,7 @@ use crate::scenario::{InputError, Scenario};
 use crate::simulation::engine::{Engine, Instance, Nodes, Observer, World};
 use crate::terms::{NO_PROPOSAL, NodeId, Tick};
 use crate::trace::{Record, VerdictLog};
-use bivouac_interpreter::{Budget, Fault, Problem};
+use bivouac_interpreter::{Budget, Error, Problem};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -52,7 +52,7 @@ impl Shared {
     }
 
     /// Ends the run: no node does anything after that.
-    pub(super) fn fail(&mut self, node: NodeId, t: Tick, fault: Fault) {
+    pub(super) fn fail(&mut self, node: NodeId, t: Tick, fault: Error) {
         let error = InputError::of_program(KEY, &self.config.text, fault);
         self.output.fault = Some(RunFault { node, t, error });
     }

@@ -3,22 +3,22 @@
 
 use serde::Serialize;
 
-/// A place in the text of a program. Lines and columns begin at 1.
+/// A location in the text of a program. Lines and columns begin at 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Place {
+pub struct Location {
     /// The line.
     pub line: u32,
     /// The column, in characters.
     pub column: u32,
 }
 
-/// A fault in a program, and its place.
+/// An error in a program, and its location.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Fault {
+pub struct Error {
     /// Where it is.
-    pub place: Place,
+    pub location: Location,
     /// What it is.
     pub problem: Problem,
 }
@@ -56,7 +56,7 @@ pub enum Problem {
     NoBlock,
     /// The meaning of the indentation depends on the width of a tab.
     Tab,
-    /// A text without a closing quote.
+    /// A string without a closing quote.
     OpenText,
     /// Python has it, but this subset does not.
     Unsupported {
@@ -192,7 +192,7 @@ pub enum Problem {
     TooMuchMemory,
     /// A set has no order.
     SetOrder,
-    /// `is` cannot compare numbers, texts or tuples.
+    /// `is` cannot compare numbers, strings or tuples.
     Identity,
     /// A dictionary or set has changed while a loop goes through it.
     Changed,
@@ -320,36 +320,36 @@ pub enum Problem {
 }
 
 /// A result whose error says where it happened.
-pub(crate) type Outcome<T> = Result<T, Box<Fault>>;
+pub(crate) type Result<T, E = Box<Error>> = std::result::Result<T, E>;
 
-impl From<Problem> for Box<Fault> {
-    /// A fault whose place is not known yet.
+impl From<Problem> for Box<Error> {
+    /// An error whose location is not known yet.
     fn from(problem: Problem) -> Self {
-        Box::new(Fault { place: Place::default(), problem })
+        Box::new(Error { location: Location::default(), problem })
     }
 }
 
-/// Gives a fault its place, unless it has one.
+/// Gives an error its location, unless it has one.
 pub(crate) trait At {
-    /// The same result, with a place.
+    /// The same result, with a location.
     #[must_use]
-    fn at(self, place: Place) -> Self;
+    fn at(self, location: Location) -> Self;
 }
 
-impl<T> At for Outcome<T> {
-    fn at(mut self, place: Place) -> Self {
-        if let Err(fault) = &mut self
-            && fault.place.line == 0
+impl<T> At for Result<T> {
+    fn at(mut self, location: Location) -> Self {
+        if let Err(error) = &mut self
+            && error.location.line == 0
         {
-            fault.place = place;
+            error.location = location;
         }
         self
     }
 }
 
-/// A fault at a place.
-pub(crate) fn fault<T>(place: Place, problem: Problem) -> Outcome<T> {
-    Err(Box::new(Fault { place, problem }))
+/// An error at a location.
+pub(crate) fn error<T>(location: Location, problem: Problem) -> Result<T> {
+    Err(Box::new(Error { location, problem }))
 }
 
 /// A feature that is missing.

@@ -1,74 +1,74 @@
-//! Parses f-strings, and texts that follow each other directly.
+//! Parses f-strings, and strings that follow each other directly.
 
 use super::Parser;
-use crate::fault::{Outcome, Place, Problem, fault, unsupported};
+use crate::ast::{Constant, Expression, ExpressionKind, FormatPart};
+use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::lexer::{Token, tokens_inside, unescape};
-use crate::syntax::{Constant, Expression, Kind, Piece};
 
 impl Parser {
-    /// A text, and those that follow it directly.
-    pub(super) fn texts(&mut self, mut text: String) -> Outcome<Kind> {
-        while let Token::Text(more) = self.peek() {
+    /// A string, and those that follow it directly.
+    pub(super) fn strings(&mut self, mut text: String) -> Result<ExpressionKind> {
+        while let Token::Str(more) = self.peek() {
             text.push_str(more);
             self.next += 1;
         }
         if let Token::Format(inside, start) = self.peek().clone() {
             self.next += 1;
-            let mut pieces = vec![Piece::Text(text)];
+            let mut pieces = vec![FormatPart::Text(text)];
             self.pieces(&inside, start, &mut pieces)?;
             return self.more_formats(pieces);
         }
-        Ok(self.constant(Constant::Text(text)))
+        Ok(self.constant(Constant::Str(text)))
     }
 
-    /// An f-string, and the texts that follow it directly.
-    pub(super) fn formats(&mut self, inside: &str, start: Place) -> Outcome<Kind> {
+    /// An f-string, and the strings that follow it directly.
+    pub(super) fn formats(&mut self, inside: &str, start: Location) -> Result<ExpressionKind> {
         let mut pieces = Vec::new();
         self.pieces(inside, start, &mut pieces)?;
         self.more_formats(pieces)
     }
 
-    fn more_formats(&mut self, mut pieces: Vec<Piece>) -> Outcome<Kind> {
+    fn more_formats(&mut self, mut pieces: Vec<FormatPart>) -> Result<ExpressionKind> {
         loop {
             match self.peek().clone() {
-                Token::Text(text) => pieces.push(Piece::Text(text)),
+                Token::Str(text) => pieces.push(FormatPart::Text(text)),
                 Token::Format(inside, start) => self.pieces(&inside, start, &mut pieces)?,
-                _ => return Ok(Kind::Format(pieces)),
+                _ => return Ok(ExpressionKind::Format(pieces)),
             }
             self.next += 1;
         }
     }
 
     /// The pieces of one f-string.
-    fn pieces(&mut self, inside: &str, start: Place, out: &mut Vec<Piece>) -> Outcome<()> {
+    fn pieces(&mut self, inside: &str, start: Location, out: &mut Vec<FormatPart>) -> Result<()> {
         let mut at = 0;
         while at < inside.len() {
             let rest = &inside[at..];
             let plain = rest.find(['{', '}']).unwrap_or(rest.len());
             if plain > 0 {
-                out.push(Piece::Text(unescape(&rest[..plain], start)?));
+                out.push(FormatPart::Text(unescape(&rest[..plain], start)?));
                 at += plain;
                 continue;
             }
             if rest.starts_with("{{") || rest.starts_with("}}") {
-                out.push(Piece::Text(rest[..1].into()));
+                out.push(FormatPart::Text(rest[..1].into()));
                 at += 2;
                 continue;
             }
-            let place = moved(start, &inside[..=at]);
+            let location = moved(start, &inside[..=at]);
             let end = end_of_value(&rest[1..]).filter(|_| rest.starts_with('{'));
             let Some(end) = end else {
                 let found = rest[..1].into();
-                return fault(place, Problem::Unexpected { found });
+                return error(location, Problem::Unexpected { found });
             };
-            out.push(self.value_piece(&rest[1..=end], place)?);
+            out.push(self.value_piece(&rest[1..=end], location)?);
             at += end + 2;
         }
         Ok(())
     }
 
     /// Reads the text between two braces: a value, its conversion and its format.
-    fn value_piece(&mut self, text: &str, place: Place) -> Outcome<Piece> {
+    fn value_piece(&mut self, text: &str, location: Location) -> Result<FormatPart> {
         let (value, format) = text.split_at(top_level(text, ':').unwrap_or(text.len()));
         let (value, conversion) = match top_level(value, '!') {
             Some(at) => (&value[..at], &value[at..]),
@@ -76,37 +76,37 @@ impl Parser {
         };
         let format = format.strip_prefix(':').unwrap_or(format);
         if value.trim_end().ends_with('=') || format.contains('{') {
-            return fault(place, unsupported(&format!("{{{text}}}")));
+            return error(location, unsupported(&format!("{{{text}}}")));
         }
         let repr = match conversion {
             "" | "!s" => false,
             "!r" => true,
-            _ => return fault(place, Problem::Unexpected { found: conversion.into() }),
+            _ => return error(location, Problem::Unexpected { found: conversion.into() }),
         };
-        let inner = self.inner_expression(value, place)?;
-        Ok(Piece::Value { value: inner, repr, format: format.into() })
+        let inner = self.inner_expression(value, location)?;
+        Ok(FormatPart::Value { value: inner, repr, format: format.into() })
     }
 
-    fn inner_expression(&mut self, text: &str, place: Place) -> Outcome<Expression> {
-        let tokens = std::mem::replace(&mut self.tokens, tokens_inside(text, place)?);
+    fn inner_expression(&mut self, text: &str, location: Location) -> Result<Expression> {
+        let tokens = std::mem::replace(&mut self.tokens, tokens_inside(text, location)?);
         let next = std::mem::take(&mut self.next);
         let value = self.expressions().and_then(|value| match self.peek() {
             Token::End => Ok(value),
-            _ => fault(self.place(), Problem::Unexpected { found: self.found() }),
+            _ => error(self.location(), Problem::Unexpected { found: self.found() }),
         });
         (self.tokens, self.next) = (tokens, next);
         value
     }
 }
 
-/// The place after a text that begins at `start`.
-fn moved(start: Place, text: &str) -> Place {
+/// The location after a string that begins at `start`.
+fn moved(start: Location, text: &str) -> Location {
     match text.rfind('\n') {
-        Some(last) => Place {
+        Some(last) => Location {
             line: start.line + text.matches('\n').count() as u32,
             column: text[last..].chars().count() as u32,
         },
-        None => Place { column: start.column + text.chars().count() as u32, ..start },
+        None => Location { column: start.column + text.chars().count() as u32, ..start },
     }
 }
 
@@ -118,11 +118,11 @@ fn end_of_value(text: &str) -> Option<usize> {
 /// Where a sign is outside all brackets and quotes. `!=` does not count as `!`.
 fn top_level(text: &str, sign: char) -> Option<usize> {
     let (mut depth, mut quote) = (0_u32, None);
-    for (at, letter) in text.char_indices() {
-        match (quote, letter) {
-            (Some(open), _) => quote = quote.filter(|_| letter != open),
-            (None, '\'' | '"') => quote = Some(letter),
-            (None, _) if depth == 0 && letter == sign && !text[at..].starts_with("!=") => {
+    for (at, ch) in text.char_indices() {
+        match (quote, ch) {
+            (Some(open), _) => quote = quote.filter(|_| ch != open),
+            (None, '\'' | '"') => quote = Some(ch),
+            (None, _) if depth == 0 && ch == sign && !text[at..].starts_with("!=") => {
                 return Some(at);
             }
             (None, '(' | '[' | '{') => depth += 1,

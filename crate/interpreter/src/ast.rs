@@ -1,6 +1,6 @@
 //! The syntax tree of a program.
 
-use crate::fault::{Fault, Outcome, Place, Problem, fault};
+use crate::error::{Error, Location, Problem, Result, error};
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ pub struct Program {
 #[derive(Clone, Debug)]
 pub(crate) struct Definition {
     pub(crate) name: Arc<str>,
-    pub(crate) place: Place,
+    pub(crate) location: Location,
     /// The number of the function of a `def`.
     pub(crate) function: Option<usize>,
     /// Whether it is outside all functions.
@@ -33,7 +33,7 @@ pub(crate) struct Definition {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Constant {
-    Text(String),
+    Str(String),
     Big(BigInt),
 }
 
@@ -54,7 +54,7 @@ pub(crate) struct Parameter {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Statement {
-    pub(crate) place: Place,
+    pub(crate) location: Location,
     pub(crate) kind: StatementKind,
 }
 
@@ -64,13 +64,13 @@ pub(crate) type Block = Vec<Statement>;
 pub(crate) enum StatementKind {
     Expression(Expression),
     Assign(Vec<Expression>, Expression),
-    Augment(Expression, Operator, Expression),
+    AugAssign(Expression, Operator, Expression),
     Delete(Vec<Expression>),
     If(Vec<(Expression, Block)>, Block),
     While(Expression, Block, Block),
     For(Expression, Expression, Block, Block),
     /// A target, and the function's number.
-    Define(Expression, usize),
+    FunctionDef(Expression, usize),
     Return(Option<Expression>),
     Assert(Expression, Option<Expression>),
     Break,
@@ -82,14 +82,14 @@ pub(crate) enum StatementKind {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Expression {
-    pub(crate) place: Place,
-    pub(crate) kind: Kind,
+    pub(crate) location: Location,
+    pub(crate) kind: ExpressionKind,
     /// How many levels it has.
     height: u8,
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Kind {
+pub(crate) enum ExpressionKind {
     Value(Value),
     Constant(usize),
     Name(Arc<str>, Binding),
@@ -98,7 +98,7 @@ pub(crate) enum Kind {
     Set(Vec<Expression>),
     /// Keys and values in turn.
     Dict(Vec<Expression>),
-    Format(Vec<Piece>),
+    Format(Vec<FormatPart>),
     Not(Box<Expression>),
     Negative(Box<Expression>),
     Positive(Box<Expression>),
@@ -110,7 +110,7 @@ pub(crate) enum Kind {
     Binary(Operator, Box<[Expression; 2]>),
     Compare(Vec<Expression>, Vec<Comparison>),
     Attribute(Box<Expression>, Arc<str>),
-    Index(Box<[Expression; 2]>),
+    Subscript(Box<[Expression; 2]>),
     /// The sequence, its first index, the index after its last one, and the step.
     Slice(Box<[Expression; 4]>),
     Call(Box<Call>),
@@ -126,16 +126,16 @@ pub(crate) struct Call {
     pub(crate) named: Vec<(Arc<str>, Expression)>,
 }
 
-/// A piece of an f-string: a text, or a value with its format.
+/// A piece of an f-string: a string, or a value with its format.
 #[derive(Clone, Debug)]
-pub(crate) enum Piece {
+pub(crate) enum FormatPart {
     Text(String),
     Value { value: Expression, repr: bool, format: String },
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Comprehension {
-    pub(crate) makes: Makes,
+    pub(crate) kind: ComprehensionKind,
     /// The elements that are collected; for a dictionary, the key and the value.
     pub(crate) elements: Vec<Expression>,
     pub(crate) clauses: Vec<Clause>,
@@ -143,7 +143,7 @@ pub(crate) struct Comprehension {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Makes {
+pub(crate) enum ComprehensionKind {
     List,
     Set,
     Dict,
@@ -161,7 +161,7 @@ pub(crate) struct Clause {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Binding {
     /// Not resolved yet.
-    Open,
+    Unresolved,
     /// In the frame this many levels out, at this slot.
     Variable(u32, u32),
     Builtin(Builtin),
@@ -173,20 +173,20 @@ pub(crate) enum Operator {
     Subtract,
     Multiply,
     Divide,
-    Floor,
-    Remainder,
+    FloorDivide,
+    Modulo,
     Power,
     And,
     Or,
     Xor,
-    Left,
-    Right,
+    LeftShift,
+    RightShift,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Comparison {
     Equal,
-    Unequal,
+    NotEqual,
     Less,
     LessEqual,
     Greater,
@@ -202,15 +202,15 @@ const HEIGHT_MAX: u8 = 60;
 
 impl Expression {
     /// An expression, unless it has too many levels.
-    pub(crate) fn new(place: Place, kind: Kind) -> Outcome<Self> {
-        let mut expression = Self { place, kind, height: 1 };
+    pub(crate) fn new(location: Location, kind: ExpressionKind) -> Result<Self> {
+        let mut expression = Self { location, kind, height: 1 };
         let mut height = 0;
         expression.each_child(&mut |child| {
             height = height.max(child.height);
             Ok(())
         })?;
         if height >= HEIGHT_MAX {
-            return fault(place, Problem::TooDeep);
+            return error(location, Problem::TooDeep);
         }
         expression.height += height;
         Ok(expression)
@@ -219,36 +219,40 @@ impl Expression {
     /// Visits the expressions that it directly consists of, in the order of the text.
     pub(crate) fn each_child(
         &mut self,
-        visit: &mut dyn FnMut(&mut Expression) -> Outcome<()>,
-    ) -> Outcome<()> {
+        visit: &mut dyn FnMut(&mut Expression) -> Result<()>,
+    ) -> Result<()> {
         match &mut self.kind {
-            Kind::Value(_) | Kind::Constant(_) | Kind::Name(..) | Kind::Lambda(_) => Ok(()),
-            Kind::Tuple(parts)
-            | Kind::List(parts)
-            | Kind::Set(parts)
-            | Kind::Dict(parts)
-            | Kind::Compare(parts, _) => parts.iter_mut().try_for_each(visit),
-            Kind::Format(pieces) => pieces.iter_mut().try_for_each(|piece| match piece {
-                Piece::Text(_) => Ok(()),
-                Piece::Value { value, .. } => visit(value),
+            ExpressionKind::Value(_)
+            | ExpressionKind::Constant(_)
+            | ExpressionKind::Name(..)
+            | ExpressionKind::Lambda(_) => Ok(()),
+            ExpressionKind::Tuple(parts)
+            | ExpressionKind::List(parts)
+            | ExpressionKind::Set(parts)
+            | ExpressionKind::Dict(parts)
+            | ExpressionKind::Compare(parts, _) => parts.iter_mut().try_for_each(visit),
+            ExpressionKind::Format(pieces) => pieces.iter_mut().try_for_each(|piece| match piece {
+                FormatPart::Text(_) => Ok(()),
+                FormatPart::Value { value, .. } => visit(value),
             }),
-            Kind::Not(one)
-            | Kind::Negative(one)
-            | Kind::Positive(one)
-            | Kind::Invert(one)
-            | Kind::Attribute(one, _) => visit(one),
-            Kind::And(two) | Kind::Or(two) | Kind::Binary(_, two) | Kind::Index(two) => {
-                two.iter_mut().try_for_each(visit)
-            }
-            Kind::If(three) => three.iter_mut().try_for_each(visit),
-            Kind::Slice(four) => four.iter_mut().try_for_each(visit),
-            Kind::Call(call) => {
+            ExpressionKind::Not(one)
+            | ExpressionKind::Negative(one)
+            | ExpressionKind::Positive(one)
+            | ExpressionKind::Invert(one)
+            | ExpressionKind::Attribute(one, _) => visit(one),
+            ExpressionKind::And(two)
+            | ExpressionKind::Or(two)
+            | ExpressionKind::Binary(_, two)
+            | ExpressionKind::Subscript(two) => two.iter_mut().try_for_each(visit),
+            ExpressionKind::If(three) => three.iter_mut().try_for_each(visit),
+            ExpressionKind::Slice(four) => four.iter_mut().try_for_each(visit),
+            ExpressionKind::Call(call) => {
                 let Call { function, arguments, named } = &mut **call;
                 visit(function)?;
                 arguments.iter_mut().try_for_each(&mut *visit)?;
                 named.iter_mut().try_for_each(|(_, argument)| visit(argument))
             }
-            Kind::Comprehension(comprehension) => {
+            ExpressionKind::Comprehension(comprehension) => {
                 let comprehension = Arc::make_mut(comprehension);
                 comprehension.elements.iter_mut().try_for_each(&mut *visit)?;
                 comprehension.clauses.iter_mut().try_for_each(|clause| {
@@ -266,9 +270,9 @@ impl Program {
     ///
     /// # Errors
     /// The first thing that is wrong with it.
-    pub fn parse(text: &str) -> Result<Self, Fault> {
+    pub fn parse(text: &str) -> Result<Self, Error> {
         let parsed = crate::parser::parse(text).and_then(crate::resolver::resolve);
-        parsed.map_err(|fault| *fault)
+        parsed.map_err(|error| *error)
     }
 
     /// Whether it defines a function of this name.
@@ -279,7 +283,7 @@ impl Program {
     /// The number of the first function of this name whose `def` is not indented.
     pub(crate) fn top_level(&self, name: &str) -> Option<usize> {
         self.functions[0].body.iter().find_map(|statement| match statement.kind {
-            StatementKind::Define(_, number) if *self.functions[number].name == *name => {
+            StatementKind::FunctionDef(_, number) if *self.functions[number].name == *name => {
                 Some(number)
             }
             _ => None,
