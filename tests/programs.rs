@@ -371,6 +371,7 @@ fn after_gossip(program: &str, settings: &str) -> String {
     scenario(program, settings).replace("alg=program", &format!("{gossip}&then=program"))
 }
 
+/// Seed row 52.
 #[test]
 fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
     let failures = |file: &str| {

@@ -63,7 +63,7 @@ test('a lesson is written on the page, and its link opens it in a frame', async 
   await page.keyboard.type('::film');
   await expect(page.locator('.lesson-problems')).toContainText('Line 23');
   await expect(text).toHaveValue(/::film$/);
-  for (const _ of '::film') await page.keyboard.press('Backspace');
+  for (let i = 0; i < '::film'.length; i += 1) await page.keyboard.press('Backspace');
   await expect(page.locator('.lesson-problems')).toBeHidden();
 
   await page.goto(`./embed.html?controls=basic${await linkOfText(page)}`);

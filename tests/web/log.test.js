@@ -51,7 +51,7 @@ test('repeated searches find each matching event once', () => {
   for (const step of /** @type {const} */ ([1, -1])) {
     const met = [];
     let from = step === 1 ? 0 : length - 1;
-    for (const _ of lies) {
+    while (met.length < lies.length) {
       const { row } = findEvent(SEVEN, 'This is a lie', { from, step, hideTraitors });
       assert.notEqual(row, null);
       met.push(row);

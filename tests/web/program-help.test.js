@@ -15,7 +15,7 @@ for (const {
     const {
       report: { output },
     } = run(`v=1&alg=program&n=4&py=${wrong}`);
-    const { problem } = /** @type {any} */ (output?.fault?.error.allowed);
+    const { problem } = /** @type {any} */ (output).fault.error.allowed;
     const methods = problem.known.split(', ');
     assert.ok(methods.includes('broadcast'));
     for (const name of methods) assert.ok(listed.includes(`me.${name}(`), name);

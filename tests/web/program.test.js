@@ -1,7 +1,7 @@
 // What the page says about a reader's program. It must not say more than a run shows.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LIBRARY } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
@@ -87,7 +87,7 @@ test('an error of a program names its line, and ends like a sentence', () => {
   const [error] = parse(scenario('me.broadcast(', 'n=4')).errors;
   assert.match(errorText(error), /^Program, line \d+, column \d+: .*[^?.]\.$/);
   const { report } = /** @type {Run} */ (storeAt(scenario('while True: pass', 'n=4')).run());
-  assert.match(errorText(/** @type {any} */ (report.output?.fault).error), /[^?.]\.$/);
+  assert.match(errorText(/** @type {any} */ (report.output).fault.error), /[^?.]\.$/);
 });
 
 test('a faulty peer can become honest, not loyal', () => {

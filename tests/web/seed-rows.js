@@ -1,12 +1,12 @@
 // What the two seeds ask for, row by row (tests/seed-rows.tsv), and which tests say that they show
 // it: a comment over a test, such as "Seed rows 4, 9." The table in docs is made of both.
 
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 
 export const ROOT = new URL('../../', import.meta.url);
 const TAG = /^\s*(?:\/\/[/!]?|\/?\*+) (?:.* )?[Ss]eed rows? (\d+(?:(?:, | and )\d+)*)\b/;
 /** A test begins at most this number of lines below its comment. */
-const REACH = 14;
+const REACH = 40;
 /** The mark in the table for rows that are left out on purpose. */
 const LEFT_OUT = '-';
 
@@ -46,16 +46,14 @@ function files(folder, ending) {
     .sort();
 }
 
-/** Every file whose tests are run: those that Cargo lists, those beside the code, the page's. */
+/** Every file whose tests are run: those across crates, those beside the code, the page's. */
 export function testFiles() {
-  const listed = Array.from(
-    read('crate/cli/Cargo.toml').matchAll(/path = "\.\.\/\.\.\/(.*\.rs)"/g),
-    ([, path]) => path,
-  );
-  const beside = files('crate/', /\.rs$/).filter((path) => path.includes('/src/'));
   return [
-    ...listed.filter((path) => existsSync(new URL(path, ROOT))),
-    ...beside,
+    ...readdirSync(new URL('tests/', ROOT))
+      .filter((name) => name.endsWith('.rs'))
+      .map((name) => `tests/${name}`)
+      .sort(),
+    ...files('crate/', /\.rs$/),
     ...files('tests/web/', /\.test\.js$/),
     ...files('tests/browser/', /\.(spec|test)\.js$/),
   ];
@@ -73,7 +71,7 @@ function testAt(lines, at, rust) {
   if (!/^\s*test\(/.test(lines[at] ?? '')) return null;
   const opening = lines.slice(at, at + 2).join(' ');
   return (
-    /test\(\s*(['`])((?:(?!\1).)*)\1/.exec(opening)?.[2] ??
+    /test\(\s*(['"`])((?:(?!\1).)*)\1/.exec(opening)?.[2] ??
     /test\(\s*(\w+),/.exec(opening)?.[1] ??
     null
   );

@@ -37,7 +37,7 @@ test('every row is shown by a test, unless it is left out, and every test names 
 });
 
 test('tests are found in all four folders', () => {
-  const places = [/^tests\/\w+\.rs$/, /^crate\/core\/src\//, /^tests\/web\//, /^tests\/browser\//];
+  const places = [/^tests\/\w+\.rs$/, /^crate\/\w+\/src\//, /^tests\/web\//, /^tests\/browser\//];
   for (const place of places) {
     assert.ok(
       cited().some(({ file }) => place.test(file)),

@@ -168,7 +168,7 @@ test('arrows and nodes are found where they are drawn, and keys move between arr
 
 test('the bars, too, count only what led to a decision while the reader asks about it', () => {
   const scene = sceneOf('v=1&alg=om&n=11&t=3');
-  const { header, rows } = scene.trace;
+  const { header } = scene.trace;
   const plan = whole(scene, 'events');
   assert.equal(messagesIn(scene, plan), null);
   const past = causalPastOf(scene, decisionRow(scene, 2, header.ticks));

@@ -16,12 +16,9 @@ test('every style sheet uses logical properties', () => {
   assert.ok(sheets.length > 8, 'the style sheets are somewhere else');
   const found = sheets.flatMap((name) =>
     readFileSync(new URL(name, FOLDER), 'utf8')
-      .split('\n')
       // Media queries have no logical properties, and rules for one direction may name a side.
-      .filter(
-        (line) =>
-          !line.includes('@media') && !line.includes('@container') && !line.includes('[dir="rtl"]'),
-      )
+      .replace(/@(?:media|container)[^{]*|\[dir='rtl'\][^}]*/g, '')
+      .split('\n')
       .filter((line) => PHYSICAL.some((pattern) => pattern.test(line)))
       .map((line) => `${name}: ${line.trim()}`),
   );

@@ -13,7 +13,9 @@ const FOLDER = new URL('../../.github/workflows/', import.meta.url);
 const bundled = { resolve: { noExternal: [/@actions/] }, logLevel: /** @type {const} */ ('error') };
 const {
   module: { NoOperationTraceWriter, convertWorkflowTemplate, parseWorkflow },
-} = /** @type {{ module: Parser }} */ (await runnerImport('@actions/workflow-parser', bundled));
+} = /** @type {{ module: typeof Parser }} */ (
+  await runnerImport('@actions/workflow-parser', bundled)
+);
 
 for (const name of readdirSync(FOLDER)) {
   test(`${name} is a workflow without mistakes`, async () => {

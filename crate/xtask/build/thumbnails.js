@@ -63,7 +63,7 @@ export const NAMED = Object.fromEntries(
 
 /** The colours that a picture uses, light and dark, as its own style sheet. @param {string} svg */
 export function themed(svg) {
-  const dark = tokensOf(/:root\[data-theme="dark"\] \{([^}]*)\}/);
+  const dark = tokensOf(/:root\[data-theme='dark'\] \{([^}]*)\}/);
   const used = [
     ...new Set(Array.from(svg.matchAll(/var\(--([\w-]+)\)/g), ([, name]) => name)),
   ].sort();

@@ -73,7 +73,7 @@ export default page;
 const LEFT_OUT = [
   [/^(?:app\/site|lessons\/editor)\.js$/, 'export {};'],
   [/^views\/editor\/editor\.js$/, "export * from './listing.js';"],
-  [/^language\/\w+\/program-help\.js$/, 'export const help = null;'],
+  [/^i18n\/\w+\/program-help\.js$/, 'export const help = null;'],
 ];
 
 /** @type {import('vite').Plugin} */
