@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { pack } from '../../www/store/address/packed-text.js';
+import { pack } from '../../www/platform/packed-text.js';
 import { saved, watchSaves } from './downloads.js';
 import { deployments } from './site.js';
 

@@ -2,7 +2,7 @@
 // the guess, nothing shows the answer.
 
 import { expect, test } from '@playwright/test';
-import { pack } from '../../www/store/address/packed-text.js';
+import { pack } from '../../www/platform/packed-text.js';
 import { lessonText, question } from '../web/homework.js';
 
 /** @typedef {import('@playwright/test').Page} Page */

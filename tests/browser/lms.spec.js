@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
-import { pack } from '../../www/store/address/packed-text.js';
+import { pack } from '../../www/platform/packed-text.js';
 import { goal, lessonText, prose, question, SEND } from '../web/homework.js';
 import { notebookDigest } from './embeds.js';
 import { onPlatform } from './platform.js';

@@ -3,8 +3,8 @@
 
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { unpack } from '../../www/store/address/packed-text.js';
-import { lessonIn } from '../../www/lessons/address.js';
+import { unpack } from '../../www/platform/packed-text.js';
+import { lessonIn } from '../../www/store/link.js';
 import { withoutNotes } from '../../www/lessons/source.js';
 import { lessonText, NOTES, question } from '../web/homework.js';
 import { saved, watchSaves } from './downloads.js';

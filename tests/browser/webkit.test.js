@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { pack } from '../../www/store/address/packed-text.js';
+import { pack } from '../../www/platform/packed-text.js';
 import { run } from '../web/core.js';
 import { longestProgram } from '../web/longest-program.js';
 import { sabotaged, serve } from './site.js';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { termsIn } from '../../www/ui/glossary-links.js';
-import { withParams } from '../../www/store/address/params.js';
+import { withParams } from '../../www/trace/scenario.js';
 import * as steps from '../../www/views/algorithm/step.js';
 import { de } from '../../www/i18n/de/index.js';
 import { en } from '../../www/i18n/en/index.js';
@@ -15,10 +15,10 @@ import { describe, parse, run as compute } from './core.js';
 import { REFUSED, gallery, goldens } from './gallery.js';
 
 const { algorithms } = describe();
-/** @param {import('../../www/store/store.js').Run} run @param {number} t */
+/** @param {import('../../www/trace/run.js').Run} run @param {number} t */
 const algorithmStepAt = (run, t) => steps.algorithmStepAt(run, t, algorithms);
 
-/** @param {string} text @returns {import('../../www/store/store.js').Run} */
+/** @param {string} text @returns {import('../../www/trace/run.js').Run} */
 function runOf(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { followState } from '../../www/store/address/browser-history.js';
-import { LINK_MAX } from '../../www/store/address/link.js';
+import { followState } from '../../www/app/browser-history.js';
+import { LINK_MAX } from '../../www/store/link.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 
-/** @import { Entry } from '../../www/store/address/browser-history.js' */
+/** @import { Entry } from '../../www/app/browser-history.js' */
 /** @import { Opened } from '../../www/store/state.js' */
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';

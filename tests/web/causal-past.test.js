@@ -13,7 +13,7 @@ import { absent, decode } from '../../www/trace/decode.js';
 import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
 import { run } from './core.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 
 /** @param {string} text @returns {Run} */
 function load(text) {

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withParams } from '../../www/store/address/params.js';
+import { withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { differInRule, presetsOf, withSeed } from '../../www/views/compare/presets.js';

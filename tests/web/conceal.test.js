@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hiddenRun } from '../../www/store/store.js';
+import { hiddenRun } from '../../www/trace/run.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { generalCard } from '../../www/views/inspector/general.js';

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { eventToNarrate } from '../../www/explain/general-narration.js';
 import { networkNarrationAt } from '../../www/explain/network-narration.js';
 import { withLetters, voteNarrationAt } from '../../www/explain/vote-narration.js';
-import { withParams } from '../../www/store/address/params.js';
+import { withParams } from '../../www/trace/scenario.js';
 import { itemName } from '../../www/ui/item-names.js';
 import { START } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
@@ -16,7 +16,7 @@ import { tableModel } from '../../www/views/table/model.js';
 import { answers, run as compute } from './core.js';
 import { load } from './store.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 /** @import { Items } from '../../www/trace/items.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 

@@ -9,7 +9,7 @@ import { withSeedLocked } from '../../www/embed/restrictions.js';
 import { BYTES_MAX, counter, weigh } from '../../www/embed/limits.js';
 import { loopSection } from '../../www/embed/loop.js';
 import { readPresentation } from '../../www/embed/parameters.js';
-import { snippet } from '../../www/embed/snippet.js';
+import { snippet } from '../../www/ui/embed-snippet.js';
 import { reduce } from '../../www/store/reducer.js';
 import { hasPart, START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';

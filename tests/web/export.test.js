@@ -18,7 +18,7 @@ import { VIEWS, viewsOf } from '../../www/views/index.js';
 import { load, storeAt } from './store.js';
 
 /** @import { Cells } from '../../www/trace/csv.js' */
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 /** @import { ExportTable } from '../../www/views/index.js' */
 
 const SIZE = { width: 900, height: 800 };

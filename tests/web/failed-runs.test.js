@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeValue } from '../../www/store/address/params.js';
+import { encodeValue } from '../../www/trace/scenario.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { tellEvents } from '../../www/embed/events.js';
 import { itemResults } from '../../www/views/table/item-results.js';

@@ -16,7 +16,7 @@ import { picture } from '../../www/views/stage/view.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 
 const COMMANDS = /** @type {any} */ ({});
 

@@ -12,13 +12,13 @@ import {
   movedTo,
   NO_HISTORY,
 } from '../../www/store/history.js';
-import { paramOf, withParams } from '../../www/store/address/params.js';
+import { paramOf, withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createHistoryCommands } from '../../www/store/commands/history.js';
 
-/** @import { Intervention } from '../../www/store/address/interventions.js' */
+/** @import { Intervention } from '../../www/store/fault-schedule.js' */
 /** @import { OpenRun } from '../../www/store/commands/open-run.js' */
 
 /** @type {Intervention} */

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as interventions from '../../www/store/address/interventions.js';
-import { paramOf } from '../../www/store/address/params.js';
+import * as interventions from '../../www/store/fault-schedule.js';
+import { paramOf } from '../../www/trace/scenario.js';
 import { pendingMessages } from '../../www/ui/interventions/pending-messages.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { concealed } from '../../www/trace/conceal.js';
@@ -12,7 +12,7 @@ import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
 import { parse, run as compute } from './core.js';
 
-/** @typedef {import('../../www/store/address/interventions.js').RunMoment} Now */
+/** @typedef {import('../../www/store/fault-schedule.js').RunMoment} Now */
 
 const SEVEN = 'v=1&alg=om&n=7&bad=5&m=2&adv=flip';
 const VOTES = 'v=1&alg=majority&n=7&t=2&values=3&adv=same&rounds=6';

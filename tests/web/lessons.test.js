@@ -6,13 +6,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { toString } from 'mdast-util-to-string';
-import { withoutMoment } from '../../www/store/address/moment.js';
-import { pack, unpack } from '../../www/store/address/packed-text.js';
+import { withoutMoment } from '../../www/trace/scenario.js';
+import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { readPresentation } from '../../www/embed/parameters.js';
 import { en } from '../../www/i18n/en/index.js';
-import { lessonAddress, lessonIn } from '../../www/lessons/address.js';
+import { lessonAddress, lessonIn } from '../../www/store/link.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
@@ -26,7 +26,7 @@ import { createStorage, tabWith } from './storage.js';
 
 /** @import { Lesson, Step } from '../../www/lessons/parse.js' */
 /** @import { Action } from '../../www/store/state.js' */
-/** @import { LessonState } from '../../www/lessons/state.js' */
+/** @import { LessonState } from '../../www/store/lesson-state.js' */
 
 const FOLDER = new URL('../../www/lessons/', import.meta.url);
 const WORDS_MAX = 150;

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/address/link.js';
-import { encodeValue, paramOf, sameRun, withParams } from '../../www/store/address/params.js';
+import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
+import { encodeValue, paramOf, sameRun, withParams } from '../../www/trace/scenario.js';
 import { START } from '../../www/store/state.js';
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';

@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/index.js';
 import { deflateRawSync } from 'node:zlib';
-import { LINK_MAX } from '../../www/store/address/link.js';
-import { withParams } from '../../www/store/address/params.js';
-import { shareText } from '../../www/store/address/share-link.js';
+import { LINK_MAX } from '../../www/store/link.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { shareText } from '../../www/store/share-link.js';
 import { parse, run } from './core.js';
 import { REFUSED } from './gallery.js';
 

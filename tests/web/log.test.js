@@ -11,7 +11,7 @@ import { decode } from '../../www/trace/decode.js';
 import { findEvent } from '../../www/views/log/find.js';
 import { run } from './core.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 
 /** @param {string} text @returns {Run} */
 function runOf(text) {

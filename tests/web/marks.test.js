@@ -6,9 +6,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setImmediate as settled } from 'node:timers/promises';
-import { linkTo } from '../../www/store/address/link.js';
-import { pack, unpack } from '../../www/store/address/packed-text.js';
-import { withParams } from '../../www/store/address/params.js';
+import { linkTo } from '../../www/store/link.js';
+import { pack, unpack } from '../../www/platform/packed-text.js';
+import { withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
@@ -23,7 +23,7 @@ import { ask, parse } from './core.js';
 import { goal, lessonText, NOTES, prose, question, THREE } from './homework.js';
 import { createStorage, tabWith } from './storage.js';
 
-/** @import { LessonState } from '../../www/lessons/state.js' */
+/** @import { LessonState } from '../../www/store/lesson-state.js' */
 
 const TEXT = lessonText(question(), NOTES, goal());
 const CORE = {

@@ -18,7 +18,7 @@ import { describe, parse } from './core.js';
 import { ITEM, realIndex, smallIndex } from './network-run.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 
 const CRASHES =
   'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=off' +

@@ -12,7 +12,7 @@ import { call } from './core.js';
 import { load, storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 
 /** @param {string} text */
 const program = (text, settings = 'alg=program&n=2&t=0') =>

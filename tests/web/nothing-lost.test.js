@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { addressOf } from '../../www/store/address/link.js';
+import { addressOf } from '../../www/store/link.js';
 import { viewOptionsOf, readViewOptions } from '../../www/store/address/view-options.js';
 import { reportOf } from '../../www/ui/problems.js';
 import { qrPath } from '../../www/ui/qr-code.js';

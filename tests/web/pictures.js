@@ -13,7 +13,8 @@ import { storeAt } from './store.js';
 
 /** @import { Picture } from '../../www/ui/picture.js' */
 /** @import { State } from '../../www/store/state.js' */
-/** @import { Run, Store } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
+/** @import { Store } from '../../www/store/store.js' */
 
 /** Scenarios whose messages are too many to be traced, so they have no stage. */
 export const UNSENT = ['fifteen-ten'];

@@ -7,7 +7,7 @@ import { LIBRARY } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
-import { stepFrom } from '../../www/app/step.js';
+import { stepFrom } from '../../www/views/narration/step.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/colored-text.js';
@@ -23,7 +23,7 @@ import { parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 /** @import { ViewServices } from '../../www/views/index.js' */
 
 const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({ galleryEntries: [] }));

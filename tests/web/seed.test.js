@@ -16,7 +16,7 @@ import { storeAt } from './store.js';
 
 /** @import { Generals, Report } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
-/** @import { Run } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 /** @import { Items } from '../../www/trace/items.js' */
 

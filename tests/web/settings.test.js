@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withoutLiesOf } from '../../www/store/address/interventions.js';
+import { withoutLiesOf } from '../../www/store/fault-schedule.js';
 import { START } from '../../www/store/state.js';
 import { withoutMethod } from '../../www/store/commands/methods.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startPlayer } from '../../www/app/player.js';
 import { messageTypeOf } from '../../www/trace/message-types.js';
-import { stepFrom } from '../../www/app/step.js';
+import { stepFrom } from '../../www/views/narration/step.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { gallery } from './gallery.js';
 import { storeAt } from './store.js';

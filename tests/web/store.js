@@ -6,7 +6,8 @@ import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { parse, reportTree, run } from './core.js';
 
-/** @import { Run, Store } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
+/** @import { Store } from '../../www/store/store.js' */
 /** @import { State } from '../../www/store/state.js' */
 
 /** @param {string} text @returns {Run} */

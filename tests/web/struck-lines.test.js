@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIBRARY } from '../../www/programs/index.js';
 import { python } from '@codemirror/lang-python';
 import { EditorState } from '@codemirror/state';
-import { encodeValue } from '../../www/store/address/params.js';
+import { encodeValue } from '../../www/trace/scenario.js';
 import { strikeChanges } from '../../www/views/editor/struck-lines.js';
 import { call } from './core.js';
 

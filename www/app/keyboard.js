@@ -4,7 +4,7 @@ import { html } from 'lit';
 import { hasPart, SPEEDS } from '../store/state.js';
 import { tabsOf, VIEWS, viewTitle } from '../views/index.js';
 import { strings } from '../i18n/strings.js';
-import { stepFrom } from './step.js';
+import { stepFrom } from '../views/narration/step.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */

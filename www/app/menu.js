@@ -1,7 +1,7 @@
 // The menu “More” of the header. It is a popover, so the browser opens and closes it.
 
 import { html, nothing } from 'lit';
-import { open } from '../ui/embed-header.js';
+import { open } from './frame-header.js';
 import { canPrint } from '../lessons/can-print.js';
 import { fileChoice } from '../ui/open-file.js';
 import * as icons from '../ui/icons.js';

@@ -15,7 +15,7 @@ import * as dialogs from '../ui/dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
 import { createFrame } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
-import { sameRun } from '../store/address/params.js';
+import { sameRun } from '../trace/scenario.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/node-names.js';
 import { copier } from '../ui/clipboard.js';
@@ -141,6 +141,7 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
         copyText,
         document,
         lessonList: lessons.list,
+        keyboardHelp: () => keys.help(store),
         documents,
         save,
         openDraft: (draft) =>

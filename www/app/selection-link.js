@@ -8,7 +8,8 @@ import { scrollToPanel } from './panel.js';
 import { renderOnChange } from '../ui/template.js';
 import { strings } from '../i18n/strings.js';
 
-/** @import { Run, Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
 /** @param {State} state @param {Run} run @returns {string | null} */

@@ -1,12 +1,11 @@
 // The page as a site of its own. The address names the scenario, and changes with it.
 
 import { languageMenuOf } from '../i18n/preference.js';
-import { followState } from '../store/address/browser-history.js';
-import { addressOf, LINK_MAX, linkText, readLink } from '../store/address/link.js';
+import { followState } from './browser-history.js';
+import { addressOf, LINK_MAX, linkText, readLink, lessonIn } from '../store/link.js';
 import { viewOptionsOf, readViewOptions } from '../store/address/view-options.js';
 import { isSupported, start } from './page.js';
 import { keepOffline } from '../platform/offline.js';
-import { lessonIn } from '../lessons/address.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
 import { strings } from '../i18n/strings.js';

@@ -1,9 +1,9 @@
 // Reads what a frame should show: from its address, or, if it has none (srcdoc), from a meta
 // element in its head.
 
-import { readLink } from '../store/address/link.js';
+import { readLink } from '../store/link.js';
 
-/** @import { Results } from '../lessons/state.js' */
+/** @import { Results } from '../store/lesson-state.js' */
 
 /** @typedef {{ query: URLSearchParams, text: string, tooLong: boolean, results?: Results }}
  *   Asked */

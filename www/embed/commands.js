@@ -7,14 +7,15 @@ import { titleOf } from '../ui/node-names.js';
 import { asSvg } from '../ui/picture.js';
 import { strings } from '../i18n/strings.js';
 import { csvOf } from '../trace/csv.js';
-import { stepFrom } from '../app/step.js';
+import { stepFrom } from '../views/narration/step.js';
 import { problemOf } from './port.js';
 
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Command, Outcome, Problem, Status } from '../pkg/messages.js' */
-/** @import { Run, Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Results } from '../lessons/state.js' */
+/** @import { Results } from '../store/lesson-state.js' */
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Size } from '../draw/camp-layout.js' */
 /** @import { Answer } from './port.js' */

@@ -5,8 +5,9 @@ import { failureOf, problemIn, outcomeOf, statusOf } from './commands.js';
 
 /** @import { News } from './port.js' */
 /** @import { Notice, State } from '../store/state.js' */
-/** @import { Run, Store } from '../store/store.js' */
-/** @import { LessonState } from '../lessons/state.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { LessonState } from '../store/lesson-state.js' */
 
 const STATE_MS = 100;
 /** Codes of notices that say that the engine failed. */

@@ -1,6 +1,6 @@
 // Limits the size and the number of messages to the frame. Messages above a limit are not read.
 
-import { LINK_MAX } from '../store/address/link.js';
+import { LINK_MAX } from '../store/link.js';
 
 /** Enough for a command with the longest scenario. */
 export const BYTES_MAX = LINK_MAX + 1024;

@@ -1,11 +1,10 @@
 // The page in a frame on another page: reads its parameters, starts with the parts that they allow,
 // and receives commands. It never changes its own address.
 
-import { mount as mountBar, mountPoster } from '../ui/embed-header.js';
+import { mount as mountBar, mountPoster } from '../app/frame-header.js';
 import { LANGUAGES } from '../i18n/preference.js';
-import { LINK_MAX, linkText } from '../store/address/link.js';
+import { LINK_MAX, linkText, lessonIn } from '../store/link.js';
 import { isSupported, start } from '../app/page.js';
-import { lessonIn } from '../lessons/address.js';
 import { DEFAULT } from '../scenarios/built-in.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
@@ -33,7 +32,7 @@ import { readPresentation } from './parameters.js';
 /** @import { Options } from '../store/commands/open-run.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
-/** @import { Results } from '../lessons/state.js' */
+/** @import { Results } from '../store/lesson-state.js' */
 /** @import { Notice } from '../store/state.js' */
 /** @import { Asked } from './address.js' */
 /** @import { Tell } from './events.js' */

@@ -2,9 +2,9 @@
 // the window: a sandbox allows no other storage, and the browser would restore a changed address
 // when the page around the frame reloads.
 
-import { LINK_MAX } from '../store/address/link.js';
+import { LINK_MAX } from '../store/link.js';
 
-/** @import { Results } from '../lessons/state.js' */
+/** @import { Results } from '../store/lesson-state.js' */
 
 /** @typedef {{ lang: string, text: string, results?: Results }} Restart */
 

@@ -1,6 +1,6 @@
 // Prevents that the reader changes the seed, if the parameter `seedlock` is on.
 
-import { paramOf, withParams } from '../store/address/params.js';
+import { paramOf, withParams } from '../trace/scenario.js';
 
 /** @import { Action, State } from '../store/state.js' */
 

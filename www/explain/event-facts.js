@@ -6,7 +6,7 @@ import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js
 import { valueName } from '../trace/votes.js';
 import { netFacts } from './network-facts.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /**
  * @typedef {object} Facts

@@ -4,7 +4,7 @@
 import { upperBound } from '../trace/binary-search.js';
 import { factsOf } from './event-facts.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Facts } from './event-facts.js' */
 
 /** How many rows back an event still counts as current: fewer in a short run, whose every message

@@ -2,11 +2,11 @@
 // sentence.
 
 import { isolateName } from '../i18n/given-name.js';
-import { paramOf } from '../store/address/params.js';
+import { paramOf } from '../trace/scenario.js';
 import { itemsIn, present, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Facts } from './event-facts.js' */
 
 /**

@@ -8,7 +8,7 @@ import { settlementOf } from '../trace/settlement.js';
 import { valueName } from '../trace/votes.js';
 import { tallyWave } from '../trace/waves.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Facts } from './event-facts.js' */
 /** @import { Network } from '../trace/network.js' */
 /** @import { Item } from '../trace/items.js' */

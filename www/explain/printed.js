@@ -4,7 +4,7 @@
 import { upperBound } from '../trace/binary-search.js';
 import { oncePer } from '../trace/memoize.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Printed } from '../pkg/types.js' */
 
 /** Assigns each line to its peer's first row at that tick. If there is none, it uses the last row

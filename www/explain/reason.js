@@ -1,6 +1,6 @@
 // Why a run of generals ended as it did, that is, what they heard; and which change to try next.
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Valid, Verdict } from '../pkg/types.js' */
 
 /**

@@ -8,7 +8,7 @@ import { valueName } from '../trace/votes.js';
 import { factsOf } from './event-facts.js';
 import { lastHeard } from '../trace/last-heard.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Facts } from './event-facts.js' */
 /** @import { Count, Turn } from '../i18n/en/votes.js' */
 /** @import { VoteHistory } from '../trace/votes.js' */

@@ -1,15 +1,15 @@
 // Asks the core whether a lesson works: every run can be computed, every question has its answer
 // among the choices, and every goal is reached by its solution and not before.
 
-import { withoutMoment } from '../store/address/moment.js';
-import { paramOf, withParams } from '../store/address/params.js';
+import { withoutMoment, paramOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
 import { strings } from '../i18n/strings.js';
 import { LessonError, parseLesson } from './parse.js';
 import { isWithinReach, settingsIn, withSettings } from './settings.js';
 
 /** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
-/** @import { Goal, Lesson, Problem, Question } from './parse.js' */
+/** @import { Problem } from '../store/lesson-state.js' */
+/** @import { Goal, Lesson, Question } from './parse.js' */
 
 /**
  * The functions of the core that this needs.

@@ -1,7 +1,7 @@
 // What a reader can do in a lesson: open a step, answer a question, change a setting. This opens
 // the run of each step, and asks the core for the answers.
 
-import { withoutMoment } from '../store/address/moment.js';
+import { withoutMoment } from '../trace/scenario.js';
 import { hasPart } from '../store/state.js';
 import { reasonOf } from './check.js';
 import { settingsText, withSettings } from './settings.js';
@@ -12,7 +12,7 @@ import { settingsText, withSettings } from './settings.js';
 /** @import { Opener } from './open.js' */
 /** @import { Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
-/** @import { LessonState, Result } from './state.js' */
+/** @import { LessonState, Result } from '../store/lesson-state.js' */
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
 

@@ -2,15 +2,14 @@
 // that somebody writes.
 
 import { html, nothing, render } from 'lit';
-import { addressOf } from '../store/address/link.js';
-import { pack } from '../store/address/packed-text.js';
+import { addressOf, lessonAddress } from '../store/link.js';
+import { pack } from '../platform/packed-text.js';
 import { latest } from '../store/commands/latest.js';
-import { snippet } from '../embed/snippet.js';
+import { snippet } from '../ui/embed-snippet.js';
 import { copier } from '../ui/clipboard.js';
 import { draftsButton } from '../ui/drafts.js';
 import { fileName, saver } from '../ui/save-file.js';
 import { strings } from '../i18n/strings.js';
-import { lessonAddress } from './address.js';
 import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
 import { problemList } from './panel.js';
@@ -22,7 +21,8 @@ import { withoutNotes } from './source.js';
 /** @import { Draft, DraftEditor } from '../platform/documents.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Row } from './homework.js' */
-/** @import { Lesson, Problem } from './parse.js' */
+/** @import { Problem } from '../store/lesson-state.js' */
+/** @import { Lesson } from './parse.js' */
 
 /** @typedef {Pick<Lesson, 'title' | 'steps'>} Outline */
 /** @typedef {{ control: LessonControl, commands: Commands, drafts: DraftEditor,

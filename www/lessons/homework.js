@@ -2,13 +2,13 @@
 // core computes every answer again, so a code cannot claim a goal that its settings do not reach.
 // It cannot tell who gave the answers.
 
-import { base64url } from '../store/address/packed-text.js';
-import { checksum } from '../store/address/share-link.js';
+import { base64url } from '../platform/packed-text.js';
+import { checksum } from '../store/share-link.js';
 import { isRight, lessonId, tasksOf } from './tasks.js';
 
 /** @import { Core } from './check.js' */
 /** @import { Lesson, Step } from './parse.js' */
-/** @import { Results } from './state.js' */
+/** @import { Results } from '../store/lesson-state.js' */
 
 /** @typedef {{ name: string, who: string, results: Results }} Homework  `name` is the lesson's */
 /** @typedef {'right' | 'wrong' | 'shown' | 'missing' | 'unchecked'} Mark */

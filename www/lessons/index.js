@@ -1,7 +1,7 @@
 // The lessons of the page. Their texts, and what reads and draws them, are loaded when the first
 // lesson opens.
 
-import { pack, unpack } from '../store/address/packed-text.js';
+import { pack, unpack } from '../platform/packed-text.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { strings } from '../i18n/strings.js';
 import { createProgress } from './progress.js';
@@ -11,10 +11,10 @@ import { withoutNotes } from './source.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
 /** @import { OpenedFile } from '../ui/open-file.js' */
-/** @import { LessonAddress } from './address.js' */
+/** @import { LessonAddress } from '../store/link.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Progress } from './progress.js' */
-/** @import { Results } from './state.js' */
+/** @import { Results } from '../store/lesson-state.js' */
 
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
 

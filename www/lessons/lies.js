@@ -4,12 +4,13 @@
 import { html, nothing } from 'lit';
 import { pendingMessages } from '../ui/interventions/pending-messages.js';
 import { nodeNamesOf } from '../ui/node-names.js';
-import { about } from '../ui/interventions/lies.js';
+import { about } from '../ui/fault-menus.js';
 import { valueNumber, valueWord } from '../ui/value.js';
 import { strings } from '../i18n/strings.js';
 
 /** @import { State } from '../store/state.js' */
-/** @import { Run, Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { MessageGroup, PendingMessage } from '../ui/interventions/pending-messages.js' */
 /** @import { LessonControl } from './control.js' */
 

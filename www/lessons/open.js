@@ -1,7 +1,7 @@
 // Opens a lesson, either one of the page's lessons or another text, and goes to its steps.
 
-import { withoutMoment } from '../store/address/moment.js';
-import { pack } from '../store/address/packed-text.js';
+import { withoutMoment } from '../trace/scenario.js';
+import { pack } from '../platform/packed-text.js';
 import { fewestLies, readLesson, solutionOf } from './check.js';
 import { withoutNotes } from './source.js';
 import { isRight, lessonId, tasksOf } from './tasks.js';
@@ -10,7 +10,7 @@ import { isRight, lessonId, tasksOf } from './tasks.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
-/** @import { LessonState, Results } from './state.js' */
+/** @import { LessonState, Results } from '../store/lesson-state.js' */
 
 /** @typedef {{ commands: Commands, progress: Progress,
  *   loadLesson: (name: string) => Promise<Lesson> }} Services */

@@ -21,8 +21,8 @@ const words = strings.teaching;
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonControl } from './control.js' */
-/** @import { Choice, Goal, Problem, Question, Setting } from './parse.js' */
-/** @import { LessonState } from './state.js' */
+/** @import { Problem, LessonState } from '../store/lesson-state.js' */
+/** @import { Choice, Goal, Question, Setting } from './parse.js' */
 
 /** @param {LessonState} lesson @param {string} title @param {number} steps
  * @param {LessonControl} control */

@@ -10,6 +10,7 @@ import { readSource } from './source.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
+/** @import { Problem } from '../store/lesson-state.js' */
 
 /**
  * @typedef {object} Lesson
@@ -65,7 +66,6 @@ import { readSource } from './source.js';
  * @property {PhrasingContent[]} label of a number
  * @property {Choice[]} choices
  */
-/** @typedef {{ line: number, problem: string }} Problem */
 
 /** What is wrong with a lesson's text, line by line. */
 export class LessonError extends Error {

@@ -8,7 +8,7 @@ import { aroundGap, MISSING_LINE } from './settings.js';
 
 /** @import { Step } from './parse.js' */
 /** @import { LessonControl } from './control.js' */
-/** @import { LessonState } from './state.js' */
+/** @import { LessonState } from '../store/lesson-state.js' */
 
 const words = strings.lessons;
 /** A longer program is folded, so that the task stays in sight. */

@@ -1,7 +1,7 @@
 // How far the reader came in each lesson, and which one is open, for the next visit.
 
 /** @import { Documents } from '../platform/documents.js' */
-/** @import { LessonState, Result, Results } from './state.js' */
+/** @import { LessonState, Result, Results } from '../store/lesson-state.js' */
 
 /** @typedef {{ step: number, finished: boolean, results: Results,
  *   lines?: Record<string, string> }} LessonProgress `lines`: what is typed for each task */

@@ -2,7 +2,7 @@
 // them. The setting `line` is not a parameter of a scenario. It replaces the first `pass` in the
 // program of the run.
 
-import { withParams } from '../store/address/params.js';
+import { withParams } from '../trace/scenario.js';
 import { programIn } from '../programs/index.js';
 
 /** @import { Goal } from './parse.js' */

@@ -4,7 +4,7 @@
 
 import { strings } from '../i18n/strings.js';
 
-/** @import { Problem } from './parse.js' */
+/** @import { Problem } from '../store/lesson-state.js' */
 
 const words = strings.teaching.problems;
 

@@ -2,7 +2,7 @@
 // heard, and a loyal commander sends its order. So whoever sent something else, or nothing, is a
 // traitor; a traitor who did what a loyal general does cannot be told from one.
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /** @typedef {{ fits: boolean, fitting: number, all: number }} Judgement  how many choices of as
  *   many traitors fit, of how many */

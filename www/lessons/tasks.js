@@ -2,15 +2,13 @@
 // run, and a lesson by its tasks. So answers stay valid when sentences, notes, the language or the
 // order of the steps change.
 
-import { withoutMoment } from '../store/address/moment.js';
-import { runKey } from '../store/address/params.js';
-import { fnv1a } from '../store/address/share-link.js';
+import { withoutMoment, runKey } from '../trace/scenario.js';
+import { fnv1a } from '../store/share-link.js';
 import { isWithinReach, settingsIn, withSettings } from './settings.js';
 
 /** @import { Core } from './check.js' */
 /** @import { Lesson, Step } from './parse.js' */
-
-/** @typedef {{ id: string, step: number }} Task */
+/** @import { Task } from '../store/lesson-state.js' */
 
 /** @param {unknown} value */
 const hash = (value) => fnv1a(JSON.stringify(value)).toString(36);

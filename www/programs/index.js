@@ -1,7 +1,7 @@
 // The library: algorithms in Python, one in each folder beside this file. The build finds them.
 // CONTRIBUTING.md says what a folder contains.
 
-import { paramOf, withParams } from '../store/address/params.js';
+import { paramOf, withParams } from '../trace/scenario.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
 /**

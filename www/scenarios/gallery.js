@@ -2,7 +2,7 @@
 // beside this one, which the golden tests run, too. The language files say what to look for. The
 // algorithms of the library bring their own cards.
 
-import { paramOf } from '../store/address/params.js';
+import { paramOf } from '../trace/scenario.js';
 import { strings } from '../i18n/strings.js';
 import { CARDS } from '../programs/index.js';
 

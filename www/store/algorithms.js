@@ -1,8 +1,7 @@
 // Finds what the core declares about an algorithm. So no other part of the page has to know
 // algorithms by name.
 
-import { LISTED } from './address/many-runs.js';
-import { paramOf } from './address/params.js';
+import { LISTED, paramOf } from '../trace/scenario.js';
 
 /** @import { Algorithm, Description } from '../pkg/types.js' */
 /** @import { State } from './state.js' */

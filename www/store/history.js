@@ -1,9 +1,9 @@
 // The scenarios that the reader opened or made, as a tree of steps. It says where undo and redo go,
 // and which branches a run has. It is plain data, and keeps only the newest steps.
 
-import { paramOf } from './address/params.js';
+import { paramOf } from '../trace/scenario.js';
 
-/** @import { Intervention } from './address/interventions.js' */
+/** @import { Intervention } from './fault-schedule.js' */
 
 /**
  * @typedef {object} Step

@@ -1,7 +1,7 @@
 // Chooses the lieutenant whose report tree is shown: the selected one, or else the first loyal one.
 
 /** @import { State } from './state.js' */
-/** @import { Run } from './store.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /**
  * @param {Pick<State, 'selection' | 'why' | 'reportTree'>} state

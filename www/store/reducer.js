@@ -4,8 +4,7 @@ import { isolateName } from '../i18n/given-name.js';
 import { tabsOf } from '../views/index.js';
 import { movedTo, withPlayhead, withStep } from './history.js';
 import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, samePick } from './state.js';
-import { unsavedDraftOf } from './unsaved-draft.js';
-import { isWithheld, withLesson } from '../lessons/state.js';
+import { isWithheld, withLesson } from './lesson-state.js';
 
 /** @import { Preview } from '../pkg/types.js' */
 /** @import { Action, Pick, State } from './state.js' */
@@ -204,3 +203,7 @@ export function reduce(state, action) {
   const keys = /** @type {(keyof State)[]} */ (Object.keys(change));
   return keys.some((key) => state[key] !== change[key]) ? { ...state, ...change } : state;
 }
+
+/** A scenario that ran is in the history already. @param {State} state @returns {string | null} */
+export const unsavedDraftOf = ({ draft, scenario, unsavedDraft }) =>
+  draft === null || draft === scenario ? unsavedDraft : draft;

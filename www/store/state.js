@@ -7,8 +7,8 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
 /** @import { EditedProgram } from './commands/edit-program.js' */
 /** @import { Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree,
  *   SearchReport, PathMessages } from '../pkg/types.js' */
-/** @import { Intervention } from './address/interventions.js' */
-/** @import { LessonState } from '../lessons/state.js' */
+/** @import { Intervention } from './fault-schedule.js' */
+/** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
 /** @import { MapState, Sweep, MethodComparison } from './batch-state.js' */
 

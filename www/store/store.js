@@ -2,17 +2,11 @@
 // actions changed the state. The large buffers of a run are beside the state, so they are never
 // copied.
 
-import { concealed } from '../trace/conceal.js';
-import { oncePer } from '../trace/memoize.js';
-import { indexTrace } from '../trace/trace-index.js';
+import { hiddenRun } from '../trace/run.js';
 
 /** @import { State, Action } from './state.js' */
-/** @import { Trace } from '../trace/decode.js' */
-/** @import { Index } from '../trace/trace-index.js' */
-/** @import { Generals, Report } from '../pkg/types.js' */
+/** @import { Run } from '../trace/run.js' */
 
-/** @typedef {{ trace: Trace, index: Index, report: Report & Partial<Generals> }} Run where peers
- *   vote, the report lacks the parts about generals */
 /** @typedef {(state: State, previous: State) => void} Listener */
 
 /**
@@ -28,12 +22,6 @@ import { indexTrace } from '../trace/trace-index.js';
  *   calls it
  * @property {(listener: Listener) => () => void} subscribe returns how to stop listening
  */
-
-/** The run without anything that shows who is faulty. */
-export const hiddenRun = oncePer((/** @type {Run} */ { trace, report }) => {
-  const hidden = concealed(trace);
-  return { trace: hidden, index: indexTrace(hidden), report };
-});
 
 /**
  * @param {(state: State, action: Action) => State} reduce

@@ -3,7 +3,7 @@
 
 import { valueName } from './votes.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from './run.js' */
 /** @import { Count } from '../i18n/en/votes.js' */
 
 /**

@@ -2,7 +2,7 @@
 // chain, how many items are final, and how many have a certain verdict of the core.
 
 /** @import { Network } from './network.js' */
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from './run.js' */
 /** @import { Item } from './items.js' */
 /** @import { Status } from '../pkg/types.js' */
 

@@ -6,7 +6,7 @@
 import { VERSION } from './items.js';
 import { oncePer } from './memoize.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from './run.js' */
 /** @import { Items } from './items.js' */
 
 /** @type {Record<string, number>} */

@@ -8,7 +8,8 @@ import { shape } from './value.js';
 import { strings } from '../i18n/strings.js';
 
 /** @import { Facts } from '../explain/event-facts.js' */
-/** @import { Run, Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
 
 /** @param {Facts} facts @param {Run} run @param {string} [when] said over it */
 export function eventSentence(facts, run, when) {

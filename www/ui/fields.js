@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import * as icons from './icons.js';
-import { paramOf } from '../store/address/params.js';
+import { paramOf } from '../trace/scenario.js';
 import { keyed } from './colored-text.js';
 import { core, errorText, helpOf } from '../i18n/core.js';
 import { strings } from '../i18n/strings.js';

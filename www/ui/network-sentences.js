@@ -8,7 +8,7 @@ import { confirmedAt, countItems, headsAt, heldAt, settling } from '../trace/net
 import { strings } from '../i18n/strings.js';
 import { itemName } from './item-names.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { Network } from '../trace/network.js' */
 /** @import { NetFacts } from '../explain/network-facts.js' */
 

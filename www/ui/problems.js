@@ -2,7 +2,7 @@
 // that was not run.
 
 import { html } from 'lit';
-import { shortened } from '../store/address/params.js';
+import { shortened } from '../trace/scenario.js';
 import * as icons from './icons.js';
 import { strings } from '../i18n/strings.js';
 

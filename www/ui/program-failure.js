@@ -4,7 +4,7 @@ import { errorText } from '../i18n/core.js';
 import { strings } from '../i18n/strings.js';
 import { nodeNamesOf } from './node-names.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /** @param {Run} run @returns {string} the node, the tick and the error; empty without an error */
 export function failureText({ report, trace }) {

@@ -7,7 +7,7 @@ import { withLetters, stageAt, voteNarrationAt } from '../explain/vote-narration
 import { strings } from '../i18n/strings.js';
 import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @import { VoteNarration } from '../explain/vote-narration.js' */
 /** @import { Count } from '../i18n/en/votes.js' */
 

@@ -9,7 +9,8 @@ import { decisionRow, causalPastOf } from '../trace/causal-past.js';
 import { valueName } from '../trace/votes.js';
 import { strings } from '../i18n/strings.js';
 
-/** @import { Store, Run } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
 const words = strings.why;

@@ -20,7 +20,8 @@ import { votes } from './votes/index.js';
 
 /** @import { Preview, RunTraits } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Run, Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Size } from '../draw/camp-layout.js' */
 /** @import { GalleryEntry } from '../scenarios/gallery.js' */

@@ -1,7 +1,7 @@
 // Runs scenarios with many seeds in a pool of workers. Each task is a chunk of runs; their sums are
 // the same for every size and order of chunks.
 
-import { withParams } from '../store/address/params.js';
+import { withParams } from '../trace/scenario.js';
 
 /** @import { InputError, Outcome, Speed } from '../pkg/types.js' */
 /** @import { Request, SamplePart } from '../pkg/bivouac_wasm.js' */

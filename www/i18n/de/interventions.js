@@ -3,7 +3,7 @@
 import { who, withArticle } from './events.js';
 import { capital, number, plural } from './format.js';
 
-/** @import { Intervention } from '../../store/address/interventions.js' */
+/** @import { Intervention } from '../../store/fault-schedule.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
 /** @import { NodeNames } from '../en/index.js' */
 

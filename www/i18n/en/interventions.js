@@ -3,7 +3,7 @@
 
 import { capital, number, plural } from './format.js';
 
-/** @import { Intervention } from '../../store/address/interventions.js' */
+/** @import { Intervention } from '../../store/fault-schedule.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
 /** @import { NodeNames } from './index.js' */
 

@@ -1,7 +1,6 @@
 // Reads a list of cases such as "9,3; 4,2", and makes a scenario of each pair (n, t).
 
-import { forManyRuns } from '../address/many-runs.js';
-import { sameRun, withParams } from '../address/params.js';
+import { forManyRuns, sameRun, withParams } from '../../trace/scenario.js';
 
 /** @import { State } from '../state.js' */
 

@@ -1,6 +1,6 @@
 // Computes a second run and shows it beside the first.
 
-import { withParams } from '../address/params.js';
+import { withParams } from '../../trace/scenario.js';
 import { errorText } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
 import { indexInSlices } from '../../trace/trace-index.js';

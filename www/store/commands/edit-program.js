@@ -1,7 +1,7 @@
 // The text in the editor for programs. It follows the program of the run on the page. What the
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
-import { paramOf, programOf, withParams } from '../address/params.js';
+import { paramOf, programOf, withParams } from '../../trace/scenario.js';
 import { CARDS, programIn } from '../../programs/index.js';
 import { PROGRAM } from '../../scenarios/built-in.js';
 

@@ -1,11 +1,11 @@
 // Goes back and forth in the history of what was opened and made here, and opens branches of a run.
 
-import { fits } from '../address/interventions.js';
-import { paramOf, withParams } from '../address/params.js';
+import { fits } from '../fault-schedule.js';
+import { paramOf, withParams } from '../../trace/scenario.js';
 import { branchesOf, redoStep, stepOf, isOwnTitle, undoStep } from '../history.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Branch } from '../address/interventions.js' */
+/** @import { Branch } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
 /** @import { Step } from '../history.js' */
 /** @import { OpenRun } from './open-run.js' */

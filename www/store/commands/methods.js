@@ -1,7 +1,6 @@
 // The algorithms that can decide between versions after gossip, and a scenario for each of them.
 
-import { forManyRuns } from '../address/many-runs.js';
-import { paramOf, withParams } from '../address/params.js';
+import { forManyRuns, paramOf, withParams } from '../../trace/scenario.js';
 import { unusedWith } from '../algorithms.js';
 
 /** @import { Description, Outcome, Valid } from '../../pkg/types.js' */

@@ -5,7 +5,8 @@
 import { lieutenantOf } from '../lieutenant.js';
 import { latest } from './latest.js';
 
-/** @import { Run, Store } from '../store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../store.js' */
 /** @import { State } from '../state.js' */
 /** @import { Client } from '../../worker/client.js' */
 

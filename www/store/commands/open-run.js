@@ -2,8 +2,7 @@
 // scenario stops the one before.
 
 import { EngineError } from '../../worker/engine-error.js';
-import { withoutMoment } from '../address/moment.js';
-import { withParams } from '../address/params.js';
+import { withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
 import { indexInSlices } from '../../trace/trace-index.js';

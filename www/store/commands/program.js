@@ -2,7 +2,8 @@
 
 import { latest } from './latest.js';
 
-/** @import { Run, Store } from '../store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../store.js' */
 /** @import { Client } from '../../worker/client.js' */
 
 /** While time moves, two questions are at least this far apart. */

@@ -2,10 +2,10 @@
 
 import { html } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { LINK_MAX } from '../../store/address/link.js';
+import { LINK_MAX } from '../../store/link.js';
 import { titleOf } from '../node-names.js';
-import { frameAddress, snippet } from '../../embed/snippet.js';
-import { shareText } from '../../store/address/share-link.js';
+import { frameAddress, snippet } from '../embed-snippet.js';
+import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { strings } from '../../i18n/strings.js';
 

@@ -1,9 +1,9 @@
 // The export dialog: every view as a picture, the run as tables, and texts for a citation.
 
 import { html } from 'lit';
-import { addressOf } from '../../store/address/link.js';
-import { programOf, shortened } from '../../store/address/params.js';
-import { shareText } from '../../store/address/share-link.js';
+import { addressOf } from '../../store/link.js';
+import { programOf, shortened } from '../../trace/scenario.js';
+import { shareText } from '../../store/share-link.js';
 import { readPalette } from '../../draw/palette.js';
 import { strings } from '../../i18n/strings.js';
 import { csvOf, csvOfCells } from '../../trace/csv.js';
@@ -13,7 +13,8 @@ import { asPng, asSvg } from '../picture.js';
 import { fileName } from '../save-file.js';
 import { batchTables } from './batch-tables.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { ExportTable, ViewModule } from '../../views/index.js' */
 /** @import { Save } from '../save-file.js' */
 

@@ -1,7 +1,7 @@
 // The gallery dialog: a card for each scenario, with a picture and what to look for.
 
 import { html } from 'lit';
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { circle, ring } from '../participants.js';
 import { strings } from '../../i18n/strings.js';
 

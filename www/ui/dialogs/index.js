@@ -9,7 +9,6 @@ import { embedDialog } from './embed.js';
 import { exportDialog } from './export.js';
 import { gallery } from './gallery.js';
 import { glossary } from './glossary.js';
-import { help } from '../../app/keyboard.js';
 import { sweepDialog } from './sweep.js';
 import { methodsDialog } from './compare-methods.js';
 import { shareDialog } from './share.js';
@@ -68,7 +67,7 @@ function onLeaving(el, isShown, close) {
  * @param {Store} store
  * @param {Place & ExportServices & DraftServices & { commands: Commands,
  *   galleryEntries: GalleryEntry[], thumbnails: Record<string, string>,
- *   lessonList: () => Promise<unknown> }} services
+ *   lessonList: () => Promise<unknown>, keyboardHelp: () => unknown }} services
  * @returns {() => void} unmount
  */
 export function mount(el, store, services) {
@@ -90,7 +89,7 @@ export function mount(el, store, services) {
     /** @type {Record<string, () => unknown>} */
     const bodies = {
       gallery: () => gallery(commands, services.galleryEntries, services.thumbnails),
-      help: () => help(store),
+      help: services.keyboardHelp,
       export: exports.body,
       share: shares.body,
       embed: embeds.body,

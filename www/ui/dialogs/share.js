@@ -2,13 +2,13 @@
 // link is copied when the dialog opens, if the browser allows it.
 
 import { html } from 'lit';
-import { addressOf, LINK_MAX, linkText } from '../../store/address/link.js';
+import { addressOf, LINK_MAX, linkText } from '../../store/link.js';
 import { viewOptionsOf } from '../../store/address/view-options.js';
-import { programOf, withParams } from '../../store/address/params.js';
+import { programOf, withParams } from '../../trace/scenario.js';
 import { titleOf } from '../node-names.js';
 import { QR_MAX, qrPicture } from '../qr-code.js';
 import { fileName } from '../save-file.js';
-import { shareText } from '../../store/address/share-link.js';
+import { shareText } from '../../store/share-link.js';
 import { hasPart } from '../../store/state.js';
 import { strings } from '../../i18n/strings.js';
 

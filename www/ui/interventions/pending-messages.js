@@ -1,10 +1,10 @@
 // The messages that a traitor will send after a moment, grouped by subject. Each has the value that
 // it will say if nobody intervenes, and its place in a list of scripted lies.
 
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { valueName } from '../../trace/votes.js';
 
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 /**
  * `says` is the name of the value, or x for silence.

@@ -8,14 +8,20 @@ import { repeat } from 'lit/directives/repeat.js';
 import { costCard } from '../cost.js';
 import { fieldFor, shownValue, wrongLine } from '../fields.js';
 import { nodeNamesOf } from '../node-names.js';
-import { LINK_MAX } from '../../store/address/link.js';
+import { LINK_MAX } from '../../store/link.js';
 import { fileChoice } from '../open-file.js';
 import { forAlgorithm, settingsOf } from './visible.js';
 import { renderOnChange } from '../template.js';
 import * as icons from '../icons.js';
-import { withoutLiesOf } from '../../store/address/interventions.js';
-import { LISTED, ofOneRun, withoutList } from '../../store/address/many-runs.js';
-import { paramOf, sameRun, withParams } from '../../store/address/params.js';
+import { withoutLiesOf } from '../../store/fault-schedule.js';
+import {
+  LISTED,
+  ofOneRun,
+  withoutList,
+  paramOf,
+  sameRun,
+  withParams,
+} from '../../trace/scenario.js';
 import { isOwnTitle } from '../../store/history.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';

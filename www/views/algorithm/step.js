@@ -2,11 +2,11 @@
 // that belongs to one, or a more important step shortly before. Each algorithm declares its steps;
 // the language files describe them.
 
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { messageTypeOf, present } from '../../trace/message-types.js';
 
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */
 
 /** @typedef {{ algorithm: string, step: string }} Step */

@@ -9,7 +9,7 @@ import { algorithmStepAt } from './step.js';
 import { SOURCES } from '../../i18n/citations.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
-import { withParams } from '../../store/address/params.js';
+import { withParams } from '../../trace/scenario.js';
 import { libraryAlgorithm } from '../../programs/index.js';
 
 /** @import { Store } from '../../store/store.js' */

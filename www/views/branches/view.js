@@ -2,13 +2,13 @@
 // opens a branch or compares it; two buttons undo and redo changes.
 
 import { html, nothing } from 'lit';
-import { interventionName } from '../../ui/interventions/name.js';
+import { interventionName } from '../../ui/fault-menus.js';
 import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
 import { redoStep, undoStep, branchesOf, current } from '../../store/history.js';
 import { tabsOf } from '../index.js';
 import { strings } from '../../i18n/strings.js';
-import { linkText } from '../../store/address/link.js';
+import { linkText } from '../../store/link.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */

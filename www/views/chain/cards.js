@@ -7,7 +7,7 @@ import { strings } from '../../i18n/strings.js';
 import { GENESIS } from '../../trace/chain.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Block, Chain } from '../../trace/chain.js' */
 
 const words = strings.chain;

@@ -7,7 +7,8 @@ import { coloredText } from '../../ui/colored-text.js';
 import { strings } from '../../i18n/strings.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Entry, Moment } from '../../trace/ledger.js' */
 
 const words = strings.chain;

@@ -4,7 +4,7 @@ import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
 import { standing } from './cards.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Chain } from '../../trace/chain.js' */
 /** @import { Ledger } from '../../trace/ledger.js' */
 /** @import { Cells } from '../../trace/csv.js' */

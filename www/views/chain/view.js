@@ -18,7 +18,8 @@ export { tables } from './tables.js';
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { ChainLayout } from './layout.js' */
 
 const words = strings.chain;

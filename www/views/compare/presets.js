@@ -1,6 +1,6 @@
 // Changes of a scenario that are worth a comparison, such as another rule or another seed.
 
-import { withParams } from '../../store/address/params.js';
+import { withParams } from '../../trace/scenario.js';
 
 /** @import { Valid } from '../../pkg/types.js' */
 /** @typedef {'rule' | 'order' | 'commander' | 'loyal' | 'updates'} Preset */

@@ -6,10 +6,10 @@ import { nodeNamesOf, titleOf } from '../../ui/node-names.js';
 import { eventSentence } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 import { voteWord } from '../../ui/value.js';
-import { linkText, readLink } from '../../store/address/link.js';
+import { linkText, readLink } from '../../store/link.js';
 import { factsOf } from '../../explain/event-facts.js';
 import { differInRule, presetsOf, withSeed } from './presets.js';
-import { shortened } from '../../store/address/params.js';
+import { shortened } from '../../trace/scenario.js';
 import { strings } from '../../i18n/strings.js';
 import { firstDifference, inboxes } from '../../trace/compare.js';
 import { keepLast } from '../../trace/memoize.js';
@@ -20,7 +20,8 @@ import * as stage from '../stage/view.js';
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Difference, MessagePair } from '../../trace/compare.js' */
 /** @import { ViewServices } from '../index.js' */
 

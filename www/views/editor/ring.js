@@ -2,13 +2,13 @@
 // promise to two neighbours (Fischer, Lynch and Merritt, 1986).
 
 import { html, nothing } from 'lit';
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { strings } from '../../i18n/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 
 const words = strings.program.ring;

@@ -1,7 +1,7 @@
 // The search for a run that breaks what the program promises: begin, progress, stop, and the run.
 
 import { html, nothing } from 'lit';
-import { sameRun } from '../../store/address/params.js';
+import { sameRun } from '../../trace/scenario.js';
 import { errorText } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
 

@@ -12,7 +12,8 @@ import { ring } from './ring.js';
 import { breakingRun } from './search.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Editor, Line } from './editor.js' */
 

@@ -2,7 +2,7 @@
 // variables of the peer that ran them.
 
 import { html, nothing, render } from 'lit';
-import { programOf } from '../../store/address/params.js';
+import { programOf } from '../../trace/scenario.js';
 import { errorText } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
@@ -10,7 +10,8 @@ import { uncalled } from './uncalled.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 

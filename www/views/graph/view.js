@@ -11,7 +11,8 @@ import { layOutGraph } from './layout.js';
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { GraphScene } from './draw.js' */
 /** @import { Pick } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 
 export const pictureSize = { width: 900, height: 940 };
 

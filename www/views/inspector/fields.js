@@ -8,7 +8,7 @@ import { hasStates, statesAt } from '../../trace/node-state.js';
 import { itemName } from '../../ui/item-names.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Field, Tagged } from '../../trace/fields.js' */
 

@@ -3,7 +3,7 @@
 
 import { html, svg } from 'lit';
 import { COMMANDER, fullName } from '../../ui/node-names.js';
-import { nodeInterventions } from '../../ui/interventions/node.js';
+import { nodeInterventions } from '../../ui/fault-menus.js';
 import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { coloredText } from '../../ui/colored-text.js';
@@ -12,7 +12,8 @@ import { valueNumber, valueWord } from '../../ui/value.js';
 import { orderReceived, relayedValues, firstReportsOf } from '../../explain/first-reports.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Reply } from '../../pkg/types.js' */

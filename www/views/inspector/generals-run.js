@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { titleOf } from '../../ui/node-names.js';
-import { interventionList } from '../../ui/interventions/list.js';
+import { interventionList } from '../../ui/fault-menus.js';
 import { mapLink } from '../../ui/map-link.js';
 import { generalsTable } from './generals-table.js';
 import { worstLie } from './worst-lie.js';
@@ -11,7 +11,8 @@ import { valueNumber, valueWord } from '../../ui/value.js';
 import { hasPart } from '../../store/state.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Valid } from '../../pkg/types.js' */

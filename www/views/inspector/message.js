@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { nodeNamesOf } from '../../ui/node-names.js';
-import { messageInterventions } from '../../ui/interventions/message.js';
+import { messageInterventions } from '../../ui/fault-menus.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { valueWord, voteWord } from '../../ui/value.js';
 import { absent } from '../../trace/decode.js';
@@ -12,7 +12,8 @@ import { messageFields } from './fields.js';
 import { valueName } from '../../trace/votes.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 

@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { nodeNamesOf } from '../../ui/node-names.js';
-import { messageInterventions } from '../../ui/interventions/message.js';
+import { messageInterventions } from '../../ui/fault-menus.js';
 import { itemName, versionWord } from '../../ui/item-names.js';
 import { messageFields } from './fields.js';
 import { fact } from './vote-run.js';
@@ -11,7 +11,8 @@ import { carriedBy, itemsIn, present, messageTypeOf } from '../../trace/message-
 import { TAMPERED } from '../../trace/votes.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 

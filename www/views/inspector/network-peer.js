@@ -4,13 +4,14 @@
 import { html } from 'lit';
 import { nodeNamesOf, fullName } from '../../ui/node-names.js';
 import { nodeName, itemName, versionWord } from '../../ui/item-names.js';
-import { nodeInterventions } from '../../ui/interventions/node.js';
+import { nodeInterventions } from '../../ui/fault-menus.js';
 import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { fact } from './vote-run.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Network } from '../../trace/network.js' */

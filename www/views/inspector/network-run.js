@@ -9,10 +9,11 @@ import { coloredText } from '../../ui/colored-text.js';
 import { fact } from './vote-run.js';
 import { heldAt } from '../../trace/network-counts.js';
 import { SECOND } from '../../trace/network-header.js';
-import { interventionList } from '../../ui/interventions/list.js';
+import { interventionList } from '../../ui/fault-menus.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Network } from '../../trace/network.js' */

@@ -6,7 +6,8 @@ import { factsOf } from '../../explain/event-facts.js';
 import { strings } from '../../i18n/strings.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 
 const LOG_ROWS = 8;
 

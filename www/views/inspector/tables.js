@@ -6,7 +6,7 @@ import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/item-names.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { ExportTable } from '../index.js' */
 

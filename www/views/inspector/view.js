@@ -17,7 +17,8 @@ import { strings } from '../../i18n/strings.js';
 
 export { tables } from './tables.js';
 
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 

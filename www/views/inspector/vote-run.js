@@ -9,10 +9,11 @@ import { voteWord } from '../../ui/value.js';
 import { holdings, voteEnding } from '../../ui/vote-sentences.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/item-names.js';
-import { interventionList } from '../../ui/interventions/list.js';
+import { interventionList } from '../../ui/fault-menus.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */

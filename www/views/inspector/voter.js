@@ -2,7 +2,7 @@
 // decision.
 
 import { html } from 'lit';
-import { nodeInterventions } from '../../ui/interventions/node.js';
+import { nodeInterventions } from '../../ui/fault-menus.js';
 import { nodeState } from './fields.js';
 import { nodeLog } from './node-log.js';
 import { fullName } from '../../ui/node-names.js';
@@ -13,7 +13,8 @@ import { heardAbout, lastHeard } from '../../trace/last-heard.js';
 import { valueName } from '../../trace/votes.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */

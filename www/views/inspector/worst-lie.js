@@ -2,7 +2,7 @@
 // result, and a link to the run with those lies.
 
 import { html, nothing } from 'lit';
-import { sameRun, withParams } from '../../store/address/params.js';
+import { sameRun, withParams } from '../../trace/scenario.js';
 import { SEARCH_BUDGET, SEARCH_BUDGET_MAX } from '../../store/state.js';
 import { searchText } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';

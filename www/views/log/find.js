@@ -8,7 +8,7 @@ import { plainText } from '../../ui/colored-text.js';
 import { factsOf } from '../../explain/event-facts.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 /** @typedef {{ wanted: string, row: number | null, looked: number }} Find the text to find, the row
  * that contains it, and how many rows have been searched so far */

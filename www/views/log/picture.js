@@ -14,7 +14,8 @@ import { upperBound } from '../../trace/binary-search.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 
 const LINE = 30;
 /** With this, no sheet of paper ends in the middle of a line. */

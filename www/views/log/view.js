@@ -13,7 +13,8 @@ import { strings } from '../../i18n/strings.js';
 
 export { logText as text, picture } from './picture.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Find, Step } from './find.js' */
 
 export const pictureSize = { width: 900, height: 900 };

@@ -2,7 +2,7 @@
 // histogram whose bars open runs.
 
 import { html, nothing, svg } from 'lit';
-import { paramOf, sameRun } from '../../store/address/params.js';
+import { paramOf, sameRun } from '../../trace/scenario.js';
 import { fewHonest } from '../../ui/many-runs.js';
 import { cellsOf, seeded } from './plan.js';
 import { strings } from '../../i18n/strings.js';

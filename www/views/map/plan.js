@@ -1,8 +1,7 @@
 // The plan of a map: the scenario that all cells share, the two settings that vary, and the
 // scenario of each cell.
 
-import { forManyRuns, LISTED } from '../../store/address/many-runs.js';
-import { withParams } from '../../store/address/params.js';
+import { forManyRuns, LISTED, withParams } from '../../trace/scenario.js';
 
 /** @import { Algorithm, Description, Param, Valid } from '../../pkg/types.js' */
 

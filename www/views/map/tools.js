@@ -2,7 +2,7 @@
 // number of runs for each cell.
 
 import { html, nothing } from 'lit';
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { algorithmIn, behaviourOf } from '../../store/algorithms.js';
 import { labelOf } from '../../ui/fields.js';
 import { behaviourLine, programFault } from '../../ui/many-runs.js';

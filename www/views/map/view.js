@@ -3,7 +3,7 @@
 
 import { html, render } from 'lit';
 import { mountSvg } from '../../ui/svg-view.js';
-import { shortened } from '../../store/address/params.js';
+import { shortened } from '../../trace/scenario.js';
 import { strings } from '../../i18n/strings.js';
 import { card, showRun, toStage } from './card.js';
 import { drawMap } from './draw.js';

@@ -2,12 +2,12 @@
 // a look next.
 
 import { html } from 'lit';
-import { paramOf, withParams } from '../../store/address/params.js';
+import { paramOf, withParams } from '../../trace/scenario.js';
 import { nextStepOf, reasonsOf } from '../../explain/reason.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { strings } from '../../i18n/strings.js';
 
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 

@@ -17,13 +17,14 @@ import { playbackSpeedAt, playbackSectionAt } from '../../trace/playback-speed.j
 import { roundAt, eventToNarrate } from '../../explain/general-narration.js';
 import { loyalDeciders } from '../../explain/reason.js';
 import { current } from '../../store/history.js';
-import { interventionName } from '../../ui/interventions/name.js';
+import { interventionName } from '../../ui/fault-menus.js';
 import { strings } from '../../i18n/strings.js';
 import { valueNumber } from '../../ui/value.js';
 import { nextStep, reasonText } from './reason.js';
 import { STAND_MS } from '../../ui/speaker.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 

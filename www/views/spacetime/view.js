@@ -14,7 +14,8 @@ import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js'
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { SpacetimeScene } from './draw.js' */
 /** @import { Plan } from './layout.js' */
 

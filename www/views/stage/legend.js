@@ -4,7 +4,7 @@ import { glyph, rider } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { valueStyle, shownOrder } from '../../draw/values.js';
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { brickWorth, drawScrolls, isDeep } from './tally.js';
 
 /** @import { Layout, Size } from '../../draw/camp-layout.js' */

@@ -1,7 +1,7 @@
 // Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
 // that wait for its messenger.
 
-import { paramOf } from '../../store/address/params.js';
+import { paramOf } from '../../trace/scenario.js';
 import { glyph } from '../../draw/figures.js';
 import { CAMP } from '../../draw/camp-layout.js';
 import { textWidth } from '../../draw/pen.js';

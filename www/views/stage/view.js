@@ -23,7 +23,8 @@ import { isDeep } from './tally.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Pick } from '../../store/state.js' */
 /** @typedef {import('../../ui/picture.js').Picture} Drawn */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Choice } from './network/layout.js' */
 /** @import { NetworkScene } from './network/scene.js' */
 /** @import { Scene } from './scene.js' */

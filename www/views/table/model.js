@@ -4,7 +4,7 @@ import { VERSION } from '../../trace/items.js';
 import { settlementOf } from '../../trace/settlement.js';
 import { versionLetter } from '../../ui/item-names.js';
 
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { TableSettings } from '../../store/state.js' */
 /** @import { Item, Items } from '../../trace/items.js' */
 

@@ -11,7 +11,8 @@ import { tableModel } from './model.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Cell, TableModel } from './model.js' */
 
 /** @typedef {{left: number, cell: number, wide: number}} Plan  where cells begin, how wide a cell

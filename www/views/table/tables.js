@@ -9,7 +9,7 @@ import { storeOf } from './stores.js';
 import { tableModel } from './model.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { Items } from '../../trace/items.js' */
 /** @import { Cell, TableModel } from './model.js' */

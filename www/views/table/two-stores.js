@@ -7,7 +7,8 @@ import { balanceAt } from './model.js';
 import { besides, storeOf } from './stores.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Items } from '../../trace/items.js' */
 /** @import { Marked } from './stores.js' */
 

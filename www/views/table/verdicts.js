@@ -8,7 +8,7 @@ import { itemResults } from './item-results.js';
 import { strings } from '../../i18n/strings.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { ItemResult } from './item-results.js' */
 
 const words = strings.table;

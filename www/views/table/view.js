@@ -19,7 +19,8 @@ export { picture } from './picture.js';
 export { tables } from './tables.js';
 
 /** @import { State, TableSettings } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Item, Items } from '../../trace/items.js' */
 /** @import { TableModel } from './model.js' */
 

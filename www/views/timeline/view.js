@@ -8,9 +8,10 @@ import { branchesOf } from '../../store/history.js';
 import { SPEEDS } from '../../store/state.js';
 import { placeLabels } from '../../draw/line-labels.js';
 import { strings } from '../../i18n/strings.js';
-import { stepFrom } from '../../app/step.js';
+import { stepFrom } from '../narration/step.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 
 const LEAP = 0.1;

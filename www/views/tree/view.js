@@ -13,7 +13,8 @@ import { layOutTree, nodeAt } from './layout.js';
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Pick, State } from '../../store/state.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { TreePlan } from './layout.js' */
 /** @import { TreeScene } from './scene.js' */

@@ -20,7 +20,8 @@ import { builtInName } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
 import { UNDECIDED } from '../../trace/verdicts.js';
 
-/** @import { Store, Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Valid } from '../../pkg/types.js' */
 

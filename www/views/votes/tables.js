@@ -3,7 +3,7 @@
 import { valueName } from '../../trace/votes.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */
 /** @import { ExportTable } from '../index.js' */

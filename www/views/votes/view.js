@@ -13,7 +13,8 @@ export { tables } from './tables.js';
 /** @import { Size } from '../../draw/camp-layout.js' */
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Run, Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { VotesLayout } from './layout.js' */
 
 export const pictureSize = { width: 1000, height: 700 };

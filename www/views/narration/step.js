@@ -1,9 +1,9 @@
 // Finds the next or the previous moment at which the sentence above the animation changes.
 
-import { startOf } from '../trace/playback-speed.js';
-import { narrationOf } from '../views/narration/view.js';
+import { startOf } from '../../trace/playback-speed.js';
+import { narrationOf } from './view.js';
 
-/** @import { Store } from '../store/store.js' */
+/** @import { Store } from '../../store/store.js' */
 
 /** After so many ticks without anything new, a step stops all the same. */
 const TICKS_MAX = 2000;

@@ -2,10 +2,10 @@
 // too small for a run shows only these.
 
 import { html } from 'lit';
-import { linkTo } from '../store/address/link.js';
-import { titleOf } from './node-names.js';
-import { renderOnChange } from './template.js';
-import * as icons from './icons.js';
+import { linkTo } from '../store/link.js';
+import { titleOf } from '../ui/node-names.js';
+import { renderOnChange } from '../ui/template.js';
+import * as icons from '../ui/icons.js';
 import { strings } from '../i18n/strings.js';
 
 /** @import { Store } from '../store/store.js' */

@@ -1,8 +1,9 @@
 // The state of the open lesson, and which parts of the page it hides.
 
-/** @import { Action, State } from '../store/state.js' */
-/** @import { Problem } from './parse.js' */
-/** @import { Task } from './tasks.js' */
+/** @import { Action, State } from './state.js' */
+
+/** @typedef {{ line: number, problem: string }} Problem what is wrong in a line of a lesson */
+/** @typedef {{ id: string, step: number }} Task a question or a goal */
 
 /**
  * @typedef {object} LessonState

@@ -1,11 +1,10 @@
 // Keeps the browser's address and history in step with the page: a reload shows the same run, and
 // Back goes to the scenario that was open before.
 
-import { lessonIn } from '../../lessons/address.js';
-import { addressOf, linkText, readLink } from './link.js';
+import { lessonIn, addressOf, linkText, readLink } from '../store/link.js';
 
-/** @import { Store } from '../store.js' */
-/** @import { State } from '../state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 /**
  * @typedef {object} Entry of the browser's history

@@ -1,9 +1,9 @@
 // Makes the link to share. It has a checksum, so that the page notices when a chat tool cut it, and
 // it is compressed if that makes it much shorter.
 
-import { pack } from './packed-text.js';
+import { pack } from '../platform/packed-text.js';
 
-/** @import { State } from '../state.js' */
+/** @import { State } from './state.js' */
 
 /** Keys that come after the playhead in a canonical text, like all unknown keys. */
 const AFTER_MOMENT = ['title', 'names', 'd'];

@@ -1,7 +1,7 @@
 // Changes single key=value pairs in the text of a scenario. Only the core knows what the pairs mean
 // and whether they are valid.
 
-/** @import { State } from '../state.js' */
+/** @import { Preview } from '../pkg/types.js' */
 
 /** @param {string} value */
 export function encodeValue(value) {
@@ -20,7 +20,7 @@ export function paramOf(text, key) {
   return found === undefined ? null : found.slice(key.length + 1);
 }
 
-/** @param {Pick<State, 'scenario' | 'preview'>} state
+/** @param {{ scenario: string, preview: Preview | null }} state
  * @returns {string} the program of the run, empty if it has none */
 export function programOf({ scenario, preview }) {
   if (!preview?.valid?.traits.editable) return '';
@@ -59,3 +59,28 @@ export const sameRun = (one, other) => runKey(one) === runKey(other);
 
 /** @param {string} text @returns {string} the text for people: without its program */
 export const shortened = (text) => text.replace(/(^|&)py=[^&]+/, '$1py=…');
+
+/** @param {string} text a scenario
+ * @returns {{ plain: string, moment: string | null }} the text for the core, and the name */
+export function withoutMoment(text) {
+  const moment = /^[a-z]+(-[a-z]+)+$/.exec(paramOf(text, 'at') ?? '')?.[0] ?? null;
+  return { moment, plain: moment ? withParams(text, { at: null, c: null }) : text };
+}
+
+/** The strategy of faulty nodes that only tell the lies in a list. Without the list they are
+ * honest. */
+export const LISTED = 'scripted';
+
+/** @param {string} scenario @returns {Record<string, string | null>} the changes that remove the
+ * list of lies. The faulty nodes behave as usual again. */
+export const withoutList = (scenario) => ({
+  say: null,
+  ...(paramOf(scenario, 'adv') === LISTED ? { adv: null } : {}),
+});
+
+/** @param {string} scenario @returns {Record<string, string | null>} the changes that remove what
+ * was made for one run */
+export const ofOneRun = (scenario) => ({ do: null, ...withoutList(scenario) });
+
+/** @param {string} scenario @returns {string} */
+export const forManyRuns = (scenario) => withParams(scenario, ofOneRun(scenario));

@@ -1,6 +1,6 @@
 // Writes the HTML that shows a run in another page: an iframe, or the element <bivouac-scene>.
 
-import { addressOf } from '../store/address/link.js';
+import { addressOf } from '../store/link.js';
 
 /** @import { EmbedSettings } from '../store/state.js' */
 

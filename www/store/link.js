@@ -1,11 +1,12 @@
-// Reads a scenario from an address, and writes one into it.
+// Reads what an address names, and writes it: a scenario (`#v=1&alg=om`), a step of a lesson
+// (`#lesson=three-generals.2`), or the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
 
-import { lessonAddress } from '../../lessons/address.js';
-import { withParams } from './params.js';
-import { VIEW_OPTIONS } from './view-options.js';
+import { withParams } from '../trace/scenario.js';
+import { VIEW_OPTIONS } from './address/view-options.js';
 
-/** @import { ViewOptions } from './view-options.js' */
-/** @import { State } from '../state.js' */
+/** @import { ViewOptions } from './address/view-options.js' */
+/** @import { State } from './state.js' */
+/** @import { LessonState } from './lesson-state.js' */
 
 /** The longest fragment of a link. It is the longest text that the core reads. */
 export const LINK_MAX = 256 * 1024;
@@ -87,4 +88,27 @@ export function addressOf(href, text, options = {}) {
   for (const [key, value] of Object.entries(options)) address.searchParams.set(key, value);
   address.hash = '';
   return text.length <= LINK_MAX ? `${address.href.replace(/#$/, '')}#${text}` : null;
+}
+
+/** @typedef {{ name: string, packed: string, step: number }} LessonAddress one of `name` and
+ *   `packed` is empty */
+
+/** Chat tools leave out punctuation at the end of a link, so a packed text is never at the end.
+ * @param {Pick<LessonState, 'name' | 'packed' | 'step'>} lesson
+ * @returns {string} the fragment, without # */
+export function lessonAddress({ name, packed, step }) {
+  if (packed) return `lesson-text=${packed}.${step + 1}`;
+  return `lesson=${name}${step > 0 ? `.${step + 1}` : ''}`;
+}
+
+/** @param {string} text a fragment @returns {LessonAddress | null} */
+export function lessonIn(text) {
+  const found = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?$/.exec(text);
+  if (!found) return null;
+  const [, isText, value, step] = found;
+  return {
+    name: isText ? '' : value,
+    packed: isText ? value : '',
+    step: Math.max(Number(step ?? 1), 1) - 1,
+  };
 }

@@ -2,12 +2,11 @@
 // from the start in `bad`. Each intervention starts a new branch at a moment and keeps what
 // happened before; later interventions remain only in the old branch.
 
-import { withoutList } from './many-runs.js';
+import { withoutList, paramOf, withParams } from '../trace/scenario.js';
 import { LINK_MAX } from './link.js';
-import { paramOf, withParams } from './params.js';
 
-/** @import { Run } from '../store.js' */
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Valid } from '../pkg/types.js' */
 
 /**
  * An intervention by name; `t` is its moment.
