@@ -10,7 +10,7 @@ import { run } from './core.js';
 import { encode, kind, messageType } from './trace-buffer.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
-/** @import { Traffic } from '../../www/trace/traffic.js' */
+/** @import { Traffic } from '../../www/trace/message-types.js' */
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join('.');
 const CRASHES =

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
 import { START } from '../../www/store/state.js';
-import { placeLabels } from '../../www/draw/line-labels.js';
+import { placeLabels } from '../../www/draw/text-layout.js';
 import { eventToNarrate } from '../../www/explain/general-narration.js';
 import { playbackSpeedAt, playbackSections } from '../../www/trace/playback-speed.js';
 import { nextStepOf } from '../../www/explain/reason.js';

@@ -9,7 +9,7 @@ import {
   itemsIn,
   messageTypeOf,
 } from '../../www/trace/message-types.js';
-import { tallyWave } from '../../www/trace/waves.js';
+import { tallyWave } from '../../www/trace/items.js';
 import { describe } from './core.js';
 import { ITEM, realIndex, smallIndex } from './network-run.js';
 

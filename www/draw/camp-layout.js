@@ -4,8 +4,8 @@
 import { roadBetween } from './road.js';
 
 /** @import { Road } from './road.js' */
+/** @import { Size } from './pen.js' */
 
-/** @typedef {{width: number, height: number}} Size */
 /** @typedef {{top: number, right: number, bottom: number, left: number}} Edges */
 /**
  * @typedef {Object} Camp

@@ -1,10 +1,10 @@
 // A pen that draws on a canvas.
 
-import { drawCached } from './bitmap-cache.js';
 import { styleOf } from './styles.js';
+import { oncePer } from '../trace/memoize.js';
 
 /** @import { Palette } from './palette.js' */
-/** @import { Ink, Pen } from './pen.js' */
+/** @import { Ink, Pen, Box } from './pen.js' */
 /** @import { Style } from './styles.js' */
 
 /**
@@ -133,4 +133,73 @@ function write(context, palette, style, { text, x, y }) {
   context.fillStyle = palette[style.fill ?? 'ink'];
   context.fillText(text, x, y);
   context.globalAlpha = alpha;
+}
+
+/**
+ * The limits of the cache: 24 MB of pixels, and a number of canvases that every browser can hold.
+ */
+const PIXELS_MAX = 6_000_000;
+const COUNT_MAX = 600;
+/** Positions are rounded to a quarter of a pixel, so that moving parts need only a few bitmaps. */
+const STEPS = 4;
+
+/** @typedef {{bitmaps: Map<string, HTMLCanvasElement>, pixels: number}} BitmapCache */
+
+/** @type {(palette: Palette) => BitmapCache} */
+const cacheFor = oncePer(() => ({ bitmaps: new Map(), pixels: 0 }));
+
+/**
+ * Draws a part from its bitmap, which it makes the first time: drawing a camp takes a dozen paths,
+ * copying it takes one call.
+ * @param {CanvasRenderingContext2D} context
+ * @param {Palette} palette
+ * @param {{key: string, box: Box}} part
+ * @param {(context: CanvasRenderingContext2D) => void} draw
+ * @returns {boolean}  false if no bitmap is possible; then nothing was drawn
+ */
+function drawCached(context, palette, { key, box }, draw) {
+  const page = context.canvas?.ownerDocument;
+  const matrix = context.getTransform?.();
+  // The pixels of a rotated part would not match those of the canvas.
+  if (!page || !matrix || matrix.b !== 0 || matrix.c !== 0 || matrix.a === 0 || matrix.d <= 0) {
+    return false;
+  }
+  const { a, d, e, f } = matrix;
+  const [begin, over] = [e + (a < 0 ? box.x + box.width : box.x) * a, f + box.y * d];
+  const [left, top] = [Math.floor(begin), Math.floor(over)];
+  // Whole numbers, because turning a fraction into text takes longer than copying a bitmap.
+  const [x, y] = [Math.round((begin - left) * STEPS), Math.round((over - top) * STEPS)];
+  const name = `${key} ${Math.round(4096 * a)} ${x} ${y}`;
+  const cache = cacheFor(palette);
+  let bitmap = cache.bitmaps.get(name);
+  if (!bitmap) {
+    bitmap = page.createElement('canvas');
+    bitmap.width = Math.ceil(box.width * Math.abs(a)) + 2;
+    bitmap.height = Math.ceil(box.height * d) + 2;
+    const inside = bitmap.getContext('2d');
+    if (!inside) return false;
+    inside.setTransform(a, 0, 0, d, e - begin + x / STEPS, f - over + y / STEPS);
+    draw(inside);
+    addToCache(cache, name, bitmap);
+  }
+  context.setTransform(1, 0, 0, 1, 0, 0);
+  context.drawImage(bitmap, left, top);
+  context.setTransform(matrix);
+  return true;
+}
+
+/**
+ * Empties the whole cache when it is full. The bitmaps that are still needed are soon made again.
+ * @param {BitmapCache} cache
+ * @param {string} name
+ * @param {HTMLCanvasElement} bitmap
+ */
+function addToCache(cache, name, bitmap) {
+  const size = bitmap.width * bitmap.height;
+  if (cache.pixels + size > PIXELS_MAX || cache.bitmaps.size >= COUNT_MAX) {
+    cache.bitmaps.clear();
+    cache.pixels = 0;
+  }
+  cache.bitmaps.set(name, bitmap);
+  cache.pixels += size;
 }

@@ -1,7 +1,8 @@
 // More layouts of a network, each for one question: by place (how far apart are the peers?), by
 // hops (how many messages does it take?), as a race (who got it first?). None of them is random.
 
-/** @import { Edges, Size } from './camp-layout.js' */
+/** @import { Edges } from './camp-layout.js' */
+/** @import { Size } from './pen.js' */
 /** @import { Point } from './node-layout.js' */
 
 /** @typedef {Point & {rx: number, ry: number}} Oval */

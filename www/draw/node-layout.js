@@ -1,11 +1,11 @@
 // Places the nodes of a network: on a circle if every node can reach every other, by forces if only
 // some can, on a lattice if the network is one, and as a field of squares if there are too many.
 
-import { forceCollide, forceLink, forceManyBody, forceX, forceY } from 'd3-force';
-import { moveBy } from './force-simulation.js';
+import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { straightRoad } from './road.js';
 
-/** @import { Edges, Size } from './camp-layout.js' */
+/** @import { Edges } from './camp-layout.js' */
+/** @import { Size } from './pen.js' */
 /** @import { Marks } from './network-layouts.js' */
 /** @import { Road } from './road.js' */
 
@@ -49,17 +49,14 @@ export function placeNodes({ n, edges, shape }) {
   if (shape === 'circle' || edges.length === 0) return circle;
   const nodes = circle.map(({ x, y }) => ({ x: 200 * x, y: 200 * y }));
   const links = edges.map(([source, target]) => ({ source, target }));
-  moveBy(
-    nodes,
-    [
-      forceLink(links).distance(60),
-      forceManyBody().strength(-260),
-      forceCollide(26),
-      forceX(0).strength(0.07),
-      forceY(0).strength(0.09),
-    ],
-    STEPS,
-  );
+  forceSimulation(nodes)
+    .stop()
+    .force('link', forceLink(links).distance(60))
+    .force('charge', forceManyBody().strength(-260))
+    .force('collide', forceCollide(26))
+    .force('x', forceX(0).strength(0.07))
+    .force('y', forceY(0).strength(0.09))
+    .tick(STEPS);
   return framed(nodes);
 }
 

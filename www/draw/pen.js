@@ -2,7 +2,7 @@
 // canvas.js and svg.js implement it, and a drawing does not know which of them it uses.
 
 /**
- * @typedef {Object} Place
+ * @typedef {Object} GroupOptions
  * @property {number} [x]
  * @property {number} [y]
  * @property {number} [scale]
@@ -15,7 +15,10 @@
  * @property {number} [size]   the size of text, instead of the style's
  * @property {number} [width]  the width of the stroke, instead of the style's
  */
-/** @typedef {{x: number, y: number, width: number, height: number}} Box */
+/** @typedef {{x: number, y: number}} Point */
+/** @typedef {{width: number, height: number}} Size */
+/** @typedef {Point & Size} Box */
+/** @typedef {Point & {rx: number, ry: number}} Ellipse */
 /**
  * @typedef {Object} Pen
  * @property {(x: number, y: number) => Pen} move
@@ -28,7 +31,7 @@
  * @property {(outline: string) => Pen} shape  adds a path of absolute M, L, C, Q and Z commands
  * @property {(style: string, ink?: Ink) => void} paint  paints the path and starts a new one
  * @property {(text: string, x: number, y: number, style: string, ink?: Ink) => void} text
- * @property {(place: Place, body: () => void) => void} group
+ * @property {(options: GroupOptions, body: () => void) => void} group
  * @property {(key: string, box: Box, body: (pen: Pen) => void) => void} cached  draws a part inside
  *   the box; it always looks the same for the same key, so a pen may keep its bitmap
  */

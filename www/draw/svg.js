@@ -62,16 +62,22 @@ export function svgPen({ width, height }, palette) {
       return pen;
     },
     paint: (name, ink) => {
-      parent.children.push(branch('path', { d: path, ...painted(styleOf(name), palette, ink) }));
+      parent.children.push(
+        branch('path', { d: path, ...pathAttributes(styleOf(name), palette, ink) }),
+      );
       path = '';
     },
     text: (text, x, y, name, ink) => {
-      const attributes = { x: short(x), y: short(y), ...written(styleOf(name), palette, ink) };
+      const attributes = {
+        x: short(x),
+        y: short(y),
+        ...textAttributes(styleOf(name), palette, ink),
+      };
       parent.children.push(branch('text', attributes, [text]));
     },
-    group: (place, body) => {
+    group: (options, body) => {
       const outer = parent;
-      parent = branch('g', placed(place));
+      parent = branch('g', groupAttributes(options));
       outer.children.push(parent);
       body();
       parent = outer;
@@ -92,10 +98,10 @@ function branch(tag, attributes, children = []) {
 }
 
 /**
- * @param {import('./pen.js').Place} place
+ * @param {import('./pen.js').GroupOptions} options
  * @returns {Record<string, string>}
  */
-function placed({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, data = {} }) {
+function groupAttributes({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, data = {} }) {
   /** @type {Record<string, string>} */
   const attributes = {};
   if (x !== 0 || y !== 0) attributes.transform = `translate(${short(x)} ${short(y)})`;
@@ -114,7 +120,7 @@ function placed({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, data = {} 
  * @param {Ink} [ink]
  * @returns {Record<string, string>}
  */
-function painted(style, palette, ink) {
+function pathAttributes(style, palette, ink) {
   /** @type {Record<string, string>} */
   const attributes = { fill: style.fill ? (palette[style.fill] ?? 'none') : 'none' };
   if (style.opacity !== undefined) attributes.opacity = String(style.opacity);
@@ -133,7 +139,7 @@ function painted(style, palette, ink) {
  * @param {Ink} [ink]
  * @returns {Record<string, string>}
  */
-function written(style, palette, ink) {
+function textAttributes(style, palette, ink) {
   /** @type {Record<string, string>} */
   const attributes = {
     fill: palette[style.fill ?? 'ink'],

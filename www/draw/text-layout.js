@@ -1,8 +1,8 @@
-// Space for text in a picture: breaks long lines, and tells whether two boxes overlap.
+// Lays out text in a picture: breaks long lines, and keeps labels apart.
 
 import { textWidth } from './pen.js';
 
-/** @typedef {{ x: number, y: number, width: number, height: number }} Box */
+/** @typedef {import('./pen.js').Box} Box */
 
 /** @param {Box} a @param {Box} b @returns {boolean} whether the boxes overlap */
 export function overlap(a, b) {
@@ -12,7 +12,7 @@ export function overlap(a, b) {
 /**
  * Breaks a text between its parts so that every line fits.
  * @param {string} text
- * @param {number} width the room, in px
+ * @param {number} width in px
  * @param {number} size of the type, in px
  * @param {string} [separator] between two parts; a line never begins or ends with it
  * @returns {string[]} lines; a part that is too long for a line has one of its own
@@ -26,4 +26,41 @@ export function wrapText(text, width, size, separator = ' ') {
     else lines.push(part);
   }
   return lines;
+}
+
+/**
+ * @typedef {object} Label
+ * @property {number} x its mark, in pixels; the label starts there if it has length
+ * @property {number} width
+ * @property {number} rank labels with a lower rank are placed first
+ */
+
+const GAP = 10;
+/** How far a label may start after its mark. Further away it would seem to belong to another. */
+const LATE_MAX = 4;
+
+/**
+ * Places labels along a line so that each is at its mark and they do not touch each other.
+ * @param {Label[]} labels
+ * @param {number} length the length of the line in pixels
+ * @returns {(number | null)[]} the start of each label, null if there is no space for it
+ */
+export function placeLabels(labels, length) {
+  /** @type {{ from: number, to: number }[]} */
+  const taken = [];
+  /** @type {(number | null)[]} */
+  const starts = labels.map(() => null);
+  const order = labels.map((_, index) => index).sort((a, b) => labels[a].rank - labels[b].rank);
+  for (const index of order) {
+    const { x, width } = labels[index];
+    const wanted = Math.max(Math.min(x, length - width), 0);
+    const free = [wanted, ...taken.flatMap(({ from, to }) => [to + GAP, from - GAP - width])]
+      .filter((at) => at >= 0 && at + width <= length && at <= x + LATE_MAX && at + width >= x)
+      .filter((at) => taken.every(({ from, to }) => at >= to + GAP || at + width <= from - GAP))
+      .sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted));
+    if (free[0] === undefined) continue;
+    starts[index] = free[0];
+    taken.push({ from: free[0], to: free[0] + width });
+  }
+  return starts;
 }

@@ -17,7 +17,7 @@ import { problemOf } from './port.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Results } from '../store/lesson-state.js' */
 /** @import { Picture } from '../ui/picture.js' */
-/** @import { Size } from '../draw/camp-layout.js' */
+/** @import { Size } from '../draw/pen.js' */
 /** @import { Answer } from './port.js' */
 
 /**

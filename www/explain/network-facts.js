@@ -3,7 +3,8 @@
 
 import { isolateName } from '../i18n/given-name.js';
 import { paramOf } from '../trace/scenario.js';
-import { itemsIn, present, messageTypeOf } from '../trace/message-types.js';
+import { present } from '../trace/decode.js';
+import { itemsIn, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
 
 /** @import { Run } from '../trace/run.js' */

@@ -6,7 +6,7 @@ import { factsOf } from './event-facts.js';
 import { headsAt, madeBy } from '../trace/network-counts.js';
 import { settlementOf } from '../trace/settlement.js';
 import { valueName } from '../trace/votes.js';
-import { tallyWave } from '../trace/waves.js';
+import { tallyWave } from '../trace/items.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Facts } from './event-facts.js' */

@@ -4,7 +4,7 @@
 /** @typedef {ArrayLike<number>} Numbers */
 
 /**
- * The first place in items[from..to) whose key is above `limit`, or `to` if there is none. It reads
+ * The first index in items[from..to) whose key is above `limit`, or `to` if there is none. It reads
  * the key of each item where it is, so nothing has to be copied.
  * @param {Numbers} items  sorted by key
  * @param {Numbers} key    by item
@@ -62,4 +62,70 @@ export function groupItems(items, groupOf, count) {
   const sorted = new Uint32Array(length);
   for (let i = 0; i < length; i++) sorted[next[groupOf[items[i]]]++] = items[i];
   return { start, items: sorted };
+}
+
+/**
+ * The items of a group whose key is at most `limit`, such as the rows of a node up to a tick.
+ * @param {Groups} groups @param {number} group @param {Numbers} key by item @param {number} limit
+ */
+export function itemsUpTo({ start, items }, group, key, limit) {
+  const from = start[group];
+  return items.subarray(from, upperBoundBy(items, key, limit, from, start[group + 1]));
+}
+
+/**
+ * Sums weights with prefix sums, so that each sum takes one search.
+ * @param {Groups} groups @param {Numbers} key by item @param {(item: number) => number} weight
+ * @returns {(limit: number, group: number) => number} the sum over `itemsUpTo`
+ */
+export function sumsUpTo({ start, items }, key, weight) {
+  const sums = new Float64Array(items.length + 1);
+  for (let i = 0; i < items.length; i++) sums[i + 1] = sums[i] + weight(items[i]);
+  return (limit, group) =>
+    sums[upperBoundBy(items, key, limit, start[group], start[group + 1])] - sums[start[group]];
+}
+
+/**
+ * Like `Map.groupBy`, which Node 20 lacks.
+ * @template T, K @param {Iterable<T>} items @param {(item: T) => K} keyOf @returns {Map<K, T[]>}
+ */
+export function groupBy(items, keyOf) {
+  const groups = new Map();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+const BLOCK = 128;
+
+/**
+ * Indexes intervals [from, to) in blocks that know their latest end, so that a search skips blocks
+ * that are over.
+ * @param {Numbers} ids   sorted by their start
+ * @param {Numbers} from  by id
+ * @param {Numbers} to    by id
+ * @returns {(t: number, until?: number) => number[]}  the ids whose interval contains t, or any
+ *   moment from t to `until`, sorted by their start
+ */
+export function intervals(ids, from, to) {
+  const latest = new Float64Array(Math.ceil(ids.length / BLOCK));
+  for (let i = 0, block = 0; i < ids.length; i++) {
+    if (i > 0 && i % BLOCK === 0) block++;
+    if (to[ids[i]] > latest[block]) latest[block] = to[ids[i]];
+  }
+  return (t, until = t) => {
+    /** @type {number[]} */
+    const found = [];
+    const begun = upperBoundBy(ids, from, until);
+    for (let block = 0; block * BLOCK < begun; block++) {
+      if (latest[block] <= t) continue;
+      const stop = Math.min(begun, (block + 1) * BLOCK);
+      for (let i = block * BLOCK; i < stop; i++) if (to[ids[i]] > t) found.push(ids[i]);
+    }
+    return found;
+  };
 }

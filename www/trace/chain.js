@@ -2,7 +2,8 @@
 // were abandoned, how deep a payment is. A block is named by its place in the order of mining. The
 // genesis block is in no table and has the place -1.
 
-import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
+import { upperBound, groupItems, groupBy, itemsUpTo } from './binary-search.js';
+import { keepLast } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -71,7 +72,7 @@ export function chainOf(trace, kinds) {
   const { header, rows } = trace;
   // The chain of a node changes when it grows or when blocks are replaced; one kind of row says
   // which.
-  const headList = Uint32Array.from([...kinds.rows('head'), ...kinds.rows('reorganise')]).sort();
+  const headList = kinds.rows('head', 'reorganise');
   if (trace.blocks.length === 0 && headList.length === 0) return null;
   const peers = header.n - header.clients;
   const { blocks, roots, places } = growTree(trace);
@@ -80,18 +81,12 @@ export function chainOf(trace, kinds) {
   const headAt = (/** @type {number} */ row) => places.get(rows.about[row]) ?? GENESIS;
   /** @type {Chain['head']} */
   const head = (t, node) => {
-    const end = upperBoundBy(
-      byNode.items,
-      rows.time,
-      t,
-      byNode.start[node],
-      byNode.start[node + 1],
-    );
-    return end > byNode.start[node] ? headAt(byNode.items[end - 1]) : GENESIS;
+    const row = itemsUpTo(byNode, node, rows.time, t).at(-1);
+    return row === undefined ? GENESIS : headAt(row);
   };
   const heightOf = (/** @type {number} */ place) => blocks[place]?.height ?? 0;
-  const heads = (/** @type {number} */ t) => peersByHead(peers, (node) => head(t, node));
-  const best = (/** @type {number} */ t) => mostOf(heads(t), heightOf);
+  const heads = (/** @type {number} */ t) => groupBy(Array(peers).keys(), (node) => head(t, node));
+  const best = keepLast((/** @type {number} */ t) => mostOf(heads(t), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const minedBy = (/** @type {number} */ t) => upperBound(ticks, t);
   const placements = placementsOf(blocks);
@@ -108,7 +103,11 @@ export function chainOf(trace, kinds) {
     minedBy,
     placeOf: (id) => (id === GENESIS_ID ? GENESIS : (places.get(id) ?? null)),
     headRows: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
-    orphaned: orphanedBy(blocks, within, best),
+    orphaned: (t, place) =>
+      place !== GENESIS &&
+      blocks[place].tick <= t &&
+      !within(place, best(t)) &&
+      !within(best(t), place),
     forks: (t) =>
       [GENESIS, ...blocks.map(({ place }) => place)].filter(
         (place) => childrenAt(place < 0 ? roots : blocks[place].children, blocks, t) > 1,
@@ -189,23 +188,6 @@ function ancestry(blocks, roots) {
     (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
 }
 
-/**
- * @param {number} peers
- * @param {(node: number) => number} headOf
- * @returns {Map<number, number[]>}
- */
-function peersByHead(peers, headOf) {
-  /** @type {Map<number, number[]>} */
-  const found = new Map();
-  for (let node = 0; node < peers; node++) {
-    const place = headOf(node);
-    const there = found.get(place);
-    if (there) there.push(node);
-    else found.set(place, [node]);
-  }
-  return found;
-}
-
 /** @param {Map<number, number[]>} heads @param {(place: number) => number} heightOf */
 function mostOf(heads, heightOf) {
   let best = GENESIS;
@@ -220,25 +202,6 @@ function mostOf(heads, heightOf) {
 /** @param {number[]} children @param {Block[]} blocks @param {number} t */
 function childrenAt(children, blocks, t) {
   return children.filter((place) => blocks[place].tick <= t).length;
-}
-
-/**
- * Views ask about all blocks at the same tick, so this finds the chain of most peers once for a
- * tick.
- * @param {Block[]} blocks @param {Chain['within']} within @param {Chain['best']} best
- * @returns {Chain['orphaned']}
- */
-function orphanedBy(blocks, within, best) {
-  let known = { t: -1, best: GENESIS };
-  return (t, place) => {
-    if (known.t !== t) known = { t, best: best(t) };
-    return (
-      place !== GENESIS &&
-      blocks[place].tick <= t &&
-      !within(place, known.best) &&
-      !within(known.best, place)
-    );
-  };
 }
 
 /** @param {Block[]} blocks @returns {Map<number, Placement[]>}  by item */

@@ -7,7 +7,7 @@ import { valueName } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
 
-/** @typedef {(place: number) => string | number} Writer */
+/** @typedef {(index: number) => string | number} Writer */
 
 const LINES = 4000;
 
@@ -27,8 +27,8 @@ export function* csvOf(trace, name) {
   for (let first = 0; first < table.length; first += LINES) {
     let text = '';
     const last = Math.min(first + LINES, table.length);
-    for (let place = first; place < last; place++) {
-      text += `${place},${writers.map((write) => write(place)).join(',')}\n`;
+    for (let index = first; index < last; index++) {
+      text += `${index},${writers.map((write) => write(index)).join(',')}\n`;
     }
     yield text;
   }
@@ -41,10 +41,10 @@ export function* csvOf(trace, name) {
  */
 function writerOf(trace, table, key, column) {
   const { header, rows, messages, hops, fields, fields_utf8: bytes } = trace;
-  const message = (/** @type {number} */ place) => (table === 'rows' ? rows.message[place] : place);
-  if (key === 'fields') return (place) => written(textAt(fields, bytes, message(place)));
+  const message = (/** @type {number} */ index) => (table === 'rows' ? rows.message[index] : index);
+  if (key === 'fields') return (index) => written(textAt(fields, bytes, message(index)));
   if (key === 'message_kind' || column === messages.kind) {
-    return (place) => written(kindOf(trace, message(place)));
+    return (index) => written(kindOf(trace, message(index)));
   }
   const none = absent(column);
   if (key === 'path' && table === 'messages') {
@@ -55,11 +55,11 @@ function writerOf(trace, table, key, column) {
   /** @type {Record<string, readonly string[]>} */
   const lists = { kind: header.kinds, outcome: header.outcomes };
   const list = lists[key];
-  if (list) return (place) => list[column[place]] ?? '';
+  if (list) return (index) => list[column[index]] ?? '';
   if (key === 'value' || key === 'held') {
-    return (place) => valueName(header, column[place]) ?? '';
+    return (index) => valueName(header, column[index]) ?? '';
   }
-  return (place) => (column[place] === none ? '' : column[place]);
+  return (index) => (column[index] === none ? '' : column[index]);
 }
 
 /**

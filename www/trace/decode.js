@@ -1,7 +1,7 @@
 // Reads the trace buffer that the core wrote into named columns. The header of the buffer gives the
-// names, widths and places of the columns. This copies and interprets nothing.
+// names, widths and offsets of the columns. This copies and interprets nothing.
 
-/** @import { Header, Column as Place } from '../pkg/types.js' */
+/** @import { Header, Column as ColumnInfo } from '../pkg/types.js' */
 
 /**
  * @typedef {Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array} Column  ticks are
@@ -139,6 +139,12 @@ export function absent(column) {
   return 2 ** (8 * column.BYTES_PER_ELEMENT) - 1;
 }
 
+/** @param {Column} column @param {number} index @returns {number | null} null if it is empty */
+export function present(column, index) {
+  const value = column[index];
+  return value === undefined || value === absent(column) ? null : value;
+}
+
 const UTF8 = new TextDecoder();
 
 /** @param {Texts} texts @param {Bytes} bytes @param {number} at @returns {string} empty if none */
@@ -164,7 +170,7 @@ export function decode(buffer) {
 
 /**
  * @param {ArrayBuffer} buffer
- * @returns {{header: Header, start: number}}  and the place where the columns begin
+ * @returns {{header: Header, start: number}}  and the offset where the columns begin
  */
 function readHeader(buffer) {
   const bytes = new Uint8Array(buffer);
@@ -200,19 +206,19 @@ function parseHeader(text) {
  * @returns {Record<string, Column | number>}
  */
 function readTable(buffer, header, start, name) {
-  const place = header.tables?.[name];
+  const info = header.tables?.[name];
   const needed = /** @type {Record<string, string[]>} */ (NEEDED)[name] ?? [];
-  if (!place && needed.length > 0) throw new TraceError(`the trace has no table "${name}"`);
+  if (!info && needed.length > 0) throw new TraceError(`the trace has no table "${name}"`);
   /** @type {Record<string, Column | number>} */
-  const table = { length: place?.length ?? 0 };
+  const table = { length: info?.length ?? 0 };
   for (const key of [...needed, ...OPTIONAL[name]]) {
-    const column = place?.columns[key];
+    const column = info?.columns[key];
     if (!column && needed.includes(key)) {
       throw new TraceError(`the trace has no column "${name}.${key}"`);
     }
     table[key] =
-      column && place
-        ? readColumn(buffer, start, column, place.length, `${name}.${key}`)
+      column && info
+        ? readColumn(buffer, start, column, info.length, `${name}.${key}`)
         : new Uint32Array();
   }
   return table;
@@ -221,16 +227,16 @@ function readTable(buffer, header, start, name) {
 /**
  * @param {ArrayBuffer} buffer
  * @param {number} start
- * @param {Place} place
+ * @param {ColumnInfo} info
  * @param {number} length
  * @param {string} name
  * @returns {Column}
  */
-function readColumn(buffer, start, place, length, name) {
-  const Type = ARRAYS[place.type];
-  if (!Type) throw new TraceError(`column "${name}" has the unknown type "${place.type}"`);
-  const at = start + place.offset;
-  if (at + length * WIDTHS[place.type] > buffer.byteLength) {
+function readColumn(buffer, start, info, length, name) {
+  const Type = ARRAYS[info.type];
+  if (!Type) throw new TraceError(`column "${name}" has the unknown type "${info.type}"`);
+  const at = start + info.offset;
+  if (at + length * WIDTHS[info.type] > buffer.byteLength) {
     throw new TraceError(`the trace is cut off in column "${name}"`);
   }
   return new Type(buffer, at, length);

@@ -1,7 +1,7 @@
 // The interventions in a run: who changed sides or crashed, which links were cut, and what happened
 // to messages in transit. Each intervention is a row of the trace.
 
-import { absent } from './decode.js';
+import { present } from './decode.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kind, Kinds } from './rows-by-kind.js' */
@@ -49,18 +49,14 @@ const LINKS_MAX = 300;
  * @returns {Interventions}
  */
 export function interventionsOf({ header, rows }, kinds) {
-  const known = (/** @type {Trace['rows']['peer']} */ column, /** @type {number} */ row) =>
-    column[row] === absent(column) ? null : column[row];
-  const of = (/** @type {Kind} */ kind) =>
-    Array.from(kinds.rows(kind), (row) => ({
-      row,
-      kind,
-      t: rows.time[row],
-      node: rows.node[row],
-      peer: known(rows.peer, row),
-      message: known(rows.message, row),
-    }));
-  const all = KINDS.flatMap(of).sort((one, other) => one.row - other.row);
+  const all = Array.from(kinds.rows(...KINDS), (row) => ({
+    row,
+    kind: /** @type {Kind} */ (header.kinds[rows.kind[row]]),
+    t: rows.time[row],
+    node: rows.node[row],
+    peer: present(rows.peer, row),
+    message: present(rows.message, row),
+  }));
   const details = new Map(header.interventions.map(({ row, ...detail }) => [row, detail]));
   const crashes = all.filter(({ kind }) => kind === 'crash_stop' || kind === 'restart');
   const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);

@@ -3,7 +3,15 @@
 // each question about a tick is a binary search in lists that are built once.
 
 import { absent } from './decode.js';
-import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
+import {
+  upperBoundBy,
+  upperBound,
+  groupItems,
+  groupBy,
+  itemsUpTo,
+  sumsUpTo,
+} from './binary-search.js';
+import { oncePer } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -14,6 +22,8 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
  * @type {Readonly<Record<'a' | 'b' | 'tampered' | 'none', number>>}
  */
 export const VERSION = Object.freeze({ a: 0, b: 1, tampered: 253, none: 255 });
+/** The versions that a node can hold. */
+export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
  * @typedef {Object} Item
@@ -32,6 +42,18 @@ export const VERSION = Object.freeze({ a: 0, b: 1, tampered: 253, none: 255 });
 /** @typedef {{value: number, since: number, from: number | null, row: number}} Holding */
 /** @typedef {{a: number, b: number, tampered: number, none: number}} Coverage  how many peers */
 /**
+ * @typedef {Object} Receipt
+ * @property {number} node
+ * @property {number} t
+ * @property {number} value         the version of the item
+ * @property {number | null} from   null if the node made it itself
+ * @property {number} hop           the number of messages that it took
+ */
+/**
+ * @typedef {Item & {by: (Receipt | null)[], order: Receipt[], last: number}} Wave  `by` node; `order` in
+ *   time, only peers; `last` is the tick at which it reached the last new peer
+ */
+/**
  * @typedef {Object} Items
  * @property {number} peers   ids from here on are clients
  * @property {Item[]} list    in the order of creation
@@ -41,6 +63,9 @@ export const VERSION = Object.freeze({ a: 0, b: 1, tampered: 253, none: 255 });
  * @property {(t: number, node: number, place: number) => Holding | null} held
  * @property {(t: number, node: number, place: number) => Holding | null} settled  the version that
  *   a node has settled on: its decision, what its chain confirms, or its value so far
+ * @property {(id: number) => Wave | null} wave  how an item spread
+ * @property {(t: number, node: number) => {count: number, values: Map<number, number>}} holds  the
+ *   number of items that a node holds, in total and for each version
  * @property {boolean} settles  whether nodes settle on versions in this run
  * @property {(t: number, node: number) => Uint32Array} arrivals  the rows in which a node stored an
  *   item up to t, in order
@@ -73,8 +98,17 @@ export function itemsOf(trace, kinds) {
     });
   const stores = known(kinds.rows('store'));
   const byNode = groupItems(stores, rows.node, header.n);
-  const told = SETTLING.flatMap((kind) => [...kinds.rows(kind)]);
-  const settling = known(Uint32Array.from(told).sort());
+  const settling = known(kinds.rows('hold', 'decide', 'confirm', 'reverse'));
+  const byItem = groupItems(stores, about, list.length);
+  const itemOf = (/** @type {number} */ id) => list[places.get(id) ?? -1] ?? null;
+  const wave = oncePer((/** @type {Item} */ item) =>
+    waveOf(trace, item, itemsUpTo(byItem, item.place, rows.time, Infinity), peers),
+  );
+  const falses = sumsUpTo(byNode, rows.time, (row) =>
+    Number(rows.value[row] !== list[about[row]].record),
+  );
+  /** @type {Items['arrivals']} */
+  const arrivals = (t, node) => itemsUpTo(byNode, node, rows.time, t);
   const clients = [...new Set(list.map(({ client }) => client))].sort((a, b) => a - b);
   const ticks = list.map(({ tick }) => tick);
   return {
@@ -85,17 +119,15 @@ export function itemsOf(trace, kinds) {
     settled: settledHolding(trace, groupItems(settling, rows.node, header.n), about, list.length),
     settles: settling.length > 0,
     madeBy: (t) => upperBound(ticks, t),
-    item: (id) => list[places.get(id) ?? -1] ?? null,
-    arrivals: (t, node) =>
-      byNode.items.subarray(
-        byNode.start[node],
-        upperBoundBy(byNode.items, rows.time, t, byNode.start[node], byNode.start[node + 1]),
-      ),
+    item: itemOf,
+    wave: (id) => itemOf(id) && wave(itemOf(id)),
+    holds: holdings(trace, byNode, list),
+    arrivals,
     stored: (t) => upperBoundBy(stores, rows.time, t),
     placeAt: (row) => about[row],
     spent: spending(trace, stores, about, list, clients),
-    coverage: covering(trace, stores, about, list.length, peers),
-    tally: tallying(trace, byNode, about, list),
+    coverage: covering(trace, byItem, peers),
+    tally: (t, node) => ({ held: arrivals(t, node).length, falses: falses(t, node) }),
   };
 }
 
@@ -107,21 +139,11 @@ function itemAt({ items, hashes }, place) {
     return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
   };
   const versions = [
-    {
-      value: VERSION.a,
-      diff: items.diff_a[place],
-      balance: items.balance_a[place],
-      hash: letters(0),
-    },
-  ];
-  if (items.versions[place] > 1) {
-    versions.push({
-      value: VERSION.b,
-      diff: items.diff_b[place],
-      balance: items.balance_b[place],
-      hash: letters(1),
-    });
-  }
+    { value: VERSION.a, diff: items.diff_a[place], balance: items.balance_a[place] },
+    { value: VERSION.b, diff: items.diff_b[place], balance: items.balance_b[place] },
+  ]
+    .slice(0, items.versions[place])
+    .map((version) => ({ ...version, hash: letters(version.value) }));
   return {
     place,
     id: items.id[place],
@@ -132,9 +154,6 @@ function itemAt({ items, hashes }, place) {
     versions,
   };
 }
-
-/** The kinds of row that say what a node settled on. @type {import('./rows-by-kind.js').Kind[]} */
-const SETTLING = ['hold', 'decide', 'confirm', 'reverse'];
 
 /**
  * Finds the last row up to t of a node about an item. The rows are grouped by item and sorted by
@@ -150,17 +169,11 @@ function holder({ rows }, byNode, about, count) {
   const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
   return (t, who, place) => {
-    const from = upperBoundBy(
-      within.items,
-      node,
-      who - 1,
-      within.start[place],
-      within.start[place + 1],
-    );
-    const to = upperBoundBy(within.items, node, who, from, within.start[place + 1]);
-    const end = upperBoundBy(within.items, time, t, from, to);
+    const upToNode = itemsUpTo(within, place, node, who);
+    const from = upperBoundBy(upToNode, node, who - 1);
+    const end = upperBoundBy(upToNode, time, t, from);
     if (end === from) return null;
-    const row = within.items[end - 1];
+    const row = upToNode[end - 1];
     const giver = peer[row] === nobody || peer[row] === who ? null : peer[row];
     return { value: value[row], since: time[row], from: giver, row };
   };
@@ -191,62 +204,80 @@ function spending({ header, rows }, stores, about, list, clients) {
   for (const row of stores) {
     bucket[row] = rows.node[row] * width + (rank.get(list[about[row]].client) ?? 0);
   }
-  const { start, items } = groupItems(stores, bucket, header.n * width);
-  const sums = new Float64Array(items.length + 1);
-  items.forEach((row, i) => {
-    const paid = list[about[row]].versions[rows.value[row]]?.diff ?? 0;
-    sums[i + 1] = sums[i] + paid;
-  });
-  return (t, node, client) => {
-    const one = node * width + (rank.get(client) ?? 0);
-    if (!rank.has(client)) return 0;
-    return sums[upperBoundBy(items, rows.time, t, start[one], start[one + 1])] - sums[start[one]];
-  };
+  const paid = (/** @type {number} */ row) => list[about[row]].versions[rows.value[row]]?.diff ?? 0;
+  const sum = sumsUpTo(groupItems(stores, bucket, header.n * width), rows.time, paid);
+  return (t, node, client) =>
+    rank.has(client) ? sum(t, node * width + (rank.get(client) ?? 0)) : 0;
 }
 
-/**
- * @param {Trace} trace
- * @param {Uint32Array} stores
- * @param {Uint32Array} about
- * @param {number} count  of items
- * @param {number} peers
- * @returns {Items['coverage']}
- */
-function covering({ rows }, stores, about, count, peers) {
-  const { start, items } = groupItems(
-    stores.filter((row) => rows.node[row] < peers),
-    about,
-    count,
+/** @param {Trace} trace @param {Groups} byItem @param {number} peers @returns {Items['coverage']} */
+function covering({ rows }, byItem, peers) {
+  const sums = VERSIONS.map((version) =>
+    sumsUpTo(byItem, rows.time, (row) =>
+      Number(rows.node[row] < peers && rows.value[row] === version),
+    ),
   );
-  const [a, b] = [VERSION.a, VERSION.b].map((version) => {
-    const sums = new Uint32Array(items.length + 1);
-    items.forEach((row, i) => {
-      sums[i + 1] = sums[i] + (rows.value[row] === version ? 1 : 0);
-    });
-    return sums;
-  });
   return (t, place) => {
-    const from = start[place];
-    const to = upperBoundBy(items, rows.time, t, from, start[place + 1]);
-    const [as, bs] = [a[to] - a[from], b[to] - b[from]];
-    return { a: as, b: bs, tampered: to - from - as - bs, none: peers - (to - from) };
+    const [a, b, tampered] = sums.map((sum) => sum(t, place));
+    return { a, b, tampered, none: peers - a - b - tampered };
+  };
+}
+
+/** @param {Trace} trace @param {Groups} byNode @param {Item[]} list @returns {Items['holds']} */
+function holdings({ rows }, byNode, list) {
+  const sums = VERSIONS.map((version) =>
+    sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === version)),
+  );
+  const byClient = groupBy(list, ({ client }) => client);
+  return (t, node) => {
+    const counts = sums.map((sum) => sum(t, node));
+    // No row says that a client stores its own items.
+    for (const { tick, record } of byClient.get(node) ?? []) if (tick <= t) counts[record]++;
+    return {
+      count: counts.reduce((sum, count) => sum + count),
+      values: new Map(counts.flatMap((count, i) => (count > 0 ? [[VERSIONS[i], count]] : []))),
+    };
   };
 }
 
 /**
  * @param {Trace} trace
- * @param {Groups} byNode  stores
- * @param {Uint32Array} about
- * @param {Item[]} list
- * @returns {Items['tally']}
+ * @param {Item} item
+ * @param {Uint32Array} stores  the rows in which a node stores it
+ * @param {number} peers
+ * @returns {Wave}
  */
-function tallying({ rows }, { start, items }, about, list) {
-  const sums = new Uint32Array(items.length + 1);
-  items.forEach((row, i) => {
-    sums[i + 1] = sums[i] + (rows.value[row] === list[about[row]].record ? 0 : 1);
-  });
-  return (t, node) => {
-    const end = upperBoundBy(items, rows.time, t, start[node], start[node + 1]);
-    return { held: end - start[node], falses: sums[end] - sums[start[node]] };
-  };
+function waveOf({ header, rows }, item, stores, peers) {
+  /** @type {(Receipt | null)[]} */
+  const by = new Array(header.n).fill(null);
+  by[item.client] = { node: item.client, t: item.tick, value: item.record, from: null, hop: 0 };
+  /** @type {Receipt[]} */
+  const order = [];
+  for (const row of stores) {
+    const [node, peer] = [rows.node[row], rows.peer[row]];
+    if (node !== item.client && by[node] !== null) continue;
+    const from = peer < header.n && peer !== node ? peer : null;
+    const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;
+    const receipt = { node, t: rows.time[row], value: rows.value[row], from, hop };
+    by[node] = receipt;
+    if (node < peers) order.push(receipt);
+  }
+  return { ...item, by, order, last: order.at(-1)?.t ?? item.tick };
+}
+
+/**
+ * How many of the given nodes hold each version of an item at a tick.
+ * @param {Wave} wave
+ * @param {number} t
+ * @param {number[]} nodes
+ * @returns {Map<number, number>}  by version; nodes without the item are not counted
+ */
+export function tallyWave(wave, t, nodes) {
+  /** @type {Map<number, number>} */
+  const counts = new Map();
+  for (const node of nodes) {
+    const receipt = wave.by[node];
+    if (receipt && receipt.t <= t) counts.set(receipt.value, (counts.get(receipt.value) ?? 0) + 1);
+  }
+  return new Map([...counts].sort(([one], [other]) => one - other));
 }

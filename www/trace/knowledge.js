@@ -2,8 +2,8 @@
 // stand next to each other, sorted by time and with running counts, so every answer is a binary
 // search.
 
-import { absent } from './decode.js';
-import { upperBoundBy, groupItems } from './binary-search.js';
+import { absent, present } from './decode.js';
+import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -21,6 +21,8 @@ import { upperBoundBy, groupItems } from './binary-search.js';
  * @property {(t: number, node: number) => number | null} valueHeld  the value that a node holds:
  *   for a general its decision, or before that the order that it gave or received; for a peer its
  *   value
+ * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the rows with
+ *   from <= time <= until in which a node takes a value, tosses a coin, decides or misses a message
  * @property {number} mostHeard  the largest count of one value at any node, at the end
  */
 
@@ -33,19 +35,15 @@ import { upperBoundBy, groupItems } from './binary-search.js';
 export function knowledge(trace, kinds, votes) {
   const { header, rows, messages } = trace;
   const byNode = groupItems(kinds.rows('arrive'), rows.node, header.n);
-  const totals = header.values.map((_, value) => runningCount(trace, byNode.items, value));
+  const totals = header.values.map((_, value) =>
+    sumsUpTo(byNode, rows.time, (row) => Number(rows.value[row] === value)),
+  );
+  const events = groupItems(kinds.rows('hold', 'toss', 'decide', 'silence'), rows.node, header.n);
   const decisions = decisionsOf(trace, kinds.rows('decide'));
   const direct = header.commander !== null ? directOrders(trace, kinds.messages('arrive')) : [];
-  const [ordered = null] = messages.held;
-  const order = ordered === absent(messages.held) ? null : ordered;
-  /** @param {number} t @param {number} node */
-  const reach = (t, node) =>
-    upperBoundBy(byNode.items, rows.time, t, byNode.start[node], byNode.start[node + 1]);
+  const order = present(messages.held, 0);
   /** @type {Knowledge['heard']} */
-  const heard = (t, node) => {
-    const end = reach(t, node);
-    return totals.map((total) => total[end] - total[byNode.start[node]]);
-  };
+  const heard = (t, node) => totals.map((total) => total(t, node));
   /** @type {Knowledge['decision']} */
   const decision = (t, node) => {
     const made = decisions[node];
@@ -55,34 +53,22 @@ export function knowledge(trace, kinds, votes) {
   const valueHeld = (t, node) => {
     if (header.commander === null) return votes?.held(t, node) ?? null;
     if (node === header.commander) return decision(t, node) ?? order;
-    const told = direct[node];
-    return decision(t, node) ?? (told !== null && told.time <= t ? told.value : null);
+    const received = direct[node];
+    return decision(t, node) ?? (received !== null && received.time <= t ? received.value : null);
   };
   const nodes = Array.from({ length: header.n }, (_, node) => node);
   return {
     heard,
-    arrivals: (t, node) => byNode.items.subarray(byNode.start[node], reach(t, node)),
+    arrivals: (t, node) => itemsUpTo(byNode, node, rows.time, t),
+    nodeEvents: (node, from, until) => {
+      const past = itemsUpTo(events, node, rows.time, until);
+      return past.subarray(upperBoundBy(past, rows.time, from - 0.5));
+    },
     decision,
     decidedAt: (node) => decisions[node]?.time ?? null,
     valueHeld,
     mostHeard: nodes.reduce((most, node) => Math.max(most, ...heard(header.ticks, node)), 0),
   };
-}
-
-/**
- * @param {Trace} trace
- * @param {Uint32Array} items  rows
- * @param {number} value
- * @returns {Uint32Array}  at place i, how many of items[0..i) have the value
- */
-function runningCount({ rows }, items, value) {
-  const values = rows.value;
-  const total = new Uint32Array(items.length + 1);
-  for (let i = 0, count = 0; i < items.length; i++) {
-    if (values[items[i]] === value) count++;
-    total[i + 1] = count;
-  }
-  return total;
 }
 
 /** @typedef {{time: number, value: number}} Dated */
@@ -110,12 +96,12 @@ function decisionsOf({ header, rows }, decided) {
  */
 function directOrders({ header, messages }, delivered) {
   /** @type {(Dated | null)[]} */
-  const told = new Array(header.n).fill(null);
+  const received = new Array(header.n).fill(null);
   for (let i = 0, open = header.n - 1; i < delivered.length && open > 0; i++) {
     const id = delivered[i];
     if (messages.round[id] !== 1) continue;
-    told[messages.to[id]] = { time: messages.arrived[id], value: messages.value[id] };
+    received[messages.to[id]] = { time: messages.arrived[id], value: messages.value[id] };
     open--;
   }
-  return told;
+  return received;
 }

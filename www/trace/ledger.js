@@ -4,7 +4,7 @@
 // chain.
 
 import { GENESIS } from './chain.js';
-import { upperBoundBy, groupItems } from './binary-search.js';
+import { groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -43,32 +43,17 @@ import { upperBoundBy, groupItems } from './binary-search.js';
  */
 export function ledgerOf({ header, rows }, kinds, items, chain) {
   const { network } = header;
-  if (
-    !network ||
-    network.shop === null ||
-    network.shop === undefined ||
-    !chain ||
-    !items?.list.length
-  )
-    return null;
+  if (network?.shop == null || !chain || !items?.list.length) return null;
   const { shop, ship } = network;
-  const momentsOf = (/** @type {Parameters<Kinds['rows']>[0]} */ kind) =>
-    momentsByItem(
-      rows,
-      kinds.rows(kind).filter((row) => rows.node[row] === shop),
-      items,
-    );
-  const [confirmed, shipped, reversed] = [
-    momentsOf('confirm'),
-    momentsOf('ship'),
-    momentsOf('reverse'),
-  ];
+  const [confirmed, shipped, reversed] = /** @type {const} */ (['confirm', 'ship', 'reverse']).map(
+    (kind) => momentsByItem(rows, kinds.rows(kind), shop),
+  );
   const { inBlock, gone } = history(rows, shop, chain);
   /** @type {(t: number, item: Item) => Entry} */
   const entry = (t, item) => {
     const held = items.held(t, shop, item.place);
     const now = chain.depthIn(item.id, chain.head(t, shop));
-    const sent = shipped.first(t, item.place);
+    const sent = shipped(t, item).at(0) ?? null;
     const paid = now !== null && sent !== null && now.value === sent.value;
     return {
       item,
@@ -76,9 +61,9 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
       inBlock: inBlock(t, item.id),
       depth: now?.depth ?? 0,
       holds: now?.value ?? null,
-      confirmed: confirmed.first(t, item.place),
+      confirmed: confirmed(t, item).at(0) ?? null,
       shipped: sent,
-      reversed: reversed.last(t, item.place) ?? (sent && gone(t, item.id, sent)),
+      reversed: reversed(t, item).at(-1) ?? (sent && gone(t, item.id, sent)),
       lost: sent && !paid ? (item.versions[sent.value]?.diff ?? 0) : 0,
     };
   };
@@ -88,27 +73,21 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
 }
 
 /**
- * @param {Trace['rows']} rows @param {Uint32Array} list @param {Items} items
- * @returns {Record<'first' | 'last', (t: number, place: number) => Moment | null>}
+ * @param {Trace['rows']} rows @param {Uint32Array} list @param {number} shop
+ * @returns {(t: number, item: Item) => Moment[]} the merchant's rows about an item, up to t
  */
-function momentsByItem(rows, list, items) {
-  const place = new Map(Array.from(list, (row) => [row, items.item(rows.about[row])?.place]));
-  const known = list.filter((row) => place.get(row) !== undefined);
-  const groupOf = new Uint32Array(rows.length);
-  for (const row of known) groupOf[row] = place.get(row) ?? 0;
-  const { start, items: sorted } = groupItems(known, groupOf, items.list.length);
-  const moment = (/** @type {number} */ row) => ({ t: rows.time[row], value: rows.value[row] });
-  const end = (/** @type {number} */ t, /** @type {number} */ one) =>
-    upperBoundBy(sorted, rows.time, t, start[one], start[one + 1]);
-  return {
-    first: (t, one) => (end(t, one) > start[one] ? moment(sorted[start[one]]) : null),
-    last: (t, one) => (end(t, one) > start[one] ? moment(sorted[end(t, one) - 1]) : null),
-  };
+function momentsByItem(rows, list, shop) {
+  const own = list.filter((row) => rows.node[row] === shop);
+  const byItem = groupBy(own, (row) => rows.about[row]);
+  return (t, { id }) =>
+    (byItem.get(id) ?? [])
+      .filter((row) => rows.time[row] <= t)
+      .map((row) => ({ t: rows.time[row], value: rows.value[row] }));
 }
 
 /**
  * Finds in the merchant's chain when it first contained a payment, and when a payment left it after
- * the goods were shipped. Each result is kept.
+ * the goods were shipped. Each result is cached.
  * @param {Trace['rows']} rows @param {number} shop @param {Chain} chain
  */
 function history(rows, shop, chain) {
@@ -116,8 +95,8 @@ function history(rows, shop, chain) {
     t: rows.time[row],
     head: chain.placeOf(rows.about[row]) ?? GENESIS,
   }));
-  /** @param {(item: number, sent: Moment | null) => Moment | null} look */
-  const kept = (look) => {
+  /** @param {(item: number, sent: Moment | null) => Moment | null} find */
+  const cached = (find) => {
     /** @type {Map<number, Moment | null>} */
     const known = new Map();
     return (
@@ -125,7 +104,7 @@ function history(rows, shop, chain) {
       /** @type {number} */ item,
       sent = /** @type {Moment | null} */ (null),
     ) => {
-      if (!known.has(item)) known.set(item, look(item, sent));
+      if (!known.has(item)) known.set(item, find(item, sent));
       const found = known.get(item) ?? null;
       return found && found.t <= t ? found : null;
     };
@@ -133,11 +112,11 @@ function history(rows, shop, chain) {
   const valueIn = (/** @type {number} */ item, /** @type {number} */ head) =>
     chain.depthIn(item, head)?.value ?? null;
   return {
-    inBlock: kept((item) => {
+    inBlock: cached((item) => {
       const found = heads.find(({ head }) => valueIn(item, head) !== null);
       return found ? { t: found.t, value: valueIn(item, found.head) ?? 0 } : null;
     }),
-    gone: kept((item, sent) => {
+    gone: cached((item, sent) => {
       const found = heads.find(
         ({ t, head }) => sent && t > sent.t && valueIn(item, head) !== sent.value,
       );

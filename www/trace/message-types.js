@@ -1,5 +1,9 @@
 // The types of messages in a network: those that carry items, those that ask for items or announce
-// them, and those that keep the connections alive. Also the contents of a message.
+// them, and those that keep the connections alive. Also their contents, and how much is sent.
+
+import { groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
+import { SECOND } from './network.js';
+import { present } from './decode.js';
 
 /** @import { MessageKind } from '../pkg/types.js' */
 /** @import { Trace } from './decode.js' */
@@ -23,12 +27,6 @@ export function messageClassOf({ header }, type) {
 /** @param {Trace} trace @param {number} id  a message @returns {string} */
 export function messageTypeOf({ header, messages }, id) {
   return typeOfKind(header.message_kinds[messages.kind[id]]);
-}
-
-/** @param {import('./decode.js').Column} column @param {number} id @returns {number | null} */
-export function present(column, id) {
-  const value = column[id];
-  return value === undefined || value === 2 ** (8 * column.BYTES_PER_ELEMENT) - 1 ? null : value;
 }
 
 /**
@@ -64,4 +62,71 @@ export function itemsIn(trace, id) {
   const listed = Array.from({ length: count }, (_, i) => contents.item[messages.contents[id] + i]);
   const about = present(messages.about, id);
   return listed.length > 0 || about === null ? listed : [about];
+}
+
+/** @typedef {{messages: number, bytes: number}} Load */
+/**
+ * @typedef {Object} Traffic
+ * @property {string[]} types  the types that occur, the most frequent first
+ * @property {(type: string) => Group} classOf
+ * @property {(t: number, type?: string) => Load} sent  up to t; of all types if none is given
+ * @property {(t: number, span: number, type?: string) => Load} rate  per second, over the last
+ *   `span` ticks
+ */
+
+/**
+ * @param {Trace} trace
+ * @returns {Traffic | null}  null if all messages have the same type and no size
+ */
+export function trafficOf(trace) {
+  const { header, messages } = trace;
+  if (messages.bytes.length === 0) return null;
+  const names = header.message_kinds.map(typeOfKind);
+  const firstOfType = names.map((name) => names.indexOf(name));
+  const all = inOrder(messages.queued, messages.length);
+  const groups = groupItems(
+    all,
+    messages.kind.map((kind) => firstOfType[kind] ?? kind),
+    256,
+  );
+  const bytes = sumsUpTo(groups, messages.queued, (id) => messages.bytes[id]);
+  const count = (/** @type {number} */ type) => groups.start[type + 1] - groups.start[type];
+  /** @type {Traffic['sent']} */
+  const sent = (t, name) => {
+    const load = { messages: 0, bytes: 0 };
+    names.forEach((one, type) => {
+      if (name !== undefined && name !== one) return;
+      load.messages += itemsUpTo(groups, type, messages.queued, t).length;
+      load.bytes += bytes(t, type);
+    });
+    return load;
+  };
+  return {
+    types: names
+      .map((name, type) => ({ name, count: count(type) }))
+      .filter((one) => one.count > 0)
+      .sort((a, b) => b.count - a.count)
+      .map(({ name }) => name),
+    classOf: (type) => messageClassOf(trace, type),
+    sent,
+    rate: (t, span, name) => {
+      const [now, before] = [sent(t, name), sent(t - span, name)];
+      return {
+        messages: ((now.messages - before.messages) * SECOND) / span,
+        bytes: ((now.bytes - before.bytes) * SECOND) / span,
+      };
+    },
+  };
+}
+
+/**
+ * Messages are usually numbered in the order of sending. This sorts them only if they are not.
+ * @param {ArrayLike<number>} queued @param {number} length @returns {Uint32Array}
+ */
+function inOrder(queued, length) {
+  const all = Uint32Array.from({ length }, (_, id) => id);
+  for (let id = 1; id < length; id++) {
+    if (queued[id] < queued[id - 1]) return all.sort((a, b) => queued[a] - queued[b] || a - b);
+  }
+  return all;
 }

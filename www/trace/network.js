@@ -1,15 +1,16 @@
 // A network of peers at a tick: who is online, who listens to whom, what waits in each inbox, and
 // how items spread. All of it comes from the rows of the trace.
 
-import { intervals } from './intervals.js';
-import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
-import { waves } from './waves.js';
+import { intervals, upperBoundBy, groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { NetworkHeader } from './network-header.js' */
+/** @import { Network as NetworkHeader } from '../pkg/types.js' */
 /** @import { Items } from './items.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
-/** @import { Waves } from './waves.js' */
+
+/** One tick is a microsecond of simulated time. */
+export const MS = 1000;
+export const SECOND = 1000 * MS;
 
 /** @typedef {{from: number, to: number}} OfflinePeriod */
 /**
@@ -40,7 +41,7 @@ import { waves } from './waves.js';
  * @property {(t: number, item: number) => boolean} unanimous  whether the observer saw that all
  *   agree
  */
-/** @typedef {Peers & Waves} Network */
+/** @typedef {Peers & Pick<Items, 'list' | 'wave' | 'holds'>} Network */
 
 /**
  * The kinds of row for messages that failed to arrive.
@@ -52,7 +53,7 @@ export const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
  * @param {Trace} trace
  * @param {Kinds} kinds
  * @param {NetworkHeader} info
- * @param {Items | null} items
+ * @param {Items} items
  * @returns {Network}
  */
 export function network(trace, kinds, info, items) {
@@ -71,7 +72,9 @@ export function network(trace, kinds, info, items) {
     undelivered: undeliveredOf(trace, kinds),
     parted: (t) => part.length > 0 && (partFrom ?? 0) <= t && t < (partTo ?? Infinity),
     ...decisionsOf(trace, kinds),
-    ...waves(trace, kinds, items),
+    list: items.list,
+    wave: items.wave,
+    holds: items.holds,
   };
 }
 
@@ -83,9 +86,8 @@ export function network(trace, kinds, info, items) {
 function downtime({ header, rows }, kinds) {
   /** @type {OfflinePeriod[][]} */
   const all = Array.from({ length: header.n }, () => []);
-  const changes = /** @type {const} */ (['crash', 'return', 'crash_stop', 'restart', 'phase']);
   const crashed = new Set();
-  for (const row of Uint32Array.from(changes.flatMap((kind) => [...kinds.rows(kind)])).sort()) {
+  for (const row of kinds.rows('crash', 'return', 'crash_stop', 'restart', 'phase')) {
     const [kind, t] = [header.kinds[rows.kind[row]], rows.time[row]];
     if (kind === 'crash_stop') crashed.add(rows.node[row]);
     if (kind === 'restart') crashed.delete(rows.node[row]);
@@ -109,37 +111,19 @@ function downtime({ header, rows }, kinds) {
  * @returns {Links}
  */
 function linksOf({ header, rows }, kinds) {
-  const { n } = header;
-  const [tied, untied] = [kinds.rows('link'), kinds.rows('unlink')];
-  const both = Uint32Array.from([...tied, ...untied]).sort();
-  const cut = new Set(untied);
-  /** @type {Map<number, {times: number[], on: boolean[]}>} */
-  const pairs = new Map();
-  /** @type {number[][]} */
-  const known = Array.from({ length: n }, () => []);
-  for (const row of both) {
-    const [node, peer] = [rows.node[row], rows.peer[row]];
-    const key = node * n + peer;
-    const pair = pairs.get(key) ?? { times: [], on: [] };
-    if (pair.times.length === 0) {
-      pairs.set(key, pair);
-      known[node].push(peer);
-    }
-    pair.times.push(rows.time[row]);
-    pair.on.push(!cut.has(row));
-  }
-  const listening = (
-    /** @type {number} */ t,
-    /** @type {number} */ node,
-    /** @type {number} */ peer,
-  ) => {
-    const pair = pairs.get(node * n + peer);
-    return pair !== undefined && (pair.on[upperBound(pair.times, t) - 1] ?? false);
+  const changes = kinds.rows('link', 'unlink');
+  const link = header.kinds.indexOf('link');
+  const byPair = groupBy(changes, (row) => rows.node[row] * header.n + rows.peer[row]);
+  const nodes = [...Array(header.n).keys()];
+  /** @param {number} t @param {number} node @param {number} peer */
+  const listening = (t, node, peer) => {
+    const pair = byPair.get(node * header.n + peer) ?? [];
+    const count = upperBoundBy(pair, rows.time, t);
+    return count > 0 && rows.kind[pair[count - 1]] === link;
   };
   return {
-    recorded: both.length > 0,
-    listens: (t, node) =>
-      known[node].filter((peer) => listening(t, node, peer)).sort((a, b) => a - b),
+    recorded: changes.length > 0,
+    listens: (t, node) => nodes.filter((peer) => listening(t, node, peer)),
     ways: (t, one, two) => Number(listening(t, one, two)) + Number(listening(t, two, one)),
   };
 }
@@ -156,16 +140,7 @@ function inboxesOf({ messages, header }) {
     .filter((id) => outcome[id] === delivered && handled[id] > arrived[id])
     .sort((one, other) => arrived[one] - arrived[other]);
   const waiting = intervals(pending, arrived, handled);
-  return (t) => {
-    /** @type {Map<number, number[]>} */
-    const found = new Map();
-    for (const id of waiting(t)) {
-      const list = found.get(to[id]);
-      if (list) list.push(id);
-      else found.set(to[id], [id]);
-    }
-    return found;
-  };
+  return (t) => groupBy(waiting(t), (id) => to[id]);
 }
 
 /**
@@ -174,9 +149,7 @@ function inboxesOf({ messages, header }) {
  * @returns {Peers['undelivered']}
  */
 function undeliveredOf({ rows }, kinds) {
-  const all = Uint32Array.from(
-    UNDELIVERED_KINDS.flatMap((kind) => Array.from(kinds.rows(kind))),
-  ).sort();
+  const all = kinds.rows(...UNDELIVERED_KINDS);
   return (t, span) =>
     Array.from(
       all.subarray(upperBoundBy(all, rows.time, t - span), upperBoundBy(all, rows.time, t)),
@@ -191,39 +164,22 @@ function undeliveredOf({ rows }, kinds) {
  */
 function decisionsOf({ rows, header }, kinds) {
   const reverse = header.kinds.indexOf('reverse');
-  const taken = kinds.rows('reverse');
-  const list = ['decide', 'confirm', 'reverse']
-    .flatMap((kind) =>
-      Array.from(kinds.rows(/** @type {import('./rows-by-kind.js').Kind} */ (kind))),
-    )
-    .sort((a, b) => a - b);
-  /** @type {Map<string, number[]>} */
-  const made = new Map();
-  for (const row of list) {
-    const key = `${rows.about[row]} ${rows.node[row]}`;
-    const known = made.get(key);
-    if (known) known.push(row);
-    else made.set(key, [row]);
-  }
-  const seen = new Map(
-    Array.from(
-      kinds.rows('unanimous'),
-      (row) => /** @type {[number, number]} */ ([rows.about[row], rows.time[row]]),
-    ).reverse(),
+  const reversals = kinds.rows('reverse');
+  const decisions = groupBy(
+    kinds.rows('decide', 'confirm', 'reverse'),
+    (row) => `${rows.about[row]} ${rows.node[row]}`,
   );
+  const unanimous = groupBy(kinds.rows('unanimous'), (row) => rows.about[row]);
   return {
     decided: (t, node, item) => {
-      const found = made
-        .get(`${item} ${node}`)
-        ?.filter((row) => rows.time[row] <= t)
-        .at(-1);
+      const found = decisions.get(`${item} ${node}`)?.findLast((row) => rows.time[row] <= t);
       return found === undefined ||
         rows.kind[found] === reverse ||
         rows.value[found] >= header.values.length
         ? null
         : rows.value[found];
     },
-    unanimous: (t, item) => (seen.get(item) ?? Infinity) <= t,
-    reversals: (t) => upperBoundBy(taken, rows.time, t),
+    unanimous: (t, item) => upperBoundBy(unanimous.get(item) ?? [], rows.time, t) > 0,
+    reversals: (t) => upperBoundBy(reversals, rows.time, t),
   };
 }

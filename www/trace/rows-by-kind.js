@@ -10,7 +10,7 @@
  *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
 /**
  * @typedef {Object} Kinds
- * @property {(kind: Kind) => Uint32Array} rows  in order
+ * @property {(...kinds: Kind[]) => Uint32Array} rows  of any of these kinds, in order
  * @property {(kind: Kind) => Uint32Array} messages  the messages of those rows, in order
  */
 
@@ -26,13 +26,22 @@ export function byKind({ header, rows }) {
   const messages = Array.from(sizes, (size) => new Uint32Array(size));
   const filled = new Uint32Array(256);
   for (let row = 0; row < length; row++) {
-    const place = filled[kind[row]]++;
-    lists[kind[row]][place] = row;
-    messages[kind[row]][place] = message[row];
+    const index = filled[kind[row]]++;
+    lists[kind[row]][index] = row;
+    messages[kind[row]][index] = message[row];
   }
   const none = new Uint32Array();
   return {
-    rows: (name) => lists[header.kinds.indexOf(name)] ?? none,
+    rows: (...names) =>
+      names.map((name) => lists[header.kinds.indexOf(name)] ?? none).reduce(merge),
     messages: (name) => messages[header.kinds.indexOf(name)] ?? none,
   };
+}
+
+/** @param {Uint32Array} one @param {Uint32Array} other @returns {Uint32Array<ArrayBuffer>} sorted */
+function merge(one, other) {
+  const both = new Uint32Array(one.length + other.length);
+  both.set(one);
+  both.set(other, one.length);
+  return both.sort();
 }

@@ -6,6 +6,7 @@ import { upperBound } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
+/** @import { Numbers } from './binary-search.js' */
 
 /** @typedef {'events' | 'rounds' | 'time'} By */
 /**
@@ -39,12 +40,20 @@ export function timeScaleOf({ trace, index }, by) {
 /** @param {Trace} trace @param {Index} index @param {By} by @returns {TimeScale} */
 function make(trace, index, by) {
   const { ticks } = trace.header;
-  if (by === 'events') return stepped(eventTimes(trace.rows.time));
-  if (by === 'rounds') return chain(roundKnots(index.roundBands(), ticks));
-  return chain([
-    [0, 0],
-    [Math.max(ticks, 1), 1],
-  ]);
+  if (by === 'events') {
+    const times = eventTimes(trace.rows.time);
+    if (times.length > 1)
+      return linear(
+        times,
+        times.map((_, i) => i),
+      );
+  }
+  if (by !== 'rounds') return linear([0, Math.max(ticks, 1)], [0, 1]);
+  const knots = roundKnots(index.roundBands(), ticks);
+  return linear(
+    knots.map(([time]) => time),
+    knots.map(([, height]) => height),
+  );
 }
 
 /** @param {ArrayLike<number>} time  sorted @returns {Float64Array} without repetition */
@@ -55,31 +64,6 @@ function eventTimes(time) {
     if (count === 0 || time[row] > times[count - 1]) times[count++] = time[row];
   }
   return times.subarray(0, count);
-}
-
-/**
- * Each time is one step further than the one before it.
- * @param {Float64Array} times
- * @returns {TimeScale}
- */
-function stepped(times) {
-  const last = times.length - 1;
-  const between = (/** @type {number} */ from, /** @type {number} */ to, /** @type {number} */ u) =>
-    from + (to - from) * u;
-  return {
-    length: Math.max(last, 1),
-    height: (t) => {
-      const place = upperBound(times, t) - 1;
-      if (place < 0) return 0;
-      if (place >= last) return Math.max(last, 0);
-      return place + (t - times[place]) / (times[place + 1] - times[place]);
-    },
-    moment: (height) => {
-      const place = Math.min(Math.max(Math.floor(height), 0), Math.max(last, 0));
-      if (place >= last) return times[last] ?? 0;
-      return between(times[place], times[place + 1], Math.max(height - place, 0));
-    },
-  };
 }
 
 /**
@@ -102,15 +86,13 @@ function roundKnots(bands, ticks) {
   return knots;
 }
 
-/** @param {[number, number][]} knots @returns {TimeScale} */
-function chain(knots) {
-  const times = knots.map(([time]) => time);
-  const heights = knots.map(([, height]) => height);
-  /** @param {number[]} from @param {number[]} to @param {number} at */
+/** @param {Numbers} times @param {Numbers} heights @returns {TimeScale} linear between these */
+function linear(times, heights) {
+  /** @param {Numbers} from @param {Numbers} to @param {number} at */
   const across = (from, to, at) => {
-    const place = Math.min(Math.max(upperBound(from, at), 1), from.length - 1);
-    const u = (at - from[place - 1]) / (from[place] - from[place - 1]);
-    return to[place - 1] + (to[place] - to[place - 1]) * Math.min(Math.max(u, 0), 1);
+    const i = Math.min(Math.max(upperBound(from, at), 1), from.length - 1);
+    const u = (at - from[i - 1]) / (from[i] - from[i - 1]);
+    return to[i - 1] + (to[i] - to[i - 1]) * Math.min(Math.max(u, 0), 1);
   };
   return {
     length: heights[heights.length - 1],

@@ -1,12 +1,12 @@
-// The timeline of a run: its ticks, the period of each round, and its important moments. The
-// timeline view and the narration use it.
+// The timeline of a run: its ticks, its rounds or phases, its milestones, and the verdicts that the
+// core gave on the way.
 
-import { absent } from './decode.js';
-import { upperBound } from './binary-search.js';
+import { upperBound, groupBy } from './binary-search.js';
+import { TAMPERED } from './votes.js';
+import { present } from './decode.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
-/** @import { VoteHistory } from './votes.js' */
 
 /** @typedef {import('../pkg/types.js').RoundSpan} Band */
 /**
@@ -25,85 +25,94 @@ import { upperBound } from './binary-search.js';
  * @typedef {Object} Timeline
  * @property {(t: number) => number | null} nextTick      the next tick with a row
  * @property {(t: number) => number | null} previousTick  the last tick before t with a row
- * @property {() => Band[]} roundBands  none if the run has no rounds
+ * @property {() => Band[]} roundBands  the rounds, if there are any; the phases of a network
  * @property {() => Milestone[]} milestones  by time
+ * @property {(t: number, property: string, subject?: number | null) => Verdict} verdict  the
+ *   subject is the id of a payment; without one, the verdict is about the whole run
  */
+/** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'status' | 'nodes'>} Verdict */
+/** @typedef {[Milestone['kind'], number | undefined][]} MilestoneRows */
+
+/** @type {Verdict} */
+export const UNDECIDED = { status: 'undecided', nodes: [] };
 
 /**
  * @param {Trace} trace
  * @param {Kinds} kinds
  * @param {Uint32Array} lies  messages, by departure
- * @param {VoteHistory | null} votes  if peers vote
  * @returns {Timeline}
  */
-export function timeline(trace, kinds, lies, votes) {
-  const { time } = trace.rows;
-  const bands = trace.header.round_spans.filter(({ earliest, to }) => earliest < to);
-  const found = milestonesOf(trace, kinds, lies, votes);
+export function timeline(trace, kinds, lies) {
+  const { header, rows } = trace;
+  const bands = bandsOf(header);
+  const milestones = (header.network ? paymentRows : decisionRows)(trace, kinds, lies)
+    .flatMap(([kind, row]) => (row === undefined ? [] : milestoneAt(rows, kind, row)))
+    .sort((a, b) => a.t - b.t);
+  const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {
-    nextTick: (t) => time[upperBound(time, t)] ?? null,
-    previousTick: (t) => time[upperBound(time, t - 1) - 1] ?? null,
+    nextTick: (t) => rows.time[upperBound(rows.time, t)] ?? null,
+    previousTick: (t) => rows.time[upperBound(rows.time, t - 1) - 1] ?? null,
     roundBands: () => bands,
-    milestones: () => found,
+    milestones: () => milestones,
+    verdict: (t, property, subject = null) =>
+      verdicts.get(`${property} ${subject}`)?.findLast((event) => event.t <= t) ?? UNDECIDED,
   };
 }
 
-/**
- * @param {Trace} trace
- * @param {Kinds} kinds
- * @param {Uint32Array} lies
- * @param {VoteHistory | null} votes  if peers vote, only the decisions of honest ones become
- *   milestones
- * @returns {Milestone[]}
- */
-function milestonesOf(trace, kinds, lies, votes) {
-  const { header, rows, messages } = trace;
-  const decided = kinds
-    .rows('decide')
-    .filter(
-      (row) =>
-        rows.value[row] !== absent(rows.value) && !(votes && header.bad.includes(rows.node[row])),
-    );
-  /** @param {Milestone['kind']} kind @param {number | undefined} row @returns {Milestone[]} */
-  const at = (kind, row) =>
-    row === undefined
-      ? []
-      : [
-          {
-            kind,
-            t: rows.time[row],
-            node: rows.node[row] === absent(rows.node) ? null : rows.node[row],
-            message: rows.message[row] === absent(rows.message) ? null : rows.message[row],
-            value: rows.value[row] === absent(rows.value) ? null : rows.value[row],
-          },
-        ];
-  /** @type {Milestone[]} */
-  const lied = Array.from(lies.subarray(0, 1), (id) => ({
-    kind: 'first-lie',
-    t: messages.departed[id],
-    node: messages.from[id],
-    message: id,
-    value: messages.value[id],
+/** @param {Trace['header']} header @returns {Band[]} */
+function bandsOf({ network, round_spans: rounds, ticks }) {
+  if (!network) return rounds.filter(({ earliest, to }) => earliest < to);
+  const starts = network.phase !== null && network.phase < ticks ? [0, network.phase] : [0];
+  return starts.map((from, i) => ({
+    round: i + 1,
+    from,
+    to: starts[i + 1] ?? ticks,
+    earliest: from,
   }));
-  return [
-    ...lied,
-    ...at('first-silence', kinds.rows('withhold')[0]),
-    ...at('first-unanimous', kinds.rows('unanimous')[0]),
-    ...at('first-decision', decided[0]),
-    ...at('first-wrong-decision', firstWrong(trace, decided)),
-    ...at('last-decision', decided[decided.length - 1]),
-  ].sort((a, b) => a.t - b.t);
 }
 
-/**
- * The decision with which the core first finds a property violated.
- * @param {Trace} trace
- * @param {Uint32Array} decided  rows
- * @returns {number | undefined}  a row
- */
-function firstWrong({ header, rows }, decided) {
-  const first = header.verdicts.find(({ status }) => status === 'violated');
-  return decided.findLast(
-    (row) => rows.time[row] === first?.t && first.nodes.includes(rows.node[row]),
+/** @param {Trace['rows']} rows @param {Milestone['kind']} kind @param {number} row */
+const milestoneAt = (rows, kind, row) => ({
+  kind,
+  t: rows.time[row],
+  node: present(rows.node, row),
+  message: present(rows.message, row),
+  value: present(rows.value, row),
+});
+
+/** @param {Trace} trace @param {Kinds} kinds @param {Uint32Array} lies @returns {MilestoneRows} */
+function decisionRows({ header, rows }, kinds, lies) {
+  const ignored = new Set(header.commander === null ? header.bad : []);
+  const decisions = kinds
+    .rows('decide')
+    .filter((row) => present(rows.value, row) !== null && !ignored.has(rows.node[row]));
+  const violation = header.verdicts.find(({ status }) => status === 'violated');
+  const wrong = decisions.findLast(
+    (row) => rows.time[row] === violation?.t && violation.nodes.includes(rows.node[row]),
   );
+  return [
+    ['first-lie', kinds.rows('depart')[kinds.messages('depart').indexOf(lies[0])]],
+    ['first-silence', kinds.rows('withhold')[0]],
+    ['first-unanimous', kinds.rows('unanimous')[0]],
+    ['first-decision', decisions[0]],
+    ['first-wrong-decision', wrong],
+    ['last-decision', decisions.at(-1)],
+  ];
+}
+
+/** @type {typeof decisionRows} */
+function paymentRows({ rows }, kinds) {
+  return [
+    ['first-item', kinds.rows('produce')[0]],
+    ['first-crash', kinds.rows('crash')[0]],
+    ['part', kinds.rows('part')[0]],
+    ['join', kinds.rows('join')[0]],
+    ['first-block', kinds.rows('mine')[0]],
+    ['first-reorganise', kinds.rows('reorganise')[0]],
+    ['first-confirm', kinds.rows('confirm')[0]],
+    ['ship', kinds.rows('ship')[0]],
+    ['first-reverse', kinds.rows('reverse')[0]],
+    ['first-decision', kinds.rows('decide')[0]],
+    ['first-tampered', kinds.rows('store').find((row) => rows.value[row] === TAMPERED)],
+  ];
 }

@@ -1,7 +1,7 @@
 // What peers hold at a tick and after a round: the value of each peer, how many honest peers have
 // each value, the proposals and the coin tosses. It reads the rows and does not count votes again.
 
-import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
+import { upperBound, groupItems, itemsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -69,14 +69,11 @@ export function voteHistory(trace, kinds) {
   const { holds, rounds } = hasOrder
     ? ofLieutenants(trace, kinds, ends)
     : { holds: kinds.rows('hold'), rounds: rows.round };
-  const { start, items } = groupItems(holds, rows.node, header.n);
-  const upTo = (
-    /** @type {Trace['rows']['time']} */ key,
-    /** @type {number} */ limit,
-    /** @type {number} */ node,
-  ) => {
-    const end = upperBoundBy(items, key, limit, start[node], start[node + 1]);
-    if (end > start[node]) return rows.value[items[end - 1]];
+  const byNode = groupItems(holds, rows.node, header.n);
+  /** @param {ArrayLike<number>} key @param {number} limit @param {number} node */
+  const upTo = (key, limit, node) => {
+    const row = itemsUpTo(byNode, node, key, limit).at(-1);
+    if (row !== undefined) return rows.value[row];
     return commanders.includes(node) ? header.inputs[node] : null;
   };
   const steps = stepsOf(trace, holds, new Set(loyal), commanders);
@@ -99,9 +96,9 @@ export function voteHistory(trace, kinds) {
     held: (t, node) => upTo(rows.time, t, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
     counts: (t) => {
-      const place = upperBound(steps.times, t) - 1;
+      const index = upperBound(steps.times, t) - 1;
       return Array.from({ length: width }, (_, value) =>
-        place < 0 ? 0 : steps.counts[place * width + value],
+        index < 0 ? 0 : steps.counts[index * width + value],
       );
     },
     proposal: phases > 1 ? proposals(trace) : () => null,
@@ -120,8 +117,7 @@ function ofLieutenants({ rows }, kinds, ends) {
   for (const row of kinds.rows('decide')) {
     rounds[row] = Math.min(upperBound(ends, rows.time[row]), ends.length - 1);
   }
-  const holds = Uint32Array.from([...kinds.rows('hold'), ...kinds.rows('decide')]).sort();
-  return { holds, rounds };
+  return { holds: kinds.rows('hold', 'decide'), rounds };
 }
 
 /**

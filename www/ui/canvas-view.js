@@ -4,8 +4,7 @@
 import { canvasPen } from '../draw/canvas.js';
 import { readPalette } from '../draw/palette.js';
 
-/** @import { Size } from '../draw/camp-layout.js' */
-/** @import { Pen } from '../draw/pen.js' */
+/** @import { Size, Pen } from '../draw/pen.js' */
 
 /** How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
  * frame cannot see by how much. @param {Window} view @returns {number} */

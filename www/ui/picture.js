@@ -4,9 +4,8 @@ import { canvasPen } from '../draw/canvas.js';
 import { textWidth } from '../draw/pen.js';
 import { serialize, svgPen } from '../draw/svg.js';
 
-/** @import { Size } from '../draw/camp-layout.js' */
+/** @import { Size, Pen } from '../draw/pen.js' */
 /** @import { Palette } from '../draw/palette.js' */
-/** @import { Pen } from '../draw/pen.js' */
 
 /** @typedef {{ size: Size, draw: (pen: Pen) => void }} Picture */
 

@@ -4,8 +4,7 @@ import { adoptDefaults } from '../draw/default-styles.js';
 import { readPalette } from '../draw/palette.js';
 import { show, svgPen } from '../draw/svg.js';
 
-/** @import { Size } from '../draw/camp-layout.js' */
-/** @import { Pen } from '../draw/pen.js' */
+/** @import { Size, Pen } from '../draw/pen.js' */
 /** @import { Store } from '../store/store.js' */
 
 const SPACE = 'http://www.w3.org/2000/svg';

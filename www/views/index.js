@@ -23,7 +23,7 @@ import { votes } from './votes/index.js';
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Size } from '../draw/camp-layout.js' */
+/** @import { Size } from '../draw/pen.js' */
 /** @import { GalleryEntry } from '../scenarios/gallery.js' */
 /** @import { Cells } from '../trace/csv.js' */
 /** @import { Picture } from '../ui/picture.js' */

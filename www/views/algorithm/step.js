@@ -4,7 +4,8 @@
 
 import { paramOf } from '../../trace/scenario.js';
 import { upperBound } from '../../trace/binary-search.js';
-import { messageTypeOf, present } from '../../trace/message-types.js';
+import { present } from '../../trace/decode.js';
+import { messageTypeOf } from '../../trace/message-types.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */

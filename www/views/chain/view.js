@@ -15,7 +15,7 @@ import { layOutChain } from './layout.js';
 
 export { tables } from './tables.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */

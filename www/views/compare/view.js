@@ -16,7 +16,7 @@ import { keepLast } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
 import * as stage from '../stage/view.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */

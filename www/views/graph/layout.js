@@ -3,7 +3,7 @@
 // out. If there are too many, one thick arrow stands for all messages between two generals in one
 // direction.
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 
 /** @typedef {{x: number, y: number}} Point */

@@ -7,7 +7,7 @@ import { strings } from '../../i18n/strings.js';
 import { drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { GraphScene } from './draw.js' */
 /** @import { Pick } from '../../store/state.js' */

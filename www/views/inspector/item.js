@@ -12,7 +12,7 @@ import { strings } from '../../i18n/strings.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Network } from '../../trace/network.js' */
-/** @import { Wave } from '../../trace/waves.js' */
+/** @import { Wave } from '../../trace/items.js' */
 
 const words = strings.network;
 const LISTED_MAX = 60;

@@ -7,7 +7,8 @@ import { messageInterventions } from '../../ui/fault-menus.js';
 import { itemName, versionWord } from '../../ui/item-names.js';
 import { messageFields } from './fields.js';
 import { fact } from './vote-run.js';
-import { carriedBy, itemsIn, present, messageTypeOf } from '../../trace/message-types.js';
+import { present } from '../../trace/decode.js';
+import { carriedBy, itemsIn, messageTypeOf } from '../../trace/message-types.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { strings } from '../../i18n/strings.js';
 

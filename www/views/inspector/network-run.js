@@ -8,7 +8,7 @@ import { networkEnding } from '../../ui/network-sentences.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { fact } from './vote-run.js';
 import { heldAt } from '../../trace/network-counts.js';
-import { SECOND } from '../../trace/network-header.js';
+import { SECOND } from '../../trace/network.js';
 import { interventionList } from '../../ui/fault-menus.js';
 import { strings } from '../../i18n/strings.js';
 

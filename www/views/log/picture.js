@@ -10,8 +10,7 @@ import { factsOf } from '../../explain/event-facts.js';
 import { strings } from '../../i18n/strings.js';
 import { upperBound } from '../../trace/binary-search.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Size, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
 /** @import { Run } from '../../trace/run.js' */

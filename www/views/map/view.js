@@ -12,7 +12,7 @@ import { planShown, sceneOf, spokenOf, statesOf } from './scene.js';
 import { mapCells } from './table.js';
 import { tools } from './tools.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */

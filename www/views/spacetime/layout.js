@@ -3,7 +3,7 @@
 
 import { timeScaleOf } from '../../trace/time-scale.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { By } from '../../trace/time-scale.js' */

@@ -11,7 +11,7 @@ import { drawSpacetime } from './draw.js';
 import { nextMessage, whatIsAt } from './hit-test.js';
 import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */

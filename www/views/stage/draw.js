@@ -1,6 +1,6 @@
 // Draws the stage of the generals: the city, the camps and the messages between them.
 
-import { city } from '../../draw/city.js';
+import { city } from '../../draw/figures.js';
 import { layOut } from '../../draw/camp-layout.js';
 import { drawCamps, drawNames } from './camps.js';
 import { drawDots, drawMatrix, drawRibbons } from './many-messages.js';
@@ -16,8 +16,8 @@ import {
 } from './messages.js';
 import { formFor, litMessage } from './scene.js';
 
-/** @import { Layout, Size } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Layout } from '../../draw/camp-layout.js' */
+/** @import { Size, Pen } from '../../draw/pen.js' */
 /** @import { Form, Scene } from './scene.js' */
 
 /** @typedef {{drawn: number[], form: Form}} Shown  the messages drawn as in flight, and as what */

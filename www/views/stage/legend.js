@@ -7,8 +7,8 @@ import { valueStyle, shownOrder } from '../../draw/values.js';
 import { paramOf } from '../../trace/scenario.js';
 import { brickWorth, drawScrolls, isDeep } from './tally.js';
 
-/** @import { Layout, Size } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Layout } from '../../draw/camp-layout.js' */
+/** @import { Size, Pen } from '../../draw/pen.js' */
 /** @import { Form, Scene } from './scene.js' */
 
 /** @typedef {{text: string, width: number,

@@ -18,9 +18,8 @@ import { whatIsAt } from './hit-test.js';
 import { spoken } from './accessible.js';
 import { isDeep } from './tally.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size, Pen } from '../../draw/pen.js' */
 /** @import { Palette } from '../../draw/palette.js' */
-/** @import { Pen } from '../../draw/pen.js' */
 /** @import { Pick } from '../../store/state.js' */
 /** @typedef {import('../../ui/picture.js').Picture} Drawn */
 /** @import { Run } from '../../trace/run.js' */

@@ -7,8 +7,7 @@ import { itemName, nodeName } from '../../ui/item-names.js';
 import { strings } from '../../i18n/strings.js';
 import { tableModel } from './model.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Size, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */

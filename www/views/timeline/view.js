@@ -6,7 +6,7 @@ import { renderOnChange } from '../../ui/template.js';
 import * as icons from '../../ui/icons.js';
 import { branchesOf } from '../../store/history.js';
 import { SPEEDS } from '../../store/state.js';
-import { placeLabels } from '../../draw/line-labels.js';
+import { placeLabels } from '../../draw/text-layout.js';
 import { strings } from '../../i18n/strings.js';
 import { stepFrom } from '../narration/step.js';
 

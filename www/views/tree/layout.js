@@ -1,7 +1,7 @@
 // Places the report tree: with the root on top if the leaves fit side by side, else with the root
 // at the left. A very large tree becomes rows of cells.
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { ReportTree } from '../../pkg/types.js' */
 
 /** @typedef {{x: number, y: number}} Point */

@@ -10,9 +10,9 @@ import { drawTree } from './draw.js';
 import { messageFor } from './keyboard.js';
 import { layOutTree, nodeAt } from './layout.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Pick, State } from '../../store/state.js' */
+/** @import { Pick } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */

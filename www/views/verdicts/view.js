@@ -18,7 +18,7 @@ import {
 } from '../../trace/network-counts.js';
 import { builtInName } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
-import { UNDECIDED } from '../../trace/verdicts.js';
+import { UNDECIDED } from '../../trace/timeline.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../../store/store.js' */

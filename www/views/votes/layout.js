@@ -1,7 +1,7 @@
 // Places the chart and the strip of the votes. On their common axis all rounds are equally long:
 // the column of a round lasts from its end to the end of the next round.
 
-/** @import { Size } from '../../draw/camp-layout.js' */
+/** @import { Size } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { VoteHistory } from '../../trace/votes.js' */
 

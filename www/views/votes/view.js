@@ -10,8 +10,7 @@ import { drawStrip } from './strip.js';
 
 export { tables } from './tables.js';
 
-/** @import { Size } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Size, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../../store/store.js' */

@@ -3,7 +3,7 @@
 
 import { textWidth } from '../../../draw/pen.js';
 import { itemName } from '../../../ui/item-names.js';
-import { MS } from '../../../trace/network-header.js';
+import { MS } from '../../../trace/network.js';
 
 /** @import { Plan } from '../../../draw/node-layout.js' */
 /** @import { Oval, Race } from '../../../draw/network-layouts.js' */

@@ -3,7 +3,7 @@
 
 import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
 import { TAMPERED } from '../../../trace/votes.js';
-import { tallyWave } from '../../../trace/waves.js';
+import { tallyWave } from '../../../trace/items.js';
 import { followed } from './scene.js';
 
 /** @import { Network } from '../../../trace/network.js' */

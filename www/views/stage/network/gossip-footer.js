@@ -6,7 +6,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { itemName } from '../../../ui/item-names.js';
-import { SECOND } from '../../../trace/network-header.js';
+import { SECOND } from '../../../trace/network.js';
 import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
 import { TAMPERED, valueName } from '../../../trace/votes.js';
 import { strings } from '../../../i18n/strings.js';

@@ -7,9 +7,9 @@ import { settingOf } from '../../../programs/index.js';
 import { oncePer } from '../../../trace/memoize.js';
 import { FOOT, footOf } from './scene.js';
 
-/** @import { Edges, Size } from '../../../draw/camp-layout.js' */
+/** @import { Size } from '../../../draw/pen.js' */
 /** @import { Room } from '../../../draw/network-layouts.js' */
-/** @import { Network as Drawn, Plan, Point } from '../../../draw/node-layout.js' */
+/** @import { Network as Drawn, Plan } from '../../../draw/node-layout.js' */
 /** @import { Layout } from '../../../store/state.js' */
 /** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Network } from '../../../trace/network.js' */

@@ -11,7 +11,7 @@ import { followed, lookedAt } from './scene.js';
 
 /** @import { Plan, Point } from '../../../draw/node-layout.js' */
 /** @import { Pen } from '../../../draw/pen.js' */
-/** @import { Kept } from '../../../trace/waves.js' */
+/** @import { Receipt } from '../../../trace/items.js' */
 /** @import { Banner, GossipScene } from './scene.js' */
 
 /** How long a peer that just got the item is highlighted, in milliseconds at normal speed. */
@@ -95,7 +95,7 @@ function ripple(pen, scene, id, r) {
   );
 }
 
-/** @param {GossipScene} scene @param {number} id @returns {Kept | null} of the followed item */
+/** @param {GossipScene} scene @param {number} id @returns {Receipt | null} of the followed item */
 function keptBy(scene, id) {
   const kept = followed(scene)?.by[id] ?? null;
   return kept && kept.t <= scene.t ? kept : null;

@@ -7,7 +7,7 @@ import { attention } from '../scene.js';
 /** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Network } from '../../../trace/network.js' */
 /** @import { VoteHistory } from '../../../trace/votes.js' */
-/** @import { Wave } from '../../../trace/waves.js' */
+/** @import { Wave } from '../../../trace/items.js' */
 /** @import { Layout } from '../../../store/state.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { Settlement } from '../../../trace/settlement.js' */

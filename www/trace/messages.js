@@ -1,10 +1,8 @@
-// Tells where the messages are at a tick: waiting at a camp, in transit, or missing because a
-// traitor sent nothing. A message is in transit while departed <= t < arrived.
+// The messages of a run: which are queued, in flight or withheld at a tick, and who relayed, signed
+// or changed them. A message is in flight while departed <= t < arrived.
 
 import { absent } from './decode.js';
-import { networkHeaderOf } from './network-header.js';
-import { intervals } from './intervals.js';
-import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
+import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -27,19 +25,21 @@ import { upperBoundBy, upperBound, groupItems } from './binary-search.js';
 /**
  * @param {Trace} trace
  * @param {Kinds} kinds
- * @returns {InTransit}
+ * @returns {InTransit & Provenance}
  */
-export function inTransit({ header, messages }, kinds) {
+export function indexMessages(trace, kinds) {
+  const { header, messages } = trace;
   const { queued, departed, arrived } = messages;
   const sent = kinds.messages('send');
   // In a network of peers a message departs at the moment when it is sent, so there is no second
   // row.
-  const left = networkHeaderOf(header) === null ? kinds.messages('depart') : sent;
+  const left = header.network ? sent : kinds.messages('depart');
   const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
   const inFlightDuring = intervals(left, departed, arrived);
   return {
     inFlight: (t) => inFlightDuring(t),
     inFlightDuring,
+    ...provenance(trace, left, kinds.messages('alter')),
     ...queues(header.n, sent, messages),
     withheld: (t, span) =>
       silences.subarray(
@@ -99,4 +99,44 @@ function queues(n, sent, { from, queued, departed, arrived }) {
  */
 function isReturning(t, departed, arrived, never) {
   return departed !== never && arrived <= t && t < 2 * arrived - departed;
+}
+
+/**
+ * @typedef {Object} Provenance
+ * @property {(id: number) => boolean} isLie  whether it differs from what its sender held, and the
+ *   sender itself changed it
+ * @property {Uint32Array} lies  all lies, by departure
+ * @property {(id: number) => number[]} path  who passed it on, from the commander to its sender;
+ *   for a vote only its sender
+ * @property {(id: number) => number[]} signers  who signed it, in the order of signing
+ */
+
+/**
+ * @param {Trace} trace
+ * @param {Uint32Array} left  messages, by departure
+ * @param {Uint32Array} forged  messages that an intervention changed
+ * @returns {Provenance}
+ */
+function provenance({ header, messages, hops, signatures }, left, forged) {
+  const { value, held, outcome, path, round, from } = messages;
+  const silent = header.outcomes.indexOf('withheld');
+  const isLie = (/** @type {number} */ id) =>
+    outcome[id] !== silent && value[id] !== held[id] && !forged.includes(id);
+  return {
+    isLie,
+    lies: left.filter(isLie),
+    path: (id) =>
+      header.commander === null
+        ? [from[id]]
+        : Array.from(hops.node.subarray(path[id], path[id] + round[id])),
+    signers: (id) =>
+      outcome[id] === silent
+        ? []
+        : Array.from(
+            signatures.node.subarray(
+              upperBound(signatures.message, id - 1),
+              upperBound(signatures.message, id),
+            ),
+          ),
+  };
 }
