@@ -4,8 +4,7 @@
 import { containedCore } from './worker/fetch-core.js';
 import { startEngine } from './worker/index.js';
 import { loadLanguage } from './i18n/load.js';
-import { translatePage } from './i18n/markup.js';
-import { languageOf } from './i18n/preference.js';
+import { applyLanguage, languageOf, translateMarkup } from './i18n/preference.js';
 import { scriptPolicy } from './platform/trusted-types.js';
 
 /** Not at the top level: files that share code with this one would wait for it for ever. */
@@ -19,7 +18,8 @@ async function open() {
   const query = request?.query ?? searchParams;
   const language = languageOf(window, query);
   await loadLanguage(language);
-  translatePage(language, query);
+  applyLanguage(window, language, query);
+  translateMarkup(document);
   if (request) (await import('./embed/page.js')).open(engine, request);
   else (await import('./app/site.js')).open(engine, policy);
 }

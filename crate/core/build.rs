@@ -30,8 +30,9 @@ fn protocol(folder: &Path) -> String {
     let json = |file: &str| -> Value {
         serde_json::from_str(&read(file)).unwrap_or_else(|error| panic!("{name}/{file}: {error}"))
     };
-    let title: String = serde_json::from_value(json("en.json")["title"].take())
-        .unwrap_or_else(|error| panic!("{name}/en.json, title: {error}"));
+    let (texts, start) = (read("en.ftl"), format!("about-{name} = "));
+    let title = texts.lines().find_map(|line| line.strip_prefix(&start));
+    let title = title.unwrap_or_else(|| panic!("{name}/en.ftl needs a line: {start}The title"));
     let defaults: BTreeMap<String, String> =
         serde_json::from_value(json("algorithm.json")["defaults"].take())
             .unwrap_or_else(|error| panic!("{name}/algorithm.json, defaults: {error}"));

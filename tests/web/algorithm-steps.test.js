@@ -3,11 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { termsIn } from '../../www/ui/glossary-links.js';
+import { builtInName } from '../../www/i18n/core.js';
+import { suffixesOf } from '../../www/i18n/index.js';
 import { withParams } from '../../www/trace/scenario.js';
 import * as steps from '../../www/views/algorithm/step.js';
-import { de } from '../../www/i18n/de/index.js';
-import { en } from '../../www/i18n/en/index.js';
 import { SOURCES } from '../../www/i18n/citations.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
@@ -62,52 +61,23 @@ test('after gossip the algorithm that then decides is the one whose steps are li
 test('each step of each page is lit in some shipped run, and no other', () => {
   /** @type {Set<string>} */
   const lit = new Set();
-  const pageOf = (/** @type {string} */ name) => (name in en.library ? 'program' : name);
   for (const { scenario, digest } of goldens()) {
     if (digest === REFUSED) continue;
     const run = runOf(scenario);
     const { time, length } = run.trace.rows;
     for (let row = 0; row < length; row += Math.max(1, Math.floor(length / 400))) {
       const at = algorithmStepAt(run, time[row]);
-      if (at) lit.add(`${pageOf(at.algorithm)} ${at.step}`);
+      if (at) lit.add(`${builtInName(at.algorithm)} ${at.step}`);
     }
     const end = algorithmStepAt(run, time[length - 1]);
-    if (end) lit.add(`${pageOf(end.algorithm)} ${end.step}`);
+    if (end) lit.add(`${builtInName(end.algorithm)} ${end.step}`);
   }
-  const told = Object.entries(en.algorithms.pages).flatMap(([algorithm, { steps }]) =>
-    Object.keys(steps).map((step) => `${algorithm} ${step}`),
+  const told = suffixesOf('about-').flatMap((algorithm) =>
+    suffixesOf(`about-${algorithm}.step-`).map((step) => `${algorithm} ${step}`),
   );
   assert.deepEqual([...lit].sort(), told.sort());
 });
 
-/** @param {any} value @returns {string[]} all texts in it */
-const texts = (value) =>
-  typeof value === 'string'
-    ? [value]
-    : typeof value === 'object'
-      ? Object.values(value).flatMap(texts)
-      : [];
-
-test('every marked word is in the glossary, and both languages mark the same', () => {
-  for (const algorithm of Object.keys(en.algorithms.pages)) {
-    const [one, other] = [en, de].map(({ algorithms }) =>
-      texts(algorithms.pages[algorithm]).flatMap(termsIn),
-    );
-    for (const term of one) assert.ok(Object.hasOwn(en.glossary.terms, term), term);
-    assert.deepEqual([...new Set(other)].sort(), [...new Set(one)].sort(), algorithm);
-    assert.ok(SOURCES[algorithm].length > 1, algorithm);
-  }
-});
-
-// Seed rows 14, 15, 24, 44.
-test('every question opens a scenario that runs, in both languages the same', () => {
-  const shipped = gallery();
-  for (const [place, { on, file, change }] of en.algorithms.ask.entries()) {
-    const text = shipped.get(file);
-    assert.ok(text, file);
-    assert.ok(parse(withParams(text, change ?? {})).ok, file);
-    for (const algorithm of on) assert.ok(Object.hasOwn(en.algorithms.pages, algorithm), algorithm);
-    const other = de.algorithms.ask[place];
-    assert.deepEqual([other.on, other.file, other.change], [on, file, change]);
-  }
+test('every built-in algorithm names its sources', () => {
+  for (const name of suffixesOf('core-algorithms.')) assert.ok(SOURCES[name].length > 1, name);
 });

@@ -5,11 +5,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { languageOf, LANGUAGES, applyLanguage } from '../../www/i18n/preference.js';
+import { sentencesOf } from './fluent.js';
+import { has, suffixesOf, t } from '../../www/i18n/index.js';
+import { languageOf, applyLanguage } from '../../www/i18n/preference.js';
 import { errorText, noticeText } from '../../www/i18n/core.js';
 import { de } from '../../www/i18n/de/index.js';
 import { en } from '../../www/i18n/en/index.js';
-import { TITLES } from '../../www/i18n/de/gallery.js';
 import { describe, parse } from './core.js';
 import { gallery } from './gallery.js';
 
@@ -110,7 +111,6 @@ const marks = (text) => [...text.matchAll(/\{(\w)/g)].map(([, letter]) => letter
 
 test('German has the shape of English: the same keys and functions', () => {
   const pairs = leaves(en, de);
-  assert.ok(pairs.length > 800, `only ${pairs.length} sentences`);
   for (const [path, one, other] of pairs) {
     if (typeof one === 'function') assert.equal(other.length, one.length, path);
     if (typeof one === 'string') assert.deepEqual(marks(other), marks(one), path);
@@ -224,7 +224,7 @@ const plain = (codes) => [...new Set(codes)].filter(Boolean).map((code) => [code
 /** @type {import('../../www/pkg/types.js').Description} */
 const description = describe();
 
-/** @type {Record<string, [string, string[]][]>} each section of core.json: codes and parameters */
+/** @type {Record<string, [string, string[]][]>} each section of core.ftl: codes and parameters */
 const CODES = {
   errors: wordsOf('Reason', 'InputError'),
   notices: codesOf('Notice'),
@@ -237,46 +237,27 @@ const CODES = {
   measures: plain(description.measures.map(({ name }) => name)),
 };
 
-/** A parameter's sentence stands under its key, or under that of an algorithm: om.n.
- * @param {Record<string, string>} help */
-const helpCodes = (help) =>
-  plain(
-    description.algorithms.flatMap(({ name }) =>
-      description.params
-        .filter(({ algorithms }) => algorithms.length === 0 || algorithms.includes(name))
-        .map(({ key }) => (help[`${name}.${key}`] ? `${name}.${key}` : key)),
-    ),
-  );
+/** A parameter's sentence stands under its key, or under that of an algorithm: om-n. */
+CODES.help = plain(
+  description.algorithms.flatMap(({ name }) =>
+    description.params
+      .filter(({ algorithms }) => algorithms.length === 0 || algorithms.includes(name))
+      .map(({ key }) => (has(`core-help.${name}-${key}`) ? `${name}-${key}` : key)),
+  ),
+);
 
-/** The codes that a language lacks, and those that it has in vain. @param {string} file its
- * core.json */
-function wrongIn(file) {
-  const core = JSON.parse(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'));
-  const all = { ...CODES, help: helpCodes(core.help) };
-  return Object.entries(all).flatMap(([section, codes]) => {
-    const known = new Map(codes);
-    const sentences = Object.entries(/** @type {Record<string, string>} */ (core[section] ?? {}));
-    const missing = codes
-      .filter(([code]) => !core[section]?.[code])
-      .map(([code]) => `${file} has no sentence for ${section}.${code}`);
-    const inVain = sentences
-      .filter(([code]) => !known.has(code))
-      .map(([code]) => `${file}: the core never says ${section}.${code}`);
-    const unfilled = sentences.flatMap(([code, text]) =>
-      [...text.matchAll(/\{(\w*)\}/g)]
-        .filter(([, name]) => known.has(code) && !known.get(code)?.includes(name))
-        .map(([mark]) => `${file}: ${section}.${code} has no parameter ${mark}`),
-    );
-    return [...missing, ...inVain, ...unfilled];
-  });
-}
-
-test('each language has a sentence for every code of the core, with its parameters', () => {
+test('core.ftl has a sentence for every code of the core, which uses only its fields', () => {
+  const sentences = sentencesOf('en');
   for (const [section, codes] of Object.entries(CODES)) {
-    assert.ok(codes.length > 3, `the declarations of ${section} are not found`);
+    const fields = new Map(codes);
+    assert.deepEqual(suffixesOf(`core-${section}.`).sort(), [...fields.keys()].sort());
+    for (const [code, known] of fields) {
+      const id = `core-${section}.${code}`;
+      for (const name of sentences.get(id)?.variables ?? []) {
+        assert.ok(known.includes(name), `${id} has no field ${name}`);
+      }
+    }
   }
-  const files = Object.keys(LANGUAGES).map((language) => `www/i18n/${language}/core.json`);
-  assert.deepEqual(files.flatMap(wrongIn), []);
 });
 
 test('every error and warning of the core has a sentence', () => {
@@ -299,14 +280,11 @@ test('every error and warning of the core has a sentence', () => {
 
 test('every scenario of the gallery has a title and says what to look for', () => {
   const shipped = gallery();
-  for (const { galleryTexts } of [en, de]) {
-    assert.deepEqual(Object.keys(galleryTexts).sort(), [...shipped.keys()].sort());
+  assert.deepEqual(suffixesOf('card-').sort(), [...shipped.keys()].sort());
+  for (const [name, text] of shipped) {
+    assert.equal(t(`card-${name}`), decodeURIComponent(/&title=([^&]*)/.exec(text)?.[1] ?? ''));
+    assert.ok(has(`card-${name}.text`), name);
   }
-  const titles = [...shipped.values()].map((text) =>
-    decodeURIComponent(/(?:^|&)title=([^&]*)/.exec(text)?.[1] ?? ''),
-  );
-  assert.deepEqual([...TITLES.keys()].sort(), titles.sort());
-  assert.equal(de.titled('A title of somebody’s own'), 'A title of somebody’s own');
 });
 
 test('German numbers have points and commas, and nouns agree', () => {
@@ -340,7 +318,7 @@ test('the language comes from the address, else from the last visit, else from t
 test('the page names its language, and is mirrored if that is written from the right', () => {
   const plain = scope(null, []);
   applyLanguage(plain, 'de', new URLSearchParams());
-  assert.deepEqual(plain.document.documentElement, { lang: 'de', dir: LANGUAGES.de.dir });
+  assert.deepEqual(plain.document.documentElement, { lang: 'de', dir: 'ltr' });
   const turned = scope(null, []);
   applyLanguage(turned, 'en', new URLSearchParams('dir=rtl'));
   assert.deepEqual(turned.document.documentElement, { lang: 'en', dir: 'rtl' });

@@ -20,7 +20,7 @@ import { createProgress } from '../../www/lessons/progress.js';
 import { createDocuments } from '../../www/platform/documents.js';
 import { lessonPackage } from '../../www/lessons/scorm.js';
 import { lessonId, tasksOf } from '../../www/lessons/tasks.js';
-import { LANGUAGES } from '../../www/i18n/preference.js';
+import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { ask as askCore, parse } from './core.js';
 import { createStorage, tabWith } from './storage.js';
 

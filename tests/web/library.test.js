@@ -3,11 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { t } from '../../www/i18n/index.js';
 import { helpOf } from '../../www/i18n/core.js';
-import { strings } from '../../www/i18n/strings.js';
 import { withSettings } from '../../www/lessons/settings.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
-import { termsIn } from '../../www/ui/glossary-links.js';
 import { how } from '../../www/views/algorithm/view.js';
 import { ringOf } from '../../www/views/editor/ring.js';
 import { describe, parse, run, sample } from './core.js';
@@ -24,20 +23,15 @@ test('core and page have the same library, and no two algorithms share a name', 
 });
 
 for (const algorithm of LIBRARY) {
-  const { name, scenarios, sources, texts } = algorithm;
+  const { name, scenarios, sources } = algorithm;
   test(`${name} runs as it does natively, and the page explains it`, () => {
     for (const [key, { digest }] of Object.entries(scenarios)) {
       assert.equal(run(scenarioOf(algorithm, key)).report.digest, digest, key);
     }
     const store = storeAt(scenarioOf(algorithm));
     const page = markupOf(how(store.state(), store, /** @type {any} */ ({})));
-    for (const text of [texts.en.summary.split('[')[0], sources[0]]) {
+    for (const text of [t(`about-${name}.summary`).split('[')[0], sources[0]]) {
       assert.ok(page.includes(text), text);
-    }
-    for (const { summary, guarantees, assumptions } of Object.values(texts)) {
-      for (const term of [summary, ...guarantees, ...assumptions].flatMap(termsIn)) {
-        assert.ok(term in strings.glossary.terms, term);
-      }
     }
     assert.match(helpOf(name, 'f'), /me\.f/);
   });

@@ -4,7 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { allowedText, core, helpOf } from '../../www/i18n/core.js';
+import { t } from '../../www/i18n/index.js';
+import { allowedText, helpOf } from '../../www/i18n/core.js';
 import { describe } from './core.js';
 import { table } from './message-tables.js';
 
@@ -26,7 +27,8 @@ const otherwise = ({ default: { type, ...value } }) =>
 /** @param {Param} param @returns {string} */
 function allowed({ kind, unit }) {
   if (kind.type === 'choice') return kind.values.map((value) => `\`${value}\``).join(', ');
-  if (kind.type === 'int') return `${kind.min} to ${kind.max} ${core.units[unit] ?? ''}`.trim();
+  if (kind.type === 'int')
+    return `${kind.min} to ${kind.max} ${unit && t(`core-units.${unit}`)}`.trim();
   return allowedText(kind);
 }
 

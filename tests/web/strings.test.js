@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { t } from '../../www/i18n/index.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { strings } from '../../www/i18n/strings.js';
 import { describe } from './core.js';
@@ -94,6 +95,6 @@ function reversed(q, z) {
 test('the page says how far the cited table is from the exact values', () => {
   const [table, exact] = reversed(0.3, 10);
   assert.deepEqual([table, exact], ['4.2 %', '6.5 %']);
-  const answers = strings.algorithms.ask.map(({ answer }) => answer).join(' ');
+  const answers = t('question-confirmations.answer');
   assert.ok(answers.includes(`it says ${table}. The exact result is ${exact}`));
 });

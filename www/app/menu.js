@@ -1,6 +1,7 @@
 // The menu “More” of the header. It is a popover, so the browser opens and closes it.
 
 import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
 import { open } from './frame-header.js';
 import { canPrint } from '../lessons/can-print.js';
 import { fileChoice } from '../ui/open-file.js';
@@ -105,8 +106,8 @@ export function more(state, store, { commands, languageMenu, href, lessons }) {
       title=${strings.moreTools}>${icons.dots}<span>${strings.moreTools}</span></button>
     <div id="more" class="more-menu" popover aria-label=${strings.moreTools}>
       ${hasPart(state, 'openPage') ? open(state, href()) : nothing}
-      ${item('algorithm', strings.algorithms.title, { act: () => showHow(store) })}
-      ${item('glossary', strings.glossary.title, { action: 'words' })}
+      ${item('algorithm', t('algorithm-page'), { act: () => showHow(store) })}
+      ${item('glossary', t('glossary-title'), { action: 'words' })}
       ${item('help', strings.help)}
       ${
         hasPart(state, 'guides')

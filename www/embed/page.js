@@ -2,7 +2,7 @@
 // and receives commands. It never changes its own address.
 
 import { mount as mountBar, mountPoster } from '../app/frame-header.js';
-import { LANGUAGES } from '../i18n/preference.js';
+import { LANGUAGES } from '../i18n/catalogs.js';
 import { LINK_MAX, linkText, lessonIn } from '../store/link.js';
 import { isSupported, start } from '../app/page.js';
 import { DEFAULT } from '../scenarios/built-in.js';

@@ -16,8 +16,8 @@ import { ENGLISH, loadCatalog, reportMistake } from './catalogs.js';
 /** @param {string} text */
 export const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** @param {string} tag @param {string} catalog */
-function createBundle(tag, catalog) {
+/** @param {string} tag @param {FluentResource} resource */
+function createBundle(tag, resource) {
   const bundle = new FluentBundle(tag, {
     useIsolating: false,
     transform: (text) => text.replaceAll('\n', ' '),
@@ -31,11 +31,17 @@ function createBundle(tag, catalog) {
         }),
     },
   });
-  bundle.addResource(new FluentResource(catalog));
+  bundle.addResource(resource);
   return bundle;
 }
 
-const english = createBundle('en', ENGLISH);
+const englishResource = new FluentResource(ENGLISH);
+const english = createBundle('en', englishResource);
+const IDS = englishResource.body.flatMap(({ id, attributes }) => [
+  id,
+  ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
+]);
+
 /** Where a sentence is looked for, in this order. */
 let bundles = [english];
 /** The tag of the reader's language, such as `de`. */
@@ -43,7 +49,8 @@ export let language = 'en';
 
 /** @param {string} tag one of LANGUAGES @param {(tag: string) => Promise<string>} [load] */
 export async function setLanguage(tag, load = loadCatalog) {
-  bundles = tag === 'en' ? [english] : [createBundle(tag, await load(tag)), english];
+  const own = tag === 'en' ? [] : [createBundle(tag, new FluentResource(await load(tag)))];
+  bundles = [...own, english];
   language = tag;
 }
 
@@ -73,8 +80,21 @@ export const has = (id) => bundles.some((bundle) => patternOf(bundle, id) !== nu
  * throw in Node. A browser logs them and shows the id or the argument's name.
  * @param {string} id `message` or `message.attribute` @param {Arguments} [args] @returns {string}
  */
-export function t(id, args) {
-  for (const bundle of bundles) {
+export const t = (id, args) => format(bundles, id, args);
+
+/** For texts that become part of a scenario. @param {string} id */
+export const inEnglish = (id) => format([english], id);
+
+/** Lists what the English files list, in their order: for `term-` the names of all terms, for
+ * `about-om.step-` the names of these attributes. @param {string} prefix */
+export const suffixesOf = (prefix) =>
+  IDS.filter((id) => id.startsWith(prefix))
+    .map((id) => id.slice(prefix.length))
+    .filter((suffix) => !suffix.includes('.'));
+
+/** @param {FluentBundle[]} candidates @param {string} id @param {Arguments} [args] */
+function format(candidates, id, args) {
+  for (const bundle of candidates) {
     const pattern = patternOf(bundle, id);
     if (pattern === null) continue;
     /** @type {Error[]} */
@@ -93,9 +113,9 @@ const numberFormats = new Map();
 /** @param {number | bigint} value @param {Intl.NumberFormatOptions} [options] */
 export function formatNumber(value, options) {
   const key = language + JSON.stringify(options);
-  const format = numberFormats.get(key) ?? new Intl.NumberFormat(language, options);
-  numberFormats.set(key, format);
-  return format.format(value);
+  const formatter = numberFormats.get(key) ?? new Intl.NumberFormat(language, options);
+  numberFormats.set(key, formatter);
+  return formatter.format(value);
 }
 
 /** "A, B and C", or "A, B or C" as a disjunction. The page's English is British.

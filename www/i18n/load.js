@@ -13,5 +13,8 @@ const LANGUAGES = {
 
 /** @param {string} language one of those above @returns {Promise<void>} */
 export async function loadLanguage(language) {
-  await Promise.all([setLanguage(language), LANGUAGES[language]().then(setStrings)]);
+  await Promise.all([
+    setLanguage(language),
+    (LANGUAGES[language] ?? LANGUAGES.en)().then(setStrings),
+  ]);
 }

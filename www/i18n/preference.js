@@ -1,21 +1,16 @@
 // Chooses the language and the writing direction of the page: from the address (?lang=, ?dir=),
 // else as the reader chose before, else from the browser's settings.
 
-/** The name of each language in that language, and its writing direction. */
-export const LANGUAGES = Object.freeze({
-  en: { name: 'English', dir: 'ltr' },
-  de: { name: 'Deutsch', dir: 'ltr' },
-});
-/** @typedef {keyof typeof LANGUAGES} Language */
+import { LANGUAGES } from './catalogs.js';
+import { t } from './index.js';
 
 const KEY = 'bivouac-language';
 
-/** @param {unknown} tag such as de or de-CH @returns {Language | null} */
-function known(tag) {
-  const language = String(tag ?? '')
-    .toLowerCase()
-    .split('-')[0];
-  return language in LANGUAGES ? /** @type {Language} */ (language) : null;
+/** @param {string | null} tag such as de-CH @returns {string | undefined} de-CH, or else de */
+function supported(tag) {
+  const find = (/** @type {string | undefined} */ wanted) =>
+    Object.keys(LANGUAGES).find((language) => language.toLowerCase() === wanted?.toLowerCase());
+  return find(tag ?? '') ?? find(tag?.split('-')[0]);
 }
 
 /** @param {Window} scope @returns {string | null} null in a sandbox, where reading `localStorage`
@@ -28,18 +23,30 @@ function remembered(scope) {
   }
 }
 
-/** @param {Window} scope @param {URLSearchParams} asked @returns {Language} */
-export function languageOf(scope, asked) {
-  const tags = [asked.get('lang'), remembered(scope), ...(scope.navigator.languages ?? [])];
-  return tags.map(known).find((language) => language !== null) ?? 'en';
+/** @param {Window} scope @param {URLSearchParams} query @returns {string} */
+export function languageOf(scope, query) {
+  const tags = [query.get('lang'), remembered(scope), ...(scope.navigator.languages ?? [])];
+  return tags.map(supported).find(Boolean) ?? 'en';
 }
 
-/** @param {Window} scope @param {Language} language @param {URLSearchParams} asked */
-export function applyLanguage(scope, language, asked) {
-  const dir = asked.get('dir');
+/** @param {Window} scope @param {string} language @param {URLSearchParams} query */
+export function applyLanguage(scope, language, query) {
+  const dir = query.get('dir');
   const root = scope.document.documentElement;
   root.lang = language;
   root.dir = dir === 'rtl' || dir === 'ltr' ? dir : LANGUAGES[language].dir;
+}
+
+/** Translates the texts of index.html, and its labels for screen readers.
+ * @param {Document} document */
+export function translateMarkup(document) {
+  document.title = t('markup-title');
+  for (const el of document.querySelectorAll('[data-text]')) {
+    el.textContent = t(el.getAttribute('data-text') ?? '');
+  }
+  for (const el of document.querySelectorAll('[data-label]')) {
+    el.setAttribute('aria-label', t(el.getAttribute('data-label') ?? ''));
+  }
 }
 
 /** @param {Window} scope @param {string} language @returns {boolean} whether the browser stored
@@ -74,8 +81,8 @@ export function languageMenuOf(scope, href) {
  */
 export function changeLanguage(scope, language, href) {
   const address = new URL(href);
-  const kept = remember(scope, language);
-  if (!kept || address.searchParams.has('lang')) address.searchParams.set('lang', language);
+  const isStored = remember(scope, language);
+  if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);
   if (address.search !== scope.location.search) return scope.location.replace(address.href);
   try {
     scope.history.replaceState(scope.history.state, '', address.href);

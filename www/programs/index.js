@@ -1,17 +1,10 @@
 // The library: algorithms in Python, one in each folder beside this file. The build finds them.
 // CONTRIBUTING.md says what a folder contains.
 
+import { has, inEnglish } from '../i18n/index.js';
 import { paramOf, withParams } from '../trace/scenario.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
-/**
- * @typedef {object} Texts
- * @property {string} title
- * @property {string} summary
- * @property {string[]} guarantees
- * @property {string[]} assumptions
- * @property {Record<string, { title: string, text: string }>} cards of the gallery, by scenario
- */
 /**
  * @typedef {object} LibraryAlgorithm
  * @property {string} name of its folder, and in links
@@ -19,7 +12,6 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {string[]} sources
  * @property {Record<string, string>} [defaults] of settings, which a canonical text leaves out
  * @property {Record<string, { settings: string, digest: string }>} scenarios
- * @property {Record<string, Texts>} texts by language
  */
 
 export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));
@@ -43,18 +35,10 @@ export const settingOf = (scenario, key) =>
 
 /** The scenarios that have a card in the gallery. */
 export const CARDS = LIBRARY.flatMap((algorithm) =>
-  Object.entries(algorithm.texts.en.cards).map(([key, { title }]) => ({
-    name: `${algorithm.name}-${key}`,
-    scenario: withParams(scenarioOf(algorithm, key), { title }),
-    digest: algorithm.scenarios[key].digest,
-    textsIn: (/** @type {string} */ language) => algorithm.texts[language].cards[key],
-  })),
+  Object.entries(algorithm.scenarios).flatMap(([key, { digest }]) => {
+    const name = `${algorithm.name}-${key}`;
+    if (!has(`card-${name}`)) return [];
+    const title = inEnglish(`card-${name}`);
+    return { name, scenario: withParams(scenarioOf(algorithm, key), { title }), digest };
+  }),
 );
-
-/** @param {string} language @returns {Record<string, Texts>} by algorithm */
-export const libraryTexts = (language) =>
-  Object.fromEntries(LIBRARY.map(({ name, texts }) => [name, texts[language]]));
-
-/** @param {string} language @returns {Record<string, string>} what to look for, by card */
-export const cardTexts = (language) =>
-  Object.fromEntries(CARDS.map(({ name, textsIn }) => [name, textsIn(language).text]));

@@ -1,9 +1,8 @@
 // The gallery: small scenarios in groups, each of which shows one idea. Their texts are files
-// beside this one, which the golden tests run, too. The language files say what to look for. The
+// beside this one, which the golden tests run, too. gallery.ftl says what to look for. The
 // algorithms of the library bring their own cards.
 
-import { paramOf } from '../trace/scenario.js';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 import { CARDS } from '../programs/index.js';
 
 /**
@@ -36,15 +35,12 @@ const GROUPS = [
   ['lottery', 'lottery lottery-forks slots double-spend no-rule'],
 ];
 
-/** @param {string} text @returns {string} the title that the scenario gives itself */
-const titleIn = (text) => strings.titled(decodeURIComponent(paramOf(text, 'title') ?? ''));
-
 /** @param {GalleryEntry['group']} group @param {string} file @returns {GalleryEntry[]} */
 function galleryEntry(group, file) {
   const text =
     TEXTS[`./${file}.bivouac`]?.trim() ?? CARDS.find(({ name }) => name === file)?.scenario;
-  const sentence = strings.galleryTexts[file] ?? '';
-  return text ? [{ file, title: titleIn(text), sentence, text, group }] : [];
+  const sentence = t(`card-${file}.text`);
+  return text ? [{ file, title: t(`card-${file}`), sentence, text, group }] : [];
 }
 
 /** @type {GalleryEntry[]} */

@@ -3,10 +3,11 @@
 
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { t } from '../i18n/index.js';
 import * as icons from './icons.js';
 import { paramOf } from '../trace/scenario.js';
 import { keyed } from './colored-text.js';
-import { core, errorText, helpOf } from '../i18n/core.js';
+import { errorText, helpOf } from '../i18n/core.js';
 import { strings } from '../i18n/strings.js';
 
 /** @import { InputError, Param, Preview, RunTraits } from '../pkg/types.js' */
@@ -147,7 +148,7 @@ export function fieldFor(form, param) {
   const few = kind.type === 'choice' && kind.values.length <= SEGMENTS_MAX;
   const bare = key === 'n' || key === 'm' || key === 'values';
   const label = html`${labelOf(form, key)}${
-    unit && !bare ? html` <small>${core.units[unit]}</small>` : null
+    unit && !bare ? html` <small>${t(`core-units.${unit}`)}</small>` : null
   }`;
   return html`<div class="setting ${wrong ? 'setting-wrong' : ''}" data-key=${key}>
     ${

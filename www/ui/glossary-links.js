@@ -1,7 +1,7 @@
 // Turns [terms] in a sentence into buttons that open the glossary. Everything else stays text.
 
 import { html } from 'lit';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 
@@ -15,7 +15,7 @@ export function withGlossaryLinks(sentence, store) {
     const [whole, term, shown = term] = hit;
     found.push(
       rest.slice(0, hit.index),
-      html`<button class="term" title=${strings.algorithms.opens(shown)}
+      html`<button class="term" title=${t('glossary-link', { term: shown })}
       @click=${() => store.dispatch({ type: 'dialog', dialog: 'glossary', term })}>${
         shown
       }</button>`,

@@ -1,7 +1,7 @@
 // The names of generals and peers in sentences and headings.
 
 import { namesIn } from '../explain/network-facts.js';
-import { algorithmTitle } from '../i18n/core.js';
+import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import { capitalize, t } from '../i18n/index.js';
 import { strings } from '../i18n/strings.js';
 
@@ -51,7 +51,7 @@ export function titleOf({ preview, hideTraitors }) {
   if (!valid) return '';
   const { algorithm, traits, title, n, bad } = valid;
   // A title may tell who lies.
-  if (title && !hideTraitors) return strings.titled(title);
+  if (title && !hideTraitors) return scenarioTitle(title);
   if (traits.commander) return strings.untitled(n, bad.length);
   return strings.votes.untitled(algorithmTitle(algorithm), n, bad.length);
 }

@@ -64,7 +64,7 @@ fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     let full = scaled(count, of, BAR as u64) as usize;
     let bar = "█".repeat(full) + &"░".repeat(BAR - full);
     let [share, low, high] = [share, low, high].map(|part| decimal(part * 100.0, 0, &[0.0, 100.0]));
-    let judged = filled(text("sweep", "judged"), &json!({ "count": of }));
+    let judged = filled("sweep", "judged", &json!({ "count": of }));
     let judged = if of < runs { format!(" {judged}") } else { String::new() };
     format!("{bar} {share:>3} % ({low}–{high}){judged}")
 }

@@ -2,7 +2,7 @@
 
 use crate::input::{self, Input};
 use crate::run::{EXIT_INPUT, EXIT_PROGRAM, print};
-use crate::sentences::{self, filled, text};
+use crate::sentences::{self, filled};
 use crate::table::failed;
 use bivouac::search::{self, BUDGET, Search, SearchReport};
 use bivouac::{InputError, Scenario, Source, preview};
@@ -94,7 +94,7 @@ fn refuse(errors: &[InputError]) -> ExitCode {
 /// The scenario with the lies, if there are any, and sentences about them.
 fn sentences(report: &SearchReport, input: &Input) -> String {
     let given = serde_json::to_value(report).expect("a report is plain data");
-    let sentences = report.says.iter().map(|code| filled(text("search", code), &given));
+    let sentences = report.says.iter().map(|code| filled("search", code, &given));
     let scenario = report.scenario.iter().map(|scenario| input.shown(scenario) + "\n");
     scenario.chain([sentences.collect::<Vec<_>>().join(" ")]).collect()
 }

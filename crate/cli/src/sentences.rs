@@ -2,13 +2,21 @@
 
 use bivouac::scenario::params::Param;
 use bivouac::{InputError, InterventionReport, Notice, RunFault};
+use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
 
-static ENGLISH: LazyLock<Value> = LazyLock::new(|| {
-    let text = include_str!("../../../www/i18n/en/core.json");
-    serde_json::from_str(text).expect("the sentences are JSON")
+static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
+    let text = include_str!("../../../www/i18n/en/core.ftl");
+    let resource = FluentResource::try_new(text.into()).expect("the sentences are Fluent");
+    let mut bundle = FluentBundle::new_concurrent(vec!["en".parse().expect("a language tag")]);
+    bundle.set_use_isolating(false);
+    // As on the page, a line break in a sentence is a space.
+    bundle.set_transform(Some(|text| text.replace('\n', " ").into()));
+    bundle.add_resource(resource).expect("no id is defined twice");
+    bundle
 });
 
 /// What is wrong, and what would be allowed.
@@ -52,14 +60,15 @@ pub(crate) fn error_json(one: &InputError) -> Value {
 
 /// What a parameter means. An algorithm can have a sentence of its own for a key.
 pub(crate) fn help(param: &Param) -> &'static str {
-    let own = param.algorithms.first().map(|algorithm| format!("{algorithm}.{}", param.key));
-    let own = own.and_then(|key| ENGLISH["help"][key].as_str());
-    own.unwrap_or_else(|| text("help", param.key))
+    let own = param.algorithms.first().map(|algorithm| format!("{algorithm}-{}", param.key));
+    let own = own.filter(|code| attribute("help", code).is_some());
+    text("help", own.as_deref().unwrap_or(param.key))
 }
 
-/// The text of a section for a code that has no parameters.
+/// The text of a section for a code that has no parameters. It is never freed, so it is for
+/// headings and descriptions, not for each run.
 pub(crate) fn text(section: &str, code: &str) -> &'static str {
-    ENGLISH[section][code].as_str().expect("every code has a text")
+    filled(section, code, &Value::Null).leak()
 }
 
 /// The word for a unit; empty for none.
@@ -71,26 +80,35 @@ pub(crate) fn unit(code: &str) -> &'static str {
 fn sentence(section: &str, tag: &str, message: &impl Serialize) -> String {
     let given = serde_json::to_value(message).expect("a message is plain data");
     let code = given[tag].as_str().expect("a message has a code");
-    filled(text(section, code), &given)
+    filled(section, code, &given)
 }
 
-/// A sentence with values in place of its `{parameters}`.
-pub(crate) fn filled(sentence: &str, given: &Value) -> String {
-    let mut pieces = sentence.split('{');
-    let mut text = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let (name, rest) = piece.split_once('}').expect("each { has its }");
-        text += &words(&given[name]);
-        text += rest;
-    }
-    text
+/// The sentence of a section for a code. Its variables are the fields of `record`.
+pub(crate) fn filled(section: &str, code: &str, record: &Value) -> String {
+    let pattern = attribute(section, code).expect("every code has a sentence").value();
+    let fields = record.as_object().into_iter().flatten();
+    let args: FluentArgs =
+        fields.filter_map(|(name, value)| Some((name, field_text(value)?))).collect();
+    let mut errors = Vec::new();
+    let text = ENGLISH.format_pattern(pattern, Some(&args), &mut errors);
+    debug_assert!(errors.is_empty(), "core-{section}.{code}: {errors:?}");
+    text.into_owned()
 }
 
-fn words(value: &Value) -> String {
+fn attribute(section: &str, code: &str) -> Option<FluentAttribute<'static>> {
+    ENGLISH.get_message(&format!("core-{section}"))?.get_attribute(code)
+}
+
+/// `None` if no sentence can show the value.
+fn field_text(value: &Value) -> Option<String> {
     match value {
-        Value::String(text) => text.clone(),
-        Value::Array(items) => items.iter().map(words).collect::<Vec<_>>().join(", "),
-        Value::Object(_) => sentence("allowed", "type", value),
-        number => number.to_string(),
+        Value::Null => None,
+        Value::String(text) => Some(text.clone()),
+        Value::Array(items) => Some(Vec::from_iter(items.iter().filter_map(field_text)).join(", ")),
+        Value::Object(_) => {
+            let code = value["type"].as_str()?;
+            attribute("allowed", code).map(|_| filled("allowed", code, value))
+        }
+        number => Some(number.to_string()),
     }
 }

@@ -2,7 +2,6 @@
 // into one for the page.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { LANGUAGES } from '../../../www/i18n/preference.js';
 
 const WWW = new URL('../../../www/', import.meta.url);
 
@@ -10,16 +9,8 @@ const WWW = new URL('../../../www/', import.meta.url);
 function algorithm(name) {
   const read = (/** @type {string} */ file) =>
     readFileSync(new URL(`programs/${name}/${file}`, WWW), 'utf8').replaceAll('\r\n', '\n');
-  const texts = Object.keys(LANGUAGES).map((code) => [code, JSON.parse(read(`${code}.json`))]);
   const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
-  return {
-    name,
-    program: read('program.py'),
-    sources,
-    defaults,
-    scenarios,
-    texts: Object.fromEntries(texts),
-  };
+  return { name, program: read('program.py'), sources, defaults, scenarios };
 }
 
 /** Writes www/pkg/library.json. */

@@ -24,7 +24,7 @@ const preloadPage = {
     order: 'post',
     handler: (_, { bundle }) =>
       Object.values(bundle ?? {})
-        .filter((chunk) => chunk.type === 'chunk' && ['site', 'library'].includes(chunk.name))
+        .filter((chunk) => chunk.type === 'chunk' && chunk.name === 'site')
         .map(({ fileName }) => ({
           tag: 'link',
           injectTo: 'head',
@@ -56,8 +56,6 @@ export const page = {
         codeSplitting: {
           groups: [
             { name: 'main', test: /\/www\/main\.js$/, priority: 1 },
-            // The sentences import the library, so it must not be in the file that needs them.
-            { name: 'library', test: /\/www\/programs\/index\.js$/, priority: 1 },
             { name: 'site', test: /\/www\/app\/site\.js$/ },
           ],
         },

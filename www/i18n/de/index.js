@@ -2,8 +2,6 @@
 // their colours; {a:den Angriff} gives them another wording in the same colour.
 
 import { chain } from './chain.js';
-import { libraryTexts } from '../../programs/index.js';
-import core from './core.json' with { type: 'json' };
 import { comparison } from './compare.js';
 import { drafts } from './drafts.js';
 import { interventions } from './interventions.js';
@@ -13,10 +11,8 @@ import { embedDialog } from './embed-dialog.js';
 import { errors } from './errors.js';
 import { COMMANDER, events, named, said } from './events.js';
 import { exportDialog } from './export.js';
-import { galleryTexts, TITLES } from './gallery.js';
-import { glossary, OM } from './glossary.js';
+import { OM } from './glossary.js';
 import { graph } from './graph.js';
-import { algorithms } from './algorithms.js';
 import { gossipStage, networkStage } from './network-stage.js';
 import { map } from './map.js';
 import { network } from './network.js';
@@ -61,8 +57,6 @@ const army = (count, traitors) =>
 
 /** @type {Strings} */
 export const de = Object.freeze({
-  core,
-  library: libraryTexts('de'),
   number,
   shortPerCent,
   capital,
@@ -73,11 +67,8 @@ export const de = Object.freeze({
   embedDialog,
   exportDialog,
   pathMessages,
-  galleryTexts,
-  glossary,
   gossipStage,
   graph,
-  algorithms,
   map,
   network,
   networkSettings,
@@ -116,16 +107,6 @@ export const de = Object.freeze({
       : `Verräter${commands ? ', Befehlshaber' : ''}`,
   roleHidden: (/** @type {boolean} */ commands) => (commands ? 'Befehlshaber' : 'General'),
 
-  // The page's own markup.
-  page: {
-    title: 'Bivouac: byzantinische Generäle, Schritt für Schritt',
-    skip: 'Zur Steuerung springen',
-    run: 'Der Lauf',
-    panel: 'Details',
-    lesson: 'Lektion',
-    needs: 'Bivouac braucht JavaScript, WebAssembly und Web Worker, um seine Läufe zu berechnen.',
-  },
-
   // Header.
   language: 'Sprache',
   scenarios: 'Szenarien',
@@ -133,7 +114,6 @@ export const de = Object.freeze({
   share: 'Teilen',
   help: 'Tastenkürzel',
   guides: 'Anleitungen (englisch)',
-  titled: (/** @type {string} */ title) => TITLES.get(title) ?? title,
   untitled: army,
   moreTools: 'Mehr',
   animation: 'Animation',
@@ -392,16 +372,6 @@ export const de = Object.freeze({
   countsEnd: 'Gezählt bis zum Ende des Laufs.',
 
   // Gallery, share, help.
-  galleryTitle: 'Szenarien',
-  galleryIntro: 'Jedes Szenario zeigt eine Idee.',
-  galleryGroup: {
-    generals: 'Generäle',
-    votes: 'Abstimmungen',
-    random: 'Ben-Or-Algorithmus',
-    program: 'Algorithmen in Python',
-    network: 'Gossip',
-    lottery: 'Blockchain',
-  },
   shareTitle: 'Diesen Zeitpunkt teilen',
   helpTitle: 'Tastenkürzel',
   keys: {

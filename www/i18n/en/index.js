@@ -2,8 +2,6 @@
 // their colours; {a:attack} gives them another wording in the same colour.
 
 import { chain } from './chain.js';
-import { libraryTexts } from '../../programs/index.js';
-import core from './core.json' with { type: 'json' };
 import { comparison } from './compare.js';
 import { drafts } from './drafts.js';
 import { interventions } from './interventions.js';
@@ -13,10 +11,8 @@ import { embedDialog } from './embed-dialog.js';
 import { errors } from './errors.js';
 import { events, named, said } from './events.js';
 import { exportDialog } from './export.js';
-import { galleryTexts } from './gallery.js';
-import { glossary, OM } from './glossary.js';
+import { OM } from './glossary.js';
 import { graph } from './graph.js';
-import { algorithms } from './algorithms.js';
 import { map } from './map.js';
 import { gossipStage, networkStage } from './network-stage.js';
 import { network } from './network.js';
@@ -50,8 +46,6 @@ const VALUE = ['Retreat', 'Attack'];
 const decide = (who) => (who === null ? 'All loyal generals decide' : `${capital(who)} decides`);
 
 export const en = Object.freeze({
-  core,
-  library: libraryTexts('en'),
   number,
   shortPerCent,
   capital,
@@ -62,11 +56,8 @@ export const en = Object.freeze({
   embedDialog,
   exportDialog,
   pathMessages,
-  galleryTexts,
-  glossary,
   gossipStage,
   graph,
-  algorithms,
   map,
   network,
   networkSettings,
@@ -105,16 +96,6 @@ export const en = Object.freeze({
       : `Traitor${commands ? ', commander' : ''}`,
   roleHidden: (/** @type {boolean} */ commands) => (commands ? 'Commander' : 'General'),
 
-  // The page's own markup.
-  page: {
-    title: 'Bivouac: Byzantine generals, step by step',
-    skip: 'Skip to the controls',
-    run: 'The run',
-    panel: 'Details',
-    lesson: 'Lesson',
-    needs: 'Bivouac needs JavaScript, WebAssembly and web workers to compute its runs.',
-  },
-
   // Header.
   language: 'Language',
   scenarios: 'Scenarios',
@@ -122,8 +103,6 @@ export const en = Object.freeze({
   share: 'Share',
   help: 'Keyboard shortcuts',
   guides: 'Guides',
-  /** What a scenario of the gallery calls itself. @param {string} title */
-  titled: (title) => title,
   untitled: (/** @type {number} */ n, /** @type {number} */ traitors) =>
     `${plural(n, 'general')}, ${traitors === 0 ? 'no traitor' : plural(traitors, 'traitor')}`,
   moreTools: 'More',
@@ -376,16 +355,6 @@ export const en = Object.freeze({
   countsEnd: 'Counts up to the end of the run.',
 
   // Gallery, share, help.
-  galleryTitle: 'Scenarios',
-  galleryIntro: 'Each scenario shows one idea.',
-  galleryGroup: {
-    generals: 'Generals',
-    votes: 'Votes',
-    random: 'Ben-Or’s algorithm',
-    program: 'Algorithms in Python',
-    network: 'Gossip',
-    lottery: 'Blockchain',
-  },
   shareTitle: 'Share this moment',
   helpTitle: 'Keyboard shortcuts',
   keys: {

@@ -1,9 +1,9 @@
 // The gallery dialog: a card for each scenario, with a picture and what to look for.
 
 import { html } from 'lit';
+import { t } from '../../i18n/index.js';
 import { paramOf } from '../../trace/scenario.js';
 import { circle, ring } from '../participants.js';
-import { strings } from '../../i18n/strings.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
@@ -12,9 +12,9 @@ import { strings } from '../../i18n/strings.js';
  * */
 function participantsOf(text) {
   const n = Number(paramOf(text, 'n') ?? 4);
-  const t = Number(paramOf(text, 't') ?? 0);
+  const faulty = Number(paramOf(text, 't') ?? 0);
   const named = paramOf(text, 'bad')?.split('.').map(Number);
-  return { n, bad: named ?? Array.from({ length: t }, (_, index) => n - 1 - index) };
+  return { n, bad: named ?? Array.from({ length: faulty }, (_, index) => n - 1 - index) };
 }
 
 /** @param {GalleryEntry} galleryEntry @param {string | undefined} address */
@@ -45,11 +45,11 @@ function card({ openRun }, galleryEntry, address) {
  * none */
 export function gallery(commands, galleryEntries, thumbnails) {
   const groups = new Set(galleryEntries.map(({ group }) => group));
-  return html`<p class="dialog-intro">${strings.galleryIntro}</p>
+  return html`<p class="dialog-intro">${t('gallery-intro')}</p>
     ${Array.from(
       groups,
       (group) => html`
-      <h3 class="gallery-heading">${strings.galleryGroup[group]}</h3>
+      <h3 class="gallery-heading">${t(`gallery-group.${group}`)}</h3>
       <ul class="gallery-cards">${galleryEntries
         .filter((one) => one.group === group)
         .map((one) => card(commands, one, thumbnails[one.file]))}</ul>`,

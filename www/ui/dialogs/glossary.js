@@ -1,18 +1,18 @@
 // The glossary dialog. It scrolls to the term that the reader asked about.
 
 import { html } from 'lit';
-import { strings } from '../../i18n/strings.js';
+import { suffixesOf, t } from '../../i18n/index.js';
 
 /** @import { Store } from '../../store/store.js' */
 
 /** @param {Store} store */
 export function glossary(store) {
-  const { intro, terms } = strings.glossary;
   const asked = store.state().term;
-  return html`<p class="dialog-intro">${intro}</p>
-    <dl class="terms">${Object.entries(terms).map(
-      ([key, { term, text }]) => html`<div
+  return html`<p class="dialog-intro">${t('glossary-intro')}</p>
+    <dl class="terms">${suffixesOf('term-').map(
+      (key) => html`<div
       id="term-${key}" class="term-entry ${key === asked ? 'term-asked' : ''}"
-      tabindex=${key === asked ? 0 : -1}><dt>${term}</dt><dd>${text}</dd></div>`,
+      tabindex=${key === asked ? 0 : -1}><dt>${t(`term-${key}`)}</dt>
+      <dd>${t(`term-${key}.text`)}</dd></div>`,
     )}</dl>`;
 }

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
+import { t } from '../../i18n/index.js';
 import { draftsDialog } from '../drafts.js';
 import * as icons from '../icons.js';
 import { strings } from '../../i18n/strings.js';
@@ -22,13 +23,13 @@ import { shareDialog } from './share.js';
 
 /** @type {Record<string, string>} */
 const TITLES = {
-  gallery: strings.galleryTitle,
+  gallery: t('gallery-title'),
   help: strings.helpTitle,
   share: strings.shareTitle,
   export: strings.exportDialog.title,
   sweep: strings.sweepDialog.title,
   methods: strings.methodsDialog.title,
-  glossary: strings.glossary.title,
+  glossary: t('glossary-title'),
   embed: strings.embedDialog.title,
   lessons: strings.lessons.title,
   drafts: strings.drafts.title,

@@ -1,6 +1,7 @@
 // The search for a run that breaks what the program promises: begin, progress, stop, and the run.
 
 import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
 import { sameRun } from '../../trace/scenario.js';
 import { errorText } from '../../i18n/core.js';
 import { strings } from '../../i18n/strings.js';
@@ -18,7 +19,7 @@ function resultOf({ search: { text, report, message }, scenario }) {
   if (report?.scenario && sameRun(report.scenario, scenario)) return words.shown;
   if (text !== scenario) return '';
   if (!report) return message;
-  if (report.fault) return `${strings.core.search.fault} ${errorText(report.fault.error)}`;
+  if (report.fault) return `${t('core-search.fault')} ${errorText(report.fault.error)}`;
   return report.scenario === null
     ? words.none(report.tried)
     : words.found(report.tried, report.lies);

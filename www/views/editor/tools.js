@@ -2,6 +2,7 @@
 // can be done with the line at the cursor, and the search for a run that breaks the promise.
 
 import { html, nothing } from 'lit';
+import { algorithmTitle } from '../../i18n/core.js';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { strings } from '../../i18n/strings.js';
 import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
@@ -37,7 +38,7 @@ function library(store, { openProgramText }, afterGossip) {
   };
   const options = (ending = '') =>
     LIBRARY.map(
-      ({ name }) => html`<option value=${name + ending}>${strings.library[name].title}</option>`,
+      ({ name }) => html`<option value=${name + ending}>${algorithmTitle(name)}</option>`,
     );
   return html`<select class="field" data-action="program-library" aria-label=${words.library}
     @change=${open}><option value="">${words.library}</option>${options()}${

@@ -1,0 +1,506 @@
+### A sentence for each code of the core. Its variables are the fields that come with the code.
+### The command reads the English file, too.
+
+# What is wrong with a scenario. $allowed is one of core-allowed.
+core-errors =
+    .missing = { $key }: Hier fehlt ein Wert. Erlaubt: { $allowed }.
+    .unknown = { $key }: „{ $got }“ ist unbekannt. Bekannt: { $allowed }.
+    .not_allowed = { $key }: „{ $got }“ ist nicht erlaubt. Erlaubt: { $allowed }.
+    .unreadable = { $key }: „{ $got }“ ist nicht lesbar. Erlaubt: { $allowed }.
+    .too_long = { $key }: { $got } Byte sind zu lang. Erlaubt: { $allowed }.
+    .newer = { $key }: „{ $got }“ braucht eine neuere Version von Bivouac. Diese Version kennt:
+        { $allowed }.
+    .damaged = { $key }: Dieser Link ist beschädigt. Kopiere den ganzen Link noch einmal. Erlaubt:
+        { $allowed }.
+    .too_many_messages = Dieser Lauf würde { $got } Nachrichten senden. Erlaubt: { $allowed }.
+    .probably_too_many_messages = Dieser Lauf würde meist etwa { $got } Nachrichten senden. Erlaubt:
+        { $allowed }.
+    .fault = Programm, { $allowed }.
+
+# Warnings about a scenario that can run.
+core-notices =
+    .UNKNOWN = { $key }: Dieser Schlüssel ist unbekannt. Am ähnlichsten ist { $nearest }.
+    .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
+    .MENDED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
+        geändert.
+    .APART = { $key }: Peer { $peer } hat keine Verbindung zu den meisten anderen Peers. Der Lauf
+        endet bei dieser Höhe erst, wenn auch die Kette von Peer { $peer } sie erreicht hat.
+    .GROUPS = { $key }: Die ehrlichen Peers bilden { $groups } Gruppen ohne Verbindung zueinander
+        und einigen sich deshalb vielleicht nicht. Wähle einen anderen Graphen oder einen anderen
+        topo_seed.
+    .NO_BLOCKS = { $key }: Peer { $peer } kann keinen Block schürfen und keinen bekommen. Deshalb
+        kann der Lauf nicht bei dieser Höhe enden.
+    .MOSTLY_CHECKS = { $key }: Etwa { $percent } % der Nachrichten stellen nur Verbindungen her oder
+        prüfen sie. Hier ist kein Peer offline. Läufe mit hello=off kommen ohne diese Nachrichten
+        aus und sind schneller.
+    .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
+    .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
+    .TOO_LATE = { $key }: Diese Einstellung ändert nichts, weil der Lauf bei Tick { $until } endet.
+
+# Why an intervention had no effect.
+core-missed =
+    .unreached = { $text } hat nichts geändert, weil der Lauf vorher endet.
+    .no_message = { $text } hat nichts geändert, weil keine solche Nachricht gesendet wird.
+    .no_field = { $text } hat nichts geändert, weil diese Nachricht kein solches Feld hat, das sich
+        ändern lässt.
+    .not_injectable = { $text } hat nichts geändert, weil dieser Algorithmus keine solche Nachricht
+        hat, die sich einschleusen lässt.
+    .no_timer = { $text } hat nichts geändert, weil der Knoten zu diesem Zeitpunkt keinen solchen
+        Timer hat.
+    .no_requests = { $text } hat nichts geändert, weil der Knoten keine Anfragen annimmt.
+    .running = { $text } hat nichts geändert, weil der Knoten nicht ausgefallen war.
+    .no_value = { $text } hat nichts geändert, weil diese Nachricht keinen Wert enthält.
+    .already = { $text } hat nichts geändert, weil es schon so war.
+    .crashed = { $text } hat nichts geändert, weil der Knoten schon ausgefallen war.
+
+# What a value may be, and mistakes in programs.
+core-allowed =
+    .int = eine ganze Zahl von { $min } bis { $max }
+    .int_or = eine ganze Zahl von { $min } bis { $max } oder { $word }
+    .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
+    .even_up_to = eine gerade Zahl von 0 bis { $max }
+    .choice = { $values }
+    .nearest = { $values }; am ähnlichsten ist { $nearest }
+    .ids = Ids mit Punkten dazwischen, jede nur einmal, zum Beispiel 5.6
+    .ids_up_to = Ids von 0 bis { $max }
+    .two_ids = zwei verschiedene Ids von 0 bis { $max }
+    .not_all_ids = Ids von 0 bis { $max }, aber nicht alle
+    .paths = Lügen mit Punkten dazwischen, zum Beispiel 0-2-a: die Ids aller, die die Nachricht
+        weitergegeben haben, der Empfänger und a, r oder x für Schweigen
+    .paths_up_to = ein Pfad, der mit 0 beginnt und höchstens { $hops } Ids bis { $max } hat, danach
+        der Empfänger; alle Ids sind verschieden
+    .steps = Lügen mit Punkten dazwischen, zum Beispiel 1-1-3-0-b: Runde, Phase, Absender, Empfänger
+        und der Wert, u für keinen Vorschlag oder x für Schweigen
+    .of_the_faulty = Lügen fehlerhafter Knoten; Knoten { $sender } ist loyal
+    .interventions = Einträge mit Punkten dazwischen, etwa 5000-crash-2.drop-0-1-3. Nach einem Tick:
+        crash, restart, turn, partition, cut, heal, inject, fire, request. Vor Absender, Empfänger
+        und Nummer einer Nachricht: drop, delay, duplicate, alter, crash
+    .form = { $form }; Nummern von Nachrichten und Verzögerungen beginnen bei 1, und in Klammern
+        stehen nur Literale von Python
+    .disks = ein Dictionary von Nummern zwischen 0 und { $max } auf Literale von Python
+    .edges = Paare von Ids mit Punkten dazwischen, zum Beispiel 0-1.1-2
+    .round_trips = Umlaufzeiten mit Punkten dazwischen, zum Beispiel 0-1-n-80000000-2000000: zwei
+        Orte von 0 bis 15, dann n, Mittelwert und Standardabweichung oder g, Form, Lage und Skala,
+        in Millionsteln
+    .place_pairs = eine Umlaufzeit für je zwei der Orte 0 bis { $max } und eine innerhalb jedes
+        Ortes
+    .downtimes = Zeiten mit Punkten dazwischen, zum Beispiel 3-1000000-2000000: die Id, der erste
+        Tick und ein späterer Tick
+    .downtimes_up_to = Ids von 0 bis { $max }, jede nur einmal zur selben Zeit offline
+    .values = Werte von a bis h mit Punkten dazwischen, zum Beispiel a.b.a
+    .values_up_to = Werte von a bis { $last }
+    .numbers = Zahlen von 0 bis { $max } mit Punkten dazwischen
+    .one_each = { $count } Einträge von { $first } bis { $last }, einer für jeden Knoten
+    .shares = { $count } Zahlen, nicht alle 0
+    .text = höchstens { $max } Zeichen, alle sichtbar
+    .labels = Namen mit Punkten dazwischen, jeder mit höchstens { $max } Zeichen, alle sichtbar
+    .checksum = 4 Zeichen von 0 bis 9 und a bis f
+    .digest = 8 bis 16 Zeichen von 0 bis 9 und a bis f
+    .tokens = keine Funktionen
+    .pair = ein Schlüssel aus Kleinbuchstaben, Ziffern und _, dann = und ein Wert, zum Beispiel n=4
+    .first = v=1 am Anfang
+    .once = jeder Eintrag nur einmal
+    .either = entweder { $one } oder { $other }
+    .only_with = dieser Schlüssel nur zusammen mit { $needs }
+    .after = ein Tick nach { $key }
+    .utf8 = Text in UTF-8, mit %25 für jedes Prozentzeichen
+    .entries = höchstens { $max } Einträge
+    .bytes = höchstens { $max } Byte
+    .whole_link = der ganze gepackte Teil eines Links
+    .unpacked_keys = v, c, e und req außerhalb von z, alle anderen Schlüssel darin
+    .messages = höchstens { $max } Nachrichten
+    .messages_or = höchstens { $max } Nachrichten; diese Änderungen würden helfen: { $nearest }
+    .lies = höchstens { $max } Nachrichten von Verrätern
+    .no_losses = ein Szenario mit weniger Generälen und ohne verlorene Nachrichten
+    .nothing = ein Szenario ohne diesen Schlüssel
+    .axis = n=4..16, n=4.7.10, bad=0.1,5.6 für Werte mit Punkten oder n-t=9-3.4-2 für Schlüssel, die
+        sich zusammen ändern
+    .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
+    .fault = Zeile { $line }, Spalte { $column }: { $problem }
+    .expected = Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
+    .needs_name = Hier muss ein Name stehen, nicht „{ $found }“
+    .needs_value = Hier muss ein Wert stehen, nicht „{ $found }“
+    .unexpected = „{ $found }“ gehört nicht hierher
+    .indentation = Diese Zeile muss in derselben Spalte beginnen wie die Zeilen darüber
+    .no_block = Nach einer Zeile, die mit „:“ endet, muss die nächste Zeile eingerückt sein
+    .tab = Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
+    .open_text = Diesem Text fehlt das schließende Anführungszeichen
+    .unsupported = Das Python dieser Seite kennt „{ $feature }“ nicht
+    .not_assignable = Hier kann nichts einen Wert bekommen. Schreibe ==, um zu vergleichen
+    .outside_loop = „{ $word }“ ist nur in einer Schleife möglich
+    .outside_function = „{ $word }“ ist nur in einer Funktion möglich
+    .too_deep = Das ist zu tief verschachtelt, oder eine Funktion ruft sich zu oft selbst auf
+    .unknown_name = Nichts heißt „{ $name }“
+    .similar_name = Nichts heißt „{ $name }“. Vielleicht meinst du „{ $nearest }“
+    .no_value = „{ $name }“ hat noch keinen Wert
+    .operation = „{ $sign }“ geht nicht mit { $left } und { $right }
+    .type = „{ $function }“ geht nicht mit { $found }
+    .not_callable = { $found } kann man nicht wie eine Funktion aufrufen
+    .no_attribute = { $of } hat nichts, was „{ $name }“ heißt
+    .not_a_key = { $found } kann kein Schlüssel und kein Element einer Menge sein, weil es sich
+        ändern kann
+    .no_key = Es gibt keinen Schlüssel { $key }
+    .no_index = Es gibt keinen Index { $index }: Die Länge ist { $length }
+    .not_found = { $value } ist nicht darin
+    .missing_argument = „{ $function }“ braucht noch ein Argument: { $name }
+    .many_arguments = „{ $function }“ nimmt höchstens { $most } Argumente
+    .wrong_argument = „{ $function }“ kann das Argument { $name } nicht verwenden
+    .unpack = Für { $names } Namen gibt es { $values } Werte
+    .division = Division durch 0
+    .not_a_number = „{ $text }“ ist keine Zahl
+    .empty = „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
+    .too_large = Diese Zahl oder dieser Text ist zu groß
+    .too_many_steps = Das braucht zu viele Schritte. Vielleicht endet eine Schleife nie
+    .too_much_memory = Dieser Peer merkt sich zu viel
+    .set_order = Eine Menge hat keine Reihenfolge. Schreibe sorted(…) darum
+    .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
+    .changed = Das hat sich geändert, während eine Schleife es durchging
+    .assertion = Das ist nicht wahr. { $message }
+    .show_acts = show(me) darf nur Variablen lesen. Es kann me.{ $name } nicht aufrufen
+    .show_result = show(me) muss ein Dictionary zurückgeben, gibt aber { $found } zurück
+    .no_node_attribute = „me.{ $name }“ gibt es nicht. Gib ihm zuerst einen Wert, oder nimm eine
+        dieser Methoden: { $known }
+    .similar_attribute = { $of } hat nichts, was „{ $name }“ heißt. Vielleicht meinst du
+        „{ $nearest }“
+    .read_only = „me.{ $name }“ kann man nicht ändern. Nimm für eigene Daten einen anderen Namen
+        oder eine Kopie
+    .not_called = „{ $name }“ ist eine Funktion. Schreibe { $name }(…), um sie aufzurufen
+    .unused_comparison = Dieser Vergleich bewirkt nichts. Schreibe = statt ==, um einen Wert
+        zuzuweisen
+    .handler_place = Peers rufen die Funktion mit diesem Namen auf. Definiere sie nur einmal und
+        ohne Einrückung, mit „def { $wanted }:“
+    .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
+        { $wanted }:“
+    .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
+    .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder
+        entferne sie. Peers rufen nur diese auf: { $known }
+    .not_storable = „me.{ $name }“ lässt sich nicht speichern: Es ist zu groß oder enthält eine
+        Funktion oder sich selbst
+    .no_timer_handler = „wake_in“ braucht eine Funktion „wake(me, name)“, und das Programm hat keine
+    .run_steps = Der Lauf braucht mehr als { $millions } Millionen Schritte. Vielleicht hören die
+        Peers nie auf, Nachrichten zu senden oder Timer zu stellen
+    .run_memory = Der Lauf braucht mehr als { $megabytes } MB für Nachrichten, Variablen und
+        Ausgaben. Vielleicht hören die Peers nie auf zu senden, oder es sind zu viele Peers
+    .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }
+    .not_signed = die Peers { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
+        erfinden oder ändern
+    .not_a_value = { $found } ist keiner der Werte { $values }. Sende andere Daten mit einem Namen,
+        etwa count=3
+    .decided = Dieser Peer hat sich schon für „{ $before }“ entschieden und kann sich nicht für
+        „{ $now }“ entscheiden
+    .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
+
+# The built-in algorithms.
+core-algorithms =
+    .om = Mündliche Nachrichten (OM)
+    .majority = Mehrheit aller Peers
+    .neighbours = Mehrheit der Nachbarn
+    .consistency = Interaktive Konsistenz
+    .benor = Ben-Or-Algorithmus
+    .program = Dein eigener Algorithmus
+    .gossip = Gossip
+    .lottery = Blockchain
+
+# What each key means. An algorithm can have its own sentence for a key, such as om-n.
+core-help =
+    .v = Die Version dieses Textformats. Sie steht am Anfang.
+    .c = Eine Prüfsumme von allem, was folgt. Sie zeigt, ob ein Link abgeschnitten wurde.
+    .req = Funktionen, die ein Programm kennen muss, um dieses Szenario zu öffnen.
+    .alg = Der Algorithmus, der entscheidet.
+    .om-n = Wie viele Generäle es gibt, mit dem Befehlshaber und den Verrätern.
+    .n = Wie viele Peers es gibt, mit den fehlerhaften.
+    .neighbours-clients = Wie viele Clients es gibt. Jeder hat eine Verbindung zu einem Peer, und
+        sein Wert zählt nicht.
+    .clients = Wie viele Clients es gibt. Sie zahlen und geben nichts weiter.
+    .om-bad = Die Ids der Verräter. Der Befehlshaber hat die Id 0.
+    .bad = Die Ids der fehlerhaften Peers.
+    .om-t = Wie viele Generäle Verräter sind. Mit random ist auch die Zahl zufällig.
+    .t = Wie viele Peers fehlerhaft sind. Mit random ist auch die Zahl zufällig.
+    .om-t_pm = Wie viele von tausend Generälen Verräter sind. Das Ergebnis wird abgerundet.
+    .t_pm = Wie viele von tausend Peers fehlerhaft sind. Das Ergebnis wird abgerundet.
+    .om-pick = Welche Generäle Verräter sind, wenn nur ihre Zahl gegeben ist: die letzten oder
+        zufällige.
+    .pick = Welche Peers fehlerhaft sind, wenn nur ihre Zahl gegeben ist: die letzten oder
+        zufällige.
+    .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig.
+    .receipts = Wie viele Quittungen auf den Befehl folgen, wenn es zwei Generäle sind. Jede
+        bestätigt die Nachricht davor.
+    .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
+    .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
+    .inputs = Der Wert jedes Peers am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
+        zufällig.
+    .share_pm = Wie wahrscheinlich jeder Wert am Anfang ist, in Tausendsteln, a zuerst. Ohne Angabe
+        sind alle gleich wahrscheinlich.
+    .mode = Welche Version des Algorithmus läuft: b wird mit Lügen fertig, a mit Ausfällen, seed ist
+        die des Kurses.
+    .consistency-f = Mit wie vielen fehlerhaften Peers der Algorithmus fertig wird. Mit 1 geben die
+        Peers auch weiter, welche Werte sie gehört haben.
+    .f = Mit wie vielen fehlerhaften Peers der Algorithmus fertigwerden soll. Jeder Peer wartet auf
+        n - f Nachrichten.
+    .coin = Ob jeder Peer seine eigene Münze wirft oder alle Peers dieselbe Münze sehen.
+    .om-rule = Wie Generäle entscheiden: nach OM(m), oder indem sie jede Nachricht als Stimme
+        zählen.
+    .rule = Wie viele Stimmen ein Wert zum Sieg braucht: mehr als die Hälfte, mehr als jeder andere
+        Wert oder zwei Drittel.
+    .om-tie = Was Generäle bei Gleichstand tun, wenn jede Nachricht zählt: Rückzug, oder was der
+        Befehlshaber ihnen gesagt hat.
+    .tie = Welcher Wert bei Gleichstand gewinnt: der zuerst gehörte, der eigene, ein zufälliger oder
+        der niedrigste.
+    .update = Ob Peers ihre Werte nacheinander oder alle gleichzeitig ändern.
+    .stop = Wer die Abstimmung beendet: ein Beobachter, der alle Peers sieht, oder jeder Peer für
+        sich.
+    .stable = Wie viele Runden der Wert eines Peers gleich bleiben muss, bevor der Peer aufhört.
+    .after = Wie viele Runden der Lauf weitergeht, nachdem alle ehrlichen Peers denselben Wert
+        haben.
+    .rounds = Nach dieser Runde endet der Lauf, auch ohne Entscheidung.
+    .om-adv = Was Verräter den anderen sagen.
+    .gossip-adv = Was fehlerhafte Peers mit Nachrichten tun, die sie weitergeben sollen.
+    .lottery-adv = Was fehlerhafte Peers tun, wenn sie einen Block schürfen.
+    .adv = Was fehlerhafte Peers den anderen sagen.
+    .om-say = Einzelne Lügen. Mit 0-2-a hört General 2 in der Nachricht von General 0 Angriff.
+    .say = Einzelne Lügen. Mit 1-1-3-0-b sagt Peer 3 dem Peer 0 in Runde 1, Phase 1 den Wert b.
+    .topo = Wer eine Verbindung zu wem hat.
+    .p_pm = Wie wahrscheinlich je zwei Peers eine Verbindung haben, in Tausendsteln.
+    .p_ppm = Dasselbe wie p_pm, aber in Millionsteln. Es ersetzt p_pm.
+    .links = Wie viele Verbindungen es zwischen Peers gibt.
+    .degree = Wie viele Nachbarn jeder Peer hat.
+    .rewire_pm = Wie wahrscheinlich eine Verbindung zu einem zufälligen Peer statt zu einem Nachbarn
+        im Kreis führt, in Tausendsteln.
+    .attach = Wie viele Verbindungen jeder neue Peer knüpft.
+    .edges = Die Paare von Peers, die eine Verbindung haben, zum Beispiel 0-1.1-2.
+    .topo_seed = Der Seed der zufälligen Verbindungen.
+    .order_seed = Der Seed der Reihenfolge, in der die Peers an der Reihe sind.
+    .messengers = Ob jeder General einen Boten hat, der erst zurückkommen muss, oder für jede
+        Nachricht einen neuen.
+    .om-delay = Wie lange ein Bote zum General auf der anderen Seite braucht.
+    .delay = Wie lange eine Nachricht braucht.
+    .jitter_pm = Wie viel schneller oder langsamer eine einzelne Nachricht sein kann, in
+        Tausendsteln.
+    .loss_pm = Wie wahrscheinlich eine Nachricht verloren geht, in Tausendsteln.
+    .miss = Wie viele der n Nachrichten jeder Phase einen Peer nicht erreichen. Sie werden zufällig
+        gewählt.
+    .timeout = Bei diesem Tick warten die Generäle nicht länger. Nachrichten, die noch unterwegs
+        sind, gehen verloren.
+    .gossip = Wie Peers Neues verbreiten. Die Dienste des Kurses: push (jede Kopie weitergeben),
+        pull und ranged (Listen vergleichen, dann senden beide, was dem anderen fehlt), push_pull.
+        Außerdem flood (allen Nachbarn sagen) und direct (nur der erste Sender sagt es seinen
+        Nachbarn). Die Dienste des Lehrbuchs uniform_push, uniform_pull und uniform_push_pull: In
+        jeder Runde sagt jeder Peer einem zufälligen Peer, was er hat, fragt ihn oder tut beides.
+    .fanout = An wie viele Peers eine Zahlung weitergegeben wird, oder wie viele Peers auf einmal
+        gefragt werden.
+    .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
+    .pull_every = Wie oft ein Peer nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
+        wie lange eine Runde dauert.
+    .pull_after = Wie lange ein Peer am Anfang wartet, bevor er zu fragen beginnt, im Durchschnitt.
+    .pull_after_sd = Die Standardabweichung dieser Zeit.
+    .known = Was eine Liste bekannter Zahlungen bei der Ankunft sagt: was ihr Absender beim Senden
+        wusste, oder was er inzwischen weiß.
+    .sign = Ob Zahlungen signiert sind. Peers bemerken, wenn eine signierte Zahlung gefälscht wurde.
+    .validate = Was Peers mit einer ankommenden Zahlung tun: sie prüfen, nur die Zeit für eine
+        Prüfung brauchen oder keins von beiden.
+    .client = Ob Clients versuchen, dasselbe Geld zweimal auszugeben, oder ehrlich sind.
+    .ties = Wie oft ein Client einen zufälligen Peer für eine Verbindung wählt. Er kann denselben
+        Peer zweimal wählen.
+    .produce_from = Wann ein Client zum ersten Mal zahlt.
+    .produce_every = Wie oft ein Client zahlt.
+    .produce_count = Wie oft ein Client höchstens zahlt.
+    .produce_fanout = Wie vielen Peers ein ehrlicher Client von einer Zahlung erzählt.
+    .balance = Wie viel Geld ein Client am Anfang hat.
+    .overdraft = Ob ein Client in Version B einer Zahlung Geld ausgeben darf, das er nicht hat.
+    .mine = Wann Peers Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten oder
+        in festen Zeitfenstern.
+    .mine_mean = Wie lange es dauert, bis ein Peer den nächsten Block schürft, im Durchschnitt. Mit
+        normal ist das die Zeit jedes einzelnen Peers.
+    .mine_sd = Die Standardabweichung dieser Zeit.
+    .power = Die Rechenleistung jedes Peers, in der Reihenfolge der Ids. Ohne Angabe haben alle
+        Peers dieselbe.
+    .winners = Wie viele Peers in jedem Zeitfenster einen Block schürfen.
+    .leader = Wer Blöcke schürfen kann: alle Peers oder nur die ehrlichen.
+    .valid = Ob eine Kette zwei Versionen derselben Zahlung enthalten darf.
+    .block_max = Wie viele Zahlungen ein Block höchstens enthält.
+    .block_fanout = An wie viele Peers ein Block weitergegeben wird.
+    .block_ttl = Wie oft ein Block nach dem ersten Hop weitergegeben wird.
+    .confirm = Wie viele Blöcke eine Zahlung zur Bestätigung braucht, ihr eigener Block mitgezählt.
+    .shop = Die Id des Händlers. Er ist einer der Peers.
+    .ship = Wie viele Blöcke eine Zahlung braucht, bevor der Händler die Ware liefert, ihr eigener
+        Block mitgezählt.
+    .lead = Wie viele Blöcke die geheime Kette der fehlerhaften Peers am Anfang hat.
+    .give_up = Die fehlerhaften Peers geben auf, wenn ihre geheime Kette um so viele Blöcke kürzer
+        ist.
+    .follow_pm = Wie viele von 1000 ehrlichen Minern mit einem Block der fehlerhaften Peers
+        weitermachen, wenn zwei Ketten gleich lang sind.
+    .blocks = Der Lauf endet, wenn die Kette jedes ehrlichen Peers so viele Blöcke hat.
+    .hello = Ob Peers einander grüßen, um Verbindungen zu knüpfen, und sie dann prüfen, oder sie von
+        Anfang an haben.
+    .ping_every = Wie oft ein Peer seine Verbindungen prüft. Er pingt Peers an, die so lange
+        geschwiegen haben.
+    .silence = Eine Verbindung endet, wenn so lange nichts angekommen ist.
+    .loc = Wo die Peers sind: alle an einem Ort, an den drei Orten des Kurses oder an den Orten von
+        lat.
+    .lat = Wie lange eine Nachricht von einem Ort zu einem anderen und zurück braucht, zum Beispiel
+        0-1-n-80000000-2000000.
+    .places = Der Ort jedes Peers und Clients, in der Reihenfolge der Ids. Ohne Angabe sind die Orte
+        zufällig.
+    .bandwidth = Wie viele Daten ein Peer senden und empfangen kann, im Durchschnitt. Mit free
+        spielt die Größe einer Nachricht keine Rolle.
+    .bandwidth_sd = Die Standardabweichung der Bandbreite.
+    .downtime = Wann Peers offline sind: nie, zu zufälligen Zeiten oder zu den Zeiten in down_list.
+    .down_after = Wie viel länger als sonst ein Peer am Anfang online bleibt, im Durchschnitt.
+    .down_after_sd = Die Standardabweichung dieser Zeit.
+    .up = Wie lange ein Peer online bleibt, im Durchschnitt.
+    .up_sd = Die Standardabweichung dieser Zeit.
+    .down = Wie lange ein Peer offline bleibt, im Durchschnitt.
+    .down_sd = Die Standardabweichung dieser Zeit.
+    .down_list = Welche Peers wann offline sind. Mit 3-1000000-2000000 ist Peer 3 zwischen diesen
+        beiden Ticks offline.
+    .part = Diese Peers haben eine Zeit lang keine Verbindung zu den anderen: Das Netz ist geteilt.
+    .part_from = Wann das Netz geteilt wird.
+    .part_to = Wann das Netz wieder verbunden ist.
+    .gossip-until = Wann Peers aufhören, Zahlungen zu verbreiten. Wenn danach ein Algorithmus
+        entscheidet, beginnt er jetzt.
+    .lottery-until = Bei diesem Tick endet der Lauf spätestens.
+    .then = Welcher Algorithmus danach entscheidet, welche Version jeder Zahlung gilt.
+    .then_adv = Was fehlerhafte Peers tun, während dieser Algorithmus läuft.
+    .then_m = Wie oft eine Nachricht weitergegeben wird. Ohne Angabe so oft, wie es fehlerhafte
+        Peers gibt.
+    .then_f = Mit wie vielen fehlerhaften Peers der Algorithmus fertigwerden soll. Ohne Angabe mit
+        so vielen, wie es gibt.
+    .then_rounds = Nach dieser Runde endet der Algorithmus, auch ohne Entscheidung.
+    .seed = Der Seed aller Zufallszahlen. Derselbe Seed ergibt denselben Lauf.
+    .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Peers
+        beginnen mit recover.
+    .do = Der Fehlerplan. 5000-crash-2 lässt Knoten 2 bei Tick 5000 ausfallen. drop-0-1-3 verliert
+        die dritte Nachricht von Knoten 0 an Knoten 1.
+    .at = Der Zeitpunkt, den die Seite zuerst zeigt.
+    .title = Der Titel dieses Szenarios.
+    .om-names = Die Namen der Generäle, in der Reihenfolge der Ids.
+    .names = Die Namen der Peers und Clients, in der Reihenfolge der Ids.
+    .d = Der Digest, den der Lauf haben soll.
+    .py = Das Programm in Python, das jeder Peer ausführt.
+    .promise = Welche Entscheidungen gültig sind: der Wert, mit dem alle ehrlichen Peers beginnen
+        (unanimous), der Wert von Peer 0 (sender), der Befehl von Peer 0, wobei nur die anderen
+        entscheiden (order), oder kein Commit, wenn ein ehrlicher Peer mit einem anderen Wert als a
+        beginnt (commit). Ein Peer, der nur ausfällt, zählt hier als ehrlich.
+    .copies = Wie viele Peers dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
+    .end = Wann der Lauf endet: wenn alle ehrlichen Peers sich entschieden haben, wenn nichts mehr
+        zu tun ist, oder wenn nach einer Runde alle ehrlichen Peers denselben me.value halten.
+    .program-messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
+        zu fernen Peers länger. Der einzige Bote eines Peers muss erst zurückkommen.
+    .program-timeout = Bei diesem Tick warten die Peers nicht länger. Nachrichten, die noch
+        unterwegs sind, gehen verloren.
+    .program-f = Mit wie vielen fehlerhaften Peers das Programm fertigwerden soll. Es liest die Zahl
+        als me.f.
+
+core-units =
+    .generals = Generäle
+    .peers = Peers
+    .clients = Clients
+    .faulty = fehlerhafte
+    .per_mille = Promille
+    .per_million = Millionstel
+    .rounds = Runden
+    .values = Werte
+    .connections = Verbindungen
+    .neighbours = Nachbarn
+    .ticks = Ticks
+    .messages = Nachrichten
+    .hops = Hops
+    .draws = Versuche
+    .payments = Zahlungen
+    .coins = Münzen
+    .blocks = Blöcke
+    .mebibits_per_second = Mebibit pro Sekunde
+    .nodes = Knoten
+    .bytes = Byte
+    .thousandths = Tausendstel
+    .heights = Höhen
+    .interventions = Eingriffe
+
+core-measures =
+    .heard_attack = Wie viele Nachrichten mit Angriff ankamen, bei allen Generälen zusammen.
+    .heard_retreat = Wie viele Nachrichten mit Rückzug ankamen, bei allen Generälen zusammen.
+    .lost_rounds = Nachdem alle ehrlichen Peers denselben Wert hatten: in wie vielen späteren Runden
+        nicht.
+    .stuck_period = Wenn die Peers sich nie einigen: nach wie vielen Runden dieselben Werte
+        wiederkehren. 1 heißt, dass sich kein Wert mehr ändert.
+    .stuck_since = Die Runde, nach der diese Werte zum ersten Mal vorkamen. 0 heißt, dass es die
+        Werte am Start sind.
+    .wrong_stops = Wie viele ehrliche Peers mit einem anderen Wert aufhörten, als die meisten
+        ehrlichen Peers am Ende hatten.
+    .tosses = Wie viele Münzen ehrliche Peers warfen.
+    .received = Wie viele Nachrichten ehrliche Peers bekamen.
+    .bytes = Wie viele Byte diese Nachrichten hatten.
+    .payments = Wie viele Zahlungen Clients machten.
+    .overdraft = Wie viel Geld ein Client höchstens ausgab, das er nicht hatte.
+    .true_pm = Welchen Teil aller Zahlungen die ehrlichen Peers in der Version haben, die der Client
+        notiert hat.
+    .false_pm = Welchen Teil aller Zahlungen die ehrlichen Peers in einer anderen Version haben.
+    .none_pm = Welchen Teil aller Zahlungen die ehrlichen Peers nicht haben.
+    .coverage_pm = Von den Zahlungen bis zwei Sekunden vor dem Ende: welchen Teil die ehrlichen
+        Peers haben.
+    .full_pm = Wie viele dieser Zahlungen jeder ehrliche Peer hat.
+    .unanimous_pm = Bei wie vielen dieser Zahlungen alle Peers, die sie haben, dieselbe Version
+        haben.
+    .holders_true_pm = Von den ehrlichen Peers, die eine solche Zahlung haben: wie viele die Version
+        haben, die der Client notiert hat.
+    .tampered_pm = Von den ehrlichen Peers, die eine solche Zahlung haben: wie viele eine gefälschte
+        Version haben.
+    .seen_pm = Wie viele Kopien einer Zahlung ein Peer bekommt, im Durchschnitt.
+    .delay = Wie lange eine Zahlung zu einem Peer braucht, im Durchschnitt.
+    .delay_p95 = In 95 von 100 Fällen braucht eine Zahlung höchstens so lange zu einem Peer.
+    .contested = Bei wie vielen Zahlungen nicht alle ehrlichen Peers dieselbe Version hatten, als
+        die Verbreitung endete.
+    .then_messages = Wie viele Nachrichten nötig waren, um über diese Zahlungen zu entscheiden.
+    .blocks = Wie viele Blöcke geschürft wurden.
+    .height = Wie viele Blöcke die längste Kette hat.
+    .forks = Auf wie vielen Höhen es zwei oder mehr Blöcke gibt, ohne die letzte Höhe.
+    .stale = Wie viele Blöcke nicht zur längsten Kette gehören, ohne die letzte Höhe.
+    .heads = In wie vielen verschiedenen Blöcken die Ketten der ehrlichen Peers enden.
+    .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Peers schürften.
+    .contradictions = Wie viele Zahlungen in mehr als einer Version in der längsten Kette stehen.
+    .shipped = Für wie viele Zahlungen der Händler die Ware lieferte.
+    .shipped_lost = Wie viele dieser Zahlungen am Ende nicht in der Kette des Händlers stehen.
+    .decided_about = Über wie viele Zahlungen die Peers entscheiden mussten.
+    .settled = Bei wie vielen dieser Zahlungen alle ehrlichen Peers sich für dieselbe Version
+        entschieden.
+    .settled_valid = Bei wie vielen dieser Zahlungen ein ehrlicher Peer diese Version schon vorher
+        hatte.
+    .missed_interventions = Wie viele Eingriffe nichts änderten.
+    .last_heard = Wie lange eine Zahlung bis zum letzten ehrlichen Peer braucht. Es zählen nur
+        Zahlungen, die alle erreichen, und davon die langsamste.
+
+# Only the command says these.
+core-sweep =
+    .shares = Urteile: der Anteil an den Läufen, über die sich urteilen lässt, und in Klammern der
+        Bereich des wahren Anteils mit 95 % Sicherheit.
+    .spreads = Zahlen: der Durchschnitt, und in Klammern die Zahl, die 90 % der Läufe nicht
+        überschreiten.
+    .more = --measures wählt andere Spalten. --format csv gibt alle aus.
+    .judged = von { $count }
+    .unknown_measure = „bivouac describe“ nennt die Urteile und Messwerte
+    .measures_of_runs = --measures wählt Spalten von Zellen. Eine Tabelle von Läufen hat alle
+        Spalten.
+    .table_of_runs = Eine Tabelle zum Lesen hat eine Zeile für jede Zelle. Für Läufe gibt es csv,
+        json und arrow.
+
+# What is known of the lies that were searched for.
+core-search =
+    .fault = Die Suche wurde beendet, weil das Programm in diesem Lauf mit einem Fehler abbricht.
+    .most = Lügen: { $lies }. Loyale Generäle, die sie irreführen: { $harm }.
+    .agreement = Lügen: { $lies }. Zwei loyale Generäle entscheiden verschieden.
+    .validity = Lügen: { $lies }. Ein loyaler General gehorcht dem Befehlshaber nicht.
+    .too_many = Lügen können das verletzen, aber sie sind zu viele, um sie aufzuschreiben.
+    .fewest = Weniger Lügen schaffen das nie.
+    .fewest_found = Das sind die wenigsten, die gefunden wurden.
+    .worst = Keine Lügen führen mehr irre.
+    .perhaps_worse = Andere Lügen führen vielleicht mehr irre.
+    .none = Keine Lügen verletzen das.
+    .none_found = Es wurden keine Lügen gefunden, die das verletzen, aber nicht alle wurden
+        versucht.
+    .few_loyal = Nichts kann verletzt werden: Es gibt zu wenige loyale Generäle.
+    .nobody_obeys = Nichts kann verletzt werden: Der Befehlshaber ist ein Verräter, also muss
+        niemand gehorchen.
+    .loyal_commander = Das gilt für die Verräter { $traitors } und einen loyalen Befehlshaber.
+    .traitor_commander = Das gilt für die Verräter { $traitors }. Der Befehlshaber ist einer von
+        ihnen.
+    .tried = Versuchte Kombinationen von Lügen: { $tried }.

@@ -1,0 +1,475 @@
+### A sentence for each code of the core. Its variables are the fields that come with the code.
+### The command reads the English file, too.
+
+# What is wrong with a scenario. $allowed is one of core-allowed.
+core-errors =
+    .missing = { $key }: a value is missing. Allowed: { $allowed }.
+    .unknown = { $key }: “{ $got }” is unknown. Known: { $allowed }.
+    .not_allowed = { $key }: “{ $got }” is not allowed. Allowed: { $allowed }.
+    .unreadable = { $key }: “{ $got }” cannot be read. Allowed: { $allowed }.
+    .too_long = { $key }: { $got } bytes are too long. Allowed: { $allowed }.
+    .newer = { $key }: “{ $got }” needs a newer version of Bivouac. This version knows:
+        { $allowed }.
+    .damaged = { $key }: this link is damaged. Copy the whole link again. Allowed: { $allowed }.
+    .too_many_messages = This run would send { $got } messages. Allowed: { $allowed }.
+    .probably_too_many_messages = This run would usually send about { $got } messages. Allowed:
+        { $allowed }.
+    .fault = Program, { $allowed }.
+
+# Warnings about a scenario that can run.
+core-notices =
+    .UNKNOWN = { $key }: this key is unknown. The most similar key is { $nearest }.
+    .E_CUT = This link was cut off or changed: its checksum is wrong.
+    .MENDED = This link was repaired: another program had added or changed characters in it.
+    .APART = { $key }: peer { $peer } has no connection to most other peers. The run ends at this
+        height only when the chain of peer { $peer } has reached it, too.
+    .GROUPS = { $key }: the honest peers form { $groups } groups with no connection between them, so
+        they may not agree. Choose another graph or another topo_seed.
+    .NO_BLOCKS = { $key }: peer { $peer } can neither mine nor receive a block, so the run cannot
+        end at this height.
+    .MOSTLY_CHECKS = { $key }: about { $percent } % of the messages only make connections and check
+        them. No peer goes offline here. Runs with hello=off do without these messages and are
+        faster.
+    .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
+    .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
+    .TOO_LATE = { $key }: this setting changes nothing, because the run ends at tick { $until }.
+
+# Why an intervention had no effect.
+core-missed =
+    .unreached = { $text } changed nothing, because the run ends before.
+    .no_message = { $text } changed nothing, because no such message is sent.
+    .no_field = { $text } changed nothing, because this message has no such field that can be
+        altered.
+    .not_injectable = { $text } changed nothing, because this algorithm has no such message that can
+        be injected.
+    .no_timer = { $text } changed nothing, because the node has no such timer at this moment.
+    .no_requests = { $text } changed nothing, because the node takes no requests.
+    .running = { $text } changed nothing, because the node had not crashed.
+    .no_value = { $text } changed nothing, because this message carries no value.
+    .already = { $text } changed nothing, because it was so already.
+    .crashed = { $text } changed nothing, because the node had crashed before.
+
+# What a value may be, and mistakes in programs.
+core-allowed =
+    .int = a whole number from { $min } to { $max }
+    .int_or = a whole number from { $min } to { $max }, or { $word }
+    .int_up_to = a whole number from { $min } to { $max }, which is { $formula }
+    .even_up_to = an even number from 0 to { $max }
+    .choice = { $values }
+    .nearest = { $values }; the most similar is { $nearest }
+    .ids = ids separated by dots, each only once, such as 5.6
+    .ids_up_to = ids from 0 to { $max }
+    .two_ids = two different ids from 0 to { $max }
+    .not_all_ids = ids from 0 to { $max }, but not all of them
+    .paths = lies separated by dots, such as 0-2-a: the ids of those who passed the message on, the
+        receiver, and a, r, or x for silence
+    .paths_up_to = a path that begins with 0, has at most { $hops } ids up to { $max }, and then the
+        receiver; all ids are different
+    .steps = lies separated by dots, such as 1-1-3-0-b: round, phase, sender, receiver, and the
+        value, u for no proposal, or x for silence
+    .of_the_faulty = lies of faulty nodes; node { $sender } is loyal
+    .interventions = entries separated by dots, such as 5000-crash-2.drop-0-1-3. After a tick:
+        crash, restart, turn, partition, cut, heal, inject, fire, request. Before sender, receiver
+        and count of a message: drop, delay, duplicate, alter, crash
+    .form = { $form }; counts and delays begin at 1, and parentheses contain only literals of Python
+    .disks = a dictionary from ids between 0 and { $max } to literals of Python
+    .edges = pairs of ids separated by dots, such as 0-1.1-2
+    .round_trips = round trips separated by dots, such as 0-1-n-80000000-2000000: two places from 0
+        to 15, then n, mean and standard deviation, or g, shape, location and scale, in millionths
+    .place_pairs = one round trip for each two of the places 0 to { $max }, and one within each
+        place
+    .downtimes = times separated by dots, such as 3-1000000-2000000: the id, the first tick and a
+        later tick
+    .downtimes_up_to = ids from 0 to { $max }, each offline only once at a time
+    .values = values from a to h separated by dots, such as a.b.a
+    .values_up_to = values from a to { $last }
+    .numbers = numbers from 0 to { $max } separated by dots
+    .one_each = { $count } entries from { $first } to { $last }, one for each node
+    .shares = { $count } numbers, not all of them 0
+    .text = at most { $max } characters, all of them visible
+    .labels = names separated by dots, each with at most { $max } characters, all of them visible
+    .checksum = 4 characters from 0 to 9 and a to f
+    .digest = 8 to 16 characters from 0 to 9 and a to f
+    .tokens = no features
+    .pair = a key of lower-case letters, digits and _, then = and a value, such as n=4
+    .first = v=1 at the start
+    .once = each entry only once
+    .either = either { $one } or { $other }
+    .only_with = this key only together with { $needs }
+    .after = a tick after { $key }
+    .utf8 = UTF-8 text, with each percent sign written as %25
+    .entries = at most { $max } entries
+    .bytes = at most { $max } bytes
+    .whole_link = the whole packed part of a link
+    .unpacked_keys = v, c, e and req outside z, all other keys in it
+    .messages = at most { $max } messages
+    .messages_or = at most { $max } messages; these changes would help: { $nearest }
+    .lies = at most { $max } messages of traitors
+    .no_losses = a scenario with fewer generals and without lost messages
+    .nothing = a scenario without this key
+    .axis = n=4..16, n=4.7.10, bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for keys that change
+        together
+    .program = a program of at most { $max } characters, without control characters
+    .fault = line { $line }, column { $column }: { $problem }
+    .expected = “{ $wanted }” belongs here, not “{ $found }”
+    .needs_name = a name belongs here, not “{ $found }”
+    .needs_value = a value belongs here, not “{ $found }”
+    .unexpected = “{ $found }” does not belong here
+    .indentation = this line must begin in the same column as the lines above it
+    .no_block = after a line that ends with “:”, the next line must be indented
+    .tab = the indentation mixes tabs and spaces. Use only one of them
+    .open_text = this text has no closing quote
+    .unsupported = the Python of this page does not have “{ $feature }”
+    .not_assignable = nothing can get a value here. To compare, write ==
+    .outside_loop = “{ $word }” is only possible in a loop
+    .outside_function = “{ $word }” is only possible in a function
+    .too_deep = this is nested too deeply, or a function calls itself too often
+    .unknown_name = nothing is called “{ $name }”
+    .similar_name = nothing is called “{ $name }”. Perhaps you mean “{ $nearest }”
+    .no_value = “{ $name }” has no value yet
+    .operation = “{ $sign }” does not work with { $left } and { $right }
+    .type = “{ $function }” does not work with { $found }
+    .not_callable = { $found } cannot be called like a function
+    .no_attribute = { $of } has nothing that is called “{ $name }”
+    .not_a_key = { $found } cannot be a key or an element of a set, because it can change
+    .no_key = there is no key { $key }
+    .no_index = there is no index { $index }: the length is { $length }
+    .not_found = { $value } is not in it
+    .missing_argument = “{ $function }” needs another argument: { $name }
+    .many_arguments = “{ $function }” takes at most { $most } arguments
+    .wrong_argument = “{ $function }” cannot use the argument { $name }
+    .unpack = there are { $values } values for { $names } names
+    .division = division by 0
+    .not_a_number = “{ $text }” is not a number
+    .empty = “{ $function }” found nothing that it could return
+    .too_large = this number or text is too large
+    .too_many_steps = this takes too many steps. Perhaps a loop never ends
+    .too_much_memory = this peer keeps too much
+    .set_order = a set has no order. Write sorted(…) around it
+    .identity = “is” does not compare numbers and texts. Write ==
+    .changed = this changed while a loop was going through it
+    .assertion = this is not true. { $message }
+    .show_acts = show(me) may only read variables. It cannot call me.{ $name }
+    .show_result = show(me) must return a dictionary, but returns { $found }
+    .no_node_attribute = “me.{ $name }” does not exist. Give it a value first, or use one of these
+        methods: { $known }
+    .similar_attribute = { $of } has nothing that is called “{ $name }”. Perhaps you mean
+        “{ $nearest }”
+    .read_only = “me.{ $name }” cannot be changed. For your own data, use another name or a copy
+    .not_called = “{ $name }” is a function. To call it, write { $name }(…)
+    .unused_comparison = this comparison has no effect. To assign a value, write = in place of ==
+    .handler_place = peers call the function of this name. Define it only once and without
+        indentation, with “def { $wanted }:”
+    .handler_parameters = this function has the wrong number of parameters. Write “def { $wanted }:”
+    .similar_handler = nobody calls “{ $name }”. Perhaps you mean “{ $nearest }”
+    .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Peers call only
+        { $known }
+    .not_storable = “me.{ $name }” cannot be saved: it is too large, or contains a function or
+        itself
+    .no_timer_handler = “wake_in” needs a function “wake(me, name)”, and the program has none
+    .run_steps = the run takes more than { $millions } million steps. Perhaps the peers never stop
+        sending messages or setting timers
+    .run_memory = the run needs more than { $megabytes } MB for messages, variables and output.
+        Perhaps the peers never stop sending, or there are too many peers
+    .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }
+    .not_signed = the peers { $signers } have not signed { $value }. Nobody can invent or change a
+        signature
+    .not_a_value = { $found } is not one of the values { $values }. Send other data by name, such as
+        count=3
+    .decided = this peer has already decided “{ $before }” and cannot decide “{ $now }”
+    .range = “{ $name }” needs a number from { $least } to { $most }
+
+# The built-in algorithms.
+core-algorithms =
+    .om = Oral messages (OM)
+    .majority = Majority of all peers
+    .neighbours = Majority of neighbours
+    .consistency = Interactive consistency
+    .benor = Ben-Or’s algorithm
+    .program = Your own algorithm
+    .gossip = Gossip
+    .lottery = Blockchain
+
+# What each key means. An algorithm can have its own sentence for a key, such as om-n.
+core-help =
+    .v = The version of this text format. It stands first.
+    .c = A checksum of all that follows. It shows whether a link was cut off.
+    .req = Features that a program must know to open this scenario.
+    .alg = The algorithm that decides.
+    .om-n = How many generals there are, the commander and the traitors included.
+    .n = How many peers there are, the faulty ones included.
+    .neighbours-clients = How many clients there are. Each one has a connection to one peer, and its
+        value does not count.
+    .clients = How many clients there are. They make payments and pass nothing on.
+    .om-bad = The ids of the traitors. The commander has the id 0.
+    .bad = The ids of the faulty peers.
+    .om-t = How many generals are traitors. With random, the number is random, too.
+    .t = How many peers are faulty. With random, the number is random, too.
+    .om-t_pm = How many generals of a thousand are traitors. The result is rounded down.
+    .t_pm = How many peers of a thousand are faulty. The result is rounded down.
+    .om-pick = Which generals are traitors if only their number is given: the last ones, or random
+        ones.
+    .pick = Which peers are faulty if only their number is given: the last ones, or random ones.
+    .m = How many times a message is passed on. OM(m) copes with m traitors.
+    .receipts = How many receipts follow the order, if there are two generals. Each one confirms the
+        message before it.
+    .order = What the commander orders: attack, retreat, or one of them at random.
+    .values = How many values there are to choose from: a, b, c and so on.
+    .inputs = The value of each peer at the start, in the order of the ids. Without them, the values
+        are random.
+    .share_pm = How likely each value is at the start, in thousandths, beginning with a. Without
+        them, all are equally likely.
+    .mode = Which version of the algorithm runs: b copes with lies, a copes with crashes, seed is
+        the one of the course.
+    .consistency-f = How many faulty peers the algorithm copes with. With 1, the peers also pass on
+        the values that they heard.
+    .f = How many faulty peers the algorithm is built to cope with. Each peer waits for n - f
+        messages.
+    .coin = Whether each peer tosses its own coin, or all peers see the same coin.
+    .om-rule = How generals decide: by OM(m), or by counting every message as a vote.
+    .rule = How many votes a value needs to win: more than half, more than any other value, or two
+        thirds.
+    .om-tie = What generals do after a tie if every message counts: retreat, or obey what the
+        commander told them.
+    .tie = Which value wins a tie: the one that was heard first, the peer's own, a random one, or
+        the lowest.
+    .update = Whether peers change their values one after another, or all at the same time.
+    .stop = Who ends the vote: an observer who sees all peers, or each peer for itself.
+    .stable = How many rounds the value of a peer must stay the same before the peer stops.
+    .after = How many rounds the run goes on after all honest peers have the same value.
+    .rounds = After this round the run ends, even without a decision.
+    .om-adv = What traitors tell the others.
+    .gossip-adv = What faulty peers do with messages that they should pass on.
+    .lottery-adv = What faulty peers do when they mine a block.
+    .adv = What faulty peers tell the others.
+    .om-say = Single lies. With 0-2-a, general 2 hears attack in the message from general 0.
+    .say = Single lies. With 1-1-3-0-b, peer 3 tells peer 0 the value b in round 1, phase 1.
+    .topo = Who has a connection to whom.
+    .p_pm = How likely each two peers have a connection, in thousandths.
+    .p_ppm = The same as p_pm, but in millionths. It replaces p_pm.
+    .links = How many connections there are between peers.
+    .degree = How many neighbours each peer has.
+    .rewire_pm = How likely a connection leads to a random peer instead of a neighbour in the
+        circle, in thousandths.
+    .attach = How many connections each new peer makes.
+    .edges = The pairs of peers that have a connection, such as 0-1.1-2.
+    .topo_seed = The seed of the random connections.
+    .order_seed = The seed of the order in which peers take their turns.
+    .messengers = Whether each general has one messenger, who must return first, or a new messenger
+        for each message.
+    .om-delay = How long a messenger needs to the general on the opposite side.
+    .delay = How long a message needs.
+    .jitter_pm = How much faster or slower a single message can be, in thousandths.
+    .loss_pm = How likely a message is lost, in thousandths.
+    .miss = How many of the n messages of each phase do not reach a peer. They are chosen at random.
+    .timeout = At this tick all generals stop waiting. Messages that are still on their way are
+        lost.
+    .gossip = How peers spread news. The course’s services: push (pass on every copy), pull and
+        ranged (compare lists, then both send what the other lacks), push_pull. Also flood (tell all
+        neighbours) and direct (only the first sender tells its neighbours). The textbook’s
+        uniform_push, uniform_pull and uniform_push_pull: in each round every peer tells one random
+        peer, asks it, or does both.
+    .fanout = How many peers a payment is passed on to, or how many peers are asked at a time.
+    .ttl = How many times a payment is passed on after its first hop.
+    .pull_every = How often a peer asks for what it does not have. With uniform services: how long a
+        round is.
+    .pull_after = How long a peer waits at the start before it begins to ask, on average.
+    .pull_after_sd = The standard deviation of this time.
+    .known = What a list of known payments says when it arrives: what its sender knew when it sent
+        it, or what its sender knows by then.
+    .sign = Whether payments are signed. Peers notice when a signed payment was forged.
+    .validate = What peers do with a payment that arrives: check it, only spend the time for a
+        check, or neither.
+    .client = Whether clients try to spend the same money twice, or are honest.
+    .ties = How many times a client chooses a random peer for a connection. It can choose the same
+        peer twice.
+    .produce_from = When a client makes its first payment.
+    .produce_every = How often a client pays.
+    .produce_count = How many payments a client makes at most.
+    .produce_fanout = How many peers an honest client tells about a payment.
+    .balance = How much money a client has at the start.
+    .overdraft = Whether a client may spend money that it does not have in version B of a payment.
+    .mine = When peers mine blocks: at random moments, after normally distributed times, or in fixed
+        slots.
+    .mine_mean = How long it takes until a peer mines the next block, on average. With normal, this
+        is the time of each single peer.
+    .mine_sd = The standard deviation of this time.
+    .power = The mining power of each peer, in the order of the ids. Without them, all peers have
+        the same.
+    .winners = How many peers mine a block in each slot.
+    .leader = Who can mine blocks: all peers, or only the honest ones.
+    .valid = Whether a chain may contain two versions of the same payment.
+    .block_max = How many payments a block contains at most.
+    .block_fanout = How many peers a block is passed on to.
+    .block_ttl = How many times a block is passed on after its first hop.
+    .confirm = How many blocks a payment needs to be confirmed, its own block included.
+    .shop = The id of the merchant. It is one of the peers.
+    .ship = How many blocks a payment needs before the merchant delivers the goods, its own block
+        included.
+    .lead = How many blocks the secret chain of the faulty peers has at the start.
+    .give_up = The faulty peers give up when their secret chain is this many blocks shorter.
+    .follow_pm = How many of 1,000 honest miners go on with a block of the faulty peers when two
+        chains are equally long.
+    .blocks = The run ends when the chain of every honest peer has this many blocks.
+    .hello = Whether peers greet each other to make connections and then check them, or have them
+        from the start.
+    .ping_every = How often a peer checks its connections. It pings peers that were silent for this
+        time.
+    .silence = A connection ends when nothing has arrived for this time.
+    .loc = Where the peers are: all in one place, in the three places of the course, or in the
+        places of lat.
+    .lat = How long a message needs from one place to another and back, such as
+        0-1-n-80000000-2000000.
+    .places = The place of each peer and client, in the order of the ids. Without them, the places
+        are random.
+    .bandwidth = How much data a peer can send and receive, on average. With free, the size of a
+        message does not matter.
+    .bandwidth_sd = The standard deviation of the bandwidth.
+    .downtime = When peers are offline: never, at random times, or at the times in down_list.
+    .down_after = How much longer than usual a peer stays online at the start, on average.
+    .down_after_sd = The standard deviation of this time.
+    .up = How long a peer stays online, on average.
+    .up_sd = The standard deviation of this time.
+    .down = How long a peer stays offline, on average.
+    .down_sd = The standard deviation of this time.
+    .down_list = Which peers are offline when. With 3-1000000-2000000, peer 3 is offline between
+        these two ticks.
+    .part = These peers have no connection to the other peers for some time: the network is split.
+    .part_from = When the network is split.
+    .part_to = When the network is connected again.
+    .gossip-until = When peers stop spreading payments. If an algorithm decides afterwards, it
+        begins now.
+    .lottery-until = At this tick the run ends at the latest.
+    .then = Which algorithm decides afterwards which version of each payment counts.
+    .then_adv = What faulty peers do while this algorithm runs.
+    .then_m = How many times a message is passed on. Without it, as many times as there are faulty
+        peers.
+    .then_f = How many faulty peers the algorithm is built to cope with. Without it, as many as
+        there are.
+    .then_rounds = After this round the algorithm ends, even without a decision.
+    .seed = The seed of all random numbers. The same seed gives the same run.
+    .disk = What me.disk is at the start: a dictionary of Python, by id. These peers begin with
+        recover.
+    .do = The fault schedule. 5000-crash-2 crashes node 2 at tick 5000. drop-0-1-3 loses the third
+        message from node 0 to node 1.
+    .at = The moment that the page shows first.
+    .title = The title of this scenario.
+    .om-names = The names of the generals, in the order of the ids.
+    .names = The names of the peers and clients, in the order of the ids.
+    .d = The digest that the run should have.
+    .py = The program that each peer runs, in Python.
+    .promise = Which decisions are valid: the value that all honest peers start with (unanimous),
+        the value of peer 0 (sender), the order of peer 0, where only the others decide (order), or
+        no commit if an honest peer starts with another value than a (commit). A peer that only
+        crashes counts as honest here.
+    .copies = How many peers have the same number. In the ring of six there are two of each.
+    .end = When the run ends: when all honest peers have decided, when nothing is left to do, or
+        when all honest peers hold the same me.value after a round.
+    .program-messengers = Whether messengers carry the messages. They need more time to reach
+        distant peers. A peer with one messenger waits for its return before it sends again.
+    .program-timeout = At this tick all peers stop waiting. Messages that are still on their way are
+        lost.
+    .program-f = How many faulty peers the program should cope with. The program reads it as me.f.
+
+core-units =
+    .generals = generals
+    .peers = peers
+    .clients = clients
+    .faulty = faulty
+    .per_mille = per mille
+    .per_million = per million
+    .rounds = rounds
+    .values = values
+    .connections = connections
+    .neighbours = neighbours
+    .ticks = ticks
+    .messages = messages
+    .hops = hops
+    .draws = attempts
+    .payments = payments
+    .coins = coins
+    .blocks = blocks
+    .mebibits_per_second = mebibits per second
+    .nodes = nodes
+    .bytes = bytes
+    .thousandths = thousandths
+    .heights = heights
+    .interventions = interventions
+
+core-measures =
+    .heard_attack = How many messages with attack arrived, at all generals together.
+    .heard_retreat = How many messages with retreat arrived, at all generals together.
+    .lost_rounds = After all honest peers had the same value: in how many later rounds they did not.
+    .stuck_period = If the peers never agree: after how many rounds the same values return. 1 means
+        that no value changes any more.
+    .stuck_since = The round after which these values came up first. 0 means that they are the
+        values at the start.
+    .wrong_stops = How many honest peers stopped with another value than most honest peers had in
+        the end.
+    .tosses = How many coins honest peers tossed.
+    .received = How many messages honest peers received.
+    .bytes = How many bytes these messages had.
+    .payments = How many payments clients made.
+    .overdraft = How much money a client spent that it did not have, at most.
+    .true_pm = How much of all payments the honest peers have in the version that the client
+        recorded.
+    .false_pm = How much of all payments the honest peers have in another version.
+    .none_pm = How much of all payments the honest peers do not have.
+    .coverage_pm = Of the payments made at least two seconds before the end: how much the honest
+        peers have.
+    .full_pm = How many of these payments every honest peer has.
+    .unanimous_pm = For how many of these payments all peers that have it have the same version.
+    .holders_true_pm = Of the honest peers that have such a payment: how many have the version that
+        the client recorded.
+    .tampered_pm = Of the honest peers that have such a payment: how many have a forged version.
+    .seen_pm = How many copies of a payment a peer receives, on average.
+    .delay = How long a payment needs to reach a peer, on average.
+    .delay_p95 = In 95 of 100 cases a payment needs at most this long to reach a peer.
+    .contested = For how many payments not all honest peers had the same version when spreading
+        ended.
+    .then_messages = How many messages were needed to decide about these payments.
+    .blocks = How many blocks were mined.
+    .height = How many blocks the longest chain has.
+    .forks = At how many heights there are two or more blocks, the last height excluded.
+    .stale = How many blocks are not part of the longest chain, the last height excluded.
+    .heads = In how many different blocks the chains of the honest peers end.
+    .faulty_blocks = How many blocks of the longest chain faulty peers mined.
+    .contradictions = How many payments are in the longest chain in more than one version.
+    .shipped = For how many payments the merchant delivered the goods.
+    .shipped_lost = How many of these payments are not in the merchant's chain in the end.
+    .decided_about = How many payments the peers had to decide about.
+    .settled = For how many of these payments all honest peers decided the same version.
+    .settled_valid = For how many of these payments an honest peer had that version before.
+    .missed_interventions = How many interventions changed nothing.
+    .last_heard = How long a payment needs to reach the last honest peer. Only payments that reach
+        all of them count, and of these the slowest one.
+
+# Only the command says these.
+core-sweep =
+    .shares = Verdicts: the share of the runs that could be judged, and in brackets the range of the
+        true share with 95 % confidence.
+    .spreads = Numbers: the average, and in brackets the number that 90 % of the runs do not exceed.
+    .more = --measures chooses other columns. --format csv prints all.
+    .judged = of { $count }
+    .unknown_measure = “bivouac describe” lists the verdicts and measures
+    .measures_of_runs = --measures chooses columns of cells. A table of runs has all columns.
+    .table_of_runs = A table for people has a row for each cell. For runs choose csv, json or arrow.
+
+# What is known of the lies that were searched for.
+core-search =
+    .fault = The search stopped, because the program fails in this run.
+    .most = Lies: { $lies }. Loyal generals that they mislead: { $harm }.
+    .agreement = Lies: { $lies }. Two loyal generals decide differently.
+    .validity = Lies: { $lies }. A loyal general disobeys the commander.
+    .too_many = Lies can break this, but they are too many to write down.
+    .fewest = Fewer lies never do this.
+    .fewest_found = These are the fewest that were found.
+    .worst = No lies mislead more.
+    .perhaps_worse = Other lies may mislead more.
+    .none = No lies break this.
+    .none_found = No lies were found that break this, but not all were tried.
+    .few_loyal = Nothing can be broken: there are too few loyal generals.
+    .nobody_obeys = Nothing can be broken: the commander is a traitor, so nobody has to obey.
+    .loyal_commander = This holds for the traitors { $traitors } and a loyal commander.
+    .traitor_commander = This holds for the traitors { $traitors }. The commander is one of them.
+    .tried = Combinations of lies tried: { $tried }.

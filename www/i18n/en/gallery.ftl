@@ -1,0 +1,114 @@
+### The gallery. Each card has the title of a scenario in www/scenarios, and says what to look for.
+
+gallery-title = Scenarios
+gallery-intro = Each scenario shows one idea.
+gallery-group =
+    .generals = Generals
+    .votes = Votes
+    .random = Ben-Or’s algorithm
+    .program = Algorithms in Python
+    .network = Gossip
+    .lottery = Blockchain
+
+card-seven-two = Seven generals, two traitors: every message counts
+    .text = The commander is loyal and orders attack. Every message counts as a vote, also every
+        repeated lie. So the loyal generals retreat.
+card-four-one = Four generals, one traitor
+    .text = Four generals are the fewest that can cope with one traitor. Each loyal general hears
+        two true messages and one lie.
+card-three-one = Three generals, one traitor
+    .text = Three generals are too few. General 1 hears “attack” once and “retreat” once. It cannot
+        know who lies, and it retreats.
+card-forged-order = No traitor, one forged order
+    .text = There is no traitor, but one order is changed on the way. For the receiver this looks
+        like a lie of the commander. General 1 and General 2 disobey.
+card-split-commander = The commander is the traitor
+    .text = The commander is the traitor. It orders some generals to attack and others to retreat.
+        The loyal generals tell each other what they heard, and all decide the same.
+card-three-m = 3m generals: one too few
+    .text = Six generals are too few to cope with two traitors. The loyal generals do not decide the
+        same.
+card-three-m-plus-one = 3m + 1 generals: just enough
+    .text = Seven generals cope with two traitors. All loyal generals decide the same, whatever the
+        traitors say.
+card-notebook-4-2 = The notebook: four generals, two traitors
+    .text = Two of four generals are traitors. The order is to attack. After 15 messages the loyal
+        general L retreats.
+card-notebook-9-3 = The notebook: nine generals, three traitors
+    .text = The generals send about 2,000 messages, and every message counts as a vote. Each loyal
+        general hears “attack” 41 times and “retreat” 219 times.
+card-seven-five = Seven generals, five of them traitors
+    .text = Five of seven generals are traitors. General 1 gets 326 messages. Only one of them says
+        “attack”.
+card-fifteen-ten = Fifteen generals, ten traitors
+    .text = The generals would have to send 19,029,436,804 messages. The page does not send them. It
+        uses a formula for the result.
+card-majority-same = Majority of all peers
+    .text = Every peer tells all others its value, once. D is the most common value of the honest
+        peers. But five faulty peers say B, so all decide B.
+card-majority-equivocate = Majority of all peers: different lies
+    .text = Here each faulty peer tells every peer something else. The honest peers need three
+        rounds until they hold the same value.
+card-neighbours-cell = The notebook: majority of neighbours
+    .text = Each peer hears only its neighbours. The peers vote one by one, so later peers hear the
+        new values of earlier ones. Two rounds are enough.
+card-neighbours-sync = Majority of neighbours: all at once
+    .text = Each peer hears only its neighbours, and all peers vote at the same time. So they hear
+        the values of the previous round. This takes three rounds.
+card-own-plans = Interactive consistency
+    .text = Every peer has a value of its own. Peer 3 lies: it tells peer 1 another value than the
+        others. The honest peers tell each other what they heard. So all of them decide B.
+card-benor-cell = The notebook: Ben-Or
+    .text = No value has enough votes. So every peer proposes nothing (“?”) and tosses a coin. This
+        repeats until enough coins show the same value.
+card-benor-b = Ben-Or: two faulty peers
+    .text = Two of eleven peers lie. In each round more honest peers propose B: one, two, four,
+        nine. Then all decide B.
+card-own-program = Your own algorithm
+    .text = Every peer runs a short program in Python: a majority in one round. Open the program,
+        change a line, and run it again.
+card-crash-gossip = Gossip: a client spends twice
+    .text = A client spends its money twice. Half of its neighbours get version A, the others get
+        version B. Each peer keeps the version that arrives first.
+card-push-waves = Gossip: one payment spreads
+    .text = Each time a peer receives the payment, it passes it on to three others. After four hops
+        all peers have it. Each peer receives it about 20 times.
+card-two-places = Gossip between two continents
+    .text = Six peers are on one continent (place 0) and six on another (place 1). A payment reaches
+        all peers of one continent before it reaches the other.
+card-partition = Gossip: the network is split
+    .text = For two seconds no message can pass between the two halves of the network. Each half
+        gets other versions. It keeps them when the halves are connected again.
+card-tampering-relays = Gossip: forged payments
+    .text = Seven of 25 peers change the payments that they pass on. The payments are not signed, so
+        nobody notices.
+card-then-majority = Gossip, then a majority of all peers
+    .text = After gossip the peers have different versions. Then every peer tells all others which
+        version it has. After one round all decide the same.
+card-then-neighbours = Gossip, then a majority of neighbours
+    .text = After gossip each peer asks only its neighbours which version they have. This takes two
+        rounds. It does not always work.
+card-then-benor = Gossip, then Ben-Or
+    .text = After gossip 13 honest and 3 faulty peers use Ben-Or’s algorithm. They decide one
+        version of each payment.
+card-then-om = Gossip, then oral messages
+    .text = After gossip the peers send oral messages. Each of the seven peers is the commander once
+        and orders the version that it has. This takes 1,092 messages for each payment.
+card-then-lottery = Gossip, then a blockchain
+    .text = After gossip a blockchain decides. The peer that mines a block writes its versions into
+        it. After six blocks the payments are final.
+card-lottery = A blockchain orders payments
+    .text = Chance decides which peer mines the next block. When two peers mine at the same time,
+        the chain has a fork.
+card-lottery-forks = Blockchain: too many blocks
+    .text = The peers mine blocks almost as fast as the network can pass them on. There are many
+        forks, and almost half of the blocks are lost.
+card-slots = Blockchain: two blocks every second
+    .text = Each second, two peers mine a block at the same time. So the chain has a fork each
+        second.
+card-double-spend = Double spend: the merchant loses
+    .text = The merchant delivers the goods after two blocks. Then an attacker publishes a longer
+        chain without the payment. The merchant gets no money.
+card-no-rule = Blockchain: double spends are allowed
+    .text = Here a chain may contain both versions of a payment. So the client can spend the same
+        money twice.

@@ -1,0 +1,16 @@
+about-dolev-strong = Dolev-Strong
+    .summary = Knoten 0 signiert einen Wert. In Runde r nimmt ein Knoten einen Wert mit r Signaturen
+        an, signiert ihn und gibt ihn weiter. Er gibt höchstens zwei Werte weiter.
+    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
+        verschieden.
+    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 ehrlich, entscheiden sich die ehrlichen
+        Knoten für seine Eingabe.
+    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich nach f + 1
+        Runden.
+    .assumption-1 = Höchstens f Knoten sind byzantinisch. Niemand kann die Signatur eines ehrlichen
+        Knotens fälschen.
+    .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
+
+card-dolev-strong-holds = Dolev-Strong
+    .text = Drei von fünf Knoten sind byzantinisch. Mit Signaturen einigen sich die beiden anderen
+        nach vier Runden.

@@ -1,0 +1,14 @@
+about-pbft = PBFT
+    .summary = Der Primary schlägt einen Wert vor. Ein Knoten entscheidet sich nach je einem Quorum
+        von Prepare- und Commit-Nachrichten. Dauert das zu lange, ersetzt ein View-Wechsel den
+        Primary.
+    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
+        verschieden.
+    .guarantee-2 = [termination:Terminierung]: Die Knoten entscheiden sich in einer View mit
+        ehrlichem Primary, wenn ihre Nachrichten rechtzeitig ankommen.
+    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
+    .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
+
+card-pbft-holds = PBFT
+    .text = Vier Knoten tolerieren einen, der lügt. Sie einigen sich in drei Phasen: Pre-Prepare,
+        Prepare und Commit.

@@ -1,0 +1,12 @@
+about-pbft = PBFT
+    .summary = The primary proposes a value. A node decides after a quorum of prepare messages and
+        one of commit messages. If this takes too long, a view change replaces the primary.
+    .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
+    .guarantee-2 = [termination:Termination]: The nodes decide in a view with an honest primary, if
+        its messages arrive in time.
+    .assumption-1 = At most f nodes are Byzantine, and n > 3f.
+    .assumption-2 = Every message arrives, after any delay.
+
+card-pbft-holds = PBFT
+    .text = Four nodes tolerate one that lies. They agree in three phases: pre-prepare, prepare and
+        commit.

@@ -1,0 +1,15 @@
+about-phase-king = Phase King
+    .summary = In each phase all nodes exchange their values. A node without a large majority takes
+        the value of the king of this phase. One of the f + 1 kings is honest.
+    .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
+    .guarantee-2 = [validity:Validity]: If all honest nodes have the same input, they decide it.
+    .guarantee-3 = [termination:Termination]: All honest nodes decide after 2(f + 1) rounds.
+    .assumption-1 = At most f nodes are Byzantine, and n > 4f.
+    .assumption-2 = The network is synchronous: every message arrives within its [round].
+
+card-phase-king-holds = Phase King
+    .text = Five nodes tolerate one that lies. Open the program, change a line, and run it again.
+
+card-phase-king-fails = Phase King: one node too few
+    .text = Phase King needs five nodes to tolerate one that lies. Here there are four, and two
+        honest nodes decide differently.

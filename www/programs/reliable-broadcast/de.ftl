@@ -1,0 +1,14 @@
+about-reliable-broadcast = Zuverlässiger Broadcast
+    .summary = Knoten 0 sendet einen Wert, und jeder Knoten sendet ein Echo. Nach genug Echos sendet
+        ein Knoten „ready“. Er nimmt den Wert an, wenn 2f + 1 Knoten bereit sind.
+    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
+        verschieden.
+    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 ehrlich, entscheiden sich die ehrlichen
+        Knoten für seine Eingabe.
+    .guarantee-3 = Totalität: Entscheidet sich ein ehrlicher Knoten, dann tun es alle ehrlichen.
+    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
+    .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
+
+card-reliable-broadcast-faulty-sender = Zuverlässiger Broadcast
+    .text = Knoten 0 lügt: Er sendet verschiedene Werte. Die anderen sagen einander, was sie gehört
+        haben. Darum nehmen nie zwei ehrliche Knoten verschiedene Werte an.
