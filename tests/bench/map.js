@@ -16,7 +16,7 @@ const drawMap = () =>
   new Promise((resolve) => {
     let start = performance.now();
     let idleFrames = 0;
-    document.getElementById('tab-map')?.click();
+    document.getElementById('tab-runs')?.click();
     const look = () => {
       const count = (/** @type {string} */ kind) =>
         document.querySelectorAll(`[role=gridcell]${kind}`).length;

@@ -2,6 +2,7 @@
 // and on paper.
 
 import { expect, test } from '@playwright/test';
+import { openView } from './panel.js';
 
 const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';
 
@@ -170,7 +171,7 @@ test.describe('on a touch screen', () => {
   test('every control is at least 44 pixels large', async ({ page, browserName }) => {
     test.skip(browserName !== 'chromium', 'only Chromium can be a phone here');
     await open(page, `./?touch#${FOUR}`);
-    await page.locator('#tab-algorithm').click();
+    await openView(page, 'algorithm');
     await page.locator('[data-action=more]').click();
     const small = await page
       .locator('button, select, summary, [role=slider], .file-choice')

@@ -85,9 +85,13 @@ export async function tour() {
   for (const run of runs) {
     window.location.hash = run;
     for (let waited = 0; waited < 12; waited++) await pause();
-    for (const key of ['1', '2', '3', '4', '5', '6', ' ', 'End']) {
+    for (const key of ['1', '2', '3', '4', '5', ' ', 'End']) {
       await press(key);
       been.push(document.querySelector('[role=tab][aria-selected=true]')?.id ?? '');
+      for (const choice of /\d/.test(key) ? document.querySelectorAll('.view-choice button') : []) {
+        if (choice instanceof HTMLElement) choice.click();
+        await pause();
+      }
     }
     const row = document.querySelector('tr[data-node] button');
     if (row instanceof HTMLElement) row.click();

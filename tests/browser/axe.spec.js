@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from '@playwright/test';
 import { sampleOf } from '../web/long.js';
+import { openView } from './panel.js';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
@@ -41,11 +42,11 @@ const STATES = {
   'with a decision that is asked about, in the log': async (page) => {
     await page.locator('tr[data-node="2"] button').click();
     await page.locator('.why-ask').click();
-    await page.locator('#tab-log').click();
+    await openView(page, 'log');
     await page.locator('[role=slider]').click();
   },
   'with two runs compared': async (page) => {
-    await page.locator('#tab-compare').click();
+    await openView(page, 'compare');
     await page.locator('[data-preset=rule]').click();
     await page.locator('[data-difference]').waitFor();
   },
@@ -60,7 +61,7 @@ const STATES = {
     await page.locator('#panel svg').first().waitFor();
   },
   'with the map drawn and a broken cell chosen': async (page) => {
-    await page.locator('#tab-map').click();
+    await openView(page, 'map');
     await page.locator('.map-settings summary').click();
     await page.locator('[data-seeds]').fill('40');
     await page.locator('[data-values=across]').fill('0..2');
@@ -70,9 +71,10 @@ const STATES = {
   },
   'with the map of a vote and its histogram': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await page.locator('#tab-votes').waitFor();
+    await openView(page, 'votes');
+    await openView(page, 'inspector');
     await page.locator('[data-digest]').first().waitFor();
-    await page.locator('#tab-map').click();
+    await openView(page, 'map');
     await page.locator('.map-settings summary').click();
     await page.locator('[data-values=across]').fill('1');
     await page.locator('[data-values=down]').fill('6, 11');
@@ -81,7 +83,7 @@ const STATES = {
     await page.locator('[data-bar]').first().waitFor();
   },
   'with the log': async (page) => {
-    await page.locator('#tab-log').click();
+    await openView(page, 'log');
   },
   'with the drawer open': async (page) => {
     await page.keyboard.press('e');
@@ -91,11 +93,11 @@ const STATES = {
     await page.keyboard.press('g');
   },
   'with how it works, and the menu open': async (page) => {
-    await page.locator('#tab-algorithm').click();
+    await openView(page, 'algorithm');
     await page.locator('[data-action=more]').click();
   },
   'with the glossary open': async (page) => {
-    await page.locator('#tab-algorithm').click();
+    await openView(page, 'algorithm');
     await page.locator('[data-action=glossary]').click();
   },
   'on a first visit': async (page) => {
@@ -130,21 +132,23 @@ const STATES = {
   },
   'with the chart of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await page.locator('#tab-votes').click();
+    await openView(page, 'votes');
     await page.locator('[data-digest]').first().waitFor();
     await page.locator('[role=slider]').click();
     await page.locator('[data-holds]').first().waitFor();
   },
   'at the end of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await page.locator('#tab-votes').waitFor();
+    await openView(page, 'votes');
+    await openView(page, 'inspector');
     await page.locator('[data-digest]').first().waitFor();
     await page.keyboard.press('End');
     await page.locator('[data-figure=verdict]').waitFor();
   },
   'with a peer selected and its drawer open': async (page) => {
     await page.goto(`./#${VOTE}`);
-    await page.locator('#tab-votes').waitFor();
+    await openView(page, 'votes');
+    await openView(page, 'inspector');
     await page.locator('[data-digest]').first().waitFor();
     await page.keyboard.press('End');
     await page.locator('tr[data-node="2"] button').click();

@@ -2,6 +2,7 @@
 // same run again. A title goes when the run that it described does.
 
 import { expect, test } from '@playwright/test';
+import { openView } from './panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -42,7 +43,7 @@ test('Back and Forward go through the scenarios that were opened', async ({ page
 
 test('Back leaves the run of a cell of the map', async ({ page }) => {
   await open(page, 'v=1&alg=majority&n=5&t=1&rounds=3');
-  await page.locator('#tab-map').click();
+  await openView(page, 'map');
   await expect(page.locator('[data-map=idle]')).toBeVisible();
   await page.locator('[role=gridcell][data-kind=share]').nth(8).click();
   await expect.poll(() => page.url()).not.toMatch(/rounds=3&?$|n=5&t=1/);

@@ -3,6 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { saved, watchSaves } from './downloads.js';
+import { eachView } from './panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -56,18 +57,11 @@ async function shown(page, run) {
   found.set('settings', await settled(page));
   await settings.click();
   await page.keyboard.press('End');
-  const tabs = await page
-    .locator('#panel [role=tab]')
-    .evaluateAll((all) => all.map(({ id }) => id));
-  // The map is about other runs.
-  for (const tab of tabs.filter((id) => id !== 'tab-map')) {
-    await page.locator(`#${tab}`).click();
-    await page
-      .locator(`#panel-body.${tab.replace('tab', 'panel')} > *`)
-      .first()
-      .waitFor();
-    if (tab === 'tab-tree') await page.locator('.tree canvas[data-form]').waitFor();
-    found.set(tab, await settled(page));
+  for await (const view of eachView(page)) {
+    // The map is about other runs.
+    if (view === 'map') continue;
+    if (view === 'tree') await page.locator('.tree canvas[data-form]').waitFor();
+    found.set(view, await settled(page));
   }
   await page.keyboard.press('x');
   await page.locator('[data-take]').first().waitFor();

@@ -6,6 +6,7 @@ import { expect, test } from '@playwright/test';
 import { pack } from '../../www/platform/packed-text.js';
 import { saved, watchSaves } from './downloads.js';
 import { deployments } from './site.js';
+import { openView } from './panel.js';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -148,7 +149,7 @@ test('a program, a lesson and answers outlast every way to leave them', async ({
     await page.goto(`${site.url}?view=editor#${RUN}`);
     await typeProgram(page, PROGRAM);
     await page.reload();
-    await page.locator('#tab-editor').click();
+    await openView(page, 'editor');
     await expectProgram(page, PROGRAM);
     await typeLesson(page);
     await page.reload();
@@ -195,7 +196,7 @@ test('two tabs that change one program each keep their text', async ({ page, con
   await typeProgram(page, '# First');
   await second.bringToFront();
   await second.reload();
-  await second.locator('#tab-editor').click();
+  await openView(second, 'editor');
   await expectProgram(second, '# Second');
   await press(second, 'show-drafts');
   await expect(titles(second)).toHaveText(['First', 'Second']);

@@ -6,6 +6,7 @@ import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
 import { sampleOf } from '../web/long.js';
 import { saved, watchSaves } from './downloads.js';
+import { openView } from './panel.js';
 
 const RUNS = {
   generals: 'v=1&alg=om&n=7&t=2&rule=flat&at=90000',
@@ -109,7 +110,7 @@ for (const [kind, scenario] of sampleOf(Object.entries(RUNS), 3)) {
 
 test('two compared runs are exported as one picture', async ({ page }) => {
   await open(page, RUNS.generals);
-  await page.locator('#tab-compare').click();
+  await openView(page, 'compare');
   await page.locator('[data-preset=rule]').click();
   await page.locator('[data-difference]').waitFor();
   await page.locator('[data-action=export]').click();

@@ -3,6 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { sampleOf } from '../web/long.js';
+import { eachView } from './panel.js';
 
 const RUNS = {
   generals: 'v=1&alg=om&n=7&t=2&rule=flat',
@@ -63,14 +64,10 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
   test(`a page of ${kind} does no work while nothing happens, in any view`, async ({ page }) => {
     await page.addInitScript(count);
     await open(page, text);
-    const tabs = await page
-      .locator('[role=tab][id^=tab-]')
-      .evaluateAll((all) => all.map(({ id }) => id));
     await page.keyboard.press('End');
-    for (const tab of tabs) {
-      await page.locator(`#${tab}`).click();
+    for await (const view of eachView(page)) {
       await page.mouse.move(2, 2);
-      expect((await rest(page, tab)).frames).toBeGreaterThan(0);
+      expect((await rest(page, view)).frames).toBeGreaterThan(0);
     }
     // The page requests frames while a run plays, and none after a pause.
     const { frames } = await counts(page);
@@ -97,16 +94,8 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
         ),
       );
     await page.keyboard.press('End');
-    const tabs = await page
-      .locator('[role=tab][id^=tab-]')
-      .evaluateAll((all) => all.map(({ id }) => id));
-    for (const tab of tabs) {
-      await page.locator(`#${tab}`).click();
-      await page
-        .locator(`#panel-body.${tab.replace('tab', 'panel')} > *`)
-        .first()
-        .waitFor();
-      expect(await wide(), tab).toBeLessThanOrEqual(320);
+    for await (const view of eachView(page)) {
+      expect(await wide(), view).toBeLessThanOrEqual(320);
     }
     for (const key of ['g', 'x', 's', '?']) {
       await page.keyboard.press(key);

@@ -135,8 +135,8 @@ test('branches can be opened and compared, and a copied link opens its branch', 
   const other = await context.newPage();
   await other.goto(page.url());
   await expect(other.locator('[data-digest]').first()).toBeVisible();
-  expect(await other.locator('[data-digest]').first().textContent()).toBe(
-    await page.locator('[data-digest]').first().textContent(),
+  expect(await other.locator('[data-digest]').first().getAttribute('data-digest')).toBe(
+    await page.locator('[data-digest]').first().getAttribute('data-digest'),
   );
   await expect(other.locator('[data-intervention]')).toContainText('General 2 crashes');
 });

@@ -3,6 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { saved, watchSaves } from './downloads.js';
+import { openView } from './panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -16,7 +17,7 @@ async function openMap(page, scenario) {
     'data-digest',
     /^[0-9a-f]{16}$/,
   );
-  await page.locator('#tab-map').click();
+  await openView(page, 'map');
 }
 
 /** @param {Page} page @param {string} name such as n = 3, t = 1 */
@@ -97,10 +98,10 @@ test('a vote is a share of runs with its interval; a bar opens one of its runs',
     'data-digest',
     /^[0-9a-f]{16}$/,
   );
-  await page.locator('#tab-inspector').click();
+  await openView(page, 'inspector');
   await expect(page.locator('[role=slider]')).toHaveAttribute('aria-valuemax', /^[1-9]/);
   expect(rounds).toMatch(/^Rounds: \d+/);
-  await page.locator('#tab-map').click();
+  await openView(page, 'map');
   await expect(page.locator('[role=gridcell]')).toHaveCount(4);
 });
 

@@ -2,6 +2,7 @@
 // presenter sends keys.
 
 import { expect, test } from '@playwright/test';
+import { openView } from './panel.js';
 
 /** @param {import('@playwright/test').Page} page @param {string} address */
 async function open(page, address) {
@@ -117,15 +118,15 @@ test('tabs and the timeline keep their place while the page changes', async ({ p
   await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, './#v=1&alg=om&n=7&t=2');
   const placeOf = (/** @type {string} */ selector) => page.locator(selector).boundingBox();
-  const tab = await placeOf('#tab-graph');
-  await page.locator('#tab-graph').click();
+  const tab = await placeOf('#tab-diagram');
+  await openView(page, 'graph');
   await expect(page.locator('#panel svg').first()).toBeVisible();
-  expect(await placeOf('#tab-graph')).toEqual(tab);
+  expect(await placeOf('#tab-diagram')).toEqual(tab);
   const play = await placeOf('.tool-play');
   await page.locator('#stage canvas').focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await page.locator('#tab-inspector').click();
+  await openView(page, 'inspector');
   await page.locator('[data-intervene=crash]').click();
   await expect(page.locator('.branches-shown')).toBeVisible();
   expect(await placeOf('.tool-play')).toEqual(play);

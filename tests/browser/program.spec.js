@@ -2,8 +2,9 @@
 // that ran are marked, and a run that breaks it is found and opened.
 
 import { expect, test } from '@playwright/test';
-import { en } from '../../www/i18n/en/index.js';
 import { slowEngine } from './slow-engine.js';
+import { openView } from './panel.js';
+import { t } from '../../www/i18n/index.js';
 
 const WRONG = `def start(me):
     me.votes = [
@@ -93,16 +94,18 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
   await page.locator('[data-action=ring]').click();
   await expect(page.locator('.program-ring li')).toHaveCount(6);
   await expect(page.locator('.program-ring .broken').first()).toContainText('promise broken');
-  await expect(page.locator('#tab-logs')).toHaveCount(0);
+  await openView(page, 'votes');
+  await expect(page.locator('#view-logs')).toHaveCount(0);
+  await openView(page, 'editor');
 
   const digest = page.locator('[data-digest]').first();
   const before = (await digest.getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=program-library]').selectOption('raft');
-  await expect(page.locator('#tab-logs')).toBeVisible();
+
   await expect(digest).not.toHaveAttribute('data-digest', before);
   await page.locator('[data-action=run-program]').focus();
   await page.keyboard.press('End');
-  await page.locator('#tab-logs').click();
+  await openView(page, 'logs');
   await expect(page.locator('.program-logs .committed').first()).toContainText('✓');
 });
 
@@ -117,13 +120,14 @@ test('a program decides about a double spend, and the log shows what it prints',
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', AFTER_GOSSIP);
   await page.keyboard.press('End');
   await expect(page.locator('.program-variables')).toContainText('me.payment');
-  await page.locator('#tab-log').click();
+  await openView(page, 'log');
   await expect(page.locator('.log-list')).toContainText(/Peer \d prints “got [ab]”/);
 
   await page.locator('[data-action=settings]').click();
   await page.locator('#field-then').selectOption('majority');
   await expect(page).toHaveURL(/then=majority/);
-  await expect(page.locator('#tab-editor')).toHaveCount(0);
+  await openView(page, 'algorithm');
+  await expect(page.locator('#view-editor')).toHaveCount(0);
 });
 
 test('gallery and settings offer the library, and an edit makes a program your own', async ({
@@ -133,7 +137,7 @@ test('gallery and settings offer the library, and an edit makes a program your o
   await page.locator('[data-action=gallery]').first().click();
   await page.locator('[data-scenario=raft-holds] img').click();
   await expect(page).toHaveURL(/alg=raft&n=5/);
-  await page.locator('#tab-editor').click();
+  await openView(page, 'editor');
   await expect(page.locator('.cm-content')).toContainText('# Raft');
   await write(page, TRUSTING);
   await expect(page).toHaveURL(/alg=program&n=5.*adv=crash.*py=def/);
@@ -174,8 +178,8 @@ test('what was written stays while other views and scenarios are open', async ({
   const editor = page.getByRole('textbox', { name: 'Program in Python' });
   await hasRun(page);
   await page.keyboard.type('# not run yet');
-  await page.getByRole('tab', { name: 'Votes' }).click();
-  await page.getByRole('tab', { name: 'Program' }).click();
+  await openView(page, 'votes');
+  await openView(page, 'editor');
   await expect(editor).toContainText('# not run yet');
   await page.evaluate(() => {
     location.hash = 'v=1&alg=om&n=4&t=1';
@@ -226,7 +230,7 @@ test('a line leads to the moments at which it ran', async ({ page }) => {
 test('if the editor cannot be loaded, the page says so', async ({ page }) => {
   await page.route('**/assets/editor-*.js', (route) => route.abort());
   await page.goto('./?view=editor#v=1&alg=program&n=4');
-  await expect(page.locator('.program-editor')).toHaveText(en.viewFailed);
+  await expect(page.locator('.program-editor')).toHaveText(t('panel-load-failed'));
 });
 
 test('a frame shows the program and the lines that ran, and no editor', async ({ page }) => {

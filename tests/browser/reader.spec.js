@@ -6,6 +6,7 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { layOutStage } from '../../www/views/stage/draw.js';
 import { run } from '../web/core.js';
+import { openView } from './panel.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 /** The height above the stage that the page keeps free on a wide screen. */
@@ -43,11 +44,11 @@ async function staged(page) {
 async function selectedEverywhere(page, node) {
   await expect(page.locator(`#stage-camp-${node}`)).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(1);
-  await page.locator('#tab-tree').click();
+  await openView(page, 'tree');
   await expect(page.locator('.tree canvas')).toHaveAttribute('data-node', String(node));
-  await page.locator('#tab-graph').click();
+  await openView(page, 'graph');
   await expect(page.locator(`.graph [data-node="${node}"]`)).toHaveCount(1);
-  await page.locator('#tab-inspector').click();
+  await openView(page, 'inspector');
   await expect(page.locator(`article[data-node="${node}"]`)).toBeVisible();
 }
 
@@ -102,10 +103,10 @@ test('a selection in one view is the selection in all views', async ({ page }) =
   await page.keyboard.press('Escape');
   await page.locator('tr[data-node="5"] button').click();
   await selectedEverywhere(page, 5);
-  await page.locator('#tab-graph').click();
+  await openView(page, 'graph');
   await page.locator('.graph [data-node="2"] text').first().click();
   await selectedEverywhere(page, 2);
-  await page.locator('#tab-tree').click();
+  await openView(page, 'tree');
   await page.getByRole('combobox', { name: 'Whose messages' }).selectOption('4');
   await selectedEverywhere(page, 4);
 });
@@ -113,7 +114,7 @@ test('a selection in one view is the selection in all views', async ({ page }) =
 test('what the pointer is on in one view is highlighted in the others', async ({ page }) => {
   await page.setViewportSize({ width: 1500, height: 900 });
   await open(page, `${SEVEN}&at=187000`);
-  await page.locator('#tab-graph').click();
+  await openView(page, 'graph');
   await page.locator('.graph [data-node]').first().waitFor();
   const { layout } = await staged(page);
   const graph = () =>
@@ -155,7 +156,7 @@ test('a whole visit by keyboard alone', async ({ page }) => {
   await press('ArrowLeft', 'ArrowLeft');
   await expect.poll(() => playhead(page)).toBeLessThan(paused);
   await press('End', '2', '3', '4', '5', '6', '1');
-  await expect(page.locator('#tab-inspector')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator('#tab-details')).toHaveAttribute('aria-selected', 'true');
   await page.locator('#stage canvas').focus();
   await press('ArrowRight', 'ArrowRight', 'ArrowRight');
   await expect(page.locator('#stage-camp-2')).toHaveAttribute('aria-selected', 'true');

@@ -7,6 +7,7 @@ import { chromium } from '@playwright/test';
 import { gallery } from '../web/gallery.js';
 import config from './playwright.config.js';
 import { serve } from './site.js';
+import { eachView, openView } from './panel.js';
 
 const OUT = new URL('../../target/looks/', import.meta.url);
 const SCREENS = { desktop: [1440, 900], tablet: [1024, 768], phone: [390, 844] };
@@ -50,7 +51,7 @@ const DIALOGS = {
       .waitFor({ state: 'attached' });
   },
   glossary: async (page) => {
-    await page.locator('#tab-algorithm').click();
+    await openView(page, 'algorithm');
     await page.locator('[data-action=glossary]').click();
   },
 };
@@ -86,7 +87,7 @@ const SCENES = {
   compare: {
     run: 'notebook-4-2',
     go: async (page) => {
-      await page.locator('#tab-compare').click();
+      await openView(page, 'compare');
       await page.getByRole('button', { name: 'Nobody is faulty' }).click();
       await page.locator('[data-difference]').waitFor();
     },
@@ -102,7 +103,7 @@ const SCENES = {
   map: {
     run: 'four-one',
     go: async (page) => {
-      await page.locator('#tab-map').click();
+      await openView(page, 'map');
       await page.locator('[data-map=idle]').waitFor({ timeout: 60000 });
       await page.locator('[role=gridcell]').nth(9).hover();
     },
@@ -174,13 +175,9 @@ async function views(page, url, run, text, look) {
   if (!isCurrent(`${run}-tab-${look}`)) return;
   await open(page, url, text);
   await seek(page, MOMENTS.flight);
-  const tabs = await page
-    .locator('[role=tab][id^=tab-]')
-    .evaluateAll((all) => all.map(({ id }) => id));
-  for (const tab of tabs) {
-    await page.locator(`#${tab}`).click();
+  for await (const view of eachView(page)) {
     await page.locator('.panel-body, #panel').first().scrollIntoViewIfNeeded();
-    await take(page, `${run}-tab-${tab.slice(4)}-${look}`);
+    await take(page, `${run}-tab-${view}-${look}`);
   }
 }
 

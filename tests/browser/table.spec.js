@@ -8,6 +8,7 @@ import { expect, test } from '@playwright/test';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
+import { openView } from './panel.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
 /** @import { Chain } from '../../www/trace/chain.js' */
@@ -29,7 +30,7 @@ async function open(page, text, tab) {
     'data-digest',
     run(text.split('&at=')[0]).report.digest,
   );
-  await page.locator(`#tab-${tab}`).click();
+  await openView(page, tab);
 }
 
 /** @param {Page} page @param {number} share of the time, by a click on the track */
@@ -92,7 +93,7 @@ test('a cell shows what a peer holds, and a click on a peer’s header selects i
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-peer="6"] th button').click();
   await expect(page.locator('tr[data-peer="6"] th button')).toHaveAttribute('aria-pressed', 'true');
-  await page.locator('#tab-inspector').click();
+  await openView(page, 'inspector');
   await expect(page.locator('.panel-inspector h2').first()).toContainText('7');
 });
 

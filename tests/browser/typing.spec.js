@@ -3,6 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { slowEngine } from './slow-engine.js';
+import { openView } from './panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -108,7 +109,7 @@ test('a choice is shown as it is after Undo and Redo', async ({ page }) => {
 
 test('the search text of the log stays while another run is computed', async ({ page }) => {
   await openSettings(page, GOSSIP, 500);
-  await page.locator('#tab-log').click();
+  await openView(page, 'log');
   const wanted = page.locator('[name=wanted]');
   await page.locator('#field-seed').fill('42');
   await wanted.click();
@@ -120,7 +121,7 @@ test('the search text of the log stays while another run is computed', async ({ 
 
 test('a link that cannot be compared can be corrected', async ({ page }) => {
   await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a');
-  await page.locator('#tab-compare').click();
+  await openView(page, 'compare');
   const other = page.locator('#other-text');
   await other.fill('v=1&alg=om&n=4&bad=9');
   await other.press('Enter');

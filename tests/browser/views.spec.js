@@ -2,6 +2,7 @@
 // sees what led to it; folds a tree; and changes the time scale.
 
 import { expect, test } from '@playwright/test';
+import { openView } from './panel.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 
@@ -25,7 +26,7 @@ test('the past of a decision is highlighted on request, until Escape', async ({ 
   await page.getByRole('button', { name: 'Why does General 3 decide Retreat?' }).click();
   await expect(bar).toContainText('51 of 156 messages led to this decision');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await page.locator('#tab-log').click();
+  await openView(page, 'log');
   await expect(bar).toBeVisible();
   await expect(page.locator('.event-aside').first()).toBeVisible();
   await page.keyboard.press('Escape');
@@ -40,7 +41,7 @@ test('the past of a decision is highlighted on request, until Escape', async ({ 
 
 test('the search in the log finds an event, and the playhead moves there', async ({ page }) => {
   await open(page);
-  await page.locator('#tab-log').click();
+  await openView(page, 'log');
   const field = page.getByRole('searchbox', { name: 'Find in the log' });
   await field.fill('general 2 decides');
   await field.press('Enter');
@@ -59,7 +60,7 @@ test('the tree is that of the selected general, grows with time, and folds level
 }) => {
   await open(page);
   await page.locator('tr[data-node="4"] button').click();
-  await page.locator('#tab-tree').click();
+  await openView(page, 'tree');
   const canvas = page.locator('.tree canvas');
   await expect(canvas).toHaveAttribute('data-node', '4');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
@@ -70,7 +71,7 @@ test('the tree is that of the selected general, grows with time, and folds level
   await page.getByRole('button', { name: 'Back to the last level' }).click();
   await expect(page.locator('.fold-name')).toHaveText('majorities up to round 2');
   await canvas.press('ArrowDown');
-  await page.locator('#tab-inspector').click();
+  await openView(page, 'inspector');
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(/The commander to General 2/);
 });
 
@@ -78,7 +79,7 @@ test('the space-time view has three time scales and zoom, and a click moves the 
   page,
 }) => {
   await open(page);
-  await page.locator('#tab-spacetime').click();
+  await openView(page, 'spacetime');
   const canvas = page.locator('.spacetime canvas');
   const seen = async () =>
     Number(await canvas.getAttribute('data-until')) -
@@ -96,25 +97,41 @@ test('the space-time view has three time scales and zoom, and a click moves the 
   await canvas.click({ position: { x: width - 4, y: height * 0.5 } });
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await canvas.press('ArrowDown');
-  await page.locator('#tab-inspector').click();
+  await openView(page, 'inspector');
   await expect(page.locator('article[data-message]')).toBeVisible();
 });
 
-test('two views are side by side if there is room, otherwise there is one', async ({ page }) => {
-  await page.setViewportSize({ width: 1500, height: 900 });
+test('five tabs fit into one row of a phone, also in German', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  for (const language of ['en', 'de']) {
+    await page.goto(`./?lang=${language}#${SEVEN}`);
+    await expect(page.getByRole('tab')).toHaveCount(5);
+    const boxes = await page.getByRole('tab').evaluateAll((tabs) =>
+      tabs.map((tab) => {
+        const { top, right } = tab.getBoundingClientRect();
+        return { top, fits: right <= 321 && tab.scrollWidth <= tab.clientWidth };
+      }),
+    );
+    expect(boxes).toEqual(Array(5).fill({ top: boxes[0].top, fits: true }));
+  }
+});
+
+test('a link opens a view in its tab, and keys lead away from it and back', async ({ page }) => {
+  await page.goto(`./?view=spacetime&beside=tree#${SEVEN}`);
+  await expect(page.locator('.spacetime canvas')).toBeVisible();
+  await page.getByRole('tab', { name: 'Diagram', selected: true }).press('ArrowRight');
+  await expect(page.getByRole('tab', { name: 'Code', selected: true })).toBeFocused();
+  await page.keyboard.press('2');
+  await expect(page.getByRole('button', { name: 'Space-time', pressed: true })).toBeVisible();
+  await page.goto(`./embed.html?controls=basic&view=tree#${SEVEN}`);
+  await expect(page.locator('.tree canvas[data-form]')).toBeVisible();
+});
+
+test('Share shows the digest of the run', async ({ page }) => {
   await open(page);
-  await page.getByRole('button', { name: 'Two views side by side' }).click();
-  await expect(page.locator('.pane')).toHaveCount(2);
-  await page.locator('#beside-tree').click();
-  await expect(page.locator('.pane-beside .tree canvas')).toBeVisible();
-  await page.locator('#beside-tree').press('ArrowLeft');
-  await expect(page.locator('#beside-spacetime')).toBeFocused();
-  await expect(page.locator('.pane-beside .spacetime canvas')).toBeVisible();
-  await page.locator('#tab-spacetime').click();
-  await expect(page.locator('#beside-inspector')).toHaveAttribute('aria-selected', 'true');
-  await page.setViewportSize({ width: 1200, height: 900 });
-  await expect(page.locator('.pane')).toHaveCount(1);
-  await expect(page.locator('.spacetime canvas')).toHaveCount(1);
+  const digest = await page.locator('[data-digest]').getAttribute('data-digest');
+  await page.keyboard.press('s');
+  await expect(page.getByRole('dialog')).toContainText(`Digest of the run: ${digest}`);
 });
 
 test('a question and its bar are no wider than the narrowest page', async ({ page }) => {
@@ -128,7 +145,7 @@ test('a question and its bar are no wider than the narrowest page', async ({ pag
 
 test('a second run is beside the first, and both follow one playhead', async ({ page }) => {
   await open(page, 'v=1&alg=om&n=3&m=1&bad=2&adv=flip&order=r');
-  await page.locator('#tab-compare').click();
+  await openView(page, 'compare');
   await page.locator('[data-preset=commander]').click();
   await expect(page.locator('[data-difference="0"]')).toBeVisible();
   await page.getByRole('button', { name: 'To the end', exact: true }).click();

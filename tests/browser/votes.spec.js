@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
+import { openView } from './panel.js';
 
 const VOTE = 'v=1&alg=neighbours&n=25&t=5&values=4&update=sync';
 
@@ -36,7 +37,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
 
   await page.goto(`./#${VOTE}`);
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);
-  await page.getByRole('tab', { name: 'Votes' }).click();
+  await openView(page, 'votes');
   await expect.poll(() => charted(page)).toEqual(counts(0));
 
   await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -65,7 +66,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
 test('a click in the strip goes to a round and to a peer', async ({ page }) => {
   await page.goto(`./#${VOTE}`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
-  await page.getByRole('tab', { name: 'Votes' }).click();
+  await openView(page, 'votes');
   await page.locator('[data-holds]').first().waitFor();
   const chart = page.locator('.panel-votes svg');
   const { width = 0, height = 0 } = (await chart.boundingBox()) ?? {};

@@ -60,7 +60,7 @@ export function interventionTests(browser, url) {
 
   test('a small map is computed, and a broken cell opens its run', async () => {
     await open(GENERALS);
-    await browser().evaluate(press('#tab-map'));
+    await browser().evaluate(press('#tab-runs'));
     await browser().until('return document.querySelector("[data-map]") !== null');
     await browser().evaluate(fill('[data-seeds]', '20'));
     await browser().evaluate(fill('[data-values=across]', '1, 2'));

@@ -13,7 +13,7 @@ import { snippet } from '../../www/ui/embed-snippet.js';
 import { reduce } from '../../www/store/reducer.js';
 import { hasPart, START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { tabsOf } from '../../www/views/index.js';
+import { viewsOf } from '../../www/views/index.js';
 
 const KNOWN = { preset: ['seven-two'], lang: ['en'] };
 const read = (/** @type {string} */ query) => readPresentation(new URLSearchParams(query), KNOWN);
@@ -164,8 +164,11 @@ test('a dialog, a panel or a tab that a frame does not show cannot be opened', (
   const full = frame('full', 'stage', false);
   assert.equal(reduce(full, { type: 'dialog', dialog: 'share' }).dialog, null);
   assert.equal(reduce(full, { type: 'dialog', dialog: 'help' }).dialog, 'help');
-  assert.equal(reduce(full, { type: 'tab', tab: 'map' }).tab, 'inspector');
-  assert.deepEqual(tabsOf(full), ['inspector', 'graph', 'spacetime', 'tree', 'compare', 'log']);
+  assert.equal(reduce(full, { type: 'view', view: 'map' }).view, 'inspector');
+  assert.deepEqual(
+    viewsOf(full).map(({ name }) => name),
+    ['stage', 'inspector', 'graph', 'spacetime', 'tree', 'log', 'compare'],
+  );
 });
 
 test('with few controls another view takes the place of the stage', () => {

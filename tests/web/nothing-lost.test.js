@@ -66,7 +66,7 @@ test('an error report says what failed and how to repeat it, and nothing about t
 test('a link can say how the run is shown, and invalid values are ignored', () => {
   const state = {
     ...START,
-    tab: /** @type {const} */ ('graph'),
+    view: /** @type {const} */ ('graph'),
     followedItem: 3,
     layout: /** @type {const} */ ('race'),
   };
@@ -76,11 +76,11 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     viewOptionsOf(state),
   );
   assert.equal(link, `https://host.example/?theme=dark&view=graph&layout=race&follow=3#${LINK}`);
-  assert.deepEqual(readViewOptions(link ?? ''), { tab: 'graph', layout: 'race', followedItem: 3 });
+  assert.deepEqual(readViewOptions(link ?? ''), { view: 'graph', layout: 'race', followedItem: 3 });
   assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   for (const query of ['view=__proto__&layout=x', 'view=graph&beside=graph&follow=-1']) {
-    const { tab = 'graph', ...rest } = readViewOptions(`https://host.example/?${query}`);
-    assert.deepEqual([tab, rest], ['graph', {}]);
+    const { view = 'graph', ...rest } = readViewOptions(`https://host.example/?${query}`);
+    assert.deepEqual([view, rest], ['graph', {}]);
   }
   assert.deepEqual(viewOptionsOf(START), {});
 });

@@ -129,7 +129,7 @@ test('the log has each printed line once, also if nothing else happens at its mo
 
 test('after gossip, what peers only hold is no decision, and a step is one event', () => {
   const program = encodeURIComponent("def start(me):\n    me.value = 'a'\n    me.broadcast('a')");
-  const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { tab: 'editor' });
+  const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { view: 'editor' });
   const run = /** @type {Run} */ (store.run());
   assert.deepEqual(
     itemResults(run, run.report.ticks).map(({ state }) => state),

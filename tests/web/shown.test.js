@@ -8,7 +8,7 @@ import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { playInView } from '../../www/embed/shown.js';
-import { watchSharpness } from '../../www/ui/canvas-view.js';
+import { watchPixelRatio } from '../../www/ui/view.js';
 import { settle } from './controlled-workers.js';
 import { storeAt } from './store.js';
 
@@ -97,7 +97,7 @@ test('a picture is drawn again each time the page moves to a sharper screen', ()
     },
   };
   let drawn = 0;
-  watchSharpness(/** @type {any} */ (view), () => {
+  watchPixelRatio(/** @type {any} */ (view), () => {
     drawn += 1;
   });
   for (const ratio of [2, 3]) {

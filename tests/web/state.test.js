@@ -128,6 +128,6 @@ test('a listener that another one removes is not called any more', () => {
   leave = store.subscribe(() => {
     told.push('view');
   });
-  store.dispatch({ type: 'tab', tab: 'log' });
+  store.dispatch({ type: 'view', view: 'log' });
   assert.deepEqual(told, ['panel']);
 });

@@ -6,7 +6,6 @@ import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
-import { tabsOf } from '../../www/views/index.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { settlementOf } from '../../www/trace/settlement.js';
 import {
@@ -201,15 +200,6 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
   assert.equal(later.heads[0].item.place, COLUMNS_MAX);
   assert.equal(first.nones, later.nones);
   assert.equal(first.cells, 5 * items.list.length);
-});
-
-test('a tab is offered only if it has something to show', () => {
-  const tabs = (/** @type {string} */ text) => tabsOf({ preview: parse(text) });
-  assert.deepEqual(tabs(BASE), ['inspector', 'table', 'map', 'log', 'algorithm']);
-  const mined = ['inspector', 'table', 'chain', 'map', 'log', 'algorithm'];
-  assert.deepEqual(tabs(`${BASE}&then=lottery`), mined);
-  assert.deepEqual(tabs('v=1&alg=lottery&n=5'), mined);
-  assert.ok(!tabs('v=1&alg=om&n=4').includes('table'));
 });
 
 test('a new run shows its table from the start, in the chosen form', () => {

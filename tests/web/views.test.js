@@ -6,9 +6,7 @@ import { test } from 'node:test';
 import { readViewOptions, viewOptionsOf } from '../../www/store/address/view-options.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
-import { de } from '../../www/i18n/de/index.js';
-import { en } from '../../www/i18n/en/index.js';
-import { isTab, tabsOf, VIEWS } from '../../www/views/index.js';
+import { activeView, TABS, viewInTab, VIEWS, viewsOf, viewTitle } from '../../www/views/index.js';
 import { parse } from './core.js';
 
 const RUNS = [
@@ -22,50 +20,63 @@ const RUNS = [
   'v=1&alg=program&n=4&py=def%20start%28me%29%3A%20me.log%20%3D%20%5B%5D',
 ];
 
-test('every view applies to some run, and can be loaded and mounted', async () => {
-  const views = new Set(RUNS.flatMap((text) => tabsOf({ preview: parse(text) })));
-  for (const { name, isMain, load } of VIEWS) {
-    assert.ok(isMain || views.has(name), name);
-    assert.equal(typeof (await load()).mount, 'function', name);
+/** @param {string} text @param {string} [query] */
+const stateOf = (text, query = '') => ({
+  ...START,
+  preview: parse(text),
+  ...readViewOptions(`https://host.example/?${query}`),
+});
+
+test('every view has a title, applies to some run, and can be loaded', async () => {
+  const offered = RUNS.flatMap((text) => viewsOf(stateOf(text)));
+  for (const view of VIEWS) {
+    assert.ok(viewTitle(view.name) && offered.includes(view), view.name);
+    assert.equal(typeof (await view.load()).mount, 'function', view.name);
   }
 });
 
-test('every view has a name in every language, and each shortcut opens one view', () => {
-  for (const { name, title } of VIEWS) {
-    assert.ok(title ?? (en.views[name] && de.views[name]), name);
+test('every run has five tabs, and Diagram and Code begin with what fits the algorithm', () => {
+  const firstViews = (/** @type {string} */ text) =>
+    TABS.map((tab) => viewInTab(stateOf(text), tab)?.name);
+  for (const text of RUNS) assert.ok(firstViews(text).every(Boolean), text);
+  for (const [algorithm, diagram, code] of [
+    ['om', 'graph', 'algorithm'],
+    ['majority', 'votes', 'algorithm'],
+    ['gossip', 'table', 'algorithm'],
+    ['lottery', 'chain', 'algorithm'],
+    ['program', 'votes', 'editor'],
+  ]) {
+    assert.deepEqual(firstViews(`v=1&alg=${algorithm}&n=5`), [
+      'inspector',
+      diagram,
+      code,
+      'log',
+      'map',
+    ]);
   }
-  const keys = VIEWS.flatMap(({ key }) => key ?? []);
-  assert.equal(new Set(keys).size, keys.length);
 });
 
-test('a link opens every tab in both places, and the run keeps it if it applies', () => {
-  const tabs = VIEWS.map(({ name }) => name).filter(isTab);
-  assert.ok(tabs.includes('map') && tabs.includes('algorithm'));
-  for (const tab of tabs) {
-    const secondTab = tabs[(tabs.indexOf(tab) + 1) % tabs.length];
-    const asked = readViewOptions(`https://host.example/?view=${tab}&beside=${secondTab}`);
-    assert.deepEqual(asked, { tab, secondTab });
-    const options = viewOptionsOf({ ...START, ...asked });
-    assert.equal(options.view ?? START.tab, tab);
-    assert.equal(options.beside, secondTab);
-    const text = RUNS.find((run) => tabsOf({ preview: parse(run) }).includes(tab)) ?? '';
-    const state = reduce(
-      { ...START, tab },
-      { type: 'read', preview: parse(text), scenario: text, notices: [], matchesLink: true },
+test('a link opens the view that it names, and Share writes the same name', () => {
+  const names = 'graph votes table chain spacetime tree editor algorithm log map compare';
+  for (const name of names.split(' ')) {
+    const states = RUNS.map((text) => stateOf(text, `view=${name}&beside=log`));
+    assert.ok(
+      states.some((state) => activeView(state).name === name),
+      name,
     );
-    assert.equal(state.tab, tab);
+    assert.deepEqual(viewOptionsOf(states[0]), { view: name });
   }
 });
 
-test('if a run does not have the open view, the first one that it has opens', () => {
-  const [program, generals, votes] = ['alg=program&n=4', 'alg=om&n=4', 'alg=benor&n=6'].map(
-    (text) => parse(`v=1&${text}`),
-  );
-  const opened = (/** @type {any} */ state, /** @type {any} */ preview) =>
-    reduce(state, { type: 'read', preview, scenario: '', notices: [], matchesLink: true });
-  const tabs = (/** @type {any} */ from, /** @type {string} */ tab, /** @type {any} */ to) =>
-    opened(reduce(opened(START, from), { type: 'tab', tab }), to).tab;
-  assert.equal(tabs(program, 'editor', generals), 'inspector');
-  assert.equal(tabs(generals, 'graph', votes), 'votes');
-  assert.equal(tabs(generals, 'log', votes), 'log');
+test('if a run lacks the view, another one of its tab opens, or else Details', () => {
+  const [generals, majority] = RUNS;
+  assert.equal(activeView(stateOf(generals, 'view=editor')).name, 'algorithm');
+  assert.equal(activeView(stateOf(majority, 'view=graph')).name, 'votes');
+  assert.equal(activeView(stateOf(generals, 'view=unknown')).name, 'inspector');
+  assert.equal(activeView(stateOf(generals, 'view=stage')).name, 'inspector');
+});
+
+test('a tab opens with the view that was chosen in it last', () => {
+  const state = reduce(stateOf(RUNS[0], 'view=tree'), { type: 'view', view: 'log' });
+  assert.equal(viewInTab(state, 'diagram')?.name, 'tree');
 });

@@ -6,7 +6,6 @@ import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
 import { forAlgorithm, settingsOf } from '../../www/ui/settings/visible.js';
 import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
-import { tabsOf } from '../../www/views/index.js';
 import { lastHeard } from '../../www/trace/last-heard.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
@@ -158,28 +157,6 @@ test('a change of algorithm keeps the number of participants, the faulty ones an
   const text = forAlgorithm('v=1&alg=om&n=7&bad=5.6&m=2&order=r&seed=9&title=X', 'benor');
   assert.equal(text, 'v=1&alg=benor&n=7&bad=5.6&seed=9');
   assert.equal(parse(text).ok, true);
-});
-
-test('generals have an execution graph, peers have votes', () => {
-  assert.deepEqual(tabsOf({ preview: parse('v=1&alg=om&n=4') }), [
-    'inspector',
-    'graph',
-    'spacetime',
-    'tree',
-    'compare',
-    'map',
-    'log',
-    'algorithm',
-  ]);
-  assert.deepEqual(tabsOf({ preview: parse(RUNS[0]) }), [
-    'inspector',
-    'votes',
-    'spacetime',
-    'compare',
-    'map',
-    'log',
-    'algorithm',
-  ]);
 });
 
 test('the heading of Ben-Or’s algorithm never goes back in time', () => {

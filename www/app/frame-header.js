@@ -2,14 +2,14 @@
 // too small for a run shows only these.
 
 import { html } from 'lit';
-import { linkTo } from '../store/link.js';
-import { titleOf } from '../ui/node-names.js';
-import { renderOnChange } from '../ui/template.js';
-import * as icons from '../ui/icons.js';
 import { strings } from '../i18n/strings.js';
+import { linkTo } from '../store/link.js';
+import * as icons from '../ui/icons.js';
+import { titleOf } from '../ui/node-names.js';
+import { defineView } from '../ui/view.js';
 
-/** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
+/** @import { Mount } from '../ui/view.js' */
 
 /** The link to the whole page. @param {State} state @param {string | null} home */
 export function open(state, home) {
@@ -19,31 +19,18 @@ export function open(state, home) {
     title=${strings.embedFrame.openTitle}>${strings.embedFrame.open}</a>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {string | null} home the whole page's address, null if the frame has no links
- * @returns {() => void} unmount
- */
-export function mount(el, store, home) {
-  return renderOnChange(
-    el,
-    store,
-    (state) => html`<span class="frame-logo">${icons.logo}</span>
+/** @type {Mount<string | null>} */
+export const mount = defineView((_, home) => ({
+  reads: ['preview', 'scenario', 't'],
+  render: (state) => html`<span class="frame-logo">${icons.logo}</span>
     <h1 class="frame-title"><bdi>${titleOf(state)}</bdi></h1>${open(state, home)}`,
-    ['preview', 'scenario', 't'],
-  );
-}
+}));
 
-/** @param {HTMLElement} el @param {Store} store @param {string | null} home */
-export function mountPoster(el, store, home) {
-  return renderOnChange(
-    el,
-    store,
-    (state) =>
-      html`${icons.logo}<p class="poster-title"><bdi>${titleOf(state)}</bdi></p>${
-        open(state, home) ?? html`<p class="unseen">${strings.embedFrame.poster}</p>`
-      }`,
-    ['preview', 'scenario', 't'],
-  );
-}
+/** @type {Mount<string | null>} */
+export const mountPoster = defineView((_, home) => ({
+  reads: ['preview', 'scenario', 't'],
+  render: (state) =>
+    html`${icons.logo}<p class="poster-title"><bdi>${titleOf(state)}</bdi></p>${
+      open(state, home) ?? html`<p class="unseen">${strings.embedFrame.poster}</p>`
+    }`,
+}));

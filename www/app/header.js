@@ -5,13 +5,14 @@ import { more } from './menu.js';
 import { scrollToPanel } from './panel.js';
 import { hasPart } from '../store/state.js';
 import { titleOf } from '../ui/node-names.js';
-import { renderOnChange } from '../ui/template.js';
+import { defineView } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { strings } from '../i18n/strings.js';
 
 /** @import { HeaderServices } from './menu.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { DialogName, State } from '../store/state.js' */
+/** @import { Mount } from '../ui/view.js' */
 
 /** @param {State} state @param {Store} store @param {HeaderServices} services */
 function header(state, store, services) {
@@ -73,23 +74,21 @@ function header(state, store, services) {
     </div>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {HeaderServices} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, services) {
+/** @type {Mount<HeaderServices>} */
+export const mount = defineView(({ store }, services) => {
   // The link to the whole page holds the moment that is shown.
   const linked = /** @type {const} */ (['scenario', 't']);
-  return renderOnChange(el, store, (state, of) => header(state, of, services), [
-    'preview',
-    'theme',
-    'savePower',
-    'settingsOpen',
-    'hiddenParts',
-    'lesson',
-    'hideTraitors',
-    ...(hasPart(store.state(), 'openPage') ? linked : []),
-  ]);
-}
+  return {
+    reads: [
+      'preview',
+      'theme',
+      'savePower',
+      'settingsOpen',
+      'hiddenParts',
+      'lesson',
+      'hideTraitors',
+      ...(hasPart(store.state(), 'openPage') ? linked : []),
+    ],
+    render: (state) => header(state, store, services),
+  };
+});

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { hasPart, SPEEDS } from '../store/state.js';
-import { tabsOf, VIEWS, viewTitle } from '../views/index.js';
+import { openTab, TABS, viewTitle } from '../views/index.js';
 import { strings } from '../i18n/strings.js';
 import { stepFrom } from '../views/narration/step.js';
 
@@ -58,12 +58,9 @@ export const KEYS = [
   { keys: ['-'], name: 'slower', act: (store) => changeSpeed(store, -1) },
   { keys: ['+', '='], name: 'faster', act: (store) => changeSpeed(store, 1) },
   {
-    keys: ['1', '2', '3', '4', '5', '6', '7', '8'],
+    keys: ['1', '2', '3', '4', '5'],
     name: 'tab',
-    act: (store, key) => {
-      const tab = tabsOf(store.state())[Number(key) - 1];
-      if (tab) store.dispatch({ type: 'tab', tab });
-    },
+    act: (store, key) => openTab(store, TABS[Number(key) - 1]),
   },
   {
     keys: ['Ctrl+z'],
@@ -99,17 +96,11 @@ export const KEYS = [
     name: 'export',
     act: (store) => store.dispatch({ type: 'dialog', dialog: 'export' }),
   },
-  ...VIEWS.flatMap(({ name, key }) =>
-    key
-      ? [
-          {
-            keys: [key],
-            name,
-            act: (/** @type {Store} */ store) => store.dispatch({ type: 'tab', tab: name }),
-          },
-        ]
-      : [],
-  ),
+  {
+    keys: ['h'],
+    name: 'algorithm',
+    act: (store) => store.dispatch({ type: 'view', view: 'algorithm' }),
+  },
   { keys: ['?'], name: 'help', act: (store) => store.dispatch({ type: 'dialog', dialog: 'help' }) },
   { keys: ['Escape'], name: 'escape', act: (store) => store.dispatch(leaving(store.state())) },
 ];

@@ -66,7 +66,7 @@ const power = (on, store) =>
 
 /** @param {Store} store */
 function showHow(store) {
-  store.dispatch({ type: 'tab', tab: 'algorithm' });
+  store.dispatch({ type: 'view', view: 'algorithm' });
   scrollToPanel();
 }
 

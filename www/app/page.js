@@ -22,7 +22,7 @@ import { copier } from '../ui/clipboard.js';
 import { mountWarning } from '../ui/drafts.js';
 import { saver } from '../ui/save-file.js';
 import { createSpeaker } from '../ui/speaker.js';
-import { allowTranslation } from '../ui/template.js';
+import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
@@ -30,7 +30,7 @@ import { hasPart, START } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { strings } from '../i18n/strings.js';
 import { applyTheme } from './theme.js';
-import { viewNamed } from '../views/index.js';
+import { activeView } from '../views/index.js';
 import * as branches from '../views/branches/view.js';
 import * as verdicts from '../views/verdicts/view.js';
 import * as narration from '../views/narration/view.js';
@@ -120,17 +120,11 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
       }),
     selectionLink: () => selectionLink.mount(place('selection-link'), store),
     drop: () => drop.mount(place('file-drop'), store, { commands, page: document, say }),
-    verdicts: () => verdicts.mount(place('verdicts'), store, { copyText, setTimer }),
+    verdicts: () => verdicts.mount(place('verdicts'), store),
     timeline: () => timeline.mount(place('timeline'), store),
     print: () => print.mount(place('print'), store),
     branches: () => branches.mount(place('branches'), store, { commands }),
-    panel: () =>
-      panel.mount(
-        place('panel'),
-        store,
-        { commands, galleryEntries: GALLERY },
-        { wide: matchMedia('(min-width: 1400px)'), wider: matchMedia('(min-width: 1740px)') },
-      ),
+    panel: () => panel.mount(place('panel'), store, { commands, galleryEntries: GALLERY }),
     settings: () => settingsPanel.mount(place('settings-panel'), store, commands),
     dialog: () =>
       dialogs.mount(/** @type {HTMLDialogElement} */ (place('dialog')), store, {
@@ -181,7 +175,7 @@ export function start(options) {
     }),
   );
   // The panel needs this view soon: it loads while the other parts are mounted.
-  viewNamed(store.state().tab)
+  activeView(store.state())
     .load()
     .catch(() => {});
   const documents = createDocuments(window);

@@ -1,27 +1,15 @@
-// The panel at the right: one view in a tab, or two side by side where the page is wide. A view is
-// loaded when its tab is opened first.
+// The panel beside the animation: five tabs, the choice between the views of a tab, and the view.
+// A view is loaded when it is first opened.
 
-import { html, nothing, render } from 'lit';
-import { strings } from '../i18n/strings.js';
-import * as icons from '../ui/icons.js';
+import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
+import { defineView } from '../ui/view.js';
 import { whyBar } from '../ui/why.js';
-import { tabsOf, viewNamed, viewTitle } from '../views/index.js';
+import { activeView, openTab, TABS, viewInTab, viewsOf, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { State } from '../store/state.js' */
-/** @import { ViewServices } from '../views/index.js' */
-
-/** @typedef {'tab' | 'secondTab'} Side the state's names of the two places for a view */
-/** @typedef {{ matches: boolean, addEventListener: MediaQueryList['addEventListener'],
- *   removeEventListener: MediaQueryList['removeEventListener'] }} Query */
-/** @typedef {{ wide: Query, wider: Query }} Room whether two views fit: `wide` without the settings
- *   panel, `wider` beside it */
-
-/** The ids of each place's elements, and its label. */
-const PLACES = {
-  tab: { prefix: 'tab', body: 'panel-body', label: strings.panel },
-  secondTab: { prefix: 'beside', body: 'beside-body', label: strings.beside },
-};
+/** @import { Mount } from '../ui/view.js' */
+/** @import { ViewEntry, ViewServices } from '../views/index.js' */
 
 /** On a narrow screen the panel is below the visible part of the page. */
 export function scrollToPanel() {
@@ -29,135 +17,82 @@ export function scrollToPanel() {
   document.getElementById('panel-body')?.focus({ preventScroll: true });
 }
 
-/** @param {State} state @param {Room} room @returns {boolean} */
-const hasRoom = ({ settingsOpen }, { wide, wider }) => (settingsOpen ? wider : wide).matches;
-
-/** Moves from tab to tab with the arrow keys.
- * @param {Store} store @param {Side} side @param {KeyboardEvent} event */
-function moveFocus(store, side, event) {
+/** Moves from tab to tab with the arrow keys. @param {KeyboardEvent} event */
+function moveFocus(event) {
   const direction = document.documentElement.dir === 'rtl' ? -1 : 1;
   const step = direction * ({ ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? 0);
   if (step === 0) return;
   event.stopPropagation();
-  const state = store.state();
-  const tabs = tabsOf(state);
-  const at = tabs.indexOf(state[side] ?? tabs[0]);
-  const next = tabs[(at + step + tabs.length) % tabs.length];
-  store.dispatch({ type: side, tab: next });
-  const list = /** @type {HTMLElement} */ (event.currentTarget);
-  /** @type {HTMLElement | null} */ (
-    list.querySelector(`#${PLACES[side].prefix}-${next}`)
-  )?.focus();
+  const list = /** @type {Element} */ (event.currentTarget);
+  const tabs = [...list.querySelectorAll('button')];
+  const next = tabs.at((tabs.findIndex((tab) => tab === event.target) + step) % tabs.length);
+  next?.focus();
+  next?.click();
 }
 
-/** @param {Store} store @param {Side} side @param {string} shown @param {unknown} [tool] */
-function pane(store, side, shown, tool = null) {
-  const { prefix, body, label } = PLACES[side];
-  return html`<div class="pane pane-${prefix}"><div class="tab-row">
-    <div class="tabs" role="tablist" aria-label=${label}
-      @keydown=${(/** @type {KeyboardEvent} */ event) => moveFocus(store, side, event)}>
-      ${tabsOf(store.state()).map(
-        (name) => html`<button role="tab" id="${prefix}-${name}"
-        aria-controls=${body}
-        aria-selected=${name === shown ? 'true' : 'false'} tabindex=${name === shown ? 0 : -1}
-        @click=${() => store.dispatch({ type: side, tab: name })}>${viewTitle(name)}</button>`,
-      )}
-    </div>${tool}</div>
-    <div id=${body} role="tabpanel" aria-labelledby="${prefix}-${shown}"
-      class="panel-body panel-${shown}" tabindex="0"></div></div>`;
+/** A frame has no tab whose views are all hidden. @param {Store} store @param {ViewEntry} active */
+function tabList(store, active) {
+  const tabs = TABS.filter((tab) => viewInTab(store.state(), tab));
+  return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveFocus}>
+    ${tabs.map(
+      (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
+        aria-selected=${tab === active.tab} tabindex=${tab === active.tab ? 0 : -1}
+        @click=${() => openTab(store, tab)}>${t(`tab-${tab}`)}</button>`,
+    )}</div>`;
 }
 
-/** The button that opens or closes the second view. @param {Store} store @param {boolean} two */
-function splitButton(store, two) {
-  const label = two ? strings.oneView : strings.twoViews;
-  return html`<button class="ghost icon-only split" aria-pressed=${two ? 'true' : 'false'}
-    aria-label=${label} title=${label}
-    @click=${() => store.dispatch({ type: 'split', on: !two })}>${icons.split}</button>`;
+/** @param {Store} store @param {ViewEntry} active */
+function viewChoice(store, active) {
+  const views = viewsOf(store.state()).filter(({ tab }) => tab === active.tab);
+  if (views.length < 2) return nothing;
+  return html`<div class="view-choice" role="group" aria-labelledby="tab-${active.tab}">
+    ${views.map(
+      ({ name }) => html`<button id="view-${name}" aria-pressed=${name === active.name}
+        @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(name)}</button>`,
+    )}</div>`;
 }
 
-/**
- * Loads a view and mounts it, unless another one has replaced it in the meantime.
- * @param {string} name @param {HTMLElement} body @param {Store} store
- * @param {ViewServices} services
- * @returns {() => void} removes the view
- */
-function mountView(name, body, store, services) {
-  let removed = false;
-  let unmount = () => {};
-  viewNamed(name)
-    .load()
-    .then((view) => {
-      if (!removed) unmount = view.mount(body, store, services);
-    })
-    .catch((error) => {
-      if (removed) return;
-      render(html`<p class="quiet pad" role="alert">${strings.viewFailed}</p>`, body);
-      unmount = () => render(null, body);
+const mountFailure = defineView(() => ({
+  render: () => html`<p class="quiet pad" role="alert">${t('panel-load-failed')}</p>`,
+}));
+
+/** @type {Mount<ViewServices>} */
+export const mount = defineView(({ el, store }, services) => {
+  const body = Object.assign(document.createElement('div'), { id: 'panel-body', tabIndex: 0 });
+  /** @type {{ view: ViewEntry, unmount?: () => void } | null} */
+  let current = null;
+
+  /** @param {ViewEntry} view */
+  async function open(view) {
+    current?.unmount?.();
+    if (current) body.scrollTo(0, 0);
+    const request = { view };
+    current = request;
+    body.className = `panel-body panel-${view.name}`;
+    body.setAttribute('role', 'group');
+    body.setAttribute('aria-label', viewTitle(view.name));
+    try {
+      const module = await view.load();
+      if (current === request) current.unmount = module.mount(body, store, services);
+    } catch (error) {
+      if (current === request) current.unmount = mountFailure(body, store);
       console.error(error);
-    });
-  return () => {
-    removed = true;
-    unmount();
-  };
-}
-
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {ViewServices} services
- * @param {Room} room
- * @returns {() => void} unmount
- */
-export function mount(el, store, services, room) {
-  /** @type {Record<Side, { name: string | null, unmount: () => void }>} */
-  const shown = { tab: { name: null, unmount() {} }, secondTab: { name: null, unmount() {} } };
-
-  /** Puts a view into its place, if it is not there yet.
-   * @param {Side} side @param {string | null} name */
-  function fill(side, name) {
-    if (shown[side].name === name) return;
-    shown[side].unmount();
-    const body = /** @type {HTMLElement | null} */ (el.querySelector(`#${PLACES[side].body}`));
-    if (shown[side].name) body?.scrollTo(0, 0);
-    shown[side] = {
-      name,
-      unmount: name && body ? mountView(name, body, store, services) : () => {},
-    };
+    }
   }
 
-  function draw() {
-    const state = store.state();
-    const fits = hasRoom(state, room);
-    const second = fits ? state.secondTab : null;
-    if (second === null) fill('secondTab', null);
-    // The map may fill the whole page, until one of its runs is opened.
-    const fullWidth = state.map.fullWidth && state.tab === 'map';
-    el.parentElement?.classList.toggle('page-map', fullWidth);
-    render(
-      html`<div class="why-place">${whyBar(store)}</div>
-      <div class="panes ${second ? 'panes-two' : ''}">
-        ${pane(store, 'tab', state.tab, fits ? splitButton(store, second !== null) : nothing)}
-        ${second ? pane(store, 'secondTab', second) : nothing}</div>`,
-      el,
-    );
-    fill('tab', state.tab);
-    fill('secondTab', second);
-  }
-
-  draw();
-  const stop = store.subscribe((state, before) => {
-    const reads = /** @type {const} */ (['tab', 'secondTab', 'settingsOpen', 'preview', 'why']);
-    const changed = reads.some((key) => state[key] !== before[key]);
-    if (changed || state.map.fullWidth !== before.map.fullWidth) draw();
-  });
-  room.wide.addEventListener('change', draw);
-  room.wider.addEventListener('change', draw);
-  return () => {
-    room.wide.removeEventListener('change', draw);
-    room.wider.removeEventListener('change', draw);
-    stop();
-    shown.tab.unmount();
-    shown.secondTab.unmount();
-    render(null, el);
+  return {
+    reads: ['view', 'preview', 'hiddenParts', 'why', ({ map }) => map.fullWidth],
+    render(state) {
+      const active = activeView(state);
+      return html`<div class="why-place">${whyBar(store)}</div>${tabList(store, active)}
+        <div id="tab-panel" class="tab-panel" role="tabpanel" aria-labelledby="tab-${active.tab}">
+          ${viewChoice(store, active)}${body}</div>`;
+    },
+    updated(state) {
+      const active = activeView(state);
+      el.parentElement?.classList.toggle('page-map', state.map.fullWidth && active.name === 'map');
+      if (active !== current?.view) open(active);
+    },
+    dispose: () => current?.unmount?.(),
   };
-}
+});

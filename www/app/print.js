@@ -1,9 +1,9 @@
 // Printing. A canvas has the size and the colours of the screen, and a long list shows only a part.
-// So the animation and the open views are drawn again for paper, on as many sheets as they need.
+// So the animation and the open view are drawn again for paper, on as many sheets as they need.
 
 import { LIGHT } from '../draw/palette.js';
 import { show, svgPen } from '../draw/svg.js';
-import { VIEWS, viewNamed } from '../views/index.js';
+import { activeView, viewNamed } from '../views/index.js';
 
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { ViewModule } from '../views/index.js' */
@@ -13,7 +13,7 @@ import { VIEWS, viewNamed } from '../views/index.js';
 const SPACE = 'http://www.w3.org/2000/svg';
 /** The height of a sheet as a share of its width, with room for its margins. */
 const SHEET = 1.3;
-const STAGE = /** @type {string} */ (VIEWS.find(({ isMain }) => isMain)?.name);
+const STAGE = 'stage';
 
 /** @param {Picture} picture @returns {Tree[]} one for each sheet */
 export function sheetsOf({ size: { width, height }, draw }) {
@@ -37,8 +37,8 @@ export function mount(el, store) {
    * are opened.
    * @type {Map<string, ViewModule>} */
   const views = new Map();
-  const load = (/** @type {string | null} */ name) => {
-    if (name === null || views.has(name)) return;
+  const load = (/** @type {string} */ name) => {
+    if (views.has(name)) return;
     viewNamed(name)
       .load()
       .then(
@@ -67,16 +67,14 @@ export function mount(el, store) {
   page.addEventListener(
     'beforeprint',
     () => {
-      const { tab, secondTab } = store.state();
       el.replaceChildren();
       draw(STAGE);
-      const drawn = [tab, secondTab].filter((name) => name && draw(name));
-      el.classList.toggle('print-view', drawn.length > 0);
+      el.classList.toggle('print-view', draw(activeView(store.state()).name));
     },
     { signal },
   );
   page.addEventListener('afterprint', () => el.replaceChildren(), { signal });
-  const stop = store.subscribe(({ tab, secondTab }) => [STAGE, tab, secondTab].forEach(load));
+  const stop = store.subscribe((state) => [STAGE, activeView(state).name].forEach(load));
   return () => {
     stop();
     life.abort();

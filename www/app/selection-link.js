@@ -2,15 +2,14 @@
 // show it, because there the panel is below the visible part of the page.
 
 import { html, nothing } from 'lit';
-import { nodeNamesOf, fullName } from '../ui/node-names.js';
-import * as icons from '../ui/icons.js';
-import { scrollToPanel } from './panel.js';
-import { renderOnChange } from '../ui/template.js';
 import { strings } from '../i18n/strings.js';
+import * as icons from '../ui/icons.js';
+import { fullName, nodeNamesOf } from '../ui/node-names.js';
+import { defineView } from '../ui/view.js';
+import { scrollToPanel } from './panel.js';
 
-/** @import { Run } from '../trace/run.js' */
-/** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /** @param {State} state @param {Run} run @returns {string | null} */
 function nameOf(state, { trace: { header, messages } }) {
@@ -23,20 +22,14 @@ function nameOf(state, { trace: { header, messages } }) {
   );
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
+export const mount = defineView(({ store }) => {
   const go = () => {
-    store.dispatch({ type: 'tab', tab: 'inspector' });
+    store.dispatch({ type: 'view', view: 'inspector' });
     scrollToPanel();
   };
-  return renderOnChange(
-    el,
-    store,
-    (state) => {
+  return {
+    reads: ['selection', 'phase', 'scenario', 'names'],
+    render: (state) => {
       const run = store.run();
       const name = run && state.phase === 'ready' ? nameOf(state, run) : null;
       return name === null
@@ -45,6 +38,5 @@ export function mount(el, store) {
             name,
           )} ${icons.chevron}</button>`;
     },
-    ['selection', 'phase', 'scenario', 'names'],
-  );
-}
+  };
+});

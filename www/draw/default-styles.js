@@ -5,8 +5,6 @@ const RULES = `
 :where(.stage-canvas) { display: block; inline-size: 100%; block-size: 100%; }
 :where(.stage-canvas.points) { cursor: pointer; }
 :where(.stage-canvas:focus-visible) { outline: 3px solid var(--accent); outline-offset: -4px; }
-:where(.graph) { display: block; max-inline-size: 100%; }
-:where(.graph [data-node], .graph [data-message]) { cursor: pointer; }
 `;
 
 /** @type {WeakMap<Document, CSSStyleSheet>} */

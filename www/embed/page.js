@@ -8,7 +8,7 @@ import { isSupported, start } from '../app/page.js';
 import { DEFAULT } from '../scenarios/built-in.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
-import { VIEWS, viewsOf } from '../views/index.js';
+import { activeView, VIEWS, viewsOf } from '../views/index.js';
 import { strings } from '../i18n/strings.js';
 import { picture } from '../views/stage/view.js';
 import { askedFor, homeOf, metaOf } from './address.js';
@@ -53,7 +53,7 @@ function viewMissing({ view = 'stage' }, store) {
     key: 'view',
     got: view,
     allowed: views.join(', '),
-    used: store.state().tab,
+    used: activeView(store.state()).name,
   });
   return { code: 'PARAMETER', key: 'view', message };
 }
@@ -170,7 +170,7 @@ export function open(engine, asked) {
       theme: look.theme,
       speed: look.speed,
       hiddenParts: hidden,
-      ...(view === 'stage' || hidden.includes(view) ? {} : { tab: view }),
+      ...(view === 'stage' || hidden.includes(view) ? {} : { view }),
     },
     reduce: look.seedlock === 'on' ? withSeedLocked(reduce) : reduce,
     href: () => home ?? href(),

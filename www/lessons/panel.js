@@ -2,13 +2,13 @@
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { hasPart } from '../store/state.js';
-import * as icons from '../ui/icons.js';
-import { renderOnChange } from '../ui/template.js';
 import { errorText } from '../i18n/core.js';
 import { strings } from '../i18n/strings.js';
+import { hasPart } from '../store/state.js';
 import { copier } from '../ui/clipboard.js';
+import * as icons from '../ui/icons.js';
 import { fullName } from '../ui/node-names.js';
+import { defineView } from '../ui/view.js';
 import { accusePart } from './accuse.js';
 import { homeworkCode } from './homework.js';
 import { createLies } from './lies.js';
@@ -16,13 +16,14 @@ import { drawText } from './markdown.js';
 import { programPart } from './program.js';
 import { LESSONS } from './texts.js';
 
-const words = strings.teaching;
-
+/** @import { LessonState, Problem } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
+/** @import { Mount } from '../ui/view.js' */
 /** @import { LessonControl } from './control.js' */
-/** @import { Problem, LessonState } from '../store/lesson-state.js' */
 /** @import { Choice, Goal, Question, Setting } from './parse.js' */
+
+const words = strings.teaching;
 
 /** @param {LessonState} lesson @param {string} title @param {number} steps
  * @param {LessonControl} control */
@@ -235,13 +236,8 @@ function foot({ step, phase }, steps, control, store) {
     }</footer>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {LessonControl & { edit: () => void }} control
- * @returns {() => void} unmount
- */
-export function mount(el, store, control) {
+/** @type {Mount<LessonControl & { edit: () => void }>} */
+export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const copyText = copier(navigator);
   const lies = createLies(store, control);
@@ -286,17 +282,21 @@ export function mount(el, store, control) {
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase', 'hideTraitors']);
-  return renderOnChange(el, store, template, [...reads], ({ lesson }) => {
-    const step = lesson ? `${lesson.name} ${lesson.step}` : '';
-    // After a step, the focus goes to the new heading. It does not move when the lesson opens, or
-    // while somebody writes the lesson.
-    if (step && shown && step !== shown && !lesson?.editing) {
-      el.scrollTo(0, 0);
-      el.ownerDocument.getElementById('lesson-heading')?.focus();
-    }
-    shown = step;
-    // The answer to a line of a program stands below the whole program.
-    if (lesson?.phase !== 'done' && !el.querySelector('.missing-line')) return;
-    el.querySelector('.outcome')?.scrollIntoView({ block: 'nearest' });
-  });
-}
+  return {
+    reads: [...reads],
+    render: template,
+    updated: ({ lesson }) => {
+      const step = lesson ? `${lesson.name} ${lesson.step}` : '';
+      // After a step, the focus goes to the new heading. It does not move when the lesson opens, or
+      // while somebody writes the lesson.
+      if (step && shown && step !== shown && !lesson?.editing) {
+        el.scrollTo(0, 0);
+        el.ownerDocument.getElementById('lesson-heading')?.focus();
+      }
+      shown = step;
+      // The answer to a line of a program stands below the whole program.
+      if (lesson?.phase !== 'done' && !el.querySelector('.missing-line')) return;
+      el.querySelector('.outcome')?.scrollIntoView({ block: 'nearest' });
+    },
+  };
+});

@@ -1,34 +1,11 @@
 // How each action changes the state. Pure: it touches no document, no clock and no worker.
 
 import { isolateName } from '../i18n/given-name.js';
-import { tabsOf } from '../views/index.js';
 import { movedTo, withPlayhead, withStep } from './history.js';
 import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, samePick } from './state.js';
 import { isWithheld, withLesson } from './lesson-state.js';
 
-/** @import { Preview } from '../pkg/types.js' */
 /** @import { Action, Pick, State } from './state.js' */
-
-/** @typedef {{ tab: string, secondTab: string | null }} Tabs */
-
-/** The same tabs, each replaced where the new run does not have it: the first one by the first.
- * @param {State} state @param {Preview} preview of the new run @returns {Tabs} */
-function keptTabs(state, preview) {
-  const tabs = tabsOf({ preview, hiddenParts: state.hiddenParts });
-  const [first] = tabsOf(state);
-  const kept = (/** @type {string} */ tab) =>
-    tabs.includes(tab) ? tab : tabs[tab === first ? 0 : 1];
-  const [tab, secondTab] = [kept(state.tab), state.secondTab && kept(state.secondTab)];
-  return { tab, secondTab: secondTab === tab ? null : secondTab };
-}
-
-/** No view is shown twice: if both places ask for the same one, the two views change places.
- * @param {Tabs} state @param {Tabs} requested @returns {Tabs} */
-function withoutDoubles(state, requested) {
-  if (requested.tab !== requested.secondTab) return requested;
-  if (state.secondTab === null) return { tab: state.tab, secondTab: null };
-  return { tab: state.secondTab, secondTab: state.tab };
-}
 
 /** What stays selected when a run changes. Only a branch has the same messages.
  * @param {State} state */
@@ -89,7 +66,6 @@ const CHANGES = {
   },
   read: (state, { preview, scenario, notices, matchesLink }) => ({
     ...NO_RUN,
-    ...keptTabs(state, preview),
     preview,
     scenario,
     notices,
@@ -157,12 +133,10 @@ const CHANGES = {
   why: (_, { row }) => ({ why: row }),
   viewSettings: (state, { change }) => ({ viewSettings: { ...state.viewSettings, ...change } }),
   hideTraitors: (_, { on }) => ({ hideTraitors: on }),
-  tab: (state, { tab }) =>
-    hasPart(state, tab) ? withoutDoubles(state, { tab, secondTab: state.secondTab }) : {},
-  secondTab: (state, { tab }) => withoutDoubles(state, { tab: state.tab, secondTab: tab }),
-  split: (state, { on }) => ({
-    secondTab: on ? (tabsOf(state).find((tab) => tab !== state.tab) ?? null) : null,
-  }),
+  view: (state, { view }) =>
+    view !== state.view && hasPart(state, view)
+      ? { view, recentViews: [...new Set([state.view, ...state.recentViews])] }
+      : {},
   theme: (_, { theme }) => ({ theme }),
   savePower: (_, { on }) => ({ savePower: on }),
   dialog: (state, { dialog, term = null }) =>

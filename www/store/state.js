@@ -107,8 +107,8 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  * @property {boolean} hideTraitors
  * @property {number | null} why the row whose causes are shown
  * @property {ViewSettings} viewSettings
- * @property {string | null} secondTab the name of a second view, where the page is wide
- * @property {string} tab the name of the open view
+ * @property {string} view the name of the view that was chosen; a run may lack it (`activeView`)
+ * @property {string[]} recentViews those that were chosen before, the latest first
  * @property {Theme} theme @property {DialogName} dialog
  * @property {boolean} savePower the animation has 30 pictures a second at most
  * @property {string | null} term the glossary's entry to show
@@ -161,8 +161,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   | { type: 'followItem', item: number | null } | { type: 'layout', layout: Layout }
  *   | { type: 'why', row: number | null }
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
- *   | { type: 'hideTraitors', on: boolean } | { type: 'tab', tab: string }
- *   | { type: 'secondTab', tab: string } | { type: 'split', on: boolean }
+ *   | { type: 'hideTraitors', on: boolean } | { type: 'view', view: string }
  *   | { type: 'theme', theme: Theme } | { type: 'savePower', on: boolean }
  *   | { type: 'dialog', dialog: DialogName, term?: string }
  *   | { type: 'explainAlgorithm', algorithm: string }
@@ -267,8 +266,8 @@ export const START = Object.freeze({
   layout: 'place',
   viewSettings: DEFAULT_VIEW_SETTINGS,
   hideTraitors: false,
-  tab: 'inspector',
-  secondTab: null,
+  view: 'inspector',
+  recentViews: [],
   theme: 'auto',
   savePower: false,
   dialog: null,

@@ -11,7 +11,7 @@ import { strings } from '../i18n/strings.js';
 export function mapLink(store) {
   if (!hasPart(store.state(), 'map')) return null;
   const open = (/** @type {Event} */ { target }) => {
-    store.dispatch({ type: 'tab', tab: 'map' });
+    store.dispatch({ type: 'view', view: 'map' });
     // On a narrow page the tabs are far above this button.
     const page = /** @type {HTMLElement} */ (target).ownerDocument;
     page.getElementById('panel')?.scrollIntoView({ block: 'start' });

@@ -1,22 +1,8 @@
-// The one list of views. Tabs, the export, links, the embed's parameters and the keyboard read it.
-// A view is a folder: index.js declares it, and view.js draws it and is loaded when it is opened.
+// The list of views, and the five tabs that hold them. The panel, the export, printing, the embed's
+// parameters and the keyboard read it. CONTRIBUTING.md explains how to add a view.
 
+import { t } from '../i18n/index.js';
 import { hasPart } from '../store/state.js';
-import { strings } from '../i18n/strings.js';
-import { algorithm } from './algorithm/index.js';
-import { chain } from './chain/index.js';
-import { compare } from './compare/index.js';
-import { graph } from './graph/index.js';
-import { inspector } from './inspector/index.js';
-import { log } from './log/index.js';
-import { logs } from './logs/index.js';
-import { map } from './map/index.js';
-import { editor } from './editor/index.js';
-import { spacetime } from './spacetime/index.js';
-import { stage } from './stage/index.js';
-import { table } from './table/index.js';
-import { tree } from './tree/index.js';
-import { votes } from './votes/index.js';
 
 /** @import { Preview, RunTraits } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
@@ -27,25 +13,18 @@ import { votes } from './votes/index.js';
 /** @import { GalleryEntry } from '../scenarios/gallery.js' */
 /** @import { Cells } from '../trace/csv.js' */
 /** @import { Picture } from '../ui/picture.js' */
+/** @import { Mount } from '../ui/view.js' */
 
-/** @typedef {Pick<RunTraits, 'commander' | 'votes' | 'payments' | 'blocks'
- * | 'editable'>} ShownTraits */
+/** From left to right. */
+export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events', 'runs']);
+
+/** @typedef {(typeof TABS)[number]} Tab */
+/** @typedef {(traits: Partial<RunTraits>, values: Record<string, string | undefined>) => unknown}
+ *   Condition is true if a view can show a run with these traits and settings */
 /**
- * What a view declares.
- * @typedef {object} View
- * @property {string} name in links, in the embed's parameters and in the names of exported files
- * @property {(traits: ShownTraits, values: Record<string, string | undefined>) => boolean} applies
- *   whether it can show a run with these traits and settings
- * @property {() => Promise<ViewModule>} load
- * @property {string} [title] in English, as long as the languages have no name for it
- * @property {string} [key] its keyboard shortcut
- * @property {boolean} [isMain] it is the page's main picture and has no tab
- */
-/**
- * What view.js exports.
+ * What the module of a view exports.
  * @typedef {object} ViewModule
- * @property {(el: HTMLElement, store: Store, services: ViewServices) => () => void} mount shows the
- *   view in an element; the answer removes it
+ * @property {Mount<any>} mount made by `defineView`; its services are `ViewServices`
  * @property {(store: Store, size: Size) => Picture | null} [picture] the view as an exported
  *   picture, null if the run has none
  * @property {Size} [pictureSize] in px; where the height is 0, it follows from the content
@@ -60,55 +39,74 @@ import { votes } from './votes/index.js';
 /** @typedef {{ has: (run: Run, state: State) => boolean,
  *   cells: (state: State, run: Run) => Cells }} ExportTable */
 
-/** In the order of the tabs. @type {View[]} */
+/**
+ * @param {string} name in links (`?view=name`) and in the id of its title (`view-name`)
+ * @param {Tab | null} tab null for the animation, which is beside the tabs
+ * @param {() => Promise<ViewModule>} load
+ * @param {Condition} [applies]
+ */
+const view = (name, tab, load, applies = () => true) => ({ name, tab, load, applies });
+
+/** @type {Condition} */
+const keepsLog = ({ editable, payments }, { py = '' }) =>
+  editable && !payments && /\bme\.log\b/.test(decodeURIComponent(py));
+
+/** A tab opens with the first of its views that applies. */
+// prettier-ignore
 export const VIEWS = [
-  stage,
-  editor,
-  logs,
-  inspector,
-  graph,
-  votes,
-  table,
-  chain,
-  spacetime,
-  tree,
-  compare,
-  map,
-  log,
-  algorithm,
+  view('stage', null, () => import('./stage/view.js')),
+  view('inspector', 'details', () => import('./inspector/view.js')),
+  view('graph', 'diagram', () => import('./graph/view.js'), (run) => run.commander),
+  view('logs', 'diagram', () => import('./logs/view.js'), keepsLog),
+  view('votes', 'diagram', () => import('./votes/view.js'), (run) => run.votes),
+  view('chain', 'diagram', () => import('./chain/view.js'), (run) => run.blocks),
+  view('table', 'diagram', () => import('./table/view.js'), (run) => run.payments),
+  view('spacetime', 'diagram', () => import('./spacetime/view.js'), (run) => !run.payments),
+  view('tree', 'diagram', () => import('./tree/view.js'), (run) => run.commander),
+  view('editor', 'code', () => import('./editor/view.js'), (run) => run.editable),
+  view('algorithm', 'code', () => import('./algorithm/view.js')),
+  view('log', 'events', () => import('./log/view.js')),
+  view('map', 'runs', () => import('./map/view.js')),
+  view('compare', 'runs', () => import('./compare/view.js'), (run) => !run.payments),
 ];
 
-/** The views that there are before the core has read a scenario: those of generals. */
-const FIRST_RUN = {
-  commander: true,
-  votes: false,
-  payments: false,
-  blocks: false,
-  editable: false,
-};
+/** @typedef {ReturnType<typeof view>} ViewEntry */
 
-/** @typedef {{ preview: Preview | null, hiddenParts?: readonly string[] }} Shown */
-
-/** @param {Shown} state @returns {View[]} the views of a run */
+/** The views of a run. Without a valid scenario they are those of generals.
+ * @param {{ preview: Preview | null, hiddenParts?: readonly string[] }} state */
 export function viewsOf({ preview, hiddenParts = [] }) {
-  const traits = preview?.valid?.traits ?? FIRST_RUN;
-  const values = preview?.valid?.values ?? {};
+  const { traits = { commander: true }, values = {} } = preview?.valid ?? {};
   return VIEWS.filter(
-    (view) => hasPart({ hiddenParts }, view.name) && view.applies(traits, values),
+    ({ name, applies }) => hasPart({ hiddenParts }, name) && applies(traits, values),
   );
 }
 
-/** @param {Shown} state @returns {string[]} the names of a run's tabs */
-export const tabsOf = (state) =>
-  viewsOf(state)
-    .filter(({ isMain }) => !isMain)
-    .map(({ name }) => name);
+/** The view that a tab opens: the one that the reader chose last, or else its first one.
+ * @param {State} state @param {Tab} tab @returns {ViewEntry | undefined} */
+export function viewInTab(state, tab) {
+  const views = viewsOf(state).filter((entry) => entry.tab === tab);
+  const chosen = [state.view, ...state.recentViews].flatMap((name) =>
+    views.filter((entry) => entry.name === name),
+  );
+  return chosen[0] ?? views[0];
+}
 
-/** @param {string} name @returns {boolean} */
-export const isTab = (name) => VIEWS.some((view) => view.name === name && !view.isMain);
+/** The view in the panel. If the run lacks the chosen one, it is another one of the same tab.
+ * @param {State} state @returns {ViewEntry} */
+export function activeView(state) {
+  const tab = VIEWS.find(({ name }) => name === state.view)?.tab ?? 'details';
+  return viewInTab(state, tab) ?? viewNamed('inspector');
+}
 
-/** @param {string} name @returns {View} */
-export const viewNamed = (name) => /** @type {View} */ (VIEWS.find((view) => view.name === name));
+/** @param {Store} store @param {Tab} tab */
+export function openTab(store, tab) {
+  const entry = viewInTab(store.state(), tab);
+  if (entry) store.dispatch({ type: 'view', view: entry.name });
+}
 
-/** @param {string} name @returns {string} what the page calls a view */
-export const viewTitle = (name) => strings.views[name] ?? viewNamed(name).title ?? name;
+/** @param {string} name */
+export const viewNamed = (name) =>
+  /** @type {ViewEntry} */ (VIEWS.find((entry) => entry.name === name));
+
+/** @param {string} name */
+export const viewTitle = (name) => t(`view-${name}`);

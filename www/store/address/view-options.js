@@ -1,13 +1,12 @@
-// How the page shows a run, as parameters in the query of an address: the open views, the layout of
+// How the page shows a run, as parameters in the query of an address: the open view, the layout of
 // a network, and the item that the stage follows. They do not change the run.
 
 import { START } from '../state.js';
-import { isTab } from '../../views/index.js';
 
 /** @import { Layout, State } from '../state.js' */
 
-/** @typedef {{ view?: string, beside?: string, layout?: string, follow?: string }} ViewOptions */
-export const VIEW_OPTIONS = /** @type {const} */ (['view', 'beside', 'layout', 'follow']);
+/** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
+export const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow']);
 
 /** @type {readonly Layout[]} */
 const LAYOUTS = ['place', 'force', 'hops', 'race'];
@@ -15,10 +14,9 @@ const LAYOUTS = ['place', 'force', 'hops', 'race'];
 const isLayout = (name) => LAYOUTS.includes(/** @type {Layout} */ (name));
 
 /** @param {State} state @returns {ViewOptions} the options that differ from the default */
-export function viewOptionsOf({ tab, secondTab, layout, followedItem }) {
+export function viewOptionsOf({ view, layout, followedItem }) {
   return {
-    ...(tab === START.tab ? {} : { view: tab }),
-    ...(secondTab ? { beside: secondTab } : {}),
+    ...(view === START.view ? {} : { view }),
     ...(layout === START.layout ? {} : { layout }),
     ...(followedItem === null ? {} : { follow: String(followedItem) }),
   };
@@ -27,10 +25,9 @@ export function viewOptionsOf({ tab, secondTab, layout, followedItem }) {
 /** @param {string} href @returns {Partial<State>} the options in an address */
 export function readViewOptions(href) {
   const asked = new URL(href).searchParams;
-  const [view, beside, layout, follow] = VIEW_OPTIONS.map((key) => asked.get(key) ?? '');
+  const [view, layout, follow] = VIEW_OPTIONS.map((key) => asked.get(key) ?? '');
   return {
-    ...(isTab(view) ? { tab: view } : {}),
-    ...(isTab(beside) && beside !== view ? { secondTab: beside } : {}),
+    ...(/^[a-z-]{1,40}$/.test(view) ? { view } : {}),
     ...(isLayout(layout) ? { layout } : {}),
     ...(/^\d{1,9}$/.test(follow) ? { followedItem: Number(follow) } : {}),
   };

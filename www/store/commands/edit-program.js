@@ -87,7 +87,7 @@ export function createEditProgram(store, engine, openRun, drafts) {
 
   function showEditor() {
     // The reader may have opened another run in the meantime.
-    if (programOf(store.state())) store.dispatch({ type: 'tab', tab: 'editor' });
+    if (programOf(store.state())) store.dispatch({ type: 'view', view: 'editor' });
   }
 
   /** @param {Draft} draft */

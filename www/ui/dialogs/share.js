@@ -11,6 +11,7 @@ import { fileName } from '../save-file.js';
 import { shareText } from '../../store/share-link.js';
 import { hasPart } from '../../store/state.js';
 import { strings } from '../../i18n/strings.js';
+import { t } from '../../i18n/index.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -93,6 +94,7 @@ export function shareDialog(store, place, redraw) {
           <button data-action="save-file" @click=${saveFile}>
           ${words.file}</button><span class="small quiet">${words.fileNote}</span></div>`
         }
+        ${digestPart(store)}
         <p class="small quiet">${words.left}</p>
         <button class="plain link" @click=${() =>
           store.dispatch({
@@ -109,6 +111,14 @@ export function shareDialog(store, place, redraw) {
         }`;
     },
   };
+}
+
+/** @param {Store} store */
+function digestPart(store) {
+  const digest = store.run()?.report.digest;
+  if (!digest) return null;
+  return html`<p class="small">${t('digest-label')} <code class="share-digest">${digest}</code>
+    <br><span class="quiet">${t('digest-note')}</span></p>`;
 }
 
 /** A link has the program of the run, which may not be the one in the editor.

@@ -11,7 +11,7 @@ import { nodeNamesOf } from '../node-names.js';
 import { LINK_MAX } from '../../store/link.js';
 import { fileChoice } from '../open-file.js';
 import { forAlgorithm, settingsOf } from './visible.js';
-import { renderOnChange } from '../template.js';
+import { defineView } from '../view.js';
 import * as icons from '../icons.js';
 import { withoutLiesOf } from '../../store/fault-schedule.js';
 import {
@@ -31,6 +31,7 @@ import { strings } from '../../i18n/strings.js';
 /** @import { Algorithm, Description, Param, Preview } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { SettingsForm } from '../fields.js' */
+/** @import { Mount } from '../view.js' */
 
 /** The field that holds the whole text; no parameter has such a key. */
 const TEXT = '';
@@ -339,20 +340,12 @@ function focusMover(el) {
   };
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {Commands} commands
- * @returns {() => void} unmount
- */
-export function mount(el, store, commands) {
+/** @type {Mount<Commands>} */
+export const mount = defineView(({ el, store }, commands) => {
   const moveFocus = focusMover(el);
   let wasOpen = false;
-  return renderOnChange(
-    el,
-    store,
-    (state) => settingsPanel(state, store, commands),
-    [
+  return {
+    reads: [
       'settingsOpen',
       'draft',
       'draftPreview',
@@ -362,11 +355,12 @@ export function mount(el, store, commands) {
       'scenario',
       'hideTraitors',
     ],
-    (state) => {
+    render: (state) => settingsPanel(state, store, commands),
+    updated: (state) => {
       const open = state.settingsOpen && state.description !== null;
       el.classList.toggle('settings-open', open);
       if (open !== wasOpen && state.phase === 'ready') moveFocus(open);
       wasOpen = open;
     },
-  );
-}
+  };
+});

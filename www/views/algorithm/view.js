@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary-links.js';
-import { renderOnChange } from '../../ui/template.js';
+import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
 import { SOURCES } from '../../i18n/citations.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
@@ -15,6 +15,7 @@ import { libraryAlgorithm } from '../../programs/index.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { ViewServices } from '../index.js' */
+/** @import { Mount } from '../../ui/view.js' */
 
 const ALGORITHMS = suffixesOf('about-');
 
@@ -118,18 +119,8 @@ export function how(state, store, services) {
       ${t('algorithm-page.glossary')}</button></article>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {ViewServices} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, services) {
-  return renderOnChange(el, store, (state, of) => how(state, of, services), [
-    't',
-    'phase',
-    'preview',
-    'description',
-    'explainedAlgorithm',
-  ]);
-}
+/** @type {Mount<ViewServices>} */
+export const mount = defineView(({ store }, services) => ({
+  reads: ['t', 'phase', 'preview', 'description', 'explainedAlgorithm'],
+  render: (state) => how(state, store, services),
+}));

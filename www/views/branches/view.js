@@ -2,18 +2,19 @@
 // opens a branch or compares it; two buttons undo and redo changes.
 
 import { html, nothing } from 'lit';
-import { interventionName } from '../../ui/fault-menus.js';
-import { renderOnChange } from '../../ui/template.js';
-import * as icons from '../../ui/icons.js';
-import { redoStep, undoStep, branchesOf, current } from '../../store/history.js';
-import { tabsOf } from '../index.js';
 import { strings } from '../../i18n/strings.js';
+import { branchesOf, current, redoStep, undoStep } from '../../store/history.js';
 import { linkText } from '../../store/link.js';
+import { interventionName } from '../../ui/fault-menus.js';
+import * as icons from '../../ui/icons.js';
+import { defineView } from '../../ui/view.js';
+import { viewsOf } from '../index.js';
 
-/** @import { Store } from '../../store/store.js' */
-/** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { History, Step } from '../../store/history.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Mount } from '../../ui/view.js' */
 
 const words = strings.interventions;
 
@@ -29,7 +30,7 @@ function nameOf(store, step) {
 /** @param {Store} store @param {Commands} commands @param {Step} step */
 function compare(store, commands, step) {
   const state = store.state();
-  store.dispatch({ type: 'tab', tab: 'compare' });
+  store.dispatch({ type: 'view', view: 'compare' });
   commands.compareWith(linkText({ ...state, scenario: step.text, t: 0 }));
 }
 
@@ -38,7 +39,7 @@ function compare(store, commands, step) {
 function branch(state, store, commands, { step, depth }) {
   const here = step.id === state.history.at;
   const name = nameOf(store, step);
-  const others = !here && tabsOf(state).includes('compare');
+  const others = !here && viewsOf(state).some((view) => view.name === 'compare');
   return html`<li class="branch" data-branch=${step.id} data-depth=${depth}>
     <button class="chip" aria-pressed=${here ? 'true' : 'false'} title=${
       step.intervention ? words.at(name, step.intervention.t) : name
@@ -90,20 +91,11 @@ function bar(state, store, commands) {
     }`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {{ commands: Commands }} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, { commands }) {
-  return renderOnChange(
-    el,
-    store,
-    (state) => bar(state, store, commands),
-    ['history', 'phase', 'preview', 'hideTraitors'],
-    ({ history }) => {
-      el.classList.toggle('branches-shown', isShown(history));
-    },
-  );
-}
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ el, store }, { commands }) => ({
+  reads: ['history', 'phase', 'preview', 'hideTraitors'],
+  render: (state) => bar(state, store, commands),
+  updated: ({ history }) => {
+    el.classList.toggle('branches-shown', isShown(history));
+  },
+}));

@@ -1,64 +1,39 @@
 // The chain view: a summary, the tree of blocks in a scrolling area, the selected block, and the
 // merchant's ledger.
 
-import { html, render } from 'lit';
-import { mountSvg } from '../../ui/svg-view.js';
-import { renderCells, listenToCells } from '../../ui/cell-view.js';
-import { nodeName } from '../../ui/item-names.js';
+import { html } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { strings } from '../../i18n/strings.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { keepLast } from '../../trace/memoize.js';
-import { book } from './ledger.js';
+import { nodeName } from '../../ui/item-names.js';
+import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';
 import { blockCard, blockList, summary } from './cards.js';
 import { drawChain } from './draw.js';
 import { layOutChain } from './layout.js';
+import { book } from './ledger.js';
+
+/** @import { Size } from '../../draw/pen.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Chain } from '../../trace/chain.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Picture } from '../../ui/picture.js' */
 
 export { tables } from './tables.js';
 
-/** @import { Size } from '../../draw/pen.js' */
-/** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
-/** @import { ChainLayout } from './layout.js' */
-
 const words = strings.chain;
 export const pictureSize = { width: 760, height: 1400 };
-/** The texts are drawn again when one of these changes. A change of time counts only if it brings a
- * new event. */
-const READS = /** @type {(keyof State)[]} */ ([
-  'selection',
-  'names',
-  'hideTraitors',
-  'scenario',
-  'playing',
-]);
+/** How far beyond the visible part the tree is painted, in px. */
+const OVERSCAN = 60;
 
 /** @param {State} state @param {Store} store @returns {Run | null} */
 const ready = ({ phase }, store) => (phase === 'ready' ? store.run() : null);
 
-/** @param {State} state @param {Store} store */
-function above(state, store) {
-  const run = ready(state, store);
-  if (!run) return html`<p class="quiet pad">${strings.noRun}</p>`;
-  if (!run.index.chain) return html`<p class="quiet pad">${words.none}</p>`;
-  return html`<div class="table-section">${summary(state, run.index.chain)}</div>`;
-}
-
-/** @param {State} state @param {Store} store */
-function below(state, store) {
-  const run = ready(state, store);
-  if (!run?.index.chain) return null;
-  return html`<div class="table-section">${blockCard(state, run)}${book(state, store, run)}${blockList(
-    state,
-    run.index.chain,
-  )}</div>`;
-}
-
-/** @param {State} state @param {Store} store */
-function stamp({ t, phase }, store) {
-  const run = store.run();
-  return run && phase === 'ready' ? String(upperBound(run.trace.rows.time, t)) : phase;
+/** @param {State} state @param {Chain} chain @param {number} top @param {number} bottom */
+function sceneOf({ t, selection, hover, names }, chain, top, bottom) {
+  const name = (/** @type {number} */ node) => nodeName(names, node);
+  return { chain, t, selection, hover, words, top, bottom, name };
 }
 
 const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
@@ -75,121 +50,56 @@ const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */
  */
 export function picture(store, size) {
   const run = store.run();
-  const { t, names, selection } = store.state();
+  const state = store.state();
   const { chain } = run?.index ?? {};
   if (!run || !chain) return null;
   const layout = layOutChain(chain, run.trace.header.ticks, size.width);
-  const bottom = layout.y(t) + 24;
+  const bottom = layout.y(state.t) + 24;
   const top = Math.max(0, bottom - size.height);
-  const scene = {
-    chain,
-    t,
-    selection,
-    hover: null,
-    words,
-    top,
-    bottom,
-    name: (/** @type {number} */ node) => nodeName(names, node),
-  };
+  const scene = sceneOf({ ...state, hover: null }, chain, top, bottom);
   return {
     size: { width: layout.size.width, height: bottom - top },
     draw: (pen) => pen.group({ y: -top }, () => drawChain(pen, scene, layout)),
   };
 }
 
-/** Mounts the tree and draws only its visible part.
- * @param {HTMLElement} el @param {Store} store @returns {() => void} unmount */
-function mountTree(el, store) {
-  const layout = () => layoutFor(ready(store.state(), store), el.clientWidth);
-  const unmount = mountSvg(el, store, {
-    title: words.title,
-    size: ({ clientWidth }) => layout()?.size ?? { width: clientWidth, height: 10 },
-    draw: (pen) => {
-      const state = store.state();
-      const chain = ready(state, store)?.index.chain;
-      const place = layout();
-      if (!chain || !place) return;
-      drawChain(
-        pen,
-        {
-          chain,
-          t: state.t,
-          selection: state.selection,
-          hover: state.hover,
-          words,
-          name: (node) => nodeName(state.names, node),
-          top: el.scrollTop - 60,
-          bottom: el.scrollTop + el.clientHeight + 60,
-        },
-        place,
-      );
+export const mount = defineView((host) => {
+  const { store, query, update } = host;
+  trackHover(host);
+  return {
+    responsive: true,
+    render(state) {
+      const run = ready(state, store);
+      if (!run) return html`<p class="quiet pad">${strings.noRun}</p>`;
+      const { chain } = run.index;
+      if (!chain) return html`<p class="quiet pad">${words.none}</p>`;
+      // The texts change with events, the tree with every tick.
+      const inputs = [run, upperBound(run.trace.rows.time, state.t), state.selection];
+      const details = () => [
+        blockCard(state, run),
+        book(state, store, run),
+        blockList(state, chain),
+      ];
+      return html`<div @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
+        <div class="table-section">${guard(inputs, () => summary(state, chain))}</div>
+        <div class="chain-scroll" tabindex="0" role="region" aria-label=${words.heading}
+          @scroll=${update}><svg class="diagram" role="img" aria-label=${words.title}></svg></div>
+        <div class="table-section">${guard(inputs, details)}</div></div>`;
     },
-    listen: (_, signal, paint) => el.addEventListener('scroll', paint, { passive: true, signal }),
-  });
-  const stops = [keepInSight(el, store, layout), listenToCells(el, store)];
-  return () => {
-    for (const stop of stops) stop();
-    unmount();
-  };
-}
-
-/** Scrolls along with the playhead, unless the pointer is over the tree: then the reader scrolls.
- * @param {HTMLElement} el @param {Store} store @param {() => ChainLayout | null} layout */
-function keepInSight(el, store, layout) {
-  let touched = false;
-  const life = new AbortController();
-  const { signal } = life;
-  el.addEventListener(
-    'pointerenter',
-    () => {
-      touched = true;
+    updated(state, previous) {
+      const run = ready(state, store);
+      const chain = run?.index.chain;
+      const box = query('.chain-scroll');
+      const layout = chain && layoutFor(run, box.clientWidth);
+      if (!layout) return;
+      const top = box.scrollTop - OVERSCAN;
+      const scene = sceneOf(state, chain, top, top + box.clientHeight + 2 * OVERSCAN);
+      paint(query('.diagram'), { size: layout.size, draw: (pen) => drawChain(pen, scene, layout) });
+      const moved = state.t !== previous?.t || state.phase !== previous.phase;
+      if (!moved || (previous && isHovered(box))) return;
+      const y = layout.y(state.t);
+      const position = (y - box.scrollTop) / Math.max(1, box.clientHeight);
+      if (position > 0.95 || position < 0.45) box.scrollTop = y - 0.75 * box.clientHeight;
     },
-    { signal },
-  );
-  el.addEventListener(
-    'pointerleave',
-    () => {
-      touched = false;
-    },
-    { signal },
-  );
-  const show = () => {
-    const place = layout();
-    if (touched || !place) return;
-    const y = place.y(store.state().t);
-    const share = (y - el.scrollTop) / Math.max(1, el.clientHeight);
-    if (share > 0.95 || share < 0.45) el.scrollTop = Math.max(0, y - 0.75 * el.clientHeight);
   };
-  const stop = store.subscribe((state, before) => {
-    if (state.t !== before.t || state.phase !== before.phase || state.preview !== before.preview)
-      show();
-  });
-  show();
-  return () => {
-    stop();
-    life.abort();
-  };
-}
-
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  render(
-    html`<div></div><div class="chain-scroll" tabindex="0" role="region"
-    aria-label=${words.heading}></div><div></div>`,
-    el,
-  );
-  const [first, tree, last] = /** @type {HTMLElement[]} */ (Array.from(el.children));
-  const leave = [
-    renderCells(first, store, above, stamp, READS),
-    mountTree(tree, store),
-    renderCells(last, store, below, stamp, READS),
-  ];
-  return () => {
-    for (const one of leave.toReversed()) one();
-    render(null, el);
-  };
-}
+});

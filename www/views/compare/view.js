@@ -15,6 +15,7 @@ import { firstDifference, inboxes } from '../../trace/compare.js';
 import { keepLast } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
 import * as stage from '../stage/view.js';
+import { defineView } from '../../ui/view.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -24,6 +25,7 @@ import * as stage from '../stage/view.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Difference, MessagePair } from '../../trace/compare.js' */
 /** @import { ViewServices } from '../index.js' */
+/** @import { Mount } from '../../ui/view.js' */
 
 export const pictureSize = { width: 1600, height: 700 };
 
@@ -237,61 +239,34 @@ function pairRow({ way, round, here, there }) {
     <td>${value(here)}</td><td>${value(there)}</td></tr>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {ViewServices} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, services) {
-  const own = el.ownerDocument.createElement('div');
-  own.className = 'compare';
-  el.append(own);
-  const parts = ['head', 'other-stage', 'body'].map((name) => {
-    const part = el.ownerDocument.createElement('div');
-    part.className = `compare-${name}`;
-    own.append(part);
-    return part;
+/** @type {Mount<ViewServices>} */
+export const mount = defineView(({ store }, services) => {
+  const stageBox = Object.assign(document.createElement('div'), {
+    className: 'compare-other-stage',
   });
-  const [head, place, body] = parts;
   /** @type {(() => void) | null} */
-  let leaveStage = null;
-  function draw() {
-    const { compare } = store.state();
-    const [here, there] = [store.run(), store.other()];
-    const ready = compare.phase === 'ready' && here !== null && there !== null;
-    place.hidden = !ready;
-    if (!ready) {
-      leaveStage?.();
-      leaveStage = null;
-      render(choices(store, services), head);
-      render(null, body);
-      return;
-    }
-    render(headOf(store, services.commands), head);
-    leaveStage ??= stage.mount(place, otherStore(store), { prefix: 'other-camp' });
-    render(
-      html`<article class="card">${differencePart(
-        store,
-        here,
-        there,
-        differenceOf(here, there),
-      )}${viewPart(store, here, there)}</article>`,
-      body,
-    );
+  let unmountStage = null;
+  function removeStage() {
+    unmountStage?.();
+    unmountStage = null;
   }
-
-  draw();
-  const stop = store.subscribe((state, before) => {
-    const reads = /** @type {const} */ (['t', 'phase', 'compare', 'selection', 'preview']);
-    if (reads.some((key) => state[key] !== before[key])) draw();
-  });
-  return () => {
-    stop();
-    leaveStage?.();
-    own.remove();
+  return {
+    reads: ['t', 'phase', 'compare', 'selection', 'preview'],
+    render({ compare }) {
+      const [here, there] = [store.run(), store.other()];
+      if (compare.phase !== 'ready' || !here || !there) return choices(store, services);
+      return html`<div class="compare">${headOf(store, services.commands)}${stageBox}
+        <article class="card">${differencePart(store, here, there, differenceOf(here, there))}
+          ${viewPart(store, here, there)}</article></div>`;
+    },
+    updated() {
+      if (stageBox.isConnected) {
+        unmountStage ??= stage.mount(stageBox, otherStore(store), { prefix: 'other-camp' });
+      } else removeStage();
+    },
+    dispose: removeStage,
   };
-}
+});
 
 /** The parameters that differ in the second scenario. @param {Store} store @returns {string} */
 function changesOf(store) {

@@ -2,16 +2,18 @@
 // variables of the peer that ran them.
 
 import { html, nothing, render } from 'lit';
-import { programOf } from '../../trace/scenario.js';
 import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
 import { strings } from '../../i18n/strings.js';
+import { programOf } from '../../trace/scenario.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
+import { defineView } from '../../ui/view.js';
 import { uncalled } from './uncalled.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
+/** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
@@ -47,13 +49,8 @@ function printed({ t }, run) {
   )}</ol>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {ViewServices} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, { commands }) {
+/** @type {Mount<ViewServices>} */
+export const mount = defineView(({ store, update, signal }, { commands }) => {
   const place = document.createElement('div');
   place.className = 'program-editor';
   let editor = /** @type {Editor | null} */ (null);
@@ -61,13 +58,12 @@ export function mount(el, store, { commands }) {
   /** The text that the editor has. */
   let shown = '';
   let marks = '';
-  let removed = false;
 
   /** @param {string} [scenario] */
   async function run(scenario) {
     await commands.runProgram(scenario);
     marks = '';
-    draw();
+    update();
   }
 
   /** Marks the lines that ran, and the one with the fault. While somebody writes, the marks move
@@ -84,51 +80,41 @@ export function mount(el, store, { commands }) {
     editor.mark(now);
   }
 
-  function draw() {
-    if (removed) return;
-    const [state, run_] = [store.state(), store.run()];
-    const program = programOf(state);
-    const { text, error: refused } = state.program;
-    if (editor && text !== shown) {
-      [shown, marks] = [text, ''];
-      editor.replace(text);
-    }
-    const error = refused ?? run_?.report.output?.fault?.error ?? null;
-    const isRun = text === program;
-    const tools = editor && toolsOf?.(store, commands, { editor, run, isRun });
-    render(
-      html`<div class="program">
-      ${tools?.above}
-      ${error ? html`<p class="program-error" role="alert">${errorText(error)}</p>` : nothing}
-      ${place}${uncalled(program)}
-      ${tools?.below}
-      ${run_ ? html`${variables(state, run_)}${printed(state, run_)}` : nothing}</div>`,
-      el,
-    );
-    markLines(error, isRun);
-    commands.loadProgramCall();
-  }
-
   /** @param {string} text */
   function typed(text) {
     shown = text;
     commands.typeProgram(text);
   }
 
-  draw();
   import('./editor.js')
     .then(({ createEditor, tools }) => {
-      if (removed) return;
-      editor = createEditor(place, { label: words.editor, run, typed, changed: draw });
+      if (signal.aborted) return;
+      editor = createEditor(place, { label: words.editor, run, typed, changed: update });
       toolsOf = tools;
-      draw();
+      update();
     })
-    .catch(() => render(html`<p class="quiet pad">${strings.viewFailed}</p>`, place));
-  const stop = store.subscribe(draw);
-  return () => {
-    removed = true;
-    stop();
-    editor?.destroy();
-    render(null, el);
+    .catch(() => render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, place));
+  const errorOf = (/** @type {State} */ state) =>
+    state.program.error ?? store.run()?.report.output?.fault?.error ?? null;
+  return {
+    render(state) {
+      const { text } = state.program;
+      if (editor && text !== shown) {
+        [shown, marks] = [text, ''];
+        editor.replace(text);
+      }
+      const program = programOf(state);
+      const [error, result] = [errorOf(state), store.run()];
+      const tools = editor && toolsOf?.(store, commands, { editor, run, isRun: text === program });
+      return html`<div class="program">${tools?.above}
+        ${error ? html`<p class="program-error" role="alert">${errorText(error)}</p>` : nothing}
+        ${place}${uncalled(program)}${tools?.below}
+        ${result ? [variables(state, result), printed(state, result)] : nothing}</div>`;
+    },
+    updated(state) {
+      markLines(errorOf(state), state.program.text === programOf(state));
+      commands.loadProgramCall();
+    },
+    dispose: () => editor?.destroy(),
   };
-}
+});

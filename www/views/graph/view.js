@@ -1,18 +1,18 @@
 // The execution graph in the page: one SVG that is updated whenever the state changes.
 
+import { html } from 'lit';
+import { strings } from '../../i18n/strings.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { keepLast } from '../../trace/memoize.js';
-import { mountSvg } from '../../ui/svg-view.js';
-import { strings } from '../../i18n/strings.js';
+import { defineView, paint, selectionAt, trackHover } from '../../ui/view.js';
 import { drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
 
 /** @import { Size } from '../../draw/pen.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { GraphScene } from './draw.js' */
-/** @import { Pick } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
 
 export const pictureSize = { width: 900, height: 940 };
 
@@ -21,26 +21,24 @@ const layoutFor = keepLast(
     layOutGraph(run.trace, { width, height }),
 );
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  return mountSvg(el, store, {
-    title: strings.graph.title,
-    size: sizeFor,
-    draw: (pen, size) => {
-      const run = store.run();
-      if (!run || run.index.votes) return;
-      drawGraph(pen, sceneOf(store, run), layoutFor(run, size.width, size.height));
-    },
-    listen: (svg, signal) => handle(svg, store, signal),
-  });
-}
+export const mount = defineView((host) => {
+  const { el, store, query } = host;
+  trackHover(host);
+  // If the graph was painted during the click, the event's own target is the whole graph.
+  const select = (/** @type {MouseEvent} */ { clientX, clientY }) => {
+    const target = document.elementFromPoint(clientX, clientY);
+    store.dispatch({ type: 'select', pick: target && selectionAt({ target }) });
+  };
+  return {
+    responsive: true,
+    render: () => html`<svg class="diagram graph" role="img" aria-label=${strings.graph.title}
+      @click=${select}></svg>`,
+    updated: () => paint(query('svg'), picture(store, sizeFor(el))),
+  };
+});
 
 /**
- * The graph as a picture for the export.
+ * The graph as a picture.
  * @param {Store} store
  * @param {Size} size
  * @returns {Picture | null}
@@ -48,7 +46,8 @@ export function mount(el, store) {
 export function picture(store, size) {
   const run = store.run();
   if (!run || run.index.votes) return null;
-  return { size, draw: (pen) => drawGraph(pen, sceneOf(store, run), layOutGraph(run.trace, size)) };
+  const layout = layoutFor(run, size.width, size.height);
+  return { size, draw: (pen) => drawGraph(pen, sceneOf(store, run), layout) };
 }
 
 /** @param {Store} store @param {Run} run @returns {GraphScene} */
@@ -74,39 +73,4 @@ function sceneOf(store, run) {
 function sizeFor({ clientWidth, clientHeight }) {
   const height = Math.max(320, Math.min(clientHeight || Infinity, clientWidth * 1.25));
   return { width: clientWidth, height };
-}
-
-/**
- * @param {SVGElement} svg
- * @param {Store} store
- * @param {AbortSignal} signal
- */
-function handle(svg, store, signal) {
-  // If the graph was drawn anew during the click, the event's own target is the whole graph.
-  svg.addEventListener(
-    'click',
-    ({ clientX, clientY }) =>
-      store.dispatch({ type: 'select', pick: pickOf(document.elementFromPoint(clientX, clientY)) }),
-    { signal },
-  );
-  svg.addEventListener(
-    'pointermove',
-    ({ target }) => store.dispatch({ type: 'hover', pick: pickOf(target) }),
-    { signal },
-  );
-  svg.addEventListener('pointerleave', () => store.dispatch({ type: 'hover', pick: null }), {
-    signal,
-  });
-}
-
-/**
- * @param {EventTarget | null} target
- * @returns {Pick | null}
- */
-function pickOf(target) {
-  const part = target instanceof Element ? target.closest('[data-node], [data-message]') : null;
-  if (!part) return null;
-  const node = part.getAttribute('data-node');
-  if (node !== null) return { kind: 'node', id: Number(node) };
-  return { kind: 'message', id: Number(part.getAttribute('data-message')) };
 }

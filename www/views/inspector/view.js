@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { pathMessagesCard } from './path-messages.js';
-import { renderOnChange } from '../../ui/template.js';
+import { defineView } from '../../ui/view.js';
 import { generalCard } from './general.js';
 import { messageCard } from './message.js';
 import { networkItemCard } from './item.js';
@@ -21,6 +21,7 @@ export { tables } from './tables.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Mount } from '../../ui/view.js' */
 
 /** @param {State} state @param {Commands} commands */
 function withoutRun(state, commands) {
@@ -55,34 +56,25 @@ function cardsOf({ index }) {
     : { whole: generalsRunCard, node: generalCard, message: messageCard };
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {{ commands: Commands }} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, { commands }) {
-  return renderOnChange(
-    el,
-    store,
-    (state) => card(state, store, commands),
-    [
-      't',
-      'phase',
-      'selection',
-      'answers',
-      'reportTree',
-      'why',
-      'hideTraitors',
-      'scenario',
-      'names',
-      'followedItem',
-      'search',
-      'pathMessages',
-    ],
-    ({ why }) => {
-      commands.loadAnswers();
-      if (why !== null) commands.loadReportTree();
-    },
-  );
-}
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store }, { commands }) => ({
+  reads: [
+    't',
+    'phase',
+    'selection',
+    'answers',
+    'reportTree',
+    'why',
+    'hideTraitors',
+    'scenario',
+    'names',
+    'followedItem',
+    'search',
+    'pathMessages',
+  ],
+  render: (state) => card(state, store, commands),
+  updated: ({ why }) => {
+    commands.loadAnswers();
+    if (why !== null) commands.loadReportTree();
+  },
+}));

@@ -21,6 +21,8 @@ export function showRun(store, commands, text) {
   if (text === null) return;
   store.dispatch({ type: 'map', change: { fullWidth: false } });
   commands.openRun(text);
+  // On a narrow page the stage is far above.
+  document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
 }
 
 /** @param {CellState} cell @param {Store} store @param {Commands} commands */
@@ -34,10 +36,7 @@ function ways({ kind, shows, usual }, store, commands) {
     text === null
       ? nothing
       : html`<button class=${first ? 'primary' : ''} data-open=${first ? 'shows' : 'usual'}
-        @click=${(/** @type {Event} */ event) => {
-          showRun(store, commands, text);
-          toStage(event);
-        }}>${name}</button>`;
+        @click=${() => showRun(store, commands, text)}>${name}</button>`;
   if (kind === 'some' || kind === 'most') {
     if (shows === null) return html`<p class="small quiet">${words.tooLong}</p>`;
     return opened
@@ -51,20 +50,13 @@ function ways({ kind, shows, usual }, store, commands) {
     ${button(words.usual, usual, false)}`;
 }
 
-/** On a narrow page the stage is far above. @param {Event} event */
-export function toStage({ target }) {
-  const page = /** @type {HTMLElement} */ (target).ownerDocument;
-  page.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
-}
-
 /** @param {Bin} bar @param {number} most @param {string} name @param {Outcome} outcome
  * @param {Store} store @param {Commands} commands */
 function barButton(bar, most, name, outcome, store, commands) {
   const high = most === 0 ? 0 : Math.max((100 * bar.count) / most, bar.count > 0 ? 2 : 0);
-  const go = (/** @type {Event} */ event) => {
+  const go = () =>
     showRun(store, commands, bar.seed === null ? null : seeded(outcome.scenario, bar.seed));
-    toStage(event);
-  };
+
   return html`<li><button class="map-bar" ?disabled=${bar.count === 0} data-bar=${bar.from}
       aria-label=${words.bar(bar, name)} title=${words.bar(bar, name)} @click=${go}>
     <span class="map-bar-count">${bar.count || nothing}</span>

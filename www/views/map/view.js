@@ -2,10 +2,10 @@
 // run that breaks the promise, or a typical one.
 
 import { html, render } from 'lit';
-import { mountSvg } from '../../ui/svg-view.js';
-import { shortened } from '../../trace/scenario.js';
 import { strings } from '../../i18n/strings.js';
-import { card, showRun, toStage } from './card.js';
+import { shortened } from '../../trace/scenario.js';
+import { defineView, paint } from '../../ui/view.js';
+import { card, showRun } from './card.js';
 import { drawMap } from './draw.js';
 import { drawGrid } from './grid.js';
 import { planShown, sceneOf, spokenOf, statesOf } from './scene.js';
@@ -13,10 +13,11 @@ import { mapCells } from './table.js';
 import { tools } from './tools.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Mount } from '../../ui/view.js' */
 /** @import { ExportTable } from '../index.js' */
 
 export const pictureSize = { width: 760, height: 0 };
@@ -62,60 +63,31 @@ function handlers(store, commands) {
       const plan = planShown(state);
       const shows = plan && statesOf(state.map, plan)[index]?.shows;
       if (shows) showRun(store, commands, shows);
-      return shows !== null;
     },
   };
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {{ commands: Commands }} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, { commands }) {
-  const page = el.ownerDocument;
-  const touch = page.defaultView?.matchMedia('(pointer: coarse)').matches ?? false;
-  const own = page.createElement('div');
-  own.className = 'map';
-  el.append(own);
-  render(
-    html`<div class="map-tools"></div><div class="map-figure"><div class="map-over"></div>
-    </div><div class="map-side"></div>`,
-    own,
-  );
-  const part = (/** @type {string} */ name) =>
-    /** @type {HTMLElement} */ (own.querySelector(`.${name}`));
-  const [bar, figure, over, side] = ['map-tools', 'map-figure', 'map-over', 'map-side'].map(part);
-  const made = () => sceneOf(store.state(), figure.clientWidth, touch);
-  const handler = handlers(store, commands);
-  const open = (/** @type {number} */ index) => {
-    if (handler.open(index)) toStage(/** @type {any} */ ({ target: over }));
-  };
-  const leave = mountSvg(figure, store, {
-    title: strings.map.title,
-    size: ({ clientWidth }) => made()?.layout.size ?? { width: clientWidth, height: 1 },
-    draw: (pen) => {
-      const now = made();
-      if (!now) {
-        render(null, over);
-        return;
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store, query }, { commands }) => {
+  const touch = matchMedia('(pointer: coarse)').matches;
+  return {
+    reads: ['map', 'preview', 'description', 'phase'],
+    responsive: true,
+    render: (state) => html`<div class="map">
+      <div class="map-tools">${tools(state, store, commands)}</div>
+      <div class="map-figure"><div class="map-over"></div>
+        <svg class="diagram" role="img" aria-label=${strings.map.title}></svg></div>
+      <div class="map-side">${card(store, commands)}</div></div>`,
+    updated(state) {
+      commands.updateMap();
+      const map = sceneOf(state, query('.map-figure').clientWidth, touch);
+      if (!map) {
+        render(null, query('.map-over'));
+        return paint(query('.diagram'), null);
       }
-      drawMap(pen, now.scene, now.layout);
-      drawGrid(over, now.scene, now.layout, { ...handler, open });
+      const { scene, layout } = map;
+      paint(query('.diagram'), { size: layout.size, draw: (pen) => drawMap(pen, scene, layout) });
+      drawGrid(query('.map-over'), scene, layout, handlers(store, commands));
     },
-    listen: () => {},
-  });
-  const words = () => {
-    commands.updateMap();
-    render(tools(store.state(), store, commands), bar);
-    render(card(store, commands), side);
   };
-  const stop = store.subscribe(words);
-  words();
-  return () => {
-    stop();
-    leave();
-    own.remove();
-  };
-}
+});

@@ -1,6 +1,7 @@
 // Finds the next or the previous moment at which the sentence above the animation changes.
 
 import { startOf } from '../../trace/playback-speed.js';
+import { activeView } from '../index.js';
 import { narrationOf } from './view.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -22,7 +23,8 @@ export function stepFrom(store, by) {
     return sentence;
   };
   // Beside the editor every event of the program is a step, because it runs other lines.
-  const programFrom = state.tab === 'editor' ? (run.trace.header.network?.phase ?? 0) : Infinity;
+  const programFrom =
+    activeView(state).name === 'editor' ? (run.trace.header.network?.phase ?? 0) : Infinity;
   const isNews = (/** @type {number} */ t) =>
     t >= programFrom ||
     t === 0 ||

@@ -11,7 +11,7 @@ import { networkIntroduction, networkEnding, networkSentence } from '../../ui/ne
 import { holdings, introduction, voteEnding, voteSentence } from '../../ui/vote-sentences.js';
 import { messageCount, refusalOf } from '../../ui/cost.js';
 import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/problems.js';
-import { renderOnChange } from '../../ui/template.js';
+import { defineView } from '../../ui/view.js';
 import * as icons from '../../ui/icons.js';
 import { playbackSpeedAt, playbackSectionAt } from '../../trace/playback-speed.js';
 import { roundAt, eventToNarrate } from '../../explain/general-narration.js';
@@ -27,6 +27,7 @@ import { STAND_MS } from '../../ui/speaker.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Mount } from '../../ui/view.js' */
 
 /**
  * @typedef {object} Services
@@ -258,13 +259,8 @@ function needsStrip({ preview, theme, matchesLink, notices: said }) {
   return traits?.commander === false || n > 5 || wrong || theme === 'projector';
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {Services} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, services) {
+/** @type {Mount<Services>} */
+export const mount = defineView(({ el, store }, services) => {
   const { say, hintFor } = services;
 
   function speak() {
@@ -276,19 +272,8 @@ export function mount(el, store, services) {
     say([plainText(sentence), ...said].join(' '));
   }
 
-  return renderOnChange(
-    el,
-    store,
-    (state) => {
-      const { kicker, sentence } = narrationOf(state, store.run(), hintFor(state.scenario));
-      return html`<p class="kicker">${kicker}</p>
-      <p class="narration-text">${coloredText(sentence)}</p>${offer(
-        state,
-        store,
-        services.commands,
-      )}${notices(state, store, services)}`;
-    },
-    [
+  return {
+    reads: [
       't',
       'phase',
       'playing',
@@ -304,9 +289,18 @@ export function mount(el, store, services) {
       'theme',
       'lesson',
     ],
-    (state) => {
+    render: (state) => {
+      const { kicker, sentence } = narrationOf(state, store.run(), hintFor(state.scenario));
+      return html`<p class="kicker">${kicker}</p>
+      <p class="narration-text">${coloredText(sentence)}</p>${offer(
+        state,
+        store,
+        services.commands,
+      )}${notices(state, store, services)}`;
+    },
+    updated: (state) => {
       el.classList.toggle('narration-strip', needsStrip(state));
       speak();
     },
-  );
-}
+  };
+});

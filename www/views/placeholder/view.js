@@ -1,26 +1,15 @@
 // A small picture of the camps or peers while there is no run: it is computed, stopped or refused.
 
-import { html, nothing } from 'lit';
+import { nothing } from 'lit';
 import { circle, ring } from '../../ui/participants.js';
-import { renderOnChange } from '../../ui/template.js';
+import { defineView } from '../../ui/view.js';
 
-/** @import { Store } from '../../store/store.js' */
-
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  return renderOnChange(
-    el,
-    store,
-    ({ phase, preview, hideTraitors }) => {
-      const valid = preview?.valid;
-      const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
-      if (!valid || !bare) return nothing;
-      return (valid.traits.commander ? ring : circle)(valid.n, hideTraitors ? [] : valid.bad);
-    },
-    ['phase', 'preview', 'hideTraitors'],
-  );
-}
+export const mount = defineView(() => ({
+  reads: ['phase', 'preview', 'hideTraitors'],
+  render: ({ phase, preview, hideTraitors }) => {
+    const valid = preview?.valid;
+    const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
+    if (!valid || !bare) return nothing;
+    return (valid.traits.commander ? ring : circle)(valid.n, hideTraitors ? [] : valid.bad);
+  },
+}));

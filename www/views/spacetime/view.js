@@ -1,9 +1,9 @@
 // The space-time view: a canvas that stays in place while a tall empty box scrolls under it, so
 // that a run of any length scrolls like a page.
 
-import { html, render } from 'lit';
+import { html } from 'lit';
 import * as icons from '../../ui/icons.js';
-import { paintCanvasView, watchAppearance } from '../../ui/canvas-view.js';
+import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
 import { strings } from '../../i18n/strings.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
@@ -80,205 +80,110 @@ function tools(store, size) {
         ?disabled=${zoom <= least} @click=${look({ zoom: least })}>${icons.fit}</button></span>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  const own = el.ownerDocument.createElement('div');
-  own.className = 'spacetime';
-  el.append(own);
-  render(
-    html`<div class="canvas-tools"></div><div class="canvas-scroll" tabindex="-1">
-    <div class="canvas-tall"><canvas class="canvas-view" role="img" tabindex="0"
-      aria-label=${`${words.title}. ${words.keys}`}></canvas></div></div>`,
-    own,
-  );
-  const part = (/** @type {string} */ name) =>
-    /** @type {HTMLElement} */ (own.querySelector(`.${name}`));
-  const view = new Scroller(
-    store,
-    part('canvas-tools'),
-    part('canvas-scroll'),
-    part('canvas-tall'),
-    /** @type {HTMLCanvasElement} */ (part('canvas-view')),
-  );
-  const leave = view.listen();
-  return () => {
-    leave();
-    own.remove();
+/** @param {Element} box @returns {Size} */
+const sizeOf = (box) => ({ width: box.clientWidth, height: Math.max(box.clientHeight, 1) });
+
+/** Lays out the part of the run that is scrolled into the box. `stretch` says how much faster time
+ * moves than the scroll bar. @param {Element} box @param {Run} run @param {State} state */
+function viewportOf(box, run, { viewSettings: { by, zoom } }) {
+  const size = sizeOf(box);
+  const { tall } = layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
+  const visible = windowHeight(size);
+  const scrollable = Math.min(tall, TALL_PX);
+  const stretch = scrollable > visible ? (tall - visible) / (scrollable - visible) : 1;
+  const plan = layOutSpacetime(run, size, { by, zoom, scrolled: box.scrollTop * stretch });
+  return {
+    plan,
+    scrollHeight: scrollable + size.height - visible,
+    /** @param {number} tick @param {number} [position] in the box, from 0 to 1. Without it, the box
+     * scrolls only if the tick is not visible. */
+    scrollTo(tick, position) {
+      const y = plan.y(tick) - plan.head;
+      if (position === undefined && y > visible * 0.08 && y < visible * 0.85) return;
+      box.scrollTop += (y - visible * (position ?? 0.5)) / stretch;
+    },
   };
 }
 
-/** The canvas, the box that scrolls, and their event handlers. */
-class Scroller {
-  /** While the pointer is over the picture, only the reader scrolls it. */
-  #touched = false;
-
-  /**
-   * @param {Store} store @param {HTMLElement} bar @param {HTMLElement} box
-   * @param {HTMLElement} tall @param {HTMLCanvasElement} canvas
-   */
-  constructor(store, bar, box, tall, canvas) {
-    this.store = store;
-    this.bar = bar;
-    this.box = box;
-    this.tall = tall;
-    this.canvas = canvas;
+/** Up and down select the next message; plus and minus zoom.
+ * @param {KeyboardEvent} event @param {Store} store @param {Element} box */
+function onKey(event, store, box) {
+  const run = store.run();
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  const zoomStep = { '+': 1, '=': 1, '-': -1 }[event.key];
+  if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoomStep)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (zoomStep) {
+    const { by, zoom } = store.state().viewSettings;
+    const next = Math.min(Math.max(zoom + zoomStep, zoomToFit(run, sizeOf(box), by)), ZOOM_MAX);
+    store.dispatch({ type: 'viewSettings', change: { zoom: next } });
+    return;
   }
+  const id = nextMessage(sceneOf(store, run), step ?? 1);
+  if (id === null) return;
+  store.dispatch({ type: 'select', pick: { kind: 'message', id } });
+  viewportOf(box, run, store.state()).scrollTo(run.trace.messages.departed[id]);
+}
 
-  /** @returns {Size} */
-  #size() {
-    return { width: Math.max(this.box.clientWidth, 1), height: Math.max(this.box.clientHeight, 1) };
-  }
-
-  /** How much faster time moves than the scroll bar. @param {number} tall @returns {number} */
-  #stretch(tall) {
-    const room = windowHeight(this.#size());
-    const bar = Math.min(tall, TALL_PX);
-    return bar > room ? (tall - room) / (bar - room) : 1;
-  }
-
-  /** @param {Run} run @returns {Plan} */
-  #plan(run) {
-    const { by, zoom } = this.store.state().viewSettings;
-    const request = { by, zoom, scrolled: 0 };
-    const { tall } = layOutSpacetime(run, this.#size(), request);
-    const scrolled = this.box.scrollTop * this.#stretch(tall);
-    return layOutSpacetime(run, this.#size(), { ...request, scrolled });
-  }
-
-  draw() {
-    const run = this.store.run();
-    const size = this.#size();
-    render(tools(this.store, size), this.bar);
-    if (!run || size.width < 40) return;
-    const { tall } = this.#plan(run);
-    const spare = size.height - windowHeight(size);
-    this.tall.style.setProperty('block-size', `${Math.min(tall, TALL_PX) + spare}px`);
-    this.canvas.style.setProperty('block-size', `${size.height}px`);
-    const plan = this.#plan(run);
-    paintCanvasView(this.canvas, size, (pen) => drawSpacetime(pen, sceneOf(this.store, run), plan));
-    Object.assign(this.canvas.dataset, { from: plan.from, until: plan.until });
-  }
-
-  /** Scrolls to a moment, unless it is visible. `down` is its place in the window, from 0 to 1.
-   * @param {number} t
-   * @param {boolean} [always] @param {number} [down] */
-  #reveal(t, always = false, down = 0.5) {
-    const run = this.store.run();
-    if (!run) return;
-    const plan = this.#plan(run);
-    const [y, room] = [plan.y(t) - plan.head, windowHeight(plan.size)];
-    if (!always && y > room * 0.08 && y < room * 0.85) return;
-    this.box.scrollTop += (y - room * down) / this.#stretch(plan.tall);
-  }
-
-  /** Scrolls to the event whose causes are shown, or else to the playhead.
-   * @param {Run} run */
-  #look({ trace: { rows } }) {
-    const { why, t } = this.store.state();
-    if (why === null) this.#reveal(t);
-    else this.#reveal(rows.time[why], true, 0.85);
-  }
-
-  /** @param {MouseEvent} event */
-  #under({ offsetX, offsetY }) {
-    const run = this.store.run();
-    if (!run) return null;
-    const plan = this.#plan(run);
-    const pick = whatIsAt(sceneOf(this.store, run), plan, offsetX, offsetY);
-    return { pick, t: plan.moment(offsetY), time: offsetY > plan.head };
-  }
-
-  /** @param {MouseEvent} event */
-  #click(event) {
-    const found = this.#under(event);
-    if (!found) return;
-    if (found.pick) this.store.dispatch({ type: 'select', pick: found.pick });
-    else if (found.time) this.store.dispatch({ type: 'seek', t: found.t });
-  }
-
-  /** @param {KeyboardEvent} event */
-  #key(event) {
-    const run = this.store.run();
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    const closer = { '+': 1, '=': 1, '-': -1 }[event.key];
-    if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || closer)) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const { by, zoom } = this.store.state().viewSettings;
-    if (closer) {
-      const least = zoomToFit(run, this.#size(), by);
-      const next = Math.min(Math.max(zoom + closer, least), ZOOM_MAX);
-      this.store.dispatch({ type: 'viewSettings', change: { zoom: next } });
-      return;
-    }
-    const id = nextMessage(sceneOf(this.store, run), step ?? 1);
-    if (id === null) return;
-    this.store.dispatch({ type: 'select', pick: { kind: 'message', id } });
-    this.#reveal(run.trace.messages.departed[id]);
-  }
-
-  /** Draws a change of the state. If the time scale changes, the middle of the window stays.
-   * @param {State} state @param {State} before */
-  #follow(state, before) {
-    const run = this.store.run();
-    const moved =
-      state.t !== before.t || state.phase !== before.phase || state.scenario !== before.scenario;
-    const resized = state.viewSettings !== before.viewSettings;
-    const asked = state.why !== null && state.why !== before.why;
-    const { from = '0', until = '0' } = this.canvas.dataset;
-    this.draw();
-    if (run && asked) {
-      this.#look(run);
-      this.draw();
-    } else if (run && resized) {
-      const middle = (Number(from) + Number(until)) / 2;
-      const near = state.t >= Number(from) && state.t <= Number(until);
-      this.#reveal(near ? state.t : middle, true);
-      this.draw();
-    } else if (moved && !this.#touched) {
-      this.#reveal(state.t);
-      this.draw();
-    }
-  }
-
-  /** @returns {() => void} lets go */
-  listen() {
-    const life = new AbortController();
-    const { signal } = life;
-    const on = (
-      /** @type {HTMLElement} */ el,
-      /** @type {string} */ name,
-      /** @type {(event: any) => void} */ act,
-    ) => el.addEventListener(name, act, { signal });
-    on(this.box, 'scroll', () => this.draw());
-    on(this.box, 'pointerenter', () => {
-      this.#touched = true;
-    });
-    on(this.box, 'pointerleave', () => {
-      this.#touched = false;
-    });
-    on(this.canvas, 'click', (event) => this.#click(event));
-    on(this.canvas, 'pointermove', (event) => {
-      const pick = this.#under(event)?.pick ?? null;
-      this.canvas.classList.toggle('points', pick !== null);
-      this.store.dispatch({ type: 'hover', pick });
-    });
-    on(this.canvas, 'pointerleave', () => this.store.dispatch({ type: 'hover', pick: null }));
-    on(this.canvas, 'keydown', (event) => this.#key(event));
-    const looks = watchAppearance(this.box, () => this.draw());
-    const stop = this.store.subscribe((state, before) => this.#follow(state, before));
-    const run = this.store.run();
-    this.draw();
-    if (run) this.#look(run);
-    this.draw();
-    return () => {
-      stop();
-      looks();
-      life.abort();
-    };
+/** Scrolls to the event whose causes are shown, or with the playhead. Zooming keeps the middle.
+ * @param {Element} box @param {Run} run @param {State} state @param {State | null} previous
+ * @param {Plan | null} painted */
+function follow(box, run, state, previous, painted) {
+  const { scrollTo } = viewportOf(box, run, state);
+  if (state.why !== null && state.why !== previous?.why) {
+    scrollTo(run.trace.rows.time[state.why], 0.85);
+  } else if (painted && state.viewSettings !== previous?.viewSettings) {
+    const { from, until } = painted;
+    scrollTo(state.t >= from && state.t <= until ? state.t : (from + until) / 2, 0.5);
+  } else if (!previous || state.phase !== previous.phase || state.scenario !== previous.scenario) {
+    scrollTo(state.t);
+  } else if (state.t !== previous.t && !isHovered(box)) {
+    scrollTo(state.t);
   }
 }
+
+export const mount = defineView((host) => {
+  const { store, query, update } = host;
+  /** @type {Plan | null} */
+  let painted = null;
+  const box = () => query('.canvas-scroll');
+
+  /** @param {MouseEvent} event */
+  function hitTest({ target, offsetX, offsetY }) {
+    const run = store.run();
+    if (!run || !painted || target !== query('canvas')) return null;
+    return whatIsAt(sceneOf(store, run), painted, offsetX, offsetY);
+  }
+  /** @param {MouseEvent} event */
+  function onClick(event) {
+    const hit = hitTest(event);
+    if (hit) store.dispatch({ type: 'select', pick: hit });
+    else if (painted && event.offsetY > painted.head) {
+      store.dispatch({ type: 'seek', t: painted.moment(event.offsetY) });
+    }
+  }
+
+  trackHover(host, hitTest);
+  return {
+    responsive: true,
+    render: () => html`<div class="spacetime">
+      <div class="canvas-tools">${tools(store, painted?.size ?? pictureSize)}</div>
+      <div class="canvas-scroll" tabindex="-1" @scroll=${update}><div class="canvas-tall">
+        <canvas class="canvas-view" role="img" tabindex="0" @click=${onClick}
+          @keydown=${(/** @type {KeyboardEvent} */ event) => onKey(event, store, box())}
+          aria-label="${words.title}. ${words.keys}"></canvas></div></div></div>`,
+    updated(state, previous) {
+      const run = store.run();
+      if (!run || box().clientWidth < 40) return;
+      const { scrollHeight } = viewportOf(box(), run, state);
+      query('.canvas-tall').style.setProperty('block-size', `${scrollHeight}px`);
+      follow(box(), run, state, previous, painted);
+      const { plan } = viewportOf(box(), run, state);
+      const scene = sceneOf(store, run);
+      paint(query('canvas'), { size: plan.size, draw: (pen) => drawSpacetime(pen, scene, plan) });
+      Object.assign(query('canvas').dataset, { from: plan.from, until: plan.until });
+      painted = plan;
+    },
+  };
+});

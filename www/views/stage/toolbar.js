@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/item-names.js';
-import { renderOnChange } from '../../ui/template.js';
+import { defineView } from '../../ui/view.js';
 import { strings } from '../../i18n/strings.js';
 import { layoutShown, layoutsOf } from './network/layout.js';
 
@@ -61,21 +61,12 @@ function items({ followedItem, names }, store, { list }) {
   </div>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  return renderOnChange(
-    el,
-    store,
-    (state) => {
-      const run = store.run();
-      const net = run?.index.network;
-      if (!run || !net || state.phase !== 'ready') return nothing;
-      return html`${layouts(state, store, run.trace, net)}${items(state, store, net)}`;
-    },
-    ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection'],
-  );
-}
+export const mount = defineView(({ store }) => ({
+  reads: ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection'],
+  render: (state) => {
+    const run = store.run();
+    const net = run?.index.network;
+    if (!run || !net || state.phase !== 'ready') return nothing;
+    return html`${layouts(state, store, run.trace, net)}${items(state, store, net)}`;
+  },
+}));

@@ -4,7 +4,7 @@
 import { canvasPen } from '../../draw/canvas.js';
 import { adoptDefaults } from '../../draw/default-styles.js';
 import { readPalette } from '../../draw/palette.js';
-import { pixelRatio, watchAppearance } from '../../ui/canvas-view.js';
+import { pixelRatio, watchAppearance } from '../../ui/view.js';
 import { playbackSpeedAt } from '../../trace/playback-speed.js';
 import { settlementOf } from '../../trace/settlement.js';
 import { strings } from '../../i18n/strings.js';

@@ -4,7 +4,6 @@
 import { html } from 'lit';
 import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
 import { coloredText } from '../../ui/colored-text.js';
-import { renderCells } from '../../ui/cell-view.js';
 import { settlementOf } from '../../trace/settlement.js';
 import { valueStyle } from '../../draw/values.js';
 import { hasPart } from '../../store/state.js';
@@ -14,6 +13,7 @@ import { grid } from './grid.js';
 import { COLUMNS_MAX, ROWS_MAX, tableModel } from './model.js';
 import { twoStores } from './two-stores.js';
 import { verdicts } from './verdicts.js';
+import { defineView, trackHover, selectionAt, selectClicked } from '../../ui/view.js';
 
 export { picture } from './picture.js';
 export { tables } from './tables.js';
@@ -232,19 +232,29 @@ function stamp({ t, phase, ticks }, store) {
 
 export const pictureSize = { width: 700, height: 0 };
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  return renderCells(el, store, view, stamp, [
-    'table',
-    'selection',
-    'hover',
-    'names',
-    'hideTraitors',
-    'scenario',
-    'playing',
-  ]);
+/** @param {Event} event @returns {number | null} the peer whose row is under the pointer */
+function peerAt({ target }) {
+  const id = /** @type {Element} */ (target).closest('[data-peer]')?.getAttribute('data-peer');
+  return id ? Number(id) : null;
 }
+
+export const mount = defineView((host) => {
+  const { store } = host;
+  trackHover(host, (event) => {
+    const id = peerAt(event);
+    return id === null ? null : { kind: 'node', id };
+  });
+  /** @param {Event} event */
+  function onClick(event) {
+    const clicked = selectionAt(event);
+    if (!clicked) return;
+    const node = peerAt(event);
+    const cell = node !== null && clicked.kind === 'item' ? { node, item: clicked.id } : null;
+    store.dispatch({ type: 'table', change: { cell } });
+    selectClicked(store, event);
+  }
+  return {
+    reads: ['table', 'selection', 'hover', 'playing', store.run, (state) => stamp(state, store)],
+    render: (state) => html`<div @click=${onClick}>${view(state, store)}</div>`,
+  };
+});

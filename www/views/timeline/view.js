@@ -2,7 +2,7 @@
 // and the buttons to play and step.
 
 import { html, svg } from 'lit';
-import { renderOnChange } from '../../ui/template.js';
+import { defineView } from '../../ui/view.js';
 import * as icons from '../../ui/icons.js';
 import { branchesOf } from '../../store/history.js';
 import { SPEEDS } from '../../store/state.js';
@@ -282,12 +282,7 @@ function controls(state, store) {
   </div>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
+export const mount = defineView(({ el, store }) => {
   let settled = '';
   const watch = new ResizeObserver(() => settleLabels(el));
   const settle = (/** @type {State} */ state) => {
@@ -302,11 +297,8 @@ export function mount(el, store) {
     watch.unobserve(el);
     watch.observe(el);
   };
-  const stop = renderOnChange(
-    el,
-    store,
-    (state) => html`${controls(state, store)}${slider(state, store)}`,
-    [
+  return {
+    reads: [
       't',
       'phase',
       'playing',
@@ -318,10 +310,8 @@ export function mount(el, store) {
       'compare',
       'history',
     ],
-    settle,
-  );
-  return () => {
-    watch.disconnect();
-    stop();
+    render: (state) => html`${controls(state, store)}${slider(state, store)}`,
+    updated: settle,
+    dispose: () => watch.disconnect(),
   };
-}
+});

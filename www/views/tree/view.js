@@ -1,21 +1,22 @@
 // The report tree of one lieutenant. The reader chooses the lieutenant in a list, or by selecting a
 // general in any view.
 
-import { html, render } from 'lit';
-import { fullName } from '../../ui/node-names.js';
-import * as icons from '../../ui/icons.js';
-import { paintCanvasView, watchAppearance } from '../../ui/canvas-view.js';
+import { html } from 'lit';
 import { strings } from '../../i18n/strings.js';
+import * as icons from '../../ui/icons.js';
+import { fullName } from '../../ui/node-names.js';
+import { defineView, paint, trackHover } from '../../ui/view.js';
 import { drawTree } from './draw.js';
 import { messageFor } from './keyboard.js';
 import { layOutTree, nodeAt } from './layout.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Picture } from '../../ui/picture.js' */
-/** @import { Pick } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Pick } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Mount } from '../../ui/view.js' */
 /** @import { TreePlan } from './layout.js' */
 /** @import { TreeScene } from './scene.js' */
 
@@ -90,116 +91,54 @@ function pickOf({ target }) {
   return { kind: 'node', id: Number(/** @type {HTMLSelectElement} */ (target).value) };
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {{ commands: Commands }} services
- * @returns {() => void} unmount
- */
-export function mount(el, store, { commands }) {
-  const own = el.ownerDocument.createElement('div');
-  own.className = 'tree';
-  el.append(own);
-  render(
-    html`<div class="canvas-tools"></div><div class="canvas-scroll" tabindex="-1">
-    <canvas class="canvas-view" role="img" tabindex="0"
-      aria-label=${`${words.title}. ${words.keys}`}></canvas></div>`,
-    own,
-  );
-  const part = (/** @type {string} */ name) =>
-    /** @type {HTMLElement} */ (own.querySelector(`.${name}`));
-  const [bar, box] = [part('canvas-tools'), part('canvas-scroll')];
-  const canvas = /** @type {HTMLCanvasElement} */ (part('canvas-view'));
-  /** @returns {{scene: TreeScene, plan: TreePlan} | null} */
-  const now = () => {
-    const run = store.run();
-    const scene = run && sceneOf(store, run);
-    if (!scene || box.clientWidth < 40) return null;
-    return {
-      scene,
-      plan: layOutTree(scene.reportTree, {
-        width: box.clientWidth,
-        height: Math.max(box.clientHeight - 1, 200),
-      }),
-    };
-  };
-  const draw = () => {
-    commands.loadReportTree();
-    render(tools(store), bar);
-    const made = now();
-    canvas.hidden = !made;
-    if (!made) return;
-    const { scene, plan } = made;
-    canvas.style.setProperty('block-size', `${plan.size.height}px`);
-    paintCanvasView(canvas, plan.size, (pen) => drawTree(pen, scene, plan));
-    Object.assign(canvas.dataset, {
-      form: plan.form,
-      t: scene.reportTree.t,
-      node: scene.reportTree.node,
-    });
-  };
-  const life = new AbortController();
-  handle(canvas, store, now, life.signal);
-  const unwatch = watchAppearance(box, draw);
-  const stop = store.subscribe(draw);
-  draw();
-  return () => {
-    stop();
-    unwatch();
-    life.abort();
-    own.remove();
-  };
-}
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView((host, { commands }) => {
+  const { store, query } = host;
+  /** @type {{ scene: TreeScene, plan: TreePlan } | null} */
+  let painted = null;
 
-/**
- * @param {HTMLCanvasElement} canvas
- * @param {Store} store
- * @param {() => {scene: TreeScene, plan: TreePlan} | null} now
- * @param {AbortSignal} signal
- */
-function handle(canvas, store, now, signal) {
   /** @param {MouseEvent} event @returns {Pick | null} */
-  const under = ({ offsetX, offsetY }) => {
-    const made = now();
-    const spot = made && nodeAt(made.plan, offsetX, offsetY);
-    const id = spot && made.scene.reportTree.levels[spot.depth].message[spot.place];
-    return typeof id === 'number' ? { kind: 'message', id } : null;
+  function hitTest({ target, offsetX, offsetY }) {
+    if (!painted || target !== query('canvas')) return null;
+    const spot = nodeAt(painted.plan, offsetX, offsetY);
+    const id = spot && painted.scene.reportTree.levels[spot.depth].message[spot.place];
+    return id === null ? null : { kind: 'message', id };
+  }
+  /** @param {MouseEvent} event */
+  function onClick(event) {
+    const hit = hitTest(event);
+    if (hit) store.dispatch({ type: 'select', pick: hit });
+  }
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    if (!painted || event.ctrlKey || event.metaKey || event.altKey) return;
+    const { selection } = store.state();
+    const id = messageFor(painted.scene.reportTree, selection, painted.plan.form, event.key);
+    if (id === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (id !== null) store.dispatch({ type: 'select', pick: { kind: 'message', id } });
+  }
+
+  trackHover(host, hitTest);
+  return {
+    responsive: true,
+    render: () => html`<div class="tree"><div class="canvas-tools">${tools(store)}</div>
+      <div class="canvas-scroll" tabindex="-1"><canvas class="canvas-view" role="img" tabindex="0"
+        aria-label="${words.title}. ${words.keys}" @click=${onClick} @keydown=${onKey}></canvas>
+      </div></div>`,
+    updated() {
+      commands.loadReportTree();
+      const canvas = query('canvas');
+      const { clientWidth: width, clientHeight } = query('.canvas-scroll');
+      const run = store.run();
+      const scene = run && sceneOf(store, run);
+      if (!scene || width < 40) return paint(canvas, null);
+      const { reportTree } = scene;
+      const plan = layOutTree(reportTree, { width, height: Math.max(clientHeight - 1, 200) });
+      painted = { scene, plan };
+      paint(canvas, { size: plan.size, draw: (pen) => drawTree(pen, scene, plan) });
+      Object.assign(canvas.dataset, { form: plan.form, t: reportTree.t, node: reportTree.node });
+    },
   };
-  canvas.addEventListener(
-    'pointermove',
-    (event) => {
-      const pick = under(event);
-      canvas.classList.toggle('points', pick !== null);
-      store.dispatch({ type: 'hover', pick });
-    },
-    { signal },
-  );
-  canvas.addEventListener('pointerleave', () => store.dispatch({ type: 'hover', pick: null }), {
-    signal,
-  });
-  canvas.addEventListener(
-    'click',
-    (event) => {
-      const pick = under(event);
-      if (pick) store.dispatch({ type: 'select', pick });
-    },
-    { signal },
-  );
-  canvas.addEventListener(
-    'keydown',
-    (event) => {
-      const made = now();
-      if (!made || event.ctrlKey || event.metaKey || event.altKey) return;
-      const {
-        scene: { reportTree, selection },
-        plan,
-      } = made;
-      const id = messageFor(reportTree, selection, plan.form, event.key);
-      if (id === undefined) return;
-      event.preventDefault();
-      event.stopPropagation();
-      if (id !== null) store.dispatch({ type: 'select', pick: { kind: 'message', id } });
-    },
-    { signal },
-  );
-}
+});

@@ -1,13 +1,9 @@
 // The verdicts on agreement, validity and termination up to the playhead, and a line of key
 // figures.
 
-import { html } from 'lit';
-import { plainText } from '../../ui/colored-text.js';
-import { renderOnChange } from '../../ui/template.js';
-import * as icons from '../../ui/icons.js';
-import { failureText } from '../../ui/program-failure.js';
-import { startSentence } from '../../ui/vote-sentences.js';
-import { nodeNamesOf } from '../../ui/node-names.js';
+import { html, nothing } from 'lit';
+import { builtInName } from '../../i18n/core.js';
+import { strings } from '../../i18n/strings.js';
 import {
   confirmedAt,
   countItems,
@@ -16,17 +12,17 @@ import {
   madeBy,
   settling,
 } from '../../trace/network-counts.js';
-import { builtInName } from '../../i18n/core.js';
-import { strings } from '../../i18n/strings.js';
 import { UNDECIDED } from '../../trace/timeline.js';
+import { plainText } from '../../ui/colored-text.js';
+import * as icons from '../../ui/icons.js';
+import { nodeNamesOf } from '../../ui/node-names.js';
+import { failureText } from '../../ui/program-failure.js';
+import { defineView } from '../../ui/view.js';
+import { startSentence } from '../../ui/vote-sentences.js';
 
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
-/** @import { State } from '../../store/state.js' */
 /** @import { Valid } from '../../pkg/types.js' */
-
-/** How long the confirmation of a copy is shown. */
-const COPIED_MS = 2500;
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 /** How many of the nodes that show a failure are named. */
 const NAMED_MAX = 3;
@@ -184,13 +180,13 @@ function boundOf({ traits, n, m, bad, conditions, values }, run) {
   return known ? bounds[known.name](known.left, known.right) : strings.votes.loyalOf(n - faulty, n);
 }
 
-/** @param {State} state @param {Run | null} run @param {(digest: string) => void} copy */
-function figures(state, run, copy) {
+/** @param {State} state @param {Run | null} run */
+function figures(state, run) {
   const valid = state.preview?.valid;
   if (!valid) return null;
   const digest = run?.report.digest;
   const all = run?.trace.messages.length;
-  return html`<p class="figures">
+  return html`<p class="figures" data-digest=${digest ?? nothing}>
     <span>${boundOf(valid, run)}</span>
     ${
       run
@@ -200,38 +196,10 @@ function figures(state, run, copy) {
           )}</span>`
         : null
     }
-    ${
-      digest
-        ? html`<button class="digest" data-digest=${digest} title=${strings.copyDigest}
-      @click=${() => copy(digest)}>${strings.digest}
-      <code>${digest.slice(0, 4)} ${digest.slice(4, 8)}</code></button>`
-        : null
-    }
-  </p>`;
+    </p>`;
 }
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @param {object} services
- * @param {(text: string) => Promise<boolean>} services.copyText
- * @param {(task: () => void, ms: number) => unknown} services.setTimer
- * @returns {() => void} unmount
- */
-export function mount(el, store, { copyText, setTimer }) {
-  const copy = async (/** @type {string} */ digest) => {
-    const message = (await copyText(digest)) ? strings.copied : digest;
-    const notice = { code: 'COPIED', key: null, message };
-    store.dispatch({ type: 'notice', notice });
-    setTimer(() => store.dispatch({ type: 'dismiss', notice }), COPIED_MS);
-  };
-  return renderOnChange(
-    el,
-    store,
-    (state) => {
-      const run = store.run();
-      return html`${verdicts(state, run)}${figures(state, run, copy)}`;
-    },
-    ['t', 'phase', 'preview', 'hideTraitors'],
-  );
-}
+export const mount = defineView(({ store }) => ({
+  reads: ['t', 'phase', 'preview', 'hideTraitors'],
+  render: (state) => html`${verdicts(state, store.run())}${figures(state, store.run())}`,
+}));

@@ -1,12 +1,13 @@
 // The votes of a poll: the chart and the strip in one drawing. A click goes to that moment, and in
 // the strip it also selects a peer.
 
-import { mountSvg } from '../../ui/svg-view.js';
 import { strings } from '../../i18n/strings.js';
 import { keepLast } from '../../trace/memoize.js';
 import { drawChart } from './chart.js';
 import { layOutVotes, votesAt } from './layout.js';
 import { drawStrip } from './strip.js';
+import { defineView, paint, trackHover } from '../../ui/view.js';
+import { html } from 'lit';
 
 export { tables } from './tables.js';
 
@@ -22,25 +23,37 @@ const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */
   run?.index.votes ? layOutVotes(run.trace, run.index.votes, width) : null,
 );
 
-/**
- * @param {HTMLElement} el
- * @param {Store} store
- * @returns {() => void} unmount
- */
-export function mount(el, store) {
-  const layout = () => layoutFor(store.run(), el.clientWidth);
-  return mountSvg(el, store, {
-    title: strings.votesChart.title,
-    size: ({ clientWidth }) => layout()?.size ?? { width: clientWidth, height: 10 },
-    draw: (pen) => {
-      const run = store.run();
-      const place = layout();
-      if (!run?.index.votes || !place) return;
-      drawVotes(pen, store, run, place);
-    },
-    listen: (svg, signal) => listen(svg, store, layout, signal),
+export const mount = defineView((host) => {
+  const { el, store, query } = host;
+  /** @param {MouseEvent} event */
+  function hitTest({ clientX, clientY }) {
+    const layout = layoutFor(store.run(), el.clientWidth);
+    const { left, top } = query('svg').getBoundingClientRect();
+    return layout && votesAt(layout, clientX - left, clientY - top);
+  }
+  /** @param {MouseEvent} event */
+  function onClick(event) {
+    const hit = hitTest(event);
+    if (!hit) return;
+    store.dispatch({ type: 'seek', t: hit.t });
+    if (hit.node !== null) store.dispatch({ type: 'select', pick: { kind: 'node', id: hit.node } });
+  }
+  /** @param {MouseEvent} event */
+  function onDrag(event) {
+    const hit = event.buttons & 1 && hitTest(event);
+    if (hit) store.dispatch({ type: 'seek', t: hit.t });
+  }
+  trackHover(host, (event) => {
+    const id = hitTest(event)?.node ?? null;
+    return id === null ? null : { kind: 'node', id };
   });
-}
+  return {
+    responsive: true,
+    render: () => html`<svg class="diagram" role="img" aria-label=${strings.votesChart.title}
+      @click=${onClick} @pointermove=${onDrag}></svg>`,
+    updated: () => paint(query('svg'), picture(store, { width: el.clientWidth, height: 0 })),
+  };
+});
 
 /** @param {Pen} pen @param {Store} store @param {Run} run @param {VotesLayout} place */
 function drawVotes(pen, store, run, place) {
@@ -53,54 +66,14 @@ function drawVotes(pen, store, run, place) {
 }
 
 /**
- * The picture of the votes for an export.
+ * The picture of the votes.
  * @param {Store} store
  * @param {Size} size  of which the width counts
  * @returns {Picture | null}
  */
 export function picture(store, { width }) {
   const run = store.run();
-  if (!run?.index.votes) return null;
-  const place = layOutVotes(run.trace, run.index.votes, width);
+  const place = layoutFor(run, width);
+  if (!run || !place) return null;
   return { size: place.size, draw: (pen) => drawVotes(pen, store, run, place) };
-}
-
-/**
- * @param {SVGElement} svg
- * @param {Store} store
- * @param {() => VotesLayout | null} layout
- * @param {AbortSignal} signal
- */
-function listen(svg, store, layout, signal) {
-  /** @param {MouseEvent} event */
-  const under = (event) => {
-    const place = layout();
-    const { left, top } = svg.getBoundingClientRect();
-    return place && votesAt(place, event.clientX - left, event.clientY - top);
-  };
-  svg.addEventListener(
-    'click',
-    (event) => {
-      const found = under(event);
-      if (!found) return;
-      store.dispatch({ type: 'seek', t: found.t });
-      const { node } = found;
-      if (node !== null) store.dispatch({ type: 'select', pick: { kind: 'node', id: node } });
-    },
-    { signal },
-  );
-  svg.addEventListener(
-    'pointermove',
-    (event) => {
-      const found = under(event);
-      if (!found) return;
-      const { node, t } = found;
-      store.dispatch({ type: 'hover', pick: node === null ? null : { kind: 'node', id: node } });
-      if (event.buttons & 1) store.dispatch({ type: 'seek', t });
-    },
-    { signal },
-  );
-  svg.addEventListener('pointerleave', () => store.dispatch({ type: 'hover', pick: null }), {
-    signal,
-  });
 }

@@ -1,0 +1,37 @@
+### The panel.
+
+## The tabs. All five must fit into one row of 320 pixels.
+
+tab-details = Details
+tab-diagram = Diagramm
+tab-code = Code
+tab-events = Ereignisse
+tab-runs = Viele Läufe
+
+## The title of each view in views/index.js.
+
+view-stage = Animation
+view-inspector = Details
+view-graph = Ausführungsgraph
+view-votes = Stimmen
+view-table = Tabelle
+view-chain = Kette
+view-editor = Programm
+view-logs = Logs der Peers
+view-spacetime = Raum-Zeit
+view-tree = Wer sagte wem
+view-compare = Vergleich
+view-map = Karte
+view-log = Ereignisse
+view-algorithm = So geht es
+
+## Around the views.
+
+panel-tabs = Ansichten des Laufs
+panel-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
+panel-load-failed = Diese Ansicht konnte nicht geladen werden. Lade die Seite neu.
+
+## The digest, in the dialog Share.
+
+digest-label = Digest des Laufs:
+digest-note = Läufe mit demselben Digest haben dieselben Ereignisse.

@@ -1,0 +1,37 @@
+### The panel.
+
+## The tabs. All five must fit into one row of 320 pixels.
+
+tab-details = Details
+tab-diagram = Diagram
+tab-code = Code
+tab-events = Events
+tab-runs = Many runs
+
+## The title of each view in views/index.js.
+
+view-stage = Animation
+view-inspector = Details
+view-graph = Execution graph
+view-votes = Votes
+view-table = Table
+view-chain = Chain
+view-editor = Program
+view-logs = Logs of the peers
+view-spacetime = Space-time
+view-tree = Who told whom
+view-compare = Compare
+view-map = Map
+view-log = Events
+view-algorithm = How it works
+
+## Around the views.
+
+panel-tabs = Views of the run
+panel-no-run = There is no run to show.
+panel-load-failed = This view could not be loaded. Reload the page to try again.
+
+## The digest, in the dialog Share.
+
+digest-label = Digest of the run:
+digest-note = Runs with the same digest have the same events.

@@ -1,0 +1,220 @@
+// The one way to show the state in an element. A view renders a Lit template, and renders it again
+// when the state changes. A diagram has an `svg` or a `canvas` in its template, and paints on it.
+
+import { render } from 'lit';
+import { canvasPen } from '../draw/canvas.js';
+import { readPalette } from '../draw/palette.js';
+import { show, svgPen } from '../draw/svg.js';
+
+/** @import { Picture } from './picture.js' */
+/** @import { Pick as Selection, State } from '../store/state.js' */
+/** @import { Store } from '../store/store.js' */
+
+/**
+ * @typedef {object} View
+ * @property {(state: State) => unknown} render returns a Lit template
+ * @property {(keyof State | ((state: State) => unknown))[]} [reads] keys of the state, or values
+ *   derived from it. The view is rendered again only if one changes. The default is every change.
+ * @property {boolean} [responsive] it is also rendered again when its size or the theme changes
+ * @property {(state: State, previous: State | null) => void} [updated] runs after each rendering,
+ *   to paint, scroll or start a command. `previous` is null the first time.
+ * @property {() => void} [dispose] runs when the view is removed
+ */
+/**
+ * What a mounted view can use.
+ * @typedef {object} Host
+ * @property {HTMLElement} el contains the view
+ * @property {Store} store
+ * @property {(selector: string) => HTMLElement} query finds an element of the rendered template
+ * @property {() => void} update renders now, after a change outside the store
+ * @property {AbortSignal} signal is aborted when the view is removed
+ */
+/**
+ * Shows a view in an element, and returns the function that removes it.
+ * @template [Services=void]
+ * @typedef {(el: HTMLElement, store: Store, services: Services) => () => void} Mount
+ */
+
+/**
+ * @template [Services=void]
+ * @param {(host: Host, services: Services) => View} create runs each time the view is mounted, so
+ *   its variables are the view's local state
+ * @returns {Mount<Services>}
+ */
+export function defineView(create) {
+  return (el, store, services) => {
+    const controller = new AbortController();
+    const { signal } = controller;
+    /** @type {Host['query']} */
+    const query = (selector) => /** @type {HTMLElement} */ (el.querySelector(selector));
+    const view = create({ el, store, query, update, signal }, services);
+    /** @type {{ state: State, inputs: unknown[] } | null} */
+    let rendered = null;
+
+    function update() {
+      if (signal.aborted) return;
+      const state = store.state();
+      const previous = rendered?.state ?? null;
+      rendered = { state, inputs: inputsOf(view, state) };
+      // A browser's translation can move words between the texts of a sentence.
+      if (el.querySelector('font') && !isInUse(el)) render(null, el);
+      render(view.render(state), el);
+      view.updated?.(state, previous);
+    }
+
+    update();
+    const unwatch = view.responsive ? watchAppearance(el, update) : null;
+    const unsubscribe = store.subscribe(() => {
+      if (inputsOf(view, store.state()).some((input, i) => input !== rendered?.inputs[i])) update();
+    });
+    return () => {
+      controller.abort();
+      unsubscribe();
+      unwatch?.();
+      view.dispose?.();
+      render(null, el);
+    };
+  };
+}
+
+/** @param {View} view @param {State} state */
+const inputsOf = ({ reads }, state) =>
+  reads?.map((read) => (typeof read === 'function' ? read(state) : state[read])) ?? [state];
+
+/** Whether new elements would lose the reader's focus or scroll position. @param {Element} el */
+const isInUse = (el) =>
+  el.contains(el.ownerDocument.activeElement) ||
+  [...el.querySelectorAll('*')].some((child) => child.scrollTop > 0 || child.scrollLeft > 0);
+
+/**
+ * A browser that translates the page replaces each text node by a `font` element. Lit updates a
+ * text by setting `data` of the node in its place, so this turns the element into a text again.
+ */
+export function allowTranslation() {
+  Object.defineProperty(Object.getPrototypeOf(document.createElement('font')), 'data', {
+    configurable: true,
+    set(text) {
+      this.replaceWith(String(text));
+    },
+  });
+}
+
+/**
+ * Paints a picture in the colours of the page.
+ * @param {Element} target an `svg`, or a `canvas` for thousands of shapes
+ * @param {Picture | null} picture null hides the target
+ */
+export function paint(target, picture) {
+  const isEmpty = !picture || picture.size.width <= 0;
+  target.toggleAttribute('hidden', isEmpty);
+  if (isEmpty) return;
+  const { size, draw } = picture;
+  const palette = readPalette(getComputedStyle(target));
+  if (!(target instanceof HTMLCanvasElement)) {
+    const { pen, tree } = svgPen(size, palette);
+    draw(pen);
+    show(target, tree);
+    return;
+  }
+  const context = target.getContext('2d');
+  if (!context) return;
+  const [width, height] = [size.width, size.height].map((side) =>
+    Math.max(1, Math.round(side * pixelRatio(window))),
+  );
+  if (target.width !== width || target.height !== height) Object.assign(target, { width, height });
+  target.style.setProperty('block-size', `${size.height}px`);
+  context.setTransform(width / size.width, 0, 0, height / size.height, 0, 0);
+  context.clearRect(0, 0, size.width, size.height);
+  draw(canvasPen(context, palette));
+}
+
+/** Reads `data-node`, `data-message`, `data-item` or `data-block` under the pointer.
+ * @param {Pick<Event, 'target'>} event @returns {Selection | null} */
+export function selectionAt({ target }) {
+  for (const kind of /** @type {const} */ (['node', 'message', 'item', 'block'])) {
+    const id = /** @type {Element} */ (target)
+      .closest(`[data-${kind}]`)
+      ?.getAttribute(`data-${kind}`);
+    if (id) return { kind, id: Number(id) };
+  }
+  return null;
+}
+
+/** Selects what was clicked. A click on the button of the selection clears the selection.
+ * @param {Store} store @param {Event} event */
+export function selectClicked(store, event) {
+  const clicked = selectionAt(event);
+  if (!clicked) return;
+  const { selection } = store.state();
+  const isSelected = selection?.kind === clicked.kind && selection.id === clicked.id;
+  const isButton = /** @type {Element} */ (event.target).closest('button') !== null;
+  store.dispatch({ type: 'select', pick: isSelected && isButton ? null : clicked });
+}
+
+/** Highlights in all views what the pointer is over in this one.
+ * @param {Host} host @param {(event: PointerEvent) => Selection | null} [hitTest] */
+export function trackHover({ el, store, signal }, hitTest = selectionAt) {
+  /** @param {Selection | null} target */
+  const hover = (target) => {
+    el.classList.toggle('points', target !== null);
+    store.dispatch({ type: 'hover', pick: target });
+  };
+  el.addEventListener('pointermove', (event) => hover(hitTest(event)), { signal });
+  el.addEventListener('pointerleave', () => hover(null), { signal });
+}
+
+/** While the mouse is over a list, only the reader scrolls it. On a touch screen `:hover` stays
+ * after a tap, so it does not count. @param {Element} el */
+export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: coarse)').matches;
+
+/** @param {Event} event of an `input` or a `select` @returns {string} */
+export const inputValue = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
+
+/** How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
+ * frame cannot see by how much. @param {Window} view @returns {number} */
+export const pixelRatio = ({ devicePixelRatio, document }) =>
+  devicePixelRatio * ('inDeck' in document.documentElement.dataset ? 2 : 1);
+
+/**
+ * Calls a function when the resolution changes: the window moved to another screen, or the page was
+ * zoomed.
+ * @param {Pick<Window, 'devicePixelRatio' | 'matchMedia'>} view @param {() => void} changed
+ * @returns {() => void} stops watching
+ */
+export function watchPixelRatio(view, changed) {
+  const watch = () => view.matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`);
+  let query = watch();
+  const follow = () => {
+    query.removeEventListener('change', follow);
+    query = watch();
+    query.addEventListener('change', follow);
+    changed();
+  };
+  query.addEventListener('change', follow);
+  return () => query.removeEventListener('change', follow);
+}
+
+/**
+ * @param {HTMLElement} el
+ * @param {() => void} changed  called when the size, its own or its canvas's, or the colours may
+ *   have changed
+ * @returns {() => void}  stops watching
+ */
+export function watchAppearance(el, changed) {
+  const view = el.ownerDocument.defaultView;
+  const resized = new ResizeObserver(changed);
+  for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
+  const themed = new MutationObserver(changed);
+  themed.observe(el.ownerDocument.documentElement, { attributes: true });
+  const queries = ['(prefers-color-scheme: dark)', '(forced-colors: active)'].map((query) =>
+    view?.matchMedia(query),
+  );
+  for (const query of queries) query?.addEventListener('change', changed);
+  const forgetScreen = view ? watchPixelRatio(view, changed) : () => {};
+  return () => {
+    forgetScreen();
+    resized.disconnect();
+    themed.disconnect();
+    for (const query of queries) query?.removeEventListener('change', changed);
+  };
+}
