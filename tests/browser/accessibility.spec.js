@@ -1,7 +1,7 @@
 // The page from right to left, with dropped files, on narrow and touch screens, in forced colours,
 // and on paper.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { openView } from './panel.js';
 
 const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { sampleOf } from '../web/long.js';
 import { openView } from './panel.js';
 

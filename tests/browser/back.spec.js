@@ -1,7 +1,7 @@
 // The browser's own buttons: Back goes to the scenario that was open before, and a reload shows the
 // same run again. A title goes when the run that it described does.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { openView } from './panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */

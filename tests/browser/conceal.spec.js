@@ -1,7 +1,7 @@
 // While the traitors are hidden, two choices of traitors that send the same messages look the same:
 // all texts, names, tooltips and pictures of the page are equal, and so are the exported pictures.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { saved, watchSaves } from './downloads.js';
 import { eachView } from './panel.js';
 

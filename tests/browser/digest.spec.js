@@ -2,7 +2,7 @@
 // expected digests come from the native build, so equal ones show that this browser computes the
 // same.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { goldenLinks, otherDigests, programGroups, walk } from './hostile-links.js';
 
 // Seed rows 25, 64.

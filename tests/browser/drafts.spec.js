@@ -2,7 +2,7 @@
 // for the text where a reader would.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { saved, watchSaves } from './downloads.js';
 import { deployments } from './site.js';

@@ -1,7 +1,7 @@
 // The embed from a server, from a disk, in a sandbox, inside a srcdoc, and in a hostile page. The
 // notebook's run has the same digest each time.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { ATTACK, STOPPED, tour, TOURED, WATCH } from './attacks.js';
 import { examples, fileOf, NOTEBOOK, notebookDigest, snippets } from './embeds.js';
 

@@ -4,7 +4,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { describe } from '../web/core.js';
 import { LONG } from '../web/long.js';
 import { longestProgram } from '../web/longest-program.js';

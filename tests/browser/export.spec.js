@@ -1,7 +1,7 @@
 // All exports: every button of the dialog is pressed, and every file is read again as a picture, a
 // table, a trace or a scenario.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
 import { sampleOf } from '../web/long.js';

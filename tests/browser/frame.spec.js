@@ -1,7 +1,7 @@
 // The embed as authors and pages use it: the dialog that writes its code, the element and its
 // commands, and the embed in different sizes.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { run } from '../web/core.js';
 import { NOTEBOOK, notebookDigest } from './embeds.js';
 

@@ -1,7 +1,7 @@
 // Links that are invalid, truncated or too expensive, and a run that is stopped: the page explains
 // what is wrong, and the next valid link runs as usual.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { errorText, noticeText } from '../../www/i18n/core.js';
 import { parse, run } from '../web/core.js';
 import { steps, walk } from './hostile-links.js';

@@ -1,7 +1,7 @@
 // While nothing happens, the page requests no animation frame. And nothing is wider than the
 // narrowest screen.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { sampleOf } from '../web/long.js';
 import { eachView } from './panel.js';
 

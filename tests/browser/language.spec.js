@@ -1,7 +1,7 @@
 // The page in another language: the address, the switch and the browser choose it, only its own
 // sentences are fetched, and the run and the moment stay.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 
 const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';
 

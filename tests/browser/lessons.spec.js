@@ -1,7 +1,7 @@
 // The first visit: the reader guesses, watches the run, reads the reason and reaches a goal. Before
 // the guess, nothing shows the answer.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { lessonText, question } from '../web/homework.js';
 

@@ -4,7 +4,7 @@
 // reached.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { pack } from '../../www/platform/packed-text.js';
 import { goal, lessonText, prose, question, SEND } from '../web/homework.js';

@@ -1,7 +1,7 @@
 // The map: its cells are computed and stopped, a broken cell and a bar open a run, also by keyboard
 // and on a phone. The pool uses real workers of the browser.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { saved, watchSaves } from './downloads.js';
 import { openView } from './panel.js';
 

@@ -2,7 +2,7 @@
 // offline peer, and changes the layout. There are no errors, and on a phone nothing is wider than
 // the screen.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { layOutNetwork } from '../../www/views/stage/network/layout.js';

@@ -1,6 +1,6 @@
 // The page without a network: after the first visit it also opens without its server.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { NOTEBOOK, notebookDigest } from './embeds.js';
 import { deployments } from './site.js';
 

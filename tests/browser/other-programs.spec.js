@@ -1,7 +1,7 @@
 // Other programs that act on the page: a browser translates its texts, a printer prints it, and a
 // presenter sends keys.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { openView } from './panel.js';
 
 /** @param {import('@playwright/test').Page} page @param {string} address */

@@ -2,7 +2,7 @@
 // a step and at the end. The button that plays the run is in view. tests/web/overlap.test.js checks
 // the texts in the animation. LONG_TESTS=1 checks every scenario of the gallery.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { gallery } from '../web/gallery.js';
 import { LONG } from '../web/long.js';
 import { UNSENT } from '../web/pictures.js';

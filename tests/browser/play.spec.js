@@ -1,7 +1,7 @@
 // The most important use: the reader opens the notebook's nine generals by their link, plays,
 // pauses, steps and seeks, and the page agrees with the trace.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
 

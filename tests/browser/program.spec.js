@@ -1,7 +1,7 @@
 // A reader's own algorithm: the reader writes it in the editor, errors have their line, the lines
 // that ran are marked, and a run that breaks it is found and opened.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { slowEngine } from './slow-engine.js';
 import { openView } from './panel.js';
 import { t } from '../../www/i18n/index.js';

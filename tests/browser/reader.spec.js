@@ -1,7 +1,7 @@
 // All views share the playhead, the selection and the hovered thing. Also: a click on a messenger
 // shows its message, the inspector shows a general, and a whole visit works by keyboard alone.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { layOutStage } from '../../www/views/stage/draw.js';

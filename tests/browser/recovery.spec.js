@@ -2,7 +2,7 @@
 // the scenario, offers a report to copy, and the next run works. The page is the real one; only its
 // core is a build that fails when a scenario asks for it.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { run } from '../web/core.js';
 import { sabotaged, serve } from './site.js';
 

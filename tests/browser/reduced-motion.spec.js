@@ -1,6 +1,6 @@
 // With reduced motion a run plays in steps, and nothing moves between them.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
 

@@ -1,7 +1,7 @@
 // The notebook's test runner on the page: its two cases, run several times, have the results
 // printed in the notebook, and a case opens as a run.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 
 // Seed rows 19, 23.
 test('the notebook’s cases have the printed results and open as runs', async ({ page }) => {

@@ -1,7 +1,7 @@
 // What a lecturer does: writes a lesson with a preview, sees mistakes with their lines, shares the
 // lesson as a link, shows it with a clicker, also on a slide, and puts it on a learning platform.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { strFromU8, unzipSync } from 'fflate';
 import { unpack } from '../../www/platform/packed-text.js';
 import { lessonIn } from '../../www/store/link.js';

@@ -1,7 +1,7 @@
 // The views of a run: the reader asks why a general decided, in the inspector and in the log, and
 // sees what led to it; folds a tree; and changes the time scale.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { openView } from './panel.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';

@@ -1,7 +1,7 @@
 // A vote among neighbours: the reader opens it by its link, plays it and moves to the end. The
 // verdict and the counts of the chart agree with the trace.
 
-import { expect, test } from '@playwright/test';
+import { expect, test } from './test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';

@@ -8,7 +8,7 @@ import { startPlayer } from '../../www/app/player.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { counter, PER_SECOND } from '../../www/embed/limits.js';
+import { rateCounter, PER_SECOND } from '../../www/embed/port.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { createSpeaker, STAND_MS } from '../../www/ui/speaker.js';
@@ -83,7 +83,7 @@ test('while it plays, at most one sentence in a second and a half is read aloud'
 
 test('commands are counted for each second', () => {
   let now = 0;
-  const count = counter(() => now);
+  const count = rateCounter(() => now);
   for (let i = 1; i <= PER_SECOND + 5; i++) assert.equal(count(), i);
   now = 1001;
   assert.equal(count(), 1);

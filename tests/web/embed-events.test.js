@@ -6,15 +6,15 @@ import { suffixesOf } from '../../www/i18n/index.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { tellEvents } from '../../www/embed/events.js';
+import { emitEvents } from '../../www/embed/events.js';
 
 test('every notice of the core is sent as a warning, not as an error', () => {
   for (const code of suffixesOf('core-notices.')) {
     const store = createStore(reduce, START, (notify) => notify());
     /** @type {string[]} */
     const types = [];
-    tellEvents(store, {
-      tell: ({ type }) => types.push(type),
+    emitEvents(store, {
+      emit: ({ type }) => types.push(type),
       setTimer() {},
       recovers: async () => true,
     });

@@ -3,12 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { askedFor, homeOf } from '../../www/embed/address.js';
-import { hiddenParts } from '../../www/embed/parts.js';
-import { withSeedLocked } from '../../www/embed/restrictions.js';
-import { BYTES_MAX, counter, weigh } from '../../www/embed/limits.js';
-import { loopSection } from '../../www/embed/loop.js';
-import { readPresentation } from '../../www/embed/parameters.js';
+import { parseRequest, homeOf } from '../../www/embed/request.js';
+import { hiddenParts, readPresentation, withSeedLocked } from '../../www/embed/parameters.js';
+import { BYTES_MAX, rateCounter, estimateSize } from '../../www/embed/port.js';
+import { loopSection } from '../../www/embed/playback.js';
 import { snippet } from '../../www/ui/embed-snippet.js';
 import { reduce } from '../../www/store/reducer.js';
 import { hasPart, START } from '../../www/store/state.js';
@@ -21,9 +19,9 @@ const read = (/** @type {string} */ query) => readPresentation(new URLSearchPara
 const problems = (query) => read(query).problems.map(({ code, key }) => `${code} ${key}`);
 
 test('missing options have their defaults, and unknown ones are ignored', () => {
-  const { look, problems } = read('colour=red&__proto__=1&constructor=2');
+  const { options, problems } = read('colour=red&__proto__=1&constructor=2');
   assert.deepEqual(problems, []);
-  assert.deepEqual(look, {
+  assert.deepEqual(options, {
     controls: 'full',
     mode: 'explore',
     view: 'stage',
@@ -48,19 +46,19 @@ test('valid options are used', () => {
       '&origin=https://example.org&min-height=300&resize=auto',
   );
   assert.deepEqual(asked.problems, []);
-  const { look } = asked;
+  const { options } = asked;
   assert.deepEqual(
     [
-      look.controls,
-      look.autoplay,
-      look.speed,
-      look.from,
-      look.to,
-      look.preset,
-      look.lang,
-      look.origin,
-      look['min-height'],
-      look.resize,
+      options.controls,
+      options.autoplay,
+      options.speed,
+      options.from,
+      options.to,
+      options.preset,
+      options.lang,
+      options.origin,
+      options['min-height'],
+      options.resize,
     ],
     ['none', 'on', 0.25, 10, 20, 'seven-two', 'en', 'https://example.org', 300, 'auto'],
   );
@@ -78,34 +76,29 @@ test('an invalid option is reported, and its default is used', () => {
       'E_VALUE lang',
     ],
   );
-  assert.equal(read('controls=big').look.controls, 'full');
+  assert.equal(read('controls=big').options.controls, 'full');
   assert.match(read('controls=big').problems[0].message, /big.*full, basic, none.*full/);
   assert.deepEqual(problems('from=20&to=20'), ['E_VALUE to']);
-  assert.equal(read('from=20&to=20').look.to, undefined);
+  assert.equal(read('from=20&to=20').options.to, undefined);
   assert.deepEqual(problems('min-height=900&max-height=400'), ['E_VALUE max-height']);
   const { message } = read(`view=${'x'.repeat(1000)}`).problems[0];
   assert.ok(message.length < 250, message);
 });
 
-test('an option that is planned but missing is reported', () => {
-  assert.deepEqual(problems('mode=exam&predict=1'), ['E_UNBUILT mode', 'E_UNBUILT predict']);
-  assert.equal(read('mode=exam').look.mode, 'explore');
-});
-
 test('the address overrides the options in the page’s head', () => {
   const meta = 'controls=basic&theme=dark#v=1&alg=om&n=4';
-  const inside = askedFor('about:srcdoc', meta);
+  const inside = parseRequest('about:srcdoc', meta);
   assert.equal(inside.text, 'v=1&alg=om&n=4');
-  assert.equal(read(String(inside.query)).look.controls, 'basic');
-  const own = askedFor('https://example.org/embed.html?controls=none#v=1&alg=om&n=7', meta);
+  assert.equal(read(String(inside.query)).options.controls, 'basic');
+  const own = parseRequest('https://example.org/embed.html?controls=none#v=1&alg=om&n=7', meta);
   assert.equal(own.text, 'v=1&alg=om&n=7');
-  assert.equal(read(String(own.query)).look.controls, 'none');
-  assert.equal(read(String(own.query)).look.theme, 'dark');
+  assert.equal(read(String(own.query)).options.controls, 'none');
+  assert.equal(read(String(own.query)).options.theme, 'dark');
   assert.equal(
-    askedFor('https://example.org/embed.html?s=v%3D1%26alg%3Dom%26n%3D5', '').text,
+    parseRequest('https://example.org/embed.html?s=v%3D1%26alg%3Dom%26n%3D5', '').text,
     'v=1&alg=om&n=5',
   );
-  assert.equal(askedFor('about:srcdoc', `#${'x'.repeat(300_000)}`).tooLong, true);
+  assert.equal(parseRequest('about:srcdoc', `#${'x'.repeat(300_000)}`).tooLong, true);
 });
 
 test('the link out of a frame leads to the whole page, or to the file itself', () => {
@@ -118,10 +111,10 @@ test('the link out of a frame leads to the whole page, or to the file itself', (
 });
 
 test('a message is measured without reading all of it, and must be plain data', () => {
-  assert.ok(weigh({ ns: 'bivouac', v: 1, type: 'play', id: 1 }, BYTES_MAX) < 100);
-  assert.ok(weigh({ scenario: 'x'.repeat(BYTES_MAX) }, BYTES_MAX) > BYTES_MAX);
+  assert.ok(estimateSize({ ns: 'bivouac', v: 1, type: 'play', id: 1 }, BYTES_MAX) < 100);
+  assert.ok(estimateSize({ scenario: 'x'.repeat(BYTES_MAX) }, BYTES_MAX) > BYTES_MAX);
   assert.ok(
-    weigh(
+    estimateSize(
       Array.from({ length: 1e6 }, () => 1),
       BYTES_MAX,
     ) > BYTES_MAX,
@@ -130,13 +123,13 @@ test('a message is measured without reading all of it, and must be plain data', 
   const circle = {};
   circle.circle = circle;
   for (const odd of [circle, new Map(), new ArrayBuffer(1), { a: 1n }, { a: new Date() }]) {
-    assert.ok(weigh(odd, BYTES_MAX) > BYTES_MAX);
+    assert.ok(estimateSize(odd, BYTES_MAX) > BYTES_MAX);
   }
 });
 
 test('messages are counted for each second', () => {
   let now = 0;
-  const count = counter(() => now);
+  const count = rateCounter(() => now);
   assert.deepEqual([count(), count(), count()], [1, 2, 3]);
   now = 1000;
   assert.equal(count(), 1);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeValue } from '../../www/trace/scenario.js';
 import { commandsFor } from '../../www/embed/commands.js';
-import { tellEvents } from '../../www/embed/events.js';
+import { emitEvents } from '../../www/embed/events.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { sweepCells } from '../../www/ui/dialogs/batch-tables.js';
 import { runState } from '../../www/views/map/cell.js';
@@ -37,8 +37,8 @@ test('a frame reports an error instead of a result', async () => {
     listener(store.state(), store.state());
     return () => {};
   };
-  tellEvents(store, {
-    tell: (news) => events.push(news),
+  emitEvents(store, {
+    emit: (news) => events.push(news),
     setTimer() {},
     recovers: async () => true,
   });

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { toString } from 'mdast-util-to-string';
+import { sentencesOf } from './fluent.js';
 import { withoutMoment } from '../../www/trace/scenario.js';
 import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
@@ -164,12 +165,12 @@ const SLOW = {
     Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'),
     /^10: /,
   ],
-  'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4500 list items/],
-  'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1901 lines/],
-  'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1800 of/],
-  'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2400 of/],
-  'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2800 of/],
-  'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1200 of/],
+  'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4,500 list items/],
+  'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1,901 lines/],
+  'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1,800 of/],
+  'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2,400 of/],
+  'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2,800 of/],
+  'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1,200 of/],
   'parts with ends that are too short': ['::::notes\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
   'parts with names that are not ASCII': [':::é\n\n'.repeat(200), /^7: .* not closed/],
   'a part in a list': ['- :::notes\n  Secret', /^7: .* inside a list/],
@@ -180,6 +181,14 @@ for (const [name, [text, message]] of Object.entries(SLOW)) {
     assert.throws(() => parseLesson(BEGIN + text), { message });
   });
 }
+
+test('notes are no part of the text, also with a space before their name', () => {
+  for (const opening of [':::notes', '::: notes', '::::\tnotes']) {
+    const [step] = parseLesson(`${BEGIN}${opening}\nSecret\n::::`).steps;
+    assert.match(JSON.stringify(step.notes), /Secret/, opening);
+    assert.doesNotMatch(JSON.stringify(step.text), /Secret/, opening);
+  }
+});
 
 test('a refused run and an unreachable goal are reported with their lines', async () => {
   const lesson = parseLesson(`# T
@@ -399,7 +408,7 @@ test('every frame and every button that the guide for lecturers names is there',
     if (place) assert.ok(lessonOf('en', `${place.name}.md`).steps[place.step]);
     else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
   }
-  const sentences = JSON.stringify(en);
+  const sentences = JSON.stringify([en, ...sentencesOf('en').values()]);
   for (const [, name] of GUIDE.matchAll(/\*\*([^*]+)\*\*/g)) {
     assert.ok(sentences.includes(`"${name.replaceAll('\n', ' ')}"`), name);
   }

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
 import { helpOf } from '../../www/i18n/core.js';
-import { withSettings } from '../../www/lessons/settings.js';
+import { withSettings } from '../../www/lessons/tasks.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
 import { how } from '../../www/views/algorithm/view.js';
 import { ringOf } from '../../www/views/editor/ring.js';

@@ -7,7 +7,7 @@ import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { commandsFor } from '../../www/embed/commands.js';
-import { playInView } from '../../www/embed/shown.js';
+import { playInView } from '../../www/embed/playback.js';
 import { watchPixelRatio } from '../../www/ui/view.js';
 import { settle } from './controlled-workers.js';
 import { storeAt } from './store.js';

@@ -7,9 +7,8 @@ import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { judgeSuspects } from '../../www/lessons/suspects.js';
+import { accuseText, checkAccusation, liesText, textOfDay } from '../../www/lessons/games.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
-import { accuseText, liesText, textOfDay } from '../../www/lessons/game.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
@@ -72,12 +71,12 @@ test('with hidden roles, two traitors who send the same messages look the same',
 
 test('the possible choices contain every general who did not pass on what it heard', () => {
   const two = open('v=1&alg=om&n=6&m=1&bad=2.4&adv=flip');
-  assert.deepEqual(judgeSuspects(two, [2, 4]), { fits: true, fitting: 1, all: 15 });
-  assert.equal(judgeSuspects(two, [2, 3]).fits, false);
+  assert.deepEqual(checkAccusation(two, [2, 4]), { fits: true, fitting: 1, all: 15 });
+  assert.equal(checkAccusation(two, [2, 3]).fits, false);
   const honest = open('v=1&alg=om&n=5&m=1&bad=2&adv=honest');
-  assert.deepEqual(judgeSuspects(honest, [3]), { fits: true, fitting: 5, all: 5 });
+  assert.deepEqual(checkAccusation(honest, [3]), { fits: true, fitting: 5, all: 5 });
   const silent = open('v=1&alg=om&n=5&m=1&bad=2&adv=silent');
-  assert.deepEqual(judgeSuspects(silent, [3]), { fits: false, fitting: 1, all: 5 });
+  assert.deepEqual(checkAccusation(silent, [3]), { fits: false, fitting: 1, all: 5 });
 });
 
 test('every game can be played, and the date chooses the puzzle of the day', async () => {

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { open } from './frame-header.js';
-import { canPrint } from '../lessons/can-print.js';
+import { canPrint } from '../lessons/index.js';
 import { fileChoice } from '../ui/open-file.js';
 import * as icons from '../ui/icons.js';
 import { strings } from '../i18n/strings.js';

@@ -1,6 +1,7 @@
 // The commands that another page can send to the frame, with their answers. They dispatch the same
 // actions as the reader's clicks.
 
+import { t } from '../i18n/index.js';
 import { readPalette } from '../draw/palette.js';
 import { failureText } from '../ui/program-failure.js';
 import { titleOf } from '../ui/node-names.js';
@@ -45,7 +46,7 @@ const refused = (key, got, allowed) =>
     code: 'E_VALUE',
     key,
     estimate: null,
-    message: strings.embedFrame.badValue({ key, got, allowed, used: null }),
+    message: t('frame-bad-value', { key, got, allowed }),
   });
 
 /** @param {State} state @param {Run | null} run @returns {Status} */
@@ -67,37 +68,41 @@ export const failureOf = (run) => problemOf('E_PROGRAM', failureText(run));
 /** Why there is no run; null while it may still come.
  * @param {State} state @returns {Problem | null} */
 export function problemIn({ phase, preview, notices }) {
-  const { embedFrame } = strings;
   if (phase === 'asking' || phase === 'refused') {
     const count = preview?.valid?.cost.messages ?? null;
     if (count === null || preview?.errors.some(({ code }) => code !== 'E_COST')) {
-      const { code = 'E_VALUE', key = null, message = embedFrame.notOpened } = notices[0] ?? {};
+      const { code = 'E_VALUE', key = null, message = t('frame-not-opened') } = notices[0] ?? {};
       return { code, key, message, estimate: count };
     }
-    return { code: 'E_COST', key: null, message: embedFrame.costs(count), estimate: count };
+    return {
+      code: 'E_COST',
+      key: null,
+      message: t('frame-costs', { count: Number(count) || count }),
+      estimate: count,
+    };
   }
-  if (phase === 'stopped') return problemOf('STOPPED', embedFrame.stopped);
-  const { code = 'FAILED', key = null, message = embedFrame.notOpened } = notices.at(-1) ?? {};
+  if (phase === 'stopped') return problemOf('STOPPED', t('frame-stopped'));
+  const { code = 'FAILED', key = null, message = t('frame-not-opened') } = notices.at(-1) ?? {};
   return phase === 'failed' ? { code, key, message, estimate: null } : null;
 }
 
 /** @param {Store} store @param {Promise<boolean>} opening whether no other scenario was opened
  * @returns {Promise<Answer>} */
 async function opened(store, opening) {
-  if (!(await opening)) return failed(problemOf('E_SUPERSEDED', strings.embedFrame.superseded));
+  if (!(await opening)) return failed(problemOf('E_SUPERSEDED', t('frame-superseded')));
   const problem = problemIn(store.state());
   return problem ? failed(problem) : done(statusOf(store.state(), store.run()));
 }
 
 /** @param {CommandServices} services @param {Run} run @returns {Promise<string>} */
-async function drawn({ store, document, picture }, run) {
+async function svgSnapshot({ store, document, picture }, run) {
   const made = picture(store, SNAPSHOT_SIZE);
-  if (!made) throw new Error(strings.embedFrame.noRun);
-  const { t, ticks } = store.state();
+  if (!made) throw new Error(t('frame-no-run'));
+  const { t: tick, ticks } = store.state();
   const caption = strings.exportDialog.caption({
     title: titleOf(store.state()),
     digest: run.report.digest,
-    t: strings.number(t),
+    t: strings.number(tick),
     ticks: strings.number(ticks),
   });
   return asSvg(made, caption, readPalette(getComputedStyle(document.documentElement))).text();
@@ -118,15 +123,15 @@ function rows({ trace }) {
 async function snapshot(services, form) {
   await untilReady(services.store);
   const run = services.store.run();
-  if (!run) return failed(problemOf('E_PHASE', strings.embedFrame.noRun));
+  if (!run) return failed(problemOf('E_PHASE', t('frame-no-run')));
   const text =
     form === 'svg'
-      ? await drawn(services, run)
+      ? await svgSnapshot(services, run)
       : form === 'csv'
         ? rows(run)
         : JSON.stringify(run.report);
   if (new Blob([text]).size <= SNAPSHOT_MAX) return done(text);
-  return failed(problemOf('E_LONG', strings.embedFrame.tooLarge(SNAPSHOT_MAX)));
+  return failed(problemOf('E_LONG', t('frame-too-large', { max: SNAPSHOT_MAX })));
 }
 
 /** @param {CommandServices} services @param {string} lang @returns {Answer} */
@@ -183,7 +188,7 @@ export function commandsFor(services) {
   const running = async (work) => {
     await untilReady(store);
     if (store.state().phase !== 'ready') {
-      return failed(problemOf('E_PHASE', strings.embedFrame.noRun));
+      return failed(problemOf('E_PHASE', t('frame-no-run')));
     }
     await untilNotified(store, work);
     return status();
@@ -195,9 +200,7 @@ export function commandsFor(services) {
       await services.restore(
         Object.fromEntries(results.map(({ task, given, right }) => [task, { given, right }])),
       );
-      return store.state().lesson
-        ? done()
-        : failed(problemOf('E_PHASE', strings.teaching.noLesson));
+      return store.state().lesson ? done() : failed(problemOf('E_PHASE', t('lesson-no-lesson')));
     },
     play: () => running(() => store.dispatch({ type: 'play', on: true })),
     pause: () => running(() => store.dispatch({ type: 'play', on: false })),
@@ -222,7 +225,7 @@ export function commandsFor(services) {
       await untilReady(store);
       const run = store.state().phase === 'ready' ? store.run() : null;
       if (run) return run.report.verdict ? done(outcomeOf(run)) : failed(failureOf(run));
-      return failed(problemIn(store.state()) ?? problemOf('E_PHASE', strings.embedFrame.noRun));
+      return failed(problemIn(store.state()) ?? problemOf('E_PHASE', t('frame-no-run')));
     },
     getSnapshot: ({ form }) => snapshot(services, form),
     setTheme: ({ theme }) => {

@@ -1,29 +1,22 @@
 // The page in a frame on another page: reads its parameters, starts with the parts that they allow,
 // and receives commands. It never changes its own address.
 
+import { t } from '../i18n/index.js';
 import { mount as mountBar, mountPoster } from '../app/frame-header.js';
 import { LANGUAGES } from '../i18n/catalogs.js';
-import { LINK_MAX, linkText, lessonIn } from '../store/link.js';
+import { lessonIn, LINK_MAX, linkText } from '../store/link.js';
 import { isSupported, start } from '../app/page.js';
-import { DEFAULT } from '../scenarios/built-in.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
 import { activeView, VIEWS, viewsOf } from '../views/index.js';
 import { strings } from '../i18n/strings.js';
 import { picture } from '../views/stage/view.js';
-import { askedFor, homeOf, metaOf } from './address.js';
-import { followSlide } from './deck.js';
-import { hiddenParts, WHOLE_PAGE } from './parts.js';
-import { withSeedLocked } from './restrictions.js';
-import { restart } from './restart.js';
+import { homeOf, readRequest, restart } from './request.js';
+import { followSlide, loopSection, playInView } from './playback.js';
+import { hiddenParts, readPresentation, WHOLE_PAGE, withSeedLocked } from './parameters.js';
 import { commandsFor } from './commands.js';
-import { tellEvents } from './events.js';
-import { followHeight } from './height.js';
-import { applyAppearance, requestFrame } from './appearance.js';
-import { loopSection } from './loop.js';
+import { followHeight, emitEvents } from './events.js';
 import { openPort } from './port.js';
-import { playInView } from './shown.js';
-import { readPresentation } from './parameters.js';
 
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Presentation, Problem } from '../pkg/messages.js' */
@@ -34,8 +27,8 @@ import { readPresentation } from './parameters.js';
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { Results } from '../store/lesson-state.js' */
 /** @import { Notice } from '../store/state.js' */
-/** @import { Asked } from './address.js' */
-/** @import { Tell } from './events.js' */
+/** @import { FrameRequest } from './request.js' */
+/** @import { Emit } from './events.js' */
 
 const setTimer = (/** @type {() => void} */ task, /** @type {number} */ ms) => setTimeout(task, ms);
 const href = () => window.location.href;
@@ -44,12 +37,12 @@ const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').match
 /** @param {Problem} problem @returns {Notice} */
 const asNotice = ({ key, message }) => ({ code: 'PARAMETER', key, message });
 
-/** A notice if the run does not have the view that was asked for. @param {Presentation} look
+/** A notice if the run does not have the view that was asked for. @param {Presentation} options
  * @param {Store} store @returns {Notice | null} */
 function viewMissing({ view = 'stage' }, store) {
   const views = viewsOf(store.state()).map(({ name }) => name);
   if (views.includes(view)) return null;
-  const message = strings.embedFrame.badValue({
+  const message = t('frame-bad-value-replaced', {
     key: 'view',
     got: view,
     allowed: views.join(', '),
@@ -60,20 +53,20 @@ function viewMissing({ view = 'stage' }, store) {
 
 /** Shows what was wrong with the parameters. A new scenario removes all notices, so this waits
  * until the scenario is read.
- * @param {Store} store @param {Presentation} look @param {Problem[]} problems */
-function sayProblems(store, look, problems) {
+ * @param {Store} store @param {Presentation} options @param {Problem[]} problems */
+function showProblems(store, options, problems) {
   const stop = store.subscribe(({ preview, phase }) => {
     if (!preview && phase !== 'failed') return;
     stop();
-    const missing = viewMissing(look, store);
+    const missing = viewMissing(options, store);
     const notices = [...problems.map(asNotice), ...(missing ? [missing] : [])];
     for (const notice of notices) store.dispatch({ type: 'notice', notice });
   });
 }
 
 /** Opens scenarios and lessons. @param {Commands} commands @param {Lessons} lessons
- * @param {Presentation} look */
-function scenarios({ openRun }, lessons, look) {
+ * @param {Presentation} options */
+function createLoader({ openRun }, lessons, options) {
   /** @type {Promise<unknown>} */
   let lessonOpened = Promise.resolve();
   /** What was loaded last. @type {[string, Options]} */
@@ -89,13 +82,13 @@ function scenarios({ openRun }, lessons, look) {
     }
     return openRun(text, { from: 'link', ...options });
   }
-  /** Opens what was asked for, or else a scenario of the gallery. @param {Asked} asked */
+  /** Opens what was asked for, or else a scenario of the gallery. @param {FrameRequest} request */
   function open({ text, tooLong }) {
-    const preset = GALLERY.find(({ file }) => file === look.preset) ?? GALLERY[0];
+    const preset = GALLERY.find(({ file }) => file === options.preset) ?? GALLERY[0];
     const notice = tooLong
       ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) }
       : null;
-    return load(text || (preset?.text ?? DEFAULT), { notice, defaultAt: look.from });
+    return load(text || preset.text, { notice, defaultAt: options.from });
   }
   /** @param {Results} results */
   const restore = (results) => lessonOpened.then(() => lessons.restore(results));
@@ -120,21 +113,21 @@ const languageMenuOf = (scope, store) => ({
 });
 
 /** Accepts commands from the page around the frame, as soon as the engine has named its version.
- * @param {Store} store @param {Presentation} look @param {ReturnType<typeof scenarios>} plays
- * @returns {Tell} */
-function answerParent(store, look, plays) {
+ * @param {Store} store @param {Presentation} options @param {ReturnType<typeof createLoader>} loader
+ * @returns {Emit} */
+function connectParent(store, options, loader) {
   const commands = commandsFor({
     store,
     document,
     picture,
-    reset: plays.reset,
-    load: plays.load,
-    restore: plays.restore,
+    reset: loader.reset,
+    load: loader.load,
+    restore: loader.restore,
     languageMenu: languageMenuOf(window, store),
   });
-  const { tell, announce } = openPort(window, {
-    origin: look.origin,
-    slide: followSlide(store, window, look),
+  const { emit, announce } = openPort(window, {
+    origin: options.origin,
+    slide: followSlide(store, window, options),
     setTimer,
     execute: async (command) => /** @type {any} */ (commands)[command.type](command),
   });
@@ -143,74 +136,97 @@ function answerParent(store, look, plays) {
     stop();
     announce(description?.engine ?? null, Object.keys(commands));
   });
-  return tell;
+  return emit;
 }
 
-/** @param {Engine} engine @param {Asked} asked */
-export function open(engine, asked) {
+/** @param {Engine} engine @param {FrameRequest} request */
+export function open(engine, request) {
   if (!isSupported()) return;
-  const { look, problems } = readPresentation(asked.query, {
+  const { options, problems } = readPresentation(request.query, {
     preset: GALLERY.map(({ file }) => file),
     lang: Object.keys(LANGUAGES),
     view: VIEWS.map(({ name }) => name),
   });
-  const { controls = 'full', view = 'stage' } = look;
-  const home = look.links === 'on' ? homeOf(href()) : null;
+  const { controls = 'full', view = 'stage' } = options;
+  const home = options.links === 'on' ? homeOf(href()) : null;
   // Links out of a frame lead to this file by itself.
-  const isWhole = window.parent === window && !asked.query.has('controls');
+  const isWhole = window.parent === window && !request.query.has('controls');
   const hidden = [
     ...(isWhole ? WHOLE_PAGE : hiddenParts(controls, view, home !== null)),
-    ...(look.graded === 'on' ? ['practice'] : []),
+    ...(options.graded === 'on' ? ['practice'] : []),
   ];
-  applyAppearance(document.documentElement, look);
+  applyAppearance(document.documentElement, options);
   const { store, commands, lessons, mount } = start({
     engine,
     request: requestFrame,
     first: {
-      theme: look.theme,
-      speed: look.speed,
+      theme: options.theme,
+      speed: options.speed,
       hiddenParts: hidden,
       ...(view === 'stage' || hidden.includes(view) ? {} : { view }),
     },
-    reduce: look.seedlock === 'on' ? withSeedLocked(reduce) : reduce,
+    reduce: options.seedlock === 'on' ? withSeedLocked(reduce) : reduce,
     href: () => home ?? href(),
     thumbnails: {},
     languageMenu: null,
   });
-  const plays = scenarios(commands, lessons, look);
-  const tell = answerParent(store, look, plays);
+  const loader = createLoader(commands, lessons, options);
+  const emit = connectParent(store, options, loader);
   const recovers = () =>
     engine.client.randomSeed().then(
       () => true,
       () => false,
     );
-  tellEvents(store, { tell, setTimer, recovers });
-  sayProblems(store, look, problems);
-  if (look.to !== undefined) loopSection(store, look.from ?? 0, look.to);
-  if (look.resize === 'auto') followHeight(document, look, tell);
-  mount(plays.open(asked));
-  if (asked.results) plays.restore(asked.results);
-  if (look.autoplay === 'on' && !reducedMotion()) {
+  emitEvents(store, { emit, setTimer, recovers });
+  showProblems(store, options, problems);
+  if (options.to !== undefined) loopSection(store, options.from ?? 0, options.to);
+  if (options.resize === 'auto') followHeight(document, options, emit);
+  mount(loader.open(request));
+  if (request.results) loader.restore(request.results);
+  if (options.autoplay === 'on' && !reducedMotion()) {
     playInView(
       store,
       (seen) => new IntersectionObserver(seen, { threshold: 0.5 }),
-      place('frame-area'),
+      sectionById('frame-area'),
     );
   }
-  if (controls === 'basic') mountBar(place('header'), store, home);
-  mountPoster(place('poster'), store, home);
+  if (controls === 'basic') mountBar(sectionById('header'), store, home);
+  mountPoster(sectionById('poster'), store, home);
   window.addEventListener('hashchange', () => {
-    const isPlace = document.getElementById(window.location.hash.slice(1)) !== null;
-    if (!isPlace) plays.open(askedFor(href(), metaOf(document)));
+    const isAnchor = document.getElementById(window.location.hash.slice(1)) !== null;
+    if (!isAnchor) loader.open(readRequest(window));
   });
 }
 
 /** @param {string} id @returns {HTMLElement} */
-function place(id) {
+function sectionById(id) {
   const found = document.getElementById(id);
   if (found) return found;
   const made = document.createElement('section');
   made.id = made.className = id;
   document.body.append(made);
   return made;
+}
+
+/** A browser calls no animation frames for a frame that is not visible. Then this timer calls them,
+ * so that the frame still answers commands. */
+const OUT_OF_SIGHT_MS = 400;
+
+/** The style sheet reads these attributes. @param {HTMLElement} root @param {Presentation} options */
+function applyAppearance(root, options) {
+  const { controls, mode, view, narration, resize, seedlock } = options;
+  Object.assign(root.dataset, { embed: '', controls, mode, view, narration, resize, seedlock });
+  if (controls !== 'full') root.dataset.few = '';
+}
+
+/** @param {(now: number) => void} callback */
+function requestFrame(callback) {
+  let ran = false;
+  const once = () => {
+    if (ran) return;
+    ran = true;
+    callback(performance.now());
+  };
+  requestAnimationFrame(once);
+  setTimeout(once, OUT_OF_SIGHT_MS);
 }

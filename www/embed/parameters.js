@@ -1,31 +1,24 @@
-// Reads the parameters of a frame. Unknown parameters are ignored. For a wrong value there is a
-// notice, and the default is used.
+// The parameters of a frame, and what they hide and lock. Unknown parameters are ignored. For a
+// wrong value there is a notice, and the default is used.
 
+import { t } from '../i18n/index.js';
 import { parameters } from '../pkg/messages.js';
-import { strings } from '../i18n/strings.js';
+import { paramOf, withParams } from '../trace/scenario.js';
 
 /** @import { Parameter, Presentation, Problem } from '../pkg/messages.js' */
+/** @import { Action, State } from '../store/state.js' */
 
 /** @typedef {Record<string, string[]>} Known the allowed values of some parameters */
 
-/** Parameters and values that do not work yet. @type {Record<string, string[]>} */
-const UNBUILT = { mode: ['exam'], predict: [] };
 const GOT_MAX = 40;
 
 /** @param {string} key @param {string} text @param {string} allowed @returns {Problem} */
 function badValue(key, text, allowed) {
   const got = text.length > GOT_MAX ? `${text.slice(0, GOT_MAX)}…` : text;
   const used = parameters[/** @type {keyof Presentation} */ (key)]?.default;
-  const message = strings.embedFrame.badValue({ key, got, allowed, used: used ?? null });
+  const id = used === undefined ? 'frame-bad-value' : 'frame-bad-value-replaced';
+  const message = t(id, { key, got, allowed, used: String(used) });
   return { code: 'E_VALUE', key, message, estimate: null };
-}
-
-/** @param {string} key @param {string} text @returns {Problem | null} */
-function unbuilt(key, text) {
-  const values = Object.hasOwn(UNBUILT, key) ? UNBUILT[key] : null;
-  if (!values || (values.length > 0 && !values.includes(text))) return null;
-  const message = strings.embedFrame.unbuilt(key, values.length > 0 ? text : '');
-  return { code: 'E_UNBUILT', key, message, estimate: null };
 }
 
 /** @param {string} text @returns {boolean} whether it is an origin as browsers write it */
@@ -41,10 +34,11 @@ function isOrigin(text) {
  * @param {Known} known
  * @returns {string} */
 function allowedFor(key, parameter, known) {
-  if (key === 'origin') return strings.embedFrame.anOrigin;
+  if (key === 'origin') return t('frame-an-origin');
   const values = parameter.enum ?? known[key];
   if (values) return values.join(', ');
-  return strings.embedFrame.aNumber(parameter.minimum ?? 0, parameter.maximum ?? null);
+  const { minimum: min = 0, maximum: max } = parameter;
+  return t(max === undefined ? 'frame-number-from' : 'frame-number-between', { min, max });
 }
 
 /** @param {string} key @param {Parameter} parameter @param {string} text @param {Known} known
@@ -62,43 +56,115 @@ function valueOf(key, parameter, text, known) {
 }
 
 /** Checks values that depend on each other.
- * @param {Record<string, any>} look @param {Problem[]} problems */
-function settle(look, problems) {
-  if (look.to !== undefined && look.to <= (look.from ?? 0)) {
+ * @param {Record<string, any>} options @param {Problem[]} problems */
+function checkRanges(options, problems) {
+  if (options.to !== undefined && options.to <= (options.from ?? 0)) {
     problems.push(
-      badValue('to', String(look.to), strings.embedFrame.aNumber((look.from ?? 0) + 1)),
+      badValue('to', String(options.to), t('frame-number-from', { min: (options.from ?? 0) + 1 })),
     );
-    delete look.to;
+    delete options.to;
   }
-  if (look['min-height'] > look['max-height']) {
-    const allowed = strings.embedFrame.aNumber(look['min-height']);
-    problems.push(badValue('max-height', String(look['max-height']), allowed));
-    look['max-height'] = Math.max(look['min-height'], Number(parameters['max-height'].default));
+  if (options['min-height'] > options['max-height']) {
+    const allowed = t('frame-number-from', { min: options['min-height'] });
+    problems.push(badValue('max-height', String(options['max-height']), allowed));
+    options['max-height'] = Math.max(
+      options['min-height'],
+      Number(parameters['max-height'].default),
+    );
   }
 }
 
 /**
  * @param {URLSearchParams} query
  * @param {Known} known
- * @returns {{ look: Presentation, problems: Problem[] }}
+ * @returns {{ options: Presentation, problems: Problem[] }}
  */
 export function readPresentation(query, known) {
   /** @type {Problem[]} */
   const problems = [];
   /** @type {Record<string, any>} */
-  const look = {};
+  const options = {};
   for (const [key, text] of query) {
-    const later = unbuilt(key, text);
-    if (later) problems.push(later);
-    if (later || !Object.hasOwn(parameters, key)) continue;
+    if (!Object.hasOwn(parameters, key)) continue;
     const parameter = parameters[/** @type {keyof Presentation} */ (key)];
     const value = valueOf(key, parameter, text, known);
     if (value === null) problems.push(badValue(key, text, allowedFor(key, parameter, known)));
-    else look[key] = value;
+    else options[key] = value;
   }
-  for (const [key, { default: usual }] of Object.entries(parameters)) {
-    if (usual !== undefined) look[key] ??= usual;
+  for (const [key, { default: fallback }] of Object.entries(parameters)) {
+    if (fallback !== undefined) options[key] ??= fallback;
   }
-  settle(look, problems);
-  return { look, problems };
+  checkRanges(options, problems);
+  return { options, problems };
 }
+
+// Which parts of the page a frame does not show. The names are those that `hasPart` of the store
+// is asked for.
+
+/** Parts that only the whole page has, to which the frame links. */
+const ONLY_WHOLE_PAGE = [
+  'lessons',
+  'lessonEditor',
+  'selectionLink',
+  'drop',
+  'branches',
+  'map',
+  'algorithm',
+  'sweep',
+  'methods',
+  'glossary',
+  'guides',
+  'search',
+  'embed',
+  'findInLog',
+  'ownProgram',
+  'drafts',
+];
+/** What embed.html does not show when it is opened as a whole page: a link to itself, the dialog
+ * that embeds a run, because its policy forbids frames, the editors and drafts, and the guides,
+ * which are other files. */
+export const WHOLE_PAGE = ['openPage', 'embed', 'ownProgram', 'lessonEditor', 'drafts', 'guides'];
+const DIALOGS = ['gallery', 'help', 'share', 'export'];
+
+/** By the parameter `controls`. @type {Record<string, string[]>} */
+const HIDDEN = {
+  full: [],
+  basic: [...DIALOGS, 'header', 'panel', 'settings', 'unsaved'],
+  none: [
+    ...DIALOGS,
+    'header',
+    'panel',
+    'settings',
+    'toolbar',
+    'verdicts',
+    'timeline',
+    'keyboard',
+    'unsaved',
+  ],
+};
+
+/**
+ * @param {string} controls
+ * @param {string} view with few controls, another view replaces the animation
+ * @param {boolean} linked whether the frame links to the whole page
+ * @returns {string[]}
+ */
+export function hiddenParts(controls, view, linked) {
+  const hidden = [
+    ...ONLY_WHOLE_PAGE,
+    ...HIDDEN[controls],
+    ...(linked ? [] : ['openPage', 'share', 'export']),
+  ];
+  if (controls === 'full' || view === 'stage') return hidden;
+  return [...hidden.filter((part) => part !== 'panel'), 'stage', 'toolbar'];
+}
+
+/** @typedef {(state: State, action: Action) => State} Reduce */
+
+/** @param {Reduce} reduce
+ * @returns {Reduce} gives a scenario that the reader edits the seed of the run shown */
+export const withSeedLocked = (reduce) => (state, action) => {
+  if (action.type !== 'draft' || !state.scenario) return reduce(state, action);
+  const text = withParams(action.text, { seed: paramOf(state.scenario, 'seed') });
+  return reduce(state, { ...action, text });
+};

@@ -1,15 +1,56 @@
 // The frame's end of the connection. It announces that it is ready. Its parent connects once, and
-// then sends commands and receives events through a port.
+// then sends commands and receives events through a port. Messages that are too large or too many
+// are not read.
 
+import { LINK_MAX } from '../store/link.js';
+import { t } from '../i18n/index.js';
 import { isCommand, isHandshake } from '../pkg/messages.js';
-import { strings } from '../i18n/strings.js';
-import { BYTES_MAX, counter, PER_SECOND, weigh } from './limits.js';
 
 /** @import { Command, Event as FrameEvent, Problem } from '../pkg/messages.js' */
 
+/** Enough for a command with the longest scenario. */
+export const BYTES_MAX = LINK_MAX + 1024;
+export const PER_SECOND = 50;
+const DEPTH_MAX = 8;
+
+/**
+ * Estimates the size of a message as text, in bytes. It stops counting when the size is above
+ * `limit`. Anything but plain data counts as infinite.
+ * @param {unknown} value @param {number} limit @param {number} [depth]
+ * @returns {number}
+ */
+export function estimateSize(value, limit, depth = 0) {
+  if (typeof value === 'string') return value.length + 2;
+  if (typeof value !== 'object' || value === null) return typeof value === 'bigint' ? Infinity : 8;
+  const plain = Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+  if (!plain || depth >= DEPTH_MAX) return Infinity;
+  let sum = 2;
+  for (const key in value) {
+    if (sum > limit) return sum;
+    sum += key.length + 4 + estimateSize(Reflect.get(value, key), limit - sum, depth + 1);
+  }
+  return sum;
+}
+
+/**
+ * @param {() => number} now in milliseconds
+ * @returns {() => number} adds one, and returns the count of the present second
+ */
+export function rateCounter(now) {
+  let begins = -Infinity;
+  let count = 0;
+  return () => {
+    if (now() - begins >= 1000) {
+      begins = now();
+      count = 0;
+    }
+    return ++count;
+  };
+}
+
 /** @typedef {{ ok: boolean, value: unknown, problem: Problem | null }} Answer */
 /** @typedef {FrameEvent extends infer T ? T extends any ? Omit<T, 'ns' | 'v'> : never
- *   : never} News an event without the header that all messages have */
+ *   : never} EventBody an event without the header that all messages have */
 
 /**
  * @typedef {object} PortOptions
@@ -22,7 +63,7 @@ import { BYTES_MAX, counter, PER_SECOND, weigh } from './limits.js';
 const READY_MS = 500;
 const READY_TIMES = 10;
 /** How many events are kept until the parent connects. */
-const KEPT_MAX = 20;
+const QUEUE_MAX = 20;
 const HEADER = { ns: /** @type {const} */ ('bivouac'), v: /** @type {const} */ (1) };
 
 /** @param {string} code @param {string} message @returns {Problem} */
@@ -36,15 +77,15 @@ function idOf(data) {
 
 /**
  * Checks the messages on the port before it executes them.
- * @param {MessagePort} port @param {PortOptions} options @param {(news: News) => void} tell
+ * @param {MessagePort} port @param {PortOptions} options @param {(news: EventBody) => void} emit
  */
-function listen(port, { execute }, tell) {
-  const count = counter(() => performance.now());
+function listen(port, { execute }, emit) {
+  const count = rateCounter(() => performance.now());
 
   /** @param {number | null} id @param {Problem} problem */
   function refuse(id, problem) {
-    if (id === null) tell({ type: 'error', problem });
-    else tell({ type: 'reply', id, ok: false, value: null, problem });
+    if (id === null) emit({ type: 'error', problem });
+    else emit({ type: 'reply', id, ok: false, value: null, problem });
   }
 
   port.onmessage = ({ data }) => {
@@ -52,17 +93,17 @@ function listen(port, { execute }, tell) {
     if (seen > PER_SECOND) {
       // Too many messages get one answer a second.
       if (seen === PER_SECOND + 1) {
-        refuse(idOf(data), problemOf('E_RATE', strings.embedFrame.tooMany(PER_SECOND)));
+        refuse(idOf(data), problemOf('E_RATE', t('frame-too-many', { max: PER_SECOND })));
       }
       return;
     }
-    if (weigh(data, BYTES_MAX) > BYTES_MAX) {
-      refuse(idOf(data), problemOf('E_LONG', strings.embedFrame.tooLong(BYTES_MAX)));
+    if (estimateSize(data, BYTES_MAX) > BYTES_MAX) {
+      refuse(idOf(data), problemOf('E_LONG', t('frame-too-long', { max: BYTES_MAX })));
     } else if (isCommand(data)) {
       const { id } = data;
-      execute(data).then((answer) => tell({ type: 'reply', id, ...answer }));
+      execute(data).then((answer) => emit({ type: 'reply', id, ...answer }));
     } else {
-      refuse(idOf(data), problemOf('E_MESSAGE', strings.embedFrame.unsound));
+      refuse(idOf(data), problemOf('E_MESSAGE', t('frame-bad-command')));
     }
   };
 }
@@ -70,30 +111,30 @@ function listen(port, { execute }, tell) {
 /**
  * @param {Window} scope the frame's own
  * @param {PortOptions} options
- * @returns {{ tell: (news: News) => void, announce: (engine: number | null, features: string[]) =>
- * void }} `tell` sends an event; `announce` says that the frame is ready, with the major version of
+ * @returns {{ emit: (news: EventBody) => void, announce: (engine: number | null, features: string[]) =>
+ * void }} `emit` sends an event; `announce` says that the frame is ready, with the major version of
  * Bivouac and the names of its commands
  */
 export function openPort(scope, options) {
   const { parent } = scope;
   /** @type {MessagePort | null} */
   let port = null;
-  /** @type {News[]} */
-  let kept = [];
+  /** @type {EventBody[]} */
+  let queued = [];
 
-  /** @param {News} news */
-  function tell(news) {
-    if (port) port.postMessage({ ...HEADER, ...news });
-    else if (news.type !== 'state' && kept.length < KEPT_MAX) kept.push(news);
+  /** @param {EventBody} event */
+  function emit(event) {
+    if (port) port.postMessage({ ...HEADER, ...event });
+    else if (event.type !== 'state' && queued.length < QUEUE_MAX) queued.push(event);
   }
 
   /** @param {MessagePort} given @param {string} nonce */
-  function take(given, nonce) {
+  function connect(given, nonce) {
     port = given;
-    listen(port, options, tell);
-    tell({ type: 'hello', nonce });
-    for (const news of kept) tell(news);
-    kept = [];
+    listen(port, options, emit);
+    emit({ type: 'hello', nonce });
+    for (const event of queued) emit(event);
+    queued = [];
   }
 
   /** @param {number | null} engine @param {string[]} features @param {number} [times] */
@@ -103,12 +144,12 @@ export function openPort(scope, options) {
     options.setTimer(() => announce(engine, features, times - 1), READY_MS);
   }
 
-  if (parent === scope) return { tell() {}, announce() {} };
+  if (parent === scope) return { emit() {}, announce() {} };
   scope.addEventListener('message', ({ source, origin, data, ports }) => {
     if (source !== parent || (options.origin && origin !== options.origin)) return;
     if (data === 'slide:start' || data === 'slide:stop') options.slide(data === 'slide:start');
-    if (port || ports.length !== 1 || weigh(data, BYTES_MAX) > BYTES_MAX) return;
-    if (isHandshake(data) && data.type === 'hello') take(ports[0], data.nonce);
+    if (port || ports.length !== 1 || estimateSize(data, BYTES_MAX) > BYTES_MAX) return;
+    if (isHandshake(data) && data.type === 'hello') connect(ports[0], data.nonce);
   });
-  return { tell, announce };
+  return { emit, announce };
 }

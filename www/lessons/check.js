@@ -1,11 +1,11 @@
 // Asks the core whether a lesson works: every run can be computed, every question has its answer
 // among the choices, and every goal is reached by its solution and not before.
 
+import { t } from '../i18n/index.js';
 import { withoutMoment, paramOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
-import { strings } from '../i18n/strings.js';
 import { LessonError, parseLesson } from './parse.js';
-import { isWithinReach, settingsIn, withSettings } from './settings.js';
+import { isWithinReach, settingsIn, withSettings } from './tasks.js';
 
 /** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -18,7 +18,6 @@ import { isWithinReach, settingsIn, withSettings } from './settings.js';
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
  */
 
-const words = strings.teaching.problems;
 /** Runs that the page computes without asking the reader first. */
 const QUICK = ['draw', 'run'];
 
@@ -35,7 +34,8 @@ export async function problemsOfRuns({ steps }, { preview }) {
     // To choose lies, each message of a traitor is a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
     const isLarge = valid !== null && !(hasLies ? ['draw'] : QUICK).includes(valid.cost.band);
-    if (errors.length === 0 && isLarge) problems.push({ line, problem: words.largeRun });
+    if (errors.length === 0 && isLarge)
+      problems.push({ line, problem: t('lesson-problem-large-run') });
   }
   return problems;
 }
@@ -82,7 +82,10 @@ async function problemOfQuestion({ ask, answers }, scenario, core) {
   const { answer } = await core.ask(ask, scenario);
   return answers.some(({ value }) => value === answer)
     ? null
-    : words.answerMissing(answer, answers.map(({ value }) => value).join(', '));
+    : t('lesson-problem-answer-missing', {
+        answer,
+        choices: answers.map(({ value }) => value).join(', '),
+      });
 }
 
 /** @param {string} against a verdict @returns {string} the question how many lies are needed to
@@ -102,12 +105,12 @@ export async function solutionOf({ against, solution }, scenario, { ask }) {
  * @returns {Promise<string | null>} */
 async function problemOfGoal(goal, scenario, core) {
   const { want, solution, against } = goal;
-  if (!against && !isWithinReach(goal)) return words.outOfReach(solution);
-  if ((await core.ask(want, scenario)).answer === 'yes') return words.reachedBefore;
+  if (!against && !isWithinReach(goal)) return t('lesson-problem-out-of-reach', { solution });
+  if ((await core.ask(want, scenario)).answer === 'yes') return t('lesson-problem-reached-before');
   const changes = await solutionOf(goal, scenario, core);
   const solved = await core.ask(want, withSettings(scenario, changes));
   if (solved.answer === 'yes') return null;
-  return against ? words.noLies : words.notReached(solution);
+  return against ? t('lesson-problem-no-lies') : t('lesson-problem-not-reached', { solution });
 }
 
 /** @param {Lesson} lesson @param {Core} core @returns {Promise<Problem[]>} what is wrong with its

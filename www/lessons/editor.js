@@ -2,6 +2,7 @@
 // that somebody writes.
 
 import { html, nothing, render } from 'lit';
+import { t } from '../i18n/index.js';
 import { addressOf, lessonAddress } from '../store/link.js';
 import { pack } from '../platform/packed-text.js';
 import { latest } from '../store/commands/latest.js';
@@ -9,10 +10,9 @@ import { snippet } from '../ui/embed-snippet.js';
 import { copier } from '../ui/clipboard.js';
 import { draftsButton } from '../ui/drafts.js';
 import { fileName, saver } from '../ui/save-file.js';
-import { strings } from '../i18n/strings.js';
 import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
-import { problemList } from './panel.js';
+import { problemList } from './templates.js';
 import { lessonPackage } from './scorm.js';
 import { withoutNotes } from './source.js';
 
@@ -28,7 +28,6 @@ import { withoutNotes } from './source.js';
 /** @typedef {{ control: LessonControl, commands: Commands, drafts: DraftEditor,
  *   href: () => string }} Services */
 
-const words = strings.teaching;
 const TYPING_MS = 500;
 const RUN = 'v=1&alg=om&n=4&t=1&messengers=each';
 /** The frame for a lesson: it has space for a run with a step beside it, and a clicker controls
@@ -42,6 +41,38 @@ const FRAME = /** @type {const} */ ({
   links: 'off',
   slide: 'hold',
 });
+
+/** The Markdown that the buttons above the text insert. */
+const PARTS = {
+  step: (/** @type {string} */ run, heading = t('lesson-template-step.next')) =>
+    `## ${heading}\n\n::run{scenario="${run}"}\n\n${t('lesson-template-step.text')}`,
+  question: () => `:::question{ask="agreement"}
+${t('lesson-template-question.text')}
+
+- \`held\` ${t('lesson-template-question.yes')}
+
+  ${t('lesson-template-question.why')}
+
+- \`violated\` ${t('lesson-template-question.no')}
+
+  ${t('lesson-template-question.why')}
+:::`,
+  goal: () => `:::goal{want="unbreakable" solution="n=7"}
+${t('lesson-template-goal.text')}
+
+- \`n=3..9\` ${t('lesson-template-goal.setting')}
+
+---
+
+${t('lesson-template-goal.why')}
+:::`,
+  notes: () => `:::notes\n${t('lesson-template-notes.text')}\n:::`,
+};
+
+/** The text of a new lesson. @param {string} run */
+const firstText = (run) =>
+  `# ${t('lesson-template.title')}\n\n${t('lesson-template.hook')}\n\n` +
+  `${PARTS.step(run, t('lesson-template-step.first'))}\n`;
 
 /** The draft that a lesson on the page comes from. A link has no notes, so it may come from a draft
  * that has some. Other texts, such as a file with other notes, are new documents.
@@ -119,7 +150,11 @@ function createExports(store, href, page) {
 
   /** @param {string | null} text @returns {Promise<string>} */
   const copy = async (text) =>
-    text === null ? words.tooLong : (await copyText(text)) ? words.copied : words.notCopied;
+    text === null
+      ? t('lesson-editor-too-long')
+      : (await copyText(text))
+        ? t('lesson-editor-copied')
+        : t('lesson-editor-not-copied');
   const addressFor = async (/** @type {string} */ text) =>
     lessonAddress({ name: '', packed: pack(withoutNotes(text)), step: 0 });
 
@@ -133,12 +168,12 @@ function createExports(store, href, page) {
     link: async (text) => copy(addressOf(href(), await addressFor(text))),
     /** @param {string} text @param {Outline} lesson */
     async scorm(text, { title, steps }) {
-      if (!steps.some(({ question, goal }) => question ?? goal)) return words.noTasks;
+      if (!steps.some(({ question, goal }) => question ?? goal)) return t('lesson-editor-no-tasks');
       const address = await addressFor(text);
-      if (addressOf(href(), address) === null) return words.tooLong;
-      const made = await lessonPackage(new URL('bivouac-scorm.zip', href()), address, title);
-      if (!made) return words.noPackage;
-      save(`${fileName(title)}-scorm.zip`, made);
+      if (addressOf(href(), address) === null) return t('lesson-editor-too-long');
+      const zip = await lessonPackage(new URL('bivouac-scorm.zip', href()), address, title);
+      if (!zip) return t('lesson-editor-no-package');
+      save(`${fileName(title)}-scorm.zip`, zip);
       return '';
     },
     /** @param {string} text @param {Outline} lesson */
@@ -152,7 +187,7 @@ function createExports(store, href, page) {
   return async (form, text, title) => {
     const { lesson, problems } = tryLesson(text);
     if (!lesson && form !== 'file') return { problems };
-    return { said: await forms[form](text, lesson ?? { title, steps: [] }) };
+    return { status: await forms[form](text, lesson ?? { title, steps: [] }) };
   };
 }
 
@@ -168,7 +203,7 @@ export function createEditor(el, store, services) {
   const exports = createExports(store, href, el.ownerDocument);
   const view = {
     problems: /** @type {readonly Problem[]} */ ([]),
-    said: '',
+    status: '',
     run: RUN,
     homework: /** @type {Row[] | null} */ (null),
     tasks: /** @type {string[]} */ ([]),
@@ -178,7 +213,14 @@ export function createEditor(el, store, services) {
   const field = () => /** @type {HTMLTextAreaElement} */ (el.querySelector('textarea'));
   const draw = () =>
     render(
-      template(view, store, { typed, moved, begin: () => load(null), give, field, check }),
+      template(view, store, {
+        onInput,
+        schedulePreview,
+        begin: () => load(null),
+        exportAs,
+        field,
+        check,
+      }),
       el,
     );
   const preview = createPreview(store, services, field, (problems) => {
@@ -186,19 +228,19 @@ export function createEditor(el, store, services) {
     draw();
   });
 
-  function moved() {
+  function schedulePreview() {
     scope.clearTimeout(timer);
     timer = scope.setTimeout(preview.show, TYPING_MS);
   }
 
-  function typed() {
-    view.said = '';
+  function onInput() {
+    view.status = '';
     drafts.save(field().value, store.state().lesson?.packed ?? '');
-    moved();
+    schedulePreview();
   }
 
   /** @param {Parameters<typeof exports>[0]} form */
-  async function give(form) {
+  async function exportAs(form) {
     Object.assign(view, await exports(form, field().value, control.lesson()?.title ?? ''));
     draw();
   }
@@ -209,9 +251,9 @@ export function createEditor(el, store, services) {
   });
 
   /** @param {Draft | null} draft @param {string} [text] */
-  function load(draft, text = draft?.text ?? words.start(view.run)) {
+  function load(draft, text = draft?.text ?? firstText(view.run)) {
     drafts.select(draft);
-    Object.assign(view, { problems: [], said: '', homework: null });
+    Object.assign(view, { problems: [], status: '', homework: null });
     // In a new field, undo cannot write the document before into this one.
     render(null, el);
     draw();
@@ -230,8 +272,8 @@ export function createEditor(el, store, services) {
   /** Opens this draft, else the text of the lesson on the page, else the newest draft.
    * @param {Draft} [draft] */
   function open(draft) {
-    const { lesson, scenario, t } = store.state();
-    if (!lesson && scenario) view.run = t > 0 ? `${scenario}&at=${t}` : scenario;
+    const { lesson, scenario, t: tick } = store.state();
+    if (!lesson && scenario) view.run = tick > 0 ? `${scenario}&at=${tick}` : scenario;
     if (!draft && lesson?.editing) return field().focus();
     if (draft || !lesson?.packed) return load(draft ?? drafts.find(() => true));
     const own = draftOf(drafts, control.text(), lesson.packed, preview.isShown());
@@ -243,56 +285,56 @@ export function createEditor(el, store, services) {
 /** @param {Row[]} rows @param {string[]} tasks */
 const homeworkTable = (rows, tasks) =>
   rows.length === 0
-    ? html`<p>${words.noCodes}</p>`
+    ? html`<p>${t('homework-no-codes')}</p>`
     : html`<table role="status"><tr><td></td>${tasks.map(
         (one) => html`<th scope="col">${one}</th>`,
       )}</tr>${rows.map(
         ({ who, problem, marks }) => html`<tr>
     <th scope="row">${who}</th>${
       problem
-        ? html`<td colspan="9">${words.codeProblem[problem]}</td>`
-        : marks.map((mark) => html`<td class="mark-${mark}">${words.mark[mark]}</td>`)
+        ? html`<td colspan="9">${t(`homework-problem.${problem}`)}</td>`
+        : marks.map((mark) => html`<td class="mark-${mark}">${t(`homework-mark.${mark}`)}</td>`)
     }</tr>`,
       )}
     </table>`;
 
 /**
  * The template does not set the text, so drawing it again does not change what was typed.
- * @param {{ problems: readonly Problem[], said: string, run: string, homework: Row[] | null, tasks:
+ * @param {{ problems: readonly Problem[], status: string, run: string, homework: Row[] | null, tasks:
  * string[] }} view
  * @param {Store} store
- * @param {{ typed: () => void, moved: () => void, begin: () => void,
- *   field: () => HTMLTextAreaElement, give: (form: 'file' | 'link' | 'frame' | 'scorm') => void,
- *   check: (codes: string) => void }} acts
+ * @param {{ onInput: () => void, schedulePreview: () => void, begin: () => void,
+ *   field: () => HTMLTextAreaElement, exportAs: (form: 'file' | 'link' | 'frame' | 'scorm') => void,
+ *   check: (codes: string) => void }} actions
  */
-function template({ problems, said, run, homework, tasks }, store, acts) {
-  const { typed, moved, begin, field, give, check } = acts;
+function template({ problems, status, run, homework, tasks }, store, actions) {
+  const { onInput, schedulePreview, begin, field, exportAs, check } = actions;
   const close = () => store.dispatch({ type: 'lesson', change: { editing: false } });
-  const part = (/** @type {keyof typeof words.parts} */ name) => html`<button class="ghost"
-    data-part=${name} @click=${() => insert(field(), words.parts[name].text(run))}>
-    ${words.parts[name].label}</button>`;
-  return html`<header class="editor-head"><h2>${words.editor}</h2>
-      <button class="ghost" data-action="new-lesson" @click=${begin}>${strings.drafts.newLesson}
+  const part = (/** @type {keyof typeof PARTS} */ name) => html`<button class="ghost"
+    data-part=${name} @click=${() => insert(field(), PARTS[name](run))}>
+    ${t(`lesson-template-${name}`)}</button>`;
+  return html`<header class="editor-head"><h2>${t('lesson-editor-title')}</h2>
+      <button class="ghost" data-action="new-lesson" @click=${begin}>${t('lesson-editor-new')}
       </button>${draftsButton(store)}
-      <button class="ghost" data-action="close-editor" @click=${close}>${words.closeEditor}
+      <button class="ghost" data-action="close-editor" @click=${close}>${t('lesson-editor-close')}
       </button></header>
-    <div class="editor-row" role="group" aria-label=${words.add}>${words.add}
+    <div class="editor-row" role="group" aria-label=${t('lesson-editor-add')}>${t('lesson-editor-add')}
       ${part('step')}${part('question')}${part('goal')}${part('notes')}</div>
-    <textarea class="field" spellcheck="true" aria-label=${words.text} @input=${typed}
-      @keyup=${moved} @click=${moved}></textarea>
+    <textarea class="field" spellcheck="true" aria-label=${t('lesson-editor-text')} @input=${onInput}
+      @keyup=${schedulePreview} @click=${schedulePreview}></textarea>
     <div role="status">${problems.length > 0 ? problemList(problems) : nothing}</div>
     <footer class="editor-row">
-      <button data-action="save-lesson" @click=${() => give('file')}>${words.saveFile}</button>
+      <button data-action="save-lesson" @click=${() => exportAs('file')}>${t('lesson-editor-save-file')}</button>
       <button data-action="copy-lesson" ?disabled=${problems.length > 0}
-        @click=${() => give('link')}>${words.copyLink}</button>
+        @click=${() => exportAs('link')}>${t('lesson-editor-copy-link')}</button>
       <button data-action="copy-lesson-frame" ?disabled=${problems.length > 0}
-        @click=${() => give('frame')}>${words.copyFrame}</button>
+        @click=${() => exportAs('frame')}>${t('lesson-editor-copy-frame')}</button>
       <button data-action="save-scorm" ?disabled=${problems.length > 0}
-        @click=${() => give('scorm')}>${words.saveScorm}</button>
-      <span role="status">${said}</span></footer>
-    <details class="homework-check"><summary>${words.checkHomework}</summary>
-      <p class="quiet small">${words.checkNote}</p>
-      <textarea class="field" rows="3" aria-label=${words.codes}
+        @click=${() => exportAs('scorm')}>${t('lesson-editor-save-scorm')}</button>
+      <span role="status">${status}</span></footer>
+    <details class="homework-check"><summary>${t('homework-check')}</summary>
+      <p class="quiet small">${t('homework-check-note')}</p>
+      <textarea class="field" rows="3" aria-label=${t('homework-codes')}
         @input=${(/** @type {Event} */ { target }) =>
           check(/** @type {HTMLTextAreaElement} */ (target).value)}></textarea>
       ${homework ? homeworkTable(homework, tasks) : nothing}</details>`;

@@ -33,12 +33,12 @@ function decoded(body) {
       letter.charCodeAt(0),
     );
     const [name, who, results] = JSON.parse(new TextDecoder().decode(bytes));
-    const isSound =
+    const isValid =
       typeof name === 'string' &&
       typeof who === 'string' &&
       typeof results === 'object' &&
       results !== null;
-    return isSound ? { name, who, results } : null;
+    return isValid ? { name, who, results } : null;
   } catch {
     return null;
   }

@@ -1,9 +1,9 @@
 // The lessons of the page. Their texts, and what reads and draws them, are loaded when the first
 // lesson opens.
 
+import { t } from '../i18n/index.js';
 import { pack, unpack } from '../platform/packed-text.js';
 import { GALLERY } from '../scenarios/gallery.js';
-import { strings } from '../i18n/strings.js';
 import { createProgress } from './progress.js';
 import { withoutNotes } from './source.js';
 
@@ -12,9 +12,10 @@ import { withoutNotes } from './source.js';
 /** @import { Documents, Draft } from '../platform/documents.js' */
 /** @import { OpenedFile } from '../ui/open-file.js' */
 /** @import { LessonAddress } from '../store/link.js' */
+/** @import { Results } from '../store/lesson-state.js' */
+/** @import { State } from '../store/state.js' */
 /** @import { LessonControl } from './control.js' */
 /** @import { Progress } from './progress.js' */
-/** @import { Results } from '../store/lesson-state.js' */
 
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
 
@@ -24,10 +25,9 @@ const TEXT_BYTES_MAX = 1024 * 1024;
 const loadModules = () =>
   Promise.all([
     import('./control.js'),
-    import('./open.js'),
     import('./panel.js'),
-    import('./present.js'),
-    import('./texts.js'),
+    import('./classroom.js'),
+    import('./list.js'),
   ]);
 
 /** Shows the first run of the gallery, and why there is no lesson.
@@ -45,8 +45,8 @@ function closeEditor({ state, dispatch }) {
 /** @param {Store} store @param {Progress} progress @param {OpenedFile} file */
 function openAnswers(store, progress, { name, text }) {
   const [code, message] = progress.addAnswers(text)
-    ? ['COPIED', strings.drafts.answersRead]
-    : ['E_FILE', strings.drafts.noAnswers(name)];
+    ? ['COPIED', t('homework-file-read')]
+    : ['E_FILE', t('homework-file-empty', { name })];
   store.dispatch({ type: 'notice', notice: { code, key: null, message } });
 }
 
@@ -86,7 +86,6 @@ function followLesson(store, { body }, documents) {
  */
 export function createLessons(el, store, { commands, documents, href }) {
   const page = el.ownerDocument;
-  const language = page.documentElement.lang;
   const progress = createProgress(documents);
   /** @type {LessonControl & { openNotes: () => void } | null} */
   let loaded = null;
@@ -95,19 +94,14 @@ export function createLessons(el, store, { commands, documents, href }) {
 
   /** Imports each time, so that each failed download is reported. */
   async function load() {
-    const [{ createControl }, { createOpener }, panel, { createPresenter }, texts] =
-      await loadModules();
+    const [{ createControl, createOpener }, panel, { createPresenter }, list] = await loadModules();
     if (loaded) return loaded;
-    const opener = createOpener(store, {
-      commands,
-      progress,
-      loadLesson: (name) => texts.loadLesson(language, name),
-    });
+    const opener = createOpener(store, { commands, progress, loadLesson: list.loadLesson });
     const control = createControl(store, {
       commands,
       progress,
       opener,
-      names: texts.LESSONS,
+      names: list.LESSONS,
       firstRun: GALLERY[0].text,
     });
     panel.mount(el, store, { ...control, edit: () => edit() });
@@ -129,8 +123,8 @@ export function createLessons(el, store, { commands, documents, href }) {
 
   /** @param {string} name @param {number} [step] */
   async function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
-    const { LESSONS } = await import('./texts.js');
-    if (!LESSONS.includes(name)) return refuse(commands, strings.teaching.unknownLesson(name));
+    const { LESSONS } = await import('./list.js');
+    if (!LESSONS.includes(name)) return refuse(commands, t('lesson-unknown-lesson', { name }));
     closeEditor(store);
     await (await load()).open(name, step);
   }
@@ -146,7 +140,7 @@ export function createLessons(el, store, { commands, documents, href }) {
     if (name) return open(name, step);
     const text = await unpack(packed, TEXT_BYTES_MAX);
     return text === null
-      ? refuse(commands, strings.teaching.damaged)
+      ? refuse(commands, t('lesson-damaged'))
       : openText(withoutNotes(text), step);
   }
 
@@ -157,12 +151,24 @@ export function createLessons(el, store, { commands, documents, href }) {
     openAddress,
     edit,
     restore: async (/** @type {Results} */ results) => (await load()).restore(results),
-    printCards: async () => (await import('./cards.js')).printCards(page, store),
+    printCards: async () => (await import('./classroom.js')).printCards(page, store),
     openNotes: async () => loaded?.openNotes(),
     openAnswers: (/** @type {OpenedFile} */ file) => openAnswers(store, progress, file),
     unsavedAnswers: progress.unsavedAnswers,
     current: progress.current,
-    list: async () =>
-      (await import('./list.js')).lessonList(language, progress, { open, openText }),
+    list: async () => (await import('./list.js')).lessonList(progress, { open, openText }),
   };
+}
+
+/** With more generals, a class would need too much time to write the slips. */
+const GENERALS_MAX = 10;
+
+/** Whether the run can be played on paper: generals who pass on what they heard once. The cards
+ * show the roles, so they must not be hidden.
+ * @param {Pick<State, 'preview' | 'hideTraitors'>} state */
+export function canPrint({ preview, hideTraitors }) {
+  const valid = preview?.valid;
+  return Boolean(
+    !hideTraitors && valid?.traits.commander && valid.values.m === '1' && valid.n <= GENERALS_MAX,
+  );
 }

@@ -1,41 +1,65 @@
-// The list of lessons with the reader's progress, for the dialog that "Learn" opens.
+// The page's own lessons: their order, their texts, and the list that "Learn" opens. A lesson is a
+// file in the folder of each language.
 
 import { html } from 'lit';
+import { language, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
-import { strings } from '../i18n/strings.js';
-import { accuseText, anyNumber, liesText, textOfDay } from './game.js';
-import { LESSONS, loadLesson } from './texts.js';
+import { parseLesson } from './parse.js';
+import { accuseText, randomNumber, liesText, textOfDay } from './games.js';
 
+/** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
-/** @param {string} language @param {Progress} progress
- * @param {{ open: (name: string, step: number) => void, openText: (text: string) => void }} acts */
-export async function lessonList(language, progress, { open, openText }) {
-  const {
-    lessons,
-    teaching: { accuse, lies, today },
-  } = strings;
-  const all = await Promise.all(LESSONS.map((name) => loadLesson(language, name)));
-  return html`<p class="dialog-intro">${lessons.intro}</p>
-    <ol class="lesson-list">${all.map(({ title, hook, steps }, place) => {
-      const name = LESSONS[place];
+const FILES = /** @type {Record<string, () => Promise<string>>} */ (
+  import.meta.glob('./*/*.md', { query: '?raw', import: 'default' })
+);
+
+/** The names of their files, in the recommended order. */
+export const LESSONS = [
+  'three-generals',
+  'two-generals',
+  'count-sources',
+  'three-m-plus-one',
+  'own-plans',
+  'signatures',
+  'crash-or-lie',
+  'chance',
+  'neighbours',
+  'gossip',
+  'longest-chain',
+  'selfish-miner',
+  'own-rule',
+  'incidents',
+];
+
+/** In the reader's language, or else in English. @param {string} name @returns {Promise<Lesson>} */
+export const loadLesson = async (name) =>
+  parseLesson(await (FILES[`./${language}/${name}.md`] ?? FILES[`./en/${name}.md`])());
+
+/** @param {Progress} progress
+ * @param {{ open: (name: string) => void, openText: (text: string) => void }} actions */
+export async function lessonList(progress, { open, openText }) {
+  const all = await Promise.all(LESSONS.map(loadLesson));
+  return html`<p class="dialog-intro">${t('lesson-intro')}</p>
+    <ol class="lesson-list">${all.map(({ title, hook, steps }, index) => {
+      const name = LESSONS[index];
       const { step, finished } = progress.of(name);
       const state = finished
-        ? lessons.finished
+        ? t('lesson-finished')
         : step > 0
-          ? lessons.place(step + 1, steps.length)
+          ? t('lesson-step', { step: step + 1, steps: steps.length })
           : '';
       return html`<li><button class="lesson-card" data-lesson=${name}
-        @click=${() => open(name, finished ? 0 : step)}>
-        <span class="lesson-number">${finished ? icons.verdict.held : place + 1}</span>
+        @click=${() => open(name)}>
+        <span class="lesson-number">${finished ? icons.verdict.held : index + 1}</span>
         <span class="gallery-text"><span class="gallery-title">${title}</span>
           <span class="gallery-sentence">${hook}</span>
           ${state ? html`<span class="lesson-state">${state}</span>` : null}</span></button></li>`;
     })}</ol>
     <p class="lesson-games"><button data-action="find-traitor"
-        @click=${() => openText(accuseText(anyNumber(crypto)))}>${accuse.any}</button>
+        @click=${() => openText(accuseText(randomNumber(crypto)))}>${t('game-accuse')}</button>
       <button data-action="be-traitor"
-        @click=${() => openText(liesText(anyNumber(crypto)))}>${lies.any}</button>
+        @click=${() => openText(liesText(randomNumber(crypto)))}>${t('game-lies')}</button>
       <button data-action="puzzle-of-the-day"
-        @click=${() => openText(textOfDay(new Date()))}>${today}</button></p>`;
+        @click=${() => openText(textOfDay(new Date()))}>${t('game-today')}</button></p>`;
 }

@@ -1,103 +1,126 @@
-// The open lesson beside the run: one step at a time, with its question or its goal.
+// The open lesson beside the run: one step at a time, with its program, its question or its goal.
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { t } from '../i18n/index.js';
+import * as icons from '../ui/icons.js';
+import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
-import { strings } from '../i18n/strings.js';
 import { hasPart } from '../store/state.js';
 import { copier } from '../ui/clipboard.js';
-import * as icons from '../ui/icons.js';
 import { fullName } from '../ui/node-names.js';
 import { defineView } from '../ui/view.js';
-import { accusePart } from './accuse.js';
+import { aroundGap, MISSING_LINE } from './tasks.js';
+import { accusePart, createLies } from './games.js';
 import { homeworkCode } from './homework.js';
-import { createLies } from './lies.js';
-import { drawText } from './markdown.js';
-import { programPart } from './program.js';
-import { LESSONS } from './texts.js';
+import { answerButton, drawText, outcome, problemList } from './templates.js';
+import { LESSONS } from './list.js';
 
-/** @import { LessonState, Problem } from '../store/lesson-state.js' */
+/** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
+/** @import { Choice, Goal, Question, Setting, Step } from './parse.js' */
 /** @import { LessonControl } from './control.js' */
-/** @import { Choice, Goal, Question, Setting } from './parse.js' */
 
-const words = strings.teaching;
+/** A longer program is folded, so that the task stays in sight. */
+const LINES_SHOWN = 25;
+
+/** @param {string} text */
+const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing);
+
+/** @param {Step} step @param {LessonState} lesson @param {LessonControl} control */
+function programPart({ scenario, goal }, { name, step, tasks, settings }, control) {
+  const program = programIn(scenario);
+  if (!program) return nothing;
+  if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
+    const listing = html`<div class="lesson-program">${code(program)}</div>`;
+    return program.split('\n').length <= LINES_SHOWN
+      ? listing
+      : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
+  }
+  const [before, indent, after] = aroundGap(program);
+  const task = tasks.find((one) => one.step === step)?.id ?? '';
+  const line = settings[MISSING_LINE] ?? control.progress.of(name).lines?.[task] ?? '';
+  const typed = (/** @type {Event} */ { target }) =>
+    control.progress.saveLine(name, task, /** @type {HTMLInputElement} */ (target).value);
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
+    control.change({ [MISSING_LINE]: String(form.get(MISSING_LINE)) });
+  };
+  return keyed(
+    task,
+    html`<form class="lesson-program" @submit=${submit}>${code(before)}
+    <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
+      aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')} autocomplete="off"
+      autocapitalize="off" spellcheck="false" .value=${line} @input=${typed}></div>
+    ${code(after)}
+    <button class="primary" data-action="try-line">${t('lesson-try-line')}</button></form>`,
+  );
+}
 
 /** @param {LessonState} lesson @param {string} title @param {number} steps
  * @param {LessonControl} control */
 function head({ name, packed, step }, title, steps, control) {
-  const { lessons } = strings;
   return html`<header class="lesson-head">
-    <p class="kicker">${packed ? title : lessons.numbered(LESSONS.indexOf(name) + 1)}</p>
-    <p class="lesson-place" role="img" aria-label=${lessons.place(step + 1, steps)}>${Array.from(
+    <p class="kicker">${packed ? title : t('lesson-numbered', { lesson: LESSONS.indexOf(name) + 1 })}</p>
+    <p class="lesson-place" role="img" aria-label=${t('lesson-step', { step: step + 1, steps })}>${Array.from(
       { length: steps },
-      (_, place) =>
-        html`<span class=${place <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`,
+      (_, index) =>
+        html`<span class=${index <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`,
     )}</p>
-    <button class="plain icon-only" aria-label=${lessons.close} title=${lessons.close}
+    <button class="plain icon-only" aria-label=${t('lesson-close')} title=${t('lesson-close')}
       data-action="close-lesson" @click=${control.close}>${icons.close}</button></header>`;
 }
 
-/** The mistakes in the text of a lesson. @param {readonly Problem[]} problems */
-export const problemList = (problems) =>
-  html`<ul class="lesson-problems">${problems.map(
-    ({ line, problem }) => html`<li>
-    <b>${strings.teaching.line(line)}</b> ${problem}</li>`,
-  )}</ul>`;
-
 /** @param {Choice} choice @param {LessonState} lesson @param {LessonControl} control */
-function answerButton({ value, label }, { guess, phase }, control) {
-  const chosen = value === guess;
-  return html`<li><button class="answer ${chosen ? 'answer-chosen' : ''}" data-answer=${value}
-    ?disabled=${phase !== 'asking' && !chosen} aria-pressed=${chosen ? 'true' : 'false'}
-    @click=${() => control.answer(value)}><span>${drawText(label)}</span>${
-      chosen ? html`<small>${strings.lessons.yourGuess}</small>` : nothing
-    }</button></li>`;
+function guessButton({ value, label }, { guess, phase }, control) {
+  const isChosen = value === guess;
+  const hint = isChosen ? html`<small>${t('lesson-your-guess')}</small>` : nothing;
+  const state = { value, isChosen, disabled: phase !== 'asking' && !isChosen };
+  return answerButton(html`<span>${drawText(label)}</span>${hint}`, state, () =>
+    control.answer(value),
+  );
 }
 
 /** The explanation of the answer, after the run has shown it.
  * @param {Question} question @param {LessonState} lesson */
 function verdictOn({ answers }, { guess, answer }) {
   const chosen = answers.find(({ value }) => value === (guess ?? answer));
-  const right = guess === null || guess === answer;
-  return html`<div class="outcome ${right ? 'outcome-right' : 'outcome-wrong'}">
-    <p class="outcome-head">${right ? icons.verdict.held : icons.verdict.violated}${
-      guess === null ? words.answerIs : right ? strings.lessons.right : strings.lessons.wrong
-    }</p>${
-      guess === null ? html`<p><b>${drawText(chosen?.label ?? [])}</b></p>` : nothing
-    }${drawText(chosen?.explanation ?? [])}</div>`;
+  const explanation = drawText(chosen?.explanation ?? []);
+  if (guess === answer) return outcome(true, t('lesson-right'), explanation);
+  if (guess !== null) return outcome(false, t('lesson-wrong'), explanation);
+  const label = html`<p><b>${drawText(chosen?.label ?? [])}</b></p>`;
+  return outcome(true, t('lesson-answer-is'), [label, explanation]);
 }
 
-/** Small screens have no timeline to play a run with. @param {Store} store @param {string} look */
-function playButton(store, look) {
+/** Small screens have no timeline to play a run with. @param {Store} store @param {string} className */
+function playButton(store, className) {
   const { playing } = store.state();
-  return html`<button class="${look} narrow-only" data-action="lesson-play"
+  return html`<button class="${className} narrow-only" data-action="lesson-play"
     @click=${() => store.dispatch({ type: 'play', on: !playing })}>${
-      playing ? strings.pause : strings.play
+      playing ? t('lesson-pause') : t('lesson-play')
     }</button>`;
 }
 
 /** Shown while a run plays to its end. @param {Store} store */
 function watchPart(store) {
-  const { lessons } = strings;
   const toEnd = () => store.dispatch({ type: 'seek', t: store.state().ticks });
-  return html`<p class="lesson-row"><span class="quiet">${lessons.watch}</span>
+  return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${playButton(store, 'plain link')}
-    <button class="plain link" data-action="to-end" @click=${toEnd}>${lessons.toEnd}</button></p>`;
+    <button class="plain link" data-action="to-end" @click=${toEnd}>${t('lesson-to-end')}</button></p>`;
 }
 
 /** @param {Question} question @param {LessonState} lesson @param {LessonControl} control
  * @param {Store} store */
 function questionPart(question, lesson, control, store) {
-  const { lessons } = strings;
   const { phase } = lesson;
   return html`<div class="lesson-question" id="lesson-question">${drawText(question.text)}</div>
     <ul class="answers" aria-labelledby="lesson-question">${question.answers.map((one) =>
-      answerButton(one, lesson, control),
+      guessButton(one, lesson, control),
     )}</ul>
-    ${phase === 'asking' ? html`<p class="quiet small">${lessons.choose}</p>` : nothing}
+    ${phase === 'asking' ? html`<p class="quiet small">${t('lesson-choose')}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
 }
@@ -112,7 +135,11 @@ function earlierResult(question, { tasks, results, step, phase, guess }) {
   }
   const label = question?.answers.find(({ value }) => value === result.given)?.label ?? [];
   return html`<p class="quiet small" data-figure="earlier">${
-    result.given === null ? words.wasShown : question ? words.firstCounts : words.wasReached
+    result.given === null
+      ? t('lesson-was-shown')
+      : question
+        ? t('lesson-first-counts')
+        : t('lesson-was-reached')
   }${drawText(label)}</p>`;
 }
 
@@ -123,22 +150,21 @@ function stepper({ key, range, label }, now, control) {
   const by = (/** @type {number} */ step) => () => control.change({ [key]: String(value + step) });
   return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
     <span id="setting-${key}">${drawText(label)}</span>
-    <button class="tool" data-step="${key}-less" aria-label=${strings.lessons.less}
+    <button class="tool" data-step="${key}-less" aria-label=${t('lesson-less')}
       ?disabled=${value <= min} @click=${by(-1)}>${icons.minus}</button>
     <output class="stepper-value">${value}</output>
-    <button class="tool" data-step="${key}-more" aria-label=${strings.lessons.more}
+    <button class="tool" data-step="${key}-more" aria-label=${t('lesson-more')}
       ?disabled=${value >= max} @click=${by(1)}>${icons.plus}</button></div>`;
 }
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */
 const choices = ({ key, choices: all }, now, control) =>
-  html`<ul class="answers">${all.map(
-    ({ value, label }) => html`<li><button class="answer ${
-      value === now ? 'answer-chosen' : ''
-    }" data-answer="${key}=${value}"
-    aria-pressed=${value === now ? 'true' : 'false'}
-    @click=${() => control.change({ [key]: value })}>
-    <span>${drawText(label)}</span></button></li>`,
+  html`<ul class="answers">${all.map(({ value, label }) =>
+    answerButton(
+      html`<span>${drawText(label)}</span>`,
+      { value: `${key}=${value}`, isChosen: value === now },
+      () => control.change({ [key]: value }),
+    ),
   )}</ul>`;
 
 /** Who is faulty now, because this can change with the settings. @param {State} state */
@@ -146,16 +172,13 @@ function faultyNow(state) {
   const { preview, bad, phase, hideTraitors } = state;
   if (phase !== 'ready' || bad.length === 0 || hideTraitors) return nothing;
   const names = bad.map((node) => fullName(state, node)).join(', ');
-  const { traitors, faulty } = strings.lessons;
-  return html`<p class="quiet small" data-figure="faulty">${(preview?.valid?.traits.commander
-    ? traitors
-    : faulty)(names)}</p>`;
+  const id = preview?.valid?.traits.commander ? 'lesson-traitors' : 'lesson-faulty';
+  return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
 }
 
 /** @param {Goal} goal @param {Store} store @param {LessonState} lesson
  * @param {LessonControl} control @param {unknown} program */
 function goalPart(goal, store, lesson, control, program) {
-  const { lessons } = strings;
   const { preview } = store.state();
   const tried = Object.keys(lesson.settings).length > 0;
   const now = (/** @type {string} */ key) =>
@@ -169,12 +192,9 @@ function goalPart(goal, store, lesson, control, program) {
     ${lesson.phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${
       lesson.phase === 'done'
-        ? html`<div class="outcome outcome-right">
-        <p class="outcome-head">${icons.verdict.held}${lessons.reached}</p>${drawText(
-          goal.reached,
-        )}</div>`
+        ? outcome(true, t('lesson-reached'), drawText(goal.reached))
         : tried && lesson.phase === 'trying'
-          ? html`<p class="outcome outcome-wrong">${lesson.problem || lessons.notYet}</p>`
+          ? html`<p class="outcome outcome-wrong">${lesson.problem || t('lesson-not-yet')}</p>`
           : nothing
     }</div>`;
 }
@@ -194,46 +214,40 @@ function homeworkPart({ name, tasks, results }, startAgain, copyText) {
     await copyText(code.value);
   };
   const done = tasks.filter(({ id }) => results[id]).length;
-  return html`<div class="homework"><p>${words.tasksDone(done, tasks.length)}</p>
-    <label>${words.yourName} <input class="field" autocomplete="name" maxlength="80"></label>
-    <button class="primary" data-action="homework-code" @click=${write}>${words.makeCode}</button>
-    <label>${words.code} ${keyed(results, html`<input class="field" readonly>`)}</label>
-    <p class="quiet small">${words.codeNote}</p>
+  return html`<div class="homework"><p>${t('homework-tasks-done', { done, all: tasks.length })}</p>
+    <label>${t('homework-your-name')} <input class="field" autocomplete="name" maxlength="80"></label>
+    <button class="primary" data-action="homework-code" @click=${write}>${t('homework-make-code')}</button>
+    <label>${t('homework-code')} ${keyed(results, html`<input class="field" readonly>`)}</label>
+    <p class="quiet small">${t('homework-code-note')}</p>
     ${
       startAgain &&
       html`<button class="plain link" data-action="lesson-start-again"
-      @click=${startAgain}>${words.startAgain}</button>`
+      @click=${startAgain}>${t('homework-start-again')}</button>`
     }</div>`;
 }
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
  * @param {Store} store */
 function foot({ step, phase }, steps, control, store) {
-  const { lessons } = strings;
   const next = control.next();
   const last = step === steps - 1;
   const go = last ? () => next && control.open(next, 0) : () => control.go(step + 1);
-  const text = last ? lessons.nextLesson : phase === 'done' ? lessons.next : lessons.skip;
-  return html`<footer class="lesson-foot">
-    ${
-      step > 0
-        ? html`<button class="ghost" data-action="lesson-back"
-      @click=${() => control.go(step - 1)}>${lessons.back}</button>`
-        : nothing
-    }
+  const text = last
+    ? t('lesson-next-lesson')
+    : phase === 'done'
+      ? t('lesson-next')
+      : t('lesson-skip');
+  const isDone = phase === 'done';
+  const back = html`<button class="ghost" data-action="lesson-back"
+    @click=${() => control.go(step - 1)}>${t('lesson-back')}</button>`;
+  const again = html`<button class="ghost" data-action="lesson-again"
+    @click=${control.playAgain}>${t('lesson-again')}</button>`;
+  const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
+    @click=${go}>${text}</button>`;
+  return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
     ${phase === 'trying' || phase === 'accusing' ? playButton(store, 'ghost') : nothing}
-    ${
-      phase === 'done'
-        ? html`<button class="ghost" data-action="lesson-again"
-      @click=${control.playAgain}>${lessons.again}</button>`
-        : nothing
-    }
-    ${
-      last && !next
-        ? nothing
-        : html`<button data-action="lesson-next"
-      class=${phase === 'done' ? 'primary' : 'ghost'} @click=${go}>${text}</button>`
-    }</footer>`;
+    ${isDone ? again : nothing}
+    ${last && !next ? nothing : forward}</footer>`;
 }
 
 /** @type {Mount<LessonControl & { edit: () => void }>} */
@@ -245,19 +259,19 @@ export const mount = defineView(({ el, store }, control) => {
     const { lesson } = state;
     const text = control.lesson();
     if (lesson && lesson.problems.length > 0) {
-      return html`<div class="lesson-inner">${head(lesson, strings.teaching.ownLesson, 0, control)}
-        <p class="lesson-text" role="alert">${strings.teaching.cannotOpen}</p>
+      return html`<div class="lesson-inner">${head(lesson, t('lesson-own-lesson'), 0, control)}
+        <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
         ${problemList(lesson.problems)}
-        <div><button data-action="edit-lesson" @click=${control.edit}>${
-          strings.teaching.correct
-        }</button></div></div>`;
+        <div><button data-action="edit-lesson" @click=${control.edit}>${t(
+          'lesson-edit',
+        )}</button></div></div>`;
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, accusation, homework } = step;
     const isPractice = hasPart(state, 'practice');
     const isMarked = !isPractice || text.steps.some((one) => one.homework);
-    const program = programPart(step, lesson, control);
+    const program = goal?.against ? lies(state) : programPart(step, lesson, control);
     const fault = store.run()?.report.output?.fault;
     const problem = lesson.problem || (fault ? errorText(fault.error) : '');
     return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
@@ -265,17 +279,7 @@ export const mount = defineView(({ el, store }, control) => {
       <div class="lesson-text">${drawText(body)}</div>
       ${goal ? nothing : program}
       ${question ? questionPart(question, lesson, control, store) : nothing}
-      ${
-        goal
-          ? goalPart(
-              goal,
-              store,
-              { ...lesson, problem },
-              control,
-              goal.against ? lies(state) : program,
-            )
-          : nothing
-      }
+      ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
       ${accusation ? accusePart(accusation, store) : nothing}
       ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
       ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null, copyText) : nothing}

@@ -5,7 +5,7 @@ import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
 import { directive } from 'micromark-extension-directive';
 import { toString } from 'mdast-util-to-string';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 import { readSource } from './source.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
@@ -76,8 +76,6 @@ export class LessonError extends Error {
   }
 }
 
-const words = strings.teaching.problems;
-
 const STEPS_MAX = 99;
 
 /** Links, pictures, quotes and HTML stay plain text. */
@@ -106,7 +104,7 @@ export function parseLesson(text) {
     extensions: [directive(), PLAIN],
     mdastExtensions: [directiveFromMarkdown()],
   });
-  const note = (/** @type {Placed} */ node, /** @type {string} */ problem) =>
+  const report = (/** @type {Positioned} */ node, /** @type {string} */ problem) =>
     problems.push({ line: lineOf(node), problem });
   /** @type {Lesson} */
   const lesson = { title: '', hook: '', steps: [] };
@@ -114,24 +112,25 @@ export function parseLesson(text) {
     const step = lesson.steps.at(-1);
     if (node.type === 'heading' && node.depth === 1) lesson.title = toString(node);
     else if (node.type === 'heading') lesson.steps.push(emptyStep(node, step));
-    else if (step) addToStep(step, node, note);
-    else if (node.type.endsWith('Directive')) note(node, words.outsideStep);
+    else if (step) addToStep(step, node, report);
+    else if (node.type.endsWith('Directive')) report(node, t('lesson-problem-outside-step'));
     else lesson.hook = toString(node);
   }
-  if (!lesson.title) note(tree, words.noTitle);
-  if (lesson.steps.length === 0) note(tree, words.noSteps);
-  if (lesson.steps.length > STEPS_MAX) note(tree, words.manySteps(STEPS_MAX));
+  if (!lesson.title) report(tree, t('lesson-problem-no-title'));
+  if (lesson.steps.length === 0) report(tree, t('lesson-problem-no-steps'));
+  if (lesson.steps.length > STEPS_MAX)
+    report(tree, t('lesson-problem-many-steps', { most: STEPS_MAX }));
   for (const step of lesson.steps) {
     step.scenario = scenarios.get(step.runLine) ?? step.scenario;
-    if (!step.scenario) problems.push({ line: step.line, problem: words.noRun });
+    if (!step.scenario) problems.push({ line: step.line, problem: t('lesson-problem-no-run') });
   }
   if (problems.length > 0) throw new LessonError(problems);
   return lesson;
 }
 
-/** @typedef {{ position?: import('unist').Position }} Placed */
+/** @typedef {{ position?: import('unist').Position }} Positioned */
 
-/** @param {Placed} node */
+/** @param {Positioned} node */
 const lineOf = ({ position }) => position?.start.line ?? 1;
 
 /** A step shows the run of the step before it, unless it names one.
@@ -149,28 +148,28 @@ const emptyStep = (node, before) => ({
   notes: [],
 });
 
-/** @typedef {(node: Placed, problem: string) => void} Note */
+/** @typedef {(node: Positioned, problem: string) => void} Report */
 
 /** Parts that give the reader something to do. */
 const TASKS = ['question', 'goal', 'lies', 'accuse'];
 
-/** @param {Step} step @param {RootContent} node @param {Note} note */
-function addToStep(step, node, note) {
+/** @param {Step} step @param {RootContent} node @param {Report} report */
+function addToStep(step, node, report) {
   if (node.type !== 'leafDirective' && node.type !== 'containerDirective') {
     step.text.push(node);
     return;
   }
   if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.accusation)) {
-    note(node, words.both);
+    report(node, t('lesson-problem-both'));
   } else if (node.name === 'run') {
-    step.scenario = attribute(node, 'scenario', note);
+    step.scenario = attribute(node, 'scenario', report);
     step.runLine = lineOf(node);
   } else if (node.name === 'question' && node.type === 'containerDirective') {
-    step.question = questionOf(node, note);
+    step.question = questionOf(node, report);
   } else if (node.name === 'goal' && node.type === 'containerDirective') {
-    step.goal = goalOf(node, note);
+    step.goal = goalOf(node, report);
   } else if (node.name === 'lies' && node.type === 'containerDirective') {
-    const against = attribute(node, 'against', note);
+    const against = attribute(node, 'against', report);
     step.goal = {
       ...textsOf(node),
       against,
@@ -186,36 +185,46 @@ function addToStep(step, node, note) {
   } else if (node.name === 'notes' && node.type === 'containerDirective') {
     step.notes.push(...node.children);
   } else {
-    note(node, words.unknown((node.type === 'containerDirective' ? ':::' : '::') + node.name));
+    report(
+      node,
+      t('lesson-problem-unknown', {
+        name: (node.type === 'containerDirective' ? ':::' : '::') + node.name,
+      }),
+    );
   }
 }
 
-/** @param {LeafDirective | ContainerDirective} node @param {string} name @param {Note} note */
-function attribute(node, name, note) {
+/** @param {LeafDirective | ContainerDirective} node @param {string} name @param {Report} report */
+function attribute(node, name, report) {
   const value = node.attributes?.[name];
-  if (!value) note(node, words.attribute(node.name, name));
+  if (!value) report(node, t('lesson-problem-attribute', { part: node.name, name }));
   return value ?? '';
 }
 
-/** @param {ContainerDirective} node @param {Note} note @returns {Question} */
-function questionOf(node, note) {
-  const answers = choicesIn(node, note);
-  if (answers.length < 2) note(node, words.answers);
+/** @param {ContainerDirective} node @param {Report} report @returns {Question} */
+function questionOf(node, report) {
+  const answers = choicesIn(node, report);
+  if (answers.length < 2) report(node, t('lesson-problem-answers'));
   for (const { value, explanation } of answers) {
-    if (explanation.length === 0) note(node, words.explanation(value));
+    if (explanation.length === 0) report(node, t('lesson-problem-explanation', { value }));
   }
-  return { ask: attribute(node, 'ask', note), line: lineOf(node), text: beforeList(node), answers };
+  return {
+    ask: attribute(node, 'ask', report),
+    line: lineOf(node),
+    text: beforeList(node),
+    answers,
+  };
 }
 
-/** @param {ContainerDirective} node @param {Note} note @returns {Goal} */
-function goalOf(node, note) {
-  const settings = settingsOf(choicesIn(node, note));
-  if (settings.length === 0) note(node, words.settings);
+/** @param {ContainerDirective} node @param {Report} report @returns {Goal} */
+function goalOf(node, report) {
+  const settings = settingsOf(choicesIn(node, report));
+  if (settings.length === 0) report(node, t('lesson-problem-settings'));
   const end = node.children.findIndex(({ type }) => type === 'thematicBreak');
-  if (end < 0) note(node, words.reached);
+  if (end < 0) report(node, t('lesson-problem-reached'));
   return {
-    want: attribute(node, 'want', note),
-    solution: attribute(node, 'solution', note),
+    want: attribute(node, 'want', report),
+    solution: attribute(node, 'solution', report),
     line: lineOf(node),
     text: beforeList(node),
     settings,
@@ -243,18 +252,18 @@ const beforeList = ({ children }) =>
   );
 
 /** The items of the directive's first list. Each begins with a value in backticks.
- * @param {ContainerDirective} node @param {Note} note @returns {Choice[]} */
-function choicesIn({ children }, note) {
+ * @param {ContainerDirective} node @param {Report} report @returns {Choice[]} */
+function choicesIn({ children }, report) {
   const list = /** @type {List | undefined} */ (children.find(({ type }) => type === 'list'));
-  return (list?.children ?? []).flatMap((item) => choiceOf(item, note));
+  return (list?.children ?? []).flatMap((item) => choiceOf(item, report));
 }
 
-/** @param {ListItem} item @param {Note} note @returns {Choice[]} */
-function choiceOf(item, note) {
+/** @param {ListItem} item @param {Report} report @returns {Choice[]} */
+function choiceOf(item, report) {
   const [first, ...explanation] = item.children;
   const [code, ...label] = /** @type {Paragraph | undefined} */ (first)?.children ?? [];
   if (code?.type !== 'inlineCode') {
-    note(item, words.backticks);
+    report(item, t('lesson-problem-backticks'));
     return [];
   }
   return [{ value: code.value, label, explanation }];

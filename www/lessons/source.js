@@ -2,11 +2,9 @@
 // of the Markdown parser grows much faster than the depth of nesting and the size of a paragraph,
 // so these are checked first, in linear time.
 
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
-
-const words = strings.teaching.problems;
 
 /** The most characters of a lesson with all its runs. */
 export const LESSON_MAX = 750_000;
@@ -41,7 +39,7 @@ function problemsOfSize(lines, limits, what, line) {
     .filter((unit) => size[unit] > limits[unit])
     .map((unit) => ({
       line,
-      problem: words.tooMany[what](size[unit], words.units[unit], limits[unit]),
+      problem: t(`lesson-problem-large-${what}`, { got: size[unit], unit, most: limits[unit] }),
     }));
 }
 
@@ -67,17 +65,29 @@ function problemsOfNesting(lines) {
     const [fence] = /^:{3,}/.exec(content) ?? [];
     const column = markers.replaceAll('\t', '    ').length;
     if (column > LIST_COLUMN_MAX) {
-      problems.push({ line, problem: words.deepList(column, LIST_COLUMN_MAX) });
+      problems.push({
+        line,
+        problem: t('lesson-problem-deep-list', { got: column, most: LIST_COLUMN_MAX }),
+      });
     } else if (open && closes(content, open.fence)) {
       open = null;
     } else if (fence && !closes(content, fence)) {
-      if (open) problems.push({ line: open.line, problem: words.notClosed(open.fence) });
+      if (open)
+        problems.push({
+          line: open.line,
+          problem: t('lesson-problem-not-closed', { fence: open.fence }),
+        });
       open = { line, fence };
     } else if (!fence && /^\s*:::/.test(content.slice(markers.length))) {
-      problems.push({ line, problem: words.indented });
+      problems.push({ line, problem: t('lesson-problem-indented') });
     }
   }
-  return open ? [...problems, { line: open.line, problem: words.notClosed(open.fence) }] : problems;
+  return open
+    ? [
+        ...problems,
+        { line: open.line, problem: t('lesson-problem-not-closed', { fence: open.fence }) },
+      ]
+    : problems;
 }
 
 /**
@@ -89,12 +99,13 @@ function problemsOfNesting(lines) {
 export function readSource(text) {
   const scenarios = new Map();
   if (text.length > LESSON_MAX) {
-    const problem = words.long(text.length, LESSON_MAX);
+    const problem = t('lesson-problem-long', { got: text.length, most: LESSON_MAX });
     return { markdown: '', scenarios, problems: [{ line: 1, problem }] };
   }
   const lines = linesOf(text).map((content, index) => {
     const [, scenario] = LONG_RUN.exec(content) ?? [];
-    if (!scenario) return content;
+    // Pandoc and Quarto allow a space before the name of a part. The parser does not.
+    if (!scenario) return content.replace(/^(:{3,})[ \t]+/, '$1');
     scenarios.set(index + 1, scenario.replaceAll('&amp;', '&'));
     return content.replace(scenario, '…');
   });

@@ -137,7 +137,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  * @property {boolean} stalled the engine has been silent for a while
  * @property {LessonState | null} lesson the one that is open
  * @property {readonly string[]} hiddenParts what this page does not show: names of views, dialogs,
- *   tools and places; a page in a frame leaves some to the whole page (embed/parts.js)
+ *   tools and places; a page in a frame leaves some to the whole page (embed/parameters.js)
  */
 
 /**

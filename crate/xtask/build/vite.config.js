@@ -66,7 +66,7 @@ export const page = {
 export default page;
 
 /** What an embed never uses is left out of its file, to keep the file small: see
- * www/embed/parts.js. An embed shows programs, but has no editor for them. Each has the paths of
+ * www/embed/parameters.js. An embed shows programs, but has no editor for them. Each has the paths of
  * modules in www/, and what replaces them. @type {[RegExp, string][]} */
 const LEFT_OUT = [
   [/^(?:app\/site|lessons\/editor)\.js$/, 'export {};'],

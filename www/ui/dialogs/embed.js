@@ -2,19 +2,18 @@
 
 import { html } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { t } from '../../i18n/index.js';
 import { LINK_MAX } from '../../store/link.js';
 import { titleOf } from '../node-names.js';
 import { frameAddress, snippet } from '../embed-snippet.js';
 import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
-import { strings } from '../../i18n/strings.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { EmbedSettings } from '../../store/state.js' */
 
-/** @typedef {{ href: () => string, copyText: (text: string) => Promise<boolean> }} Place */
+/** @typedef {{ href: () => string, copyText: (text: string) => Promise<boolean> }} ShareServices */
 
-const words = strings.embedDialog;
 /** The smallest useful size of a frame, and the largest that the preview shows. */
 const SIZES = { width: [320, 1600], height: [240, 1200] };
 const CONTROLS = ['full', 'basic', 'none'];
@@ -26,29 +25,29 @@ const change = (store, change) => store.dispatch({ type: 'embed', change });
 
 /** @param {Store} store @param {'width' | 'height'} key */
 function size(store, key) {
-  const [least, most] = SIZES[key];
+  const [min, max] = SIZES[key];
   const write = (/** @type {Event} */ { target }) => {
     const field = /** @type {HTMLInputElement} */ (target);
     const requested = Number.parseInt(field.value, 10) || store.state().embed[key];
-    const value = Math.min(Math.max(requested, least), most);
+    const value = Math.min(Math.max(requested, min), max);
     field.value = String(value);
     change(store, { [key]: value });
   };
-  return html`<label class="setting"><span class="setting-label">${words[key]}
-    <small>px</small></span><input class="field" type="number" min=${least} max=${most} step="10"
+  return html`<label class="setting"><span class="setting-label">${t(`embed-option.${key}`)}
+    <small>px</small></span><input class="field" type="number" min=${min} max=${max} step="10"
       data-embed-key=${key}
       .value=${String(store.state().embed[key])} @change=${write}></label>`;
 }
 
 /** @param {Store} store @param {'controls' | 'view' | 'theme' | 'form' | 'mode'} key
- * @param {string[]} values @param {Record<string, string>} names */
-function choice(store, key, values, names) {
+ * @param {string[]} values @param {(value: string) => string} [nameOf] */
+function choice(store, key, values, nameOf = (value) => t(`embed-choice-${key}.${value}`)) {
   const now = store.state().embed[key];
   const write = (/** @type {Event} */ { target }) =>
     change(store, { [key]: /** @type {HTMLSelectElement} */ (target).value });
-  return html`<label class="setting"><span class="setting-label">${words[key]}</span>
+  return html`<label class="setting"><span class="setting-label">${t(`embed-option.${key}`)}</span>
     <select class="field" data-embed-key=${key} @change=${write}>${values.map(
-      (value) => html`<option value=${value} .selected=${value === now}>${names[value]}</option>`,
+      (value) => html`<option value=${value} .selected=${value === now}>${nameOf(value)}</option>`,
     )}</select></label>`;
 }
 
@@ -58,19 +57,18 @@ function toggle(store, key) {
     change(store, { [key]: /** @type {HTMLInputElement} */ (target).checked ? 'on' : 'off' });
   return html`<label class="check"><input type="checkbox" data-embed-key=${key}
     .checked=${store.state().embed[key] === 'on'} @change=${write}>
-    ${words[key]}</label>`;
+    ${t(`embed-option.${key}`)}</label>`;
 }
 
 /** @param {Store} store */
 function options(store) {
   const views = viewsOf(store.state()).map(({ name }) => name);
-  const titles = Object.fromEntries(views.map((name) => [name, viewTitle(name)]));
   return html`<div class="embed-options">
     ${size(store, 'width')}${size(store, 'height')}
-    ${choice(store, 'controls', CONTROLS, words.controlsOf)}
-    ${choice(store, 'view', views, titles)}
-    ${choice(store, 'theme', THEMES, words.themeOf)}
-    ${choice(store, 'mode', ['explore', 'present'], words.modeOf)}
+    ${choice(store, 'controls', CONTROLS)}
+    ${choice(store, 'view', views, viewTitle)}
+    ${choice(store, 'theme', THEMES)}
+    ${choice(store, 'mode', ['explore', 'present'])}
     <div class="embed-switches">${SWITCHES.map((key) => toggle(store, key))}</div></div>`;
 }
 
@@ -89,15 +87,15 @@ function framed(store, home) {
 /** @param {Store} store @param {string} code @param {boolean | null} copied
  * @param {() => void} copy */
 function codePart(store, code, copied, copy) {
-  const said = copied === null ? null : copied ? words.copied : words.notCopied;
-  return html`<div class="embed-code">${choice(store, 'form', ['iframe', 'element'], words.formOf)}
-    <textarea class="field" readonly rows="5" aria-label=${words.code} .value=${code}
+  const status = copied === null ? null : copied ? t('embed-copied') : t('embed-not-copied');
+  return html`<div class="embed-code">${choice(store, 'form', ['iframe', 'element'])}
+    <textarea class="field" readonly rows="5" aria-label=${t('embed-code')} .value=${code}
       data-embed-code></textarea>
-    <p class="small quiet">${words.note}</p>
-    <div class="embed-end"><button class="primary" data-action="copy-embed" @click=${copy}>${
-      strings.shareDialog.copy
-    }</button>
-      <span role="status" class="small">${said}</span></div></div>`;
+    <p class="small quiet">${t('embed-note')}</p>
+    <div class="embed-end"><button class="primary" data-action="copy-embed" @click=${copy}>${t(
+      'share-copy',
+    )}</button>
+      <span role="status" class="small">${status}</span></div></div>`;
 }
 
 /** A new address gets a new frame. If a frame changes its address while it loads, it may keep the
@@ -107,13 +105,13 @@ const preview = ({ width, height }, address, title) =>
   keyed(
     address,
     html`<iframe
-  data-embed-preview title=${words.preview(title)} sandbox="allow-scripts" width=${width}
+  data-embed-preview title=${t('embed-preview', { title })} sandbox="allow-scripts" width=${width}
   height=${height} src=${address}></iframe>`,
   );
 
 /**
  * @param {Store} store
- * @param {Place} place
+ * @param {ShareServices} services
  * @param {() => void} redraw
  */
 export function embedDialog(store, { href, copyText }, redraw) {
@@ -135,7 +133,7 @@ export function embedDialog(store, { href, copyText }, redraw) {
       const { embed, scenario } = store.state();
       const { title, address, code } = framed(store, href().split(/[?#]/, 1)[0]);
       if (code === null) {
-        return html`<p>${scenario ? strings.shareDialog.tooLong(LINK_MAX) : strings.noRun}</p>`;
+        return html`<p>${scenario ? t('share-too-long', { max: LINK_MAX }) : t('embed-no-run')}</p>`;
       }
       const copied = last?.code === code ? last.copied : null;
       return html`<div class="embed-parts">${options(store)}

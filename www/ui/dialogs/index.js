@@ -19,19 +19,19 @@ import { shareDialog } from './share.js';
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
 /** @import { DraftServices } from '../drafts.js' */
 /** @import { ExportServices } from './export.js' */
-/** @import { Place } from './share.js' */
+/** @import { ShareServices } from './share.js' */
 
 /** @type {Record<string, string>} */
 const TITLES = {
   gallery: t('gallery-title'),
   help: strings.helpTitle,
-  share: strings.shareTitle,
+  share: t('share-title'),
   export: strings.exportDialog.title,
   sweep: strings.sweepDialog.title,
   methods: strings.methodsDialog.title,
   glossary: t('glossary-title'),
-  embed: strings.embedDialog.title,
-  lessons: strings.lessons.title,
+  embed: t('embed-title'),
+  lessons: t('lesson-title'),
   drafts: strings.drafts.title,
 };
 
@@ -66,7 +66,7 @@ function onLeaving(el, isShown, close) {
 /**
  * @param {HTMLDialogElement} el
  * @param {Store} store
- * @param {Place & ExportServices & DraftServices & { commands: Commands,
+ * @param {ShareServices & ExportServices & DraftServices & { commands: Commands,
  *   galleryEntries: GalleryEntry[], thumbnails: Record<string, string>,
  *   lessonList: () => Promise<unknown>, keyboardHelp: () => unknown }} services
  * @returns {() => void} unmount

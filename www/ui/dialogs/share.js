@@ -10,7 +10,6 @@ import { QR_MAX, qrPicture } from '../qr-code.js';
 import { fileName } from '../save-file.js';
 import { shareText } from '../../store/share-link.js';
 import { hasPart } from '../../store/state.js';
-import { strings } from '../../i18n/strings.js';
 import { t } from '../../i18n/index.js';
 
 /** @import { State } from '../../store/state.js' */
@@ -18,33 +17,32 @@ import { t } from '../../i18n/index.js';
 /** @import { Save } from '../save-file.js' */
 
 /**
- * @typedef {object} Place
+ * @typedef {object} ShareServices
  * @property {() => string} href
  * @property {(text: string) => Promise<boolean>} copyText
  * @property {Save} save
  */
 
-const words = strings.shareDialog;
 /** Some mail and chat programs cut longer links. */
 const MAIL_MAX = 2000;
 
 /**
  * @param {Store} store
- * @param {Place} place
+ * @param {ShareServices} services
  * @param {() => void} redraw
  */
-export function shareDialog(store, place, redraw) {
+export function shareDialog(store, services, redraw) {
   let text = '';
   let copied = false;
   let withViewOptions = false;
   let code = false;
 
   const link = () =>
-    addressOf(place.href(), text, withViewOptions ? viewOptionsOf(store.state()) : {});
+    addressOf(services.href(), text, withViewOptions ? viewOptionsOf(store.state()) : {});
 
   async function copy() {
     const shown = link();
-    copied = shown !== null && (await place.copyText(shown));
+    copied = shown !== null && (await services.copyText(shown));
     redraw();
   }
 
@@ -54,7 +52,7 @@ export function shareDialog(store, place, redraw) {
     const whole = state.hideTraitors
       ? text
       : withParams(state.scenario, { at: state.t > 0 ? String(state.t) : null });
-    place.save(
+    services.save(
       `${fileName(titleOf(state))}.bivouac`,
       new Blob([`${whole}\n`], { type: 'text/plain' }),
     );
@@ -69,14 +67,14 @@ export function shareDialog(store, place, redraw) {
     },
     body() {
       const shown = link();
-      const look = Object.keys(viewOptionsOf(store.state())).length > 0;
+      const hasViewOptions = Object.keys(viewOptionsOf(store.state())).length > 0;
       return html`${
         shown === null
-          ? html`<p>${words.tooLong(LINK_MAX)}</p>`
+          ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
           : html`${linkPart(shown, copied, copy)}${unsharedEdits(store.state())}
           ${
-            look
-              ? choice(words.withView, withViewOptions, (on) => {
+            hasViewOptions
+              ? choice(t('share-with-view'), withViewOptions, (on) => {
                   withViewOptions = on;
                   copy();
                 })
@@ -92,21 +90,21 @@ export function shareDialog(store, place, redraw) {
             ? null
             : html`<div class="share-line">
           <button data-action="save-file" @click=${saveFile}>
-          ${words.file}</button><span class="small quiet">${words.fileNote}</span></div>`
+          ${t('share-file')}</button><span class="small quiet">${t('share-file-note')}</span></div>`
         }
         ${digestPart(store)}
-        <p class="small quiet">${words.left}</p>
+        <p class="small quiet">${t('share-left-out')}</p>
         <button class="plain link" @click=${() =>
           store.dispatch({
             type: 'dialog',
             dialog: 'export',
-          })}>${strings.exportDialog.fromShare}</button>
+          })}>${t('share-export')}</button>
         ${
           hasPart(store.state(), 'embed')
             ? html`<button class="plain link"
           data-action="embed-from-share"
           @click=${() => store.dispatch({ type: 'dialog', dialog: 'embed' })}>
-          ${strings.embedDialog.fromShare}</button>`
+          ${t('embed-from-share')}</button>`
             : null
         }`;
     },
@@ -126,7 +124,7 @@ function digestPart(store) {
 function unsharedEdits(state) {
   const program = programOf(state);
   return program && !state.lesson && program !== state.program.text
-    ? html`<p role="alert"><b>${strings.drafts.notShared}</b></p>`
+    ? html`<p role="alert"><b>${t('share-unshared-edits')}</b></p>`
     : null;
 }
 
@@ -135,12 +133,12 @@ function linkPart(link, copied, again) {
   const select = (/** @type {Event} */ event) =>
     /** @type {HTMLInputElement} */ (event.target).select();
   return html`<p role="status" data-share=${copied ? 'copied' : 'field'}>${
-    copied ? words.done : words.lieForms
+    copied ? t('share-copied') : t('share-not-copied')
   }</p>
     <div class="copy-row"><input class="field" readonly .value=${link}
-      aria-label=${words.link} @focus=${select}>
-      <button class="primary" @click=${again}>${words.copy}</button></div>
-    ${link.length > MAIL_MAX ? html`<p data-share-long>${words.long(link.length)}</p>` : null}`;
+      aria-label=${t('share-link')} @focus=${select}>
+      <button class="primary" @click=${again}>${t('share-copy')}</button></div>
+    ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : null}`;
 }
 
 /** @param {string} label @param {boolean} on @param {(on: boolean) => void} change */
@@ -150,11 +148,11 @@ function choice(label, on, change) {
       change(/** @type {HTMLInputElement} */ (event.target).checked)}> ${label}</label>`;
 }
 
-/** @param {string} link @param {boolean} shown @param {() => void} turn */
-function codePart(link, shown, turn) {
-  if (link.length > QR_MAX) return html`<p class="small quiet">${words.noCode}</p>`;
-  return html`<div><button data-action="qr" aria-expanded=${shown} @click=${turn}>${
-    shown ? words.hideCode : words.showCode
+/** @param {string} link @param {boolean} shown @param {() => void} toggle */
+function codePart(link, shown, toggle) {
+  if (link.length > QR_MAX) return html`<p class="small quiet">${t('share-no-code')}</p>`;
+  return html`<div><button data-action="qr" aria-expanded=${shown} @click=${toggle}>${
+    shown ? t('share-hide-code') : t('share-show-code')
   }</button></div>
-    ${shown ? qrPicture(link, words.code) : null}`;
+    ${shown ? qrPicture(link, t('share-code')) : null}`;
 }

@@ -1,0 +1,103 @@
+### What the page says around a lesson. The lessons themselves are files in www/lessons.
+
+lesson-title = Lektionen
+lesson-intro = In jeder Lektion rätst du zuerst. Dann siehst du, was geschieht und warum.
+lesson-numbered = Lektion { $lesson }
+lesson-step = Schritt { $step } von { $steps }
+lesson-finished = Abgeschlossen
+lesson-close = Lektion schließen
+lesson-choose = Wähle eine Antwort. Dann läuft die Animation.
+lesson-your-guess = deine Antwort
+lesson-watch = Sieh zu, was geschieht.
+lesson-to-end = Zum Ende springen
+lesson-right = Richtig
+lesson-wrong = Nicht richtig
+lesson-less = Eins weniger
+lesson-more = Eins mehr
+lesson-reached = Ziel erreicht
+lesson-traitors = Verräter in diesem Lauf: { $names }.
+lesson-faulty = Fehlerhaft in diesem Lauf: { $names }.
+lesson-not-yet = Noch nicht. Sieh dir an, was schiefgeht.
+lesson-program = Das Programm
+lesson-missing-line = Die fehlende Zeile
+lesson-try-line = Diese Zeile versuchen
+lesson-again = Noch einmal ansehen
+lesson-back = Zurück
+lesson-next = Weiter
+lesson-skip = Überspringen
+lesson-next-lesson = Nächste Lektion
+lesson-own-lesson = Eine eigene Lektion
+lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
+lesson-line = Zeile { $line }
+lesson-unknown-lesson = Es gibt keine Lektion namens „{ $name }“.
+lesson-damaged = Dieser Link zu einer Lektion ist unvollständig oder beschädigt. Lass ihn dir noch
+    einmal geben.
+lesson-edit = Text verbessern
+lesson-answer-is = Die Antwort
+lesson-no-lesson = Es ist keine Lektion offen.
+lesson-first-counts = Deine erste Antwort zählt:
+lesson-was-reached = Du hast dieses Ziel schon erreicht. Das zählt.
+lesson-was-shown = Die Lösung wurde gezeigt, darum zählt diese Aufgabe nicht als richtig.
+lesson-play = Abspielen
+lesson-pause = Pause
+
+## Homework.
+
+homework-tasks-done = Du hast { $done } von { $all } Aufgaben bearbeitet.
+homework-your-name = Dein Name
+homework-make-code = Code erstellen
+homework-code = Code für die Lehrperson
+homework-start-again = Diese Antworten löschen und neu anfangen
+homework-code-note = Der Code enthält deinen Namen und deine Antworten. Die Seite sendet nichts:
+    Schicke den Code selbst.
+homework-check = Hausaufgaben prüfen
+homework-check-note = Füge die Codes der Studierenden ein. Die Seite berechnet jede Antwort neu. Sie
+    kann nicht erkennen, wer geantwortet oder geholfen hat.
+homework-codes = Codes
+homework-no-codes = In diesem Text ist kein Code.
+homework-file-read = Die Antworten aus der Datei sind in ihre Lektion übernommen.
+homework-file-empty = { $name } enthält keine Antworten. Die Seite öffnet nur JSON-Dateien, die sie
+    gespeichert hat.
+homework-problem =
+    .damaged = Dieser Code ist beschädigt.
+    .other = Dieser Code gehört zu einer anderen Lektion.
+homework-mark =
+    .right = richtig
+    .wrong = falsch
+    .missing = fehlt
+    .shown = Lösung gezeigt
+    .unchecked = nicht prüfbar
+
+## Games. Each becomes a lesson with one step.
+
+game-accuse-submit = Beschuldigen
+game-accuse-count =
+    { $count ->
+        [one] Es gibt einen Verräter.
+       *[other] Es gibt { $count } Verräter.
+    }
+game-accuse-fits = Deine Wahl passt zu den Nachrichten
+game-accuse-does-not-fit = Deine Wahl passt nicht zu den Nachrichten
+game-accuse-fitting = { $fitting } von { $all } möglichen Antworten passen zu dem, was du gesehen
+    hast.
+game-accuse-were = Die Rollen waren verborgen. Verräter: { $names }.
+game-accuse = Finde den Verräter
+    .hook = Sieh dir die Nachrichten an und sag, wer lügt.
+    .heading = Wer ist der Verräter?
+    .text = Spiele den Lauf ab. Ein loyaler Befehlshaber sendet allen denselben Befehl. Ein loyaler
+        General gibt den Befehl weiter, den er gehört hat.
+    .task = Wer ist der Verräter?
+    .reached = Ein Verräter, der zufällig die Wahrheit sagt, sieht aus wie ein loyaler General. Dann
+        passen mehrere Antworten.
+game-lies = Sei der Verräter
+    .hook = Wähle die Lügen der Verräter, bis die loyalen Generäle nicht mehr dasselbe tun.
+    .heading = Sorge dafür, dass die loyalen Generäle nicht einig sind
+    .text = Du bestimmst, was die Verräter sagen. Wähle eine Nachricht, um sie zur Lüge oder wieder
+        wahr zu machen.
+    .task = Bring einige loyale Generäle zum Angriff und andere zum Rückzug. Lüge so selten wie
+        möglich.
+    .reached = Einige loyale Generäle greifen jetzt an, und andere ziehen sich zurück. Jeder hat
+        getan, was die meisten seiner Nachrichten sagten.
+game-lies-count = Deine Lügen: { $lies }.
+game-lies-fewest = So wenige genügen: { $fewest }.
+game-today = Rätsel des Tages

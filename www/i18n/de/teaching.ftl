@@ -1,0 +1,131 @@
+### What the page says to those who write and present lessons.
+
+## The editor.
+
+lesson-editor-title = Deine Lektion
+lesson-editor-text = Text der Lektion
+lesson-editor-close = Text schließen
+lesson-editor-add = Einfügen:
+lesson-editor-save-file = Als Datei speichern
+lesson-editor-copy-link = Link kopieren
+lesson-editor-copy-frame = HTML für eine Webseite kopieren
+lesson-editor-copied = Kopiert.
+lesson-editor-not-copied = Dieser Browser lässt die Seite nicht kopieren. Speichere stattdessen eine
+    Datei.
+lesson-editor-too-long = Der Text ist zu lang für einen Link. Speichere ihn als Datei.
+lesson-editor-save-scorm = Als SCORM-Paket speichern
+lesson-editor-no-package = Das Paket konnte nicht geladen werden. Öffne die Seite unter ihrer
+    Webadresse und versuche es noch einmal.
+lesson-editor-no-tasks = Füge zuerst eine Frage oder ein Ziel ein: Ein Paket meldet, was davon
+    erledigt ist.
+lesson-editor-new = Neue Lektion
+
+## The texts that the editor inserts.
+
+lesson-template =
+    .title = Meine Lektion
+    .hook = Ein Satz, der sagt, worum es in der Lektion geht.
+lesson-template-step = Schritt
+    .first = Erster Schritt
+    .next = Nächster Schritt
+    .text = Sag, worauf man achten soll.
+lesson-template-question = Frage
+    .text = Werden die loyalen Generäle dasselbe tun?
+    .yes = Ja
+    .no = Nein
+    .why = Sag, warum das richtig oder falsch ist.
+lesson-template-goal = Ziel
+    .text = Ändere die Zahl der Generäle, bis keine Lüge mehr schaden kann.
+    .setting = Generäle
+    .why = Sag, warum das genügt.
+lesson-template-notes = Notizen
+    .text = Das siehst nur du, im Fenster mit deinen Notizen.
+
+## Mistakes in the text of a lesson.
+
+lesson-problem-long = Der Text hat { $got } Zeichen. Eine Lektion darf höchstens { $most } haben.
+lesson-problem-deep-list = Diese Liste ist zu tief verschachtelt. Ihr Aufzählungszeichen steht in
+    Spalte { $got }. Erlaubt ist höchstens Spalte { $most }.
+lesson-problem-not-closed = Dieser Teil ist nicht abgeschlossen. Schreibe { $fence } in eine eigene
+    Zeile, wo er endet.
+lesson-problem-indented = Schreibe ::: an den Anfang der Zeile. Ein Teil kann nicht in einer Liste
+    stehen.
+lesson-problem-outside-step = Dieser Teil gehört zu keinem Schritt. Setze ihn unter eine Zeile wie:
+    ## Erster Schritt
+lesson-problem-no-title = Die Lektion hat keinen Titel. Beginne den Text mit einer Zeile wie: #
+    Meine Lektion
+lesson-problem-no-steps = Die Lektion hat keinen Schritt. Ein Schritt beginnt mit einer Zeile wie:
+    ## Erster Schritt
+lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte haben.
+lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
+    ::run{ "{" }scenario="v=1&alg=om&n=4&t=1"{ "}" }
+lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Es gibt ::run, :::question,
+    :::goal, :::lies, :::accuse, :::notes und ::homework.
+lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
+    Schritt.
+lesson-problem-attribute = Zu { $part } gehört { $name }="…".
+lesson-problem-answers = Eine Frage braucht eine Liste mit mindestens zwei Antworten.
+lesson-problem-explanation = Die Antwort „{ $value }“ hat keine Erklärung. Schreibe sie darunter, um
+    zwei Leerzeichen eingerückt.
+lesson-problem-settings = Ein Ziel braucht eine Liste von Einstellungen, die man ändern kann.
+lesson-problem-reached = Ein Ziel braucht eine Zeile mit --- und darunter, was gesagt wird, wenn es
+    erreicht ist.
+lesson-problem-backticks = Jeder Punkt dieser Liste beginnt mit einem Wert in Backticks, zum
+    Beispiel `a`.
+lesson-problem-large-run = Dieser Lauf ist zu groß für eine Lektion. Nimm weniger Teilnehmer.
+lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber zur Wahl stehen
+    { $choices }.
+lesson-problem-out-of-reach = Mit den Einstellungen der Liste lässt sich die Lösung { $solution }
+    nicht einstellen.
+lesson-problem-no-lies = Keine Lügen dieser Verräter erreichen dieses Ziel.
+lesson-problem-reached-before = Das Ziel ist erreicht, bevor etwas geändert wurde.
+lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
+lesson-problem-large-text = Der Text hat { $got } { lesson-problem-unit }. Erlaubt sind höchstens
+    { $most }. Lange Läufe zählen nicht.
+lesson-problem-large-paragraph = Dieser Absatz hat { $got } { lesson-problem-unit }. Erlaubt sind
+    höchstens { $most }. Teile ihn mit einer Leerzeile.
+lesson-problem-unit =
+    { $unit ->
+        [characters] Zeichen
+        [lines] Zeilen
+        [items] Listenpunkte
+       *[markup] der Zeichen * _ ` [ { "{" }
+    }
+
+## The window with the notes.
+
+presenter-notes-title = Notizen zum Vortrag
+presenter-no-notes = Zu diesem Schritt gibt es keine Notizen.
+presenter-no-window = Dieser Browser lässt die Seite kein zweites Fenster öffnen. Erlaube es und
+    versuche es noch einmal.
+presenter-next-step = Danach: { $heading }
+presenter-last-step = Das ist der letzte Schritt.
+presenter-minutes = { $minutes } min, seit die Notizen offen sind
+presenter-keys = Tasten, in beiden Fenstern: Bild ab zeigt die Antwort und geht dann weiter, Bild
+    auf geht zurück, M geht zur nächsten Marke der Zeitleiste, B macht den Bildschirm schwarz, F
+    füllt ihn, C verbirgt die Verräter.
+
+## Role cards and slips, to play a run on paper.
+
+paper-title = Rollenkarten drucken
+paper-print = Drucken
+paper-how = Gib jeder Person eine Karte und die Zettel, die mit dem Namen darauf beginnen.
+paper-loyal = Du bist loyal.
+paper-traitor = Du bist ein Verräter. Sag es niemandem.
+paper-commander = Dein Befehl ist: { $order }. Schreibe ihn auf alle deine Zettel und verteile sie.
+paper-general = Warte auf den Zettel des Befehlshabers. Schreibe seinen Befehl auf alle deine Zettel
+    und verteile sie.
+paper-lying-commander = Schreibe verschiedene Befehle auf deine Zettel und verteile sie.
+paper-lying-general = Warte auf den Zettel des Befehlshabers. Schreibe auf deine Zettel, was du
+    willst, und verteile sie. Versuche zu erreichen, dass die loyalen Generäle Verschiedenes tun.
+paper-commander-end = Warte dann, bis alle Generäle entschieden haben.
+paper-count = Zähle dann die Befehle auf allen Zetteln, die du bekommen hast, auch auf dem des
+    Befehlshabers. Tu, was die meisten sagen. Bei Gleichstand: Rückzug.
+paper-from = Von: { $name }
+paper-to = An: { $name }
+paper-order = Mein Befehl ist:
+paper-heard = Der Befehlshaber hat mir gesagt:
+paper-answers = Ergebnis
+paper-win = Die loyalen Generäle gewinnen, wenn alle dasselbe tun und einem loyalen Befehlshaber
+    gehorchen.
+paper-decision = Entscheidung

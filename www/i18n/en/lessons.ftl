@@ -1,0 +1,99 @@
+### What the page says around a lesson. The lessons themselves are files in www/lessons.
+
+lesson-title = Lessons
+lesson-intro = Each lesson lets you guess first. Then you see what happens, and why.
+lesson-numbered = Lesson { $lesson }
+lesson-step = Step { $step } of { $steps }
+lesson-finished = Finished
+lesson-close = Close the lesson
+lesson-choose = Choose an answer. Then the run plays.
+lesson-your-guess = your guess
+lesson-watch = Watch what happens.
+lesson-to-end = Go to the end
+lesson-right = Correct
+lesson-wrong = Not correct
+lesson-less = One less
+lesson-more = One more
+lesson-reached = Goal reached
+lesson-traitors = Traitors in this run: { $names }.
+lesson-faulty = Faulty in this run: { $names }.
+lesson-not-yet = Not yet. Watch what goes wrong.
+lesson-program = The program
+lesson-missing-line = The missing line
+lesson-try-line = Try this line
+lesson-again = Watch again
+lesson-back = Back
+lesson-next = Next
+lesson-skip = Skip
+lesson-next-lesson = Next lesson
+lesson-own-lesson = A lesson of your own
+lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
+lesson-line = Line { $line }
+lesson-unknown-lesson = There is no lesson called “{ $name }”.
+lesson-damaged = This link to a lesson is incomplete or damaged. Ask for it again.
+lesson-edit = Correct the text
+lesson-answer-is = The answer
+lesson-no-lesson = No lesson is open.
+lesson-first-counts = Your first answer counts:
+lesson-was-reached = You have reached this goal before. That counts.
+lesson-was-shown = The solution was shown, so this task does not count as right.
+lesson-play = Play
+lesson-pause = Pause
+
+## Homework.
+
+homework-tasks-done = You have done { $done } of { $all } tasks.
+homework-your-name = Your name
+homework-make-code = Make the code
+homework-code = Code for your lecturer
+homework-start-again = Delete these answers and start again
+homework-code-note = The code holds your name and your answers. Nothing is sent: send the code
+    yourself.
+homework-check = Check homework
+homework-check-note = Paste the codes of your students. The page computes every answer again. It
+    cannot see who gave the answers, or who helped.
+homework-codes = Codes
+homework-no-codes = There is no code in this text.
+homework-file-read = The answers from the file are added to their lesson.
+homework-file-empty = { $name } contains no answers. The page opens only JSON files that it has
+    saved.
+homework-problem =
+    .damaged = This code is damaged.
+    .other = This code is for another lesson.
+homework-mark =
+    .right = right
+    .wrong = wrong
+    .missing = not done
+    .shown = solution shown
+    .unchecked = could not be checked
+
+## Games. Each becomes a lesson with one step.
+
+game-accuse-submit = Accuse
+game-accuse-count =
+    { $count ->
+        [one] There is one traitor.
+       *[other] There are { $count } traitors.
+    }
+game-accuse-fits = Your choice fits the messages
+game-accuse-does-not-fit = Your choice does not fit the messages
+game-accuse-fitting = { $fitting } of { $all } possible choices fit what you saw.
+game-accuse-were = The roles were hidden. Traitors: { $names }.
+game-accuse = Find the traitor
+    .hook = Watch the messages, and say who lies.
+    .heading = Who is the traitor?
+    .text = Play the run. A loyal commander sends the same order to everybody. A loyal general
+        passes on the order that it heard.
+    .task = Who is the traitor?
+    .reached = A traitor who happens to tell the truth looks like a loyal general. Then several
+        choices fit.
+game-lies = Be the traitor
+    .hook = Choose the lies of the traitors, until the loyal generals disagree.
+    .heading = Make the loyal generals disagree
+    .text = You decide what the traitors say. Select a message to make it a lie, or true again.
+    .task = Make some loyal generals attack and others retreat. Use as few lies as you can.
+    .reached = Some loyal generals now attack, and others retreat. Each of them did what most of its
+        messages said.
+game-lies-count = Your lies: { $lies }.
+game-lies-fewest = The fewest that can do it: { $fewest }.
+game-today = Puzzle of the day
