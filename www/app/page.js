@@ -11,7 +11,7 @@ import * as header from './header.js';
 import * as keys from './keyboard.js';
 import * as panel from './panel.js';
 import * as print from './print.js';
-import * as dialogs from '../ui/dialogs/index.js';
+import * as dialogs from './dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
 import { createFrame } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';

@@ -11,7 +11,6 @@ embed-note = Der Lauf braucht keinen anderen Server und speichert keine Daten. W
     Seite kopieren.
 embed-copied = Kopiert.
 embed-not-copied = Die Seite kann hier nicht kopieren. Bitte kopiere es selbst.
-embed-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
 embed-option =
     .width = Breite
     .height = Höhe

@@ -10,7 +10,6 @@ embed-note = The run needs no other server and stores no data. If the address of
     you must change the code. You can also copy the file embed.html next to your page.
 embed-copied = Copied.
 embed-not-copied = The page cannot copy here. Please copy it yourself.
-embed-no-run = There is no run to show.
 embed-option =
     .width = Width
     .height = Height

@@ -3,22 +3,22 @@
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
-import { draftsDialog } from '../drafts.js';
-import * as icons from '../icons.js';
+import { draftsDialog } from '../../ui/drafts.js';
+import * as icons from '../../ui/icons.js';
 import { strings } from '../../i18n/strings.js';
 import { embedDialog } from './embed.js';
-import { exportDialog } from './export.js';
+import { exportDialog } from '../../ui/dialogs/export.js';
 import { gallery } from './gallery.js';
 import { glossary } from './glossary.js';
-import { sweepDialog } from './sweep.js';
-import { methodsDialog } from './compare-methods.js';
+import { sweepDialog } from '../../ui/dialogs/sweep.js';
+import { methodsDialog } from '../../ui/dialogs/compare-methods.js';
 import { shareDialog } from './share.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
-/** @import { DraftServices } from '../drafts.js' */
-/** @import { ExportServices } from './export.js' */
+/** @import { DraftServices } from '../../ui/drafts.js' */
+/** @import { ExportServices } from '../../ui/dialogs/export.js' */
 /** @import { ShareServices } from './share.js' */
 
 /** @type {Record<string, string>} */

@@ -4,8 +4,8 @@ import { html } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { t } from '../../i18n/index.js';
 import { LINK_MAX } from '../../store/link.js';
-import { titleOf } from '../node-names.js';
-import { frameAddress, snippet } from '../embed-snippet.js';
+import { titleOf } from '../../ui/node-names.js';
+import { frameAddress, snippet } from '../../ui/embed-snippet.js';
 import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 
@@ -133,7 +133,7 @@ export function embedDialog(store, { href, copyText }, redraw) {
       const { embed, scenario } = store.state();
       const { title, address, code } = framed(store, href().split(/[?#]/, 1)[0]);
       if (code === null) {
-        return html`<p>${scenario ? t('share-too-long', { max: LINK_MAX }) : t('embed-no-run')}</p>`;
+        return html`<p>${scenario ? t('share-too-long', { max: LINK_MAX }) : t('panel-no-run')}</p>`;
       }
       const copied = last?.code === code ? last.copied : null;
       return html`<div class="embed-parts">${options(store)}

@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { paramOf } from '../../trace/scenario.js';
-import { circle, ring } from '../participants.js';
+import { circle, ring } from '../../ui/participants.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */

@@ -5,16 +5,16 @@ import { html } from 'lit';
 import { addressOf, LINK_MAX, linkText } from '../../store/link.js';
 import { viewOptionsOf } from '../../store/address/view-options.js';
 import { programOf, withParams } from '../../trace/scenario.js';
-import { titleOf } from '../node-names.js';
-import { QR_MAX, qrPicture } from '../qr-code.js';
-import { fileName } from '../save-file.js';
+import { titleOf } from '../../ui/node-names.js';
+import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
+import { fileName } from '../../ui/save-file.js';
 import { shareText } from '../../store/share-link.js';
 import { hasPart } from '../../store/state.js';
 import { t } from '../../i18n/index.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Save } from '../save-file.js' */
+/** @import { Save } from '../../ui/save-file.js' */
 
 /**
  * @typedef {object} ShareServices
