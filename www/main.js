@@ -1,11 +1,10 @@
 // Where the page begins, whether it has many files or, as embed.html, one. While the engine starts,
 // it loads the sentences of the reader's language, and then the page, whose modules need them.
 
-import { containedCore } from './worker/fetch-core.js';
-import { startEngine } from './worker/index.js';
+import { containedCore, startEngine } from './worker/index.js';
 import { loadLanguage } from './i18n/load.js';
 import { applyLanguage, languageOf, translateMarkup } from './i18n/preference.js';
-import { scriptPolicy } from './platform/trusted-types.js';
+import { scriptPolicy } from './platform/browser.js';
 
 /** Not at the top level: files that share code with this one would wait for it for ever. */
 async function open() {

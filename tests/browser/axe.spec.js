@@ -126,7 +126,7 @@ const STATES = {
     await page.goto('about:blank');
     await page.goto('./#v=1&alg=om&n=5&t=1&at=4000');
     await page.locator('tr[data-node="2"] button').click();
-    await page.locator('[data-intervene=turn]').click();
+    await page.locator('[data-fault=turn]').click();
     await page.locator('.lie-forms summary').click();
     await page.locator('[data-branch]').first().waitFor();
   },

@@ -74,8 +74,8 @@ async function crashNode(page, scenario) {
   await page.keyboard.press('Home');
   await page.locator('#stage canvas').focus();
   await page.keyboard.press('ArrowRight');
-  await page.locator('[data-intervene=crash]').click();
-  await expect(page.locator('[data-intervene=restart]')).toBeVisible();
+  await page.locator('[data-fault=crash]').click();
+  await expect(page.locator('[data-fault=restart]')).toBeVisible();
   await page.keyboard.press('Escape');
   await expectRun(page, command(`${scenario}&do=0-crash-0`).digest);
 }

@@ -32,7 +32,7 @@ async function choose(page, node) {
 }
 
 /** @param {Page} page @param {string} intervention */
-const act = (page, intervention) => page.locator(`[data-intervene="${intervention}"]`);
+const act = (page, intervention) => page.locator(`[data-fault="${intervention}"]`);
 
 /** @param {Page} page */
 const branches = (page) => page.locator('[data-branch]');
@@ -81,7 +81,7 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
   await open(page, `${SEVEN}&at=2000`);
   await choose(page, 1);
   await page.locator('[data-under-way]').first().click();
-  await expect(page.locator('[data-interventions="message"]')).toBeVisible();
+  await expect(page.locator('[data-faults="message"]')).toBeVisible();
   await act(page, 'alter-r').click();
   await expect.poll(() => address(page)).toMatch(/do=alter-0-1-1-r/);
   await expect(page.locator('[data-applied="alter"]')).toBeVisible();
@@ -95,9 +95,9 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
   await expect(page.locator('[data-applied="drop"]')).toBeVisible();
   await expect(branches(page)).toHaveCount(4);
   await page.keyboard.press('Escape');
-  await expect(page.locator('[data-intervention]')).toHaveCount(3);
-  await page.locator('[data-take-back="1"]').click();
-  await expect(page.locator('[data-intervention]')).toHaveCount(2);
+  await expect(page.locator('[data-entry]')).toHaveCount(3);
+  await page.locator('[data-remove-fault="1"]').click();
+  await expect(page.locator('[data-entry]')).toHaveCount(2);
   await expect.poll(() => address(page)).not.toContain('delay');
 });
 
@@ -138,7 +138,7 @@ test('branches can be opened and compared, and a copied link opens its branch', 
   expect(await other.locator('[data-digest]').first().getAttribute('data-digest')).toBe(
     await page.locator('[data-digest]').first().getAttribute('data-digest'),
   );
-  await expect(other.locator('[data-intervention]')).toContainText('General 2 crashes');
+  await expect(other.locator('[data-entry]')).toContainText('General 2 crashes');
 });
 
 test('by keyboard alone a peer is made faulty, a link is cut, and both are undone', async ({
@@ -195,6 +195,6 @@ test('every kind of fault in every algorithm gives the run of the command', asyn
     );
     await page.goto(`./#${link}`);
     await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
-    await expect(page.locator('[data-intervention] .link')).toHaveCount(interventions.length);
+    await expect(page.locator('[data-entry] .link')).toHaveCount(interventions.length);
   }
 });

@@ -127,7 +127,7 @@ test('tabs and the timeline keep their place while the page changes', async ({ p
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
   await openView(page, 'inspector');
-  await page.locator('[data-intervene=crash]').click();
+  await page.locator('[data-fault=crash]').click();
   await expect(page.locator('.branches-shown')).toBeVisible();
   expect(await placeOf('.tool-play')).toEqual(play);
 });

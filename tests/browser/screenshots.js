@@ -78,9 +78,9 @@ const SCENES = {
     run: 'seven-two',
     go: async (page) => {
       await choose(page, 3, 0.3);
-      await page.locator('[data-intervene=turn]').click();
+      await page.locator('[data-fault=turn]').click();
       await page.locator('[data-branch]').nth(1).waitFor();
-      await page.locator('[data-intervene=crash]').click();
+      await page.locator('[data-fault=crash]').click();
       await page.locator('[data-branch]').nth(2).waitFor();
     },
   },

@@ -45,7 +45,7 @@ export function interventionTests(browser, url) {
     const before = run(SEVEN).report.digest;
     assert.equal(await browser().until(isRun(before)), true);
     await browser().evaluate(CHOOSE);
-    assert.equal(await browser().until(press('[data-intervene=turn]')), true);
+    assert.equal(await browser().until(press('[data-fault=turn]')), true);
     const made = String(
       await browser().until('return /do=\\d+-turn-1/.exec(window.location.hash)?.[0] ?? ""'),
     );

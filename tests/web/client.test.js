@@ -152,7 +152,7 @@ test('5 s of silence are reported, 20 s end the run unless the reader waits', as
   worker.progress('run', 1);
   assert.deepEqual(stalls, [true, false]);
   pass(15_000);
-  client.wait();
+  client.resetWatchdog();
   pass(19_000);
   assert.deepEqual([stalls, worker.ended], [[true, false, true, false, true], false]);
   pass(1_000);

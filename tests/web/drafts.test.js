@@ -3,9 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programOf } from '../../www/trace/scenario.js';
+import { programOf, START } from '../../www/store/state.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createEditProgram } from '../../www/store/commands/edit-program.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';

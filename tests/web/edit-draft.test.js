@@ -6,7 +6,7 @@ import { createEditDraft } from '../../www/store/commands/edit-draft.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { formFor } from '../../www/ui/settings/index.js';
+import { formFor } from '../../www/ui/settings.js';
 import { describe, parse } from './core.js';
 
 const TEXT = 'v=1&alg=om&n=4';

@@ -12,17 +12,18 @@ import {
   movedTo,
   NO_HISTORY,
 } from '../../www/store/history.js';
-import { paramOf, withParams } from '../../www/trace/scenario.js';
+import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createHistoryCommands } from '../../www/store/commands/history.js';
+import { call } from './core.js';
 
 /** @import { Intervention } from '../../www/store/fault-schedule.js' */
 /** @import { OpenRun } from '../../www/store/commands/open-run.js' */
 
 /** @type {Intervention} */
-const CRASH = { op: 'crash', node: 1, t: 5 };
+const CRASH = { kind: 'crash', node: 1, t: 5 };
 
 test('steps are undone and redone one by one, and a new step ends redo', () => {
   let history = ['a', 'b', 'c'].reduce((all, text) => withStep(all, { text }), NO_HISTORY);
@@ -105,19 +106,22 @@ function page() {
       bad: [],
       ticks: 100,
       messages: 9,
-      at: Number(paramOf(text, 'at') ?? 0),
+      at: Number(paramsOf(text).at ?? 0),
     });
     return true;
   }
-  return { store, openRun, ...createHistoryCommands(store, openRun) };
+  const client = /** @type {any} */ ({
+    parse: async (/** @type {string} */ text) => call({ parse: { text, file: true } }),
+  });
+  return { store, openRun, ...createHistoryCommands(store, client, openRun) };
 }
 
-test('an intervention forks the run at the playhead, and undo and redo leave it there', () => {
+test('an intervention forks the run at the playhead, and undo and redo leave it there', async () => {
   const { store, openRun, openBranch, undo, redo } = page();
   openRun('alg=om&n=4');
   store.dispatch({ type: 'seek', t: 40 });
   store.dispatch({ type: 'select', pick: { kind: 'node', id: 1 } });
-  openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', intervention: CRASH });
+  await openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', intervention: CRASH });
   const forked = store.state();
   assert.deepEqual(
     [forked.scenario, forked.t, forked.selection, forked.playing],
@@ -146,12 +150,21 @@ test('an edited scenario is a step of the same history and has its own playhead'
   assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=5', 70]);
 });
 
-test('a changed run loses its title, unless the reader wrote it', () => {
+test('a changed run loses its title, unless the reader wrote it', async () => {
   const { store, openRun, openBranch } = page();
   openRun('alg=om&n=4&title=Four');
-  openBranch({ text: 'alg=om&n=4&title=Four&do=9-crash-1', intervention: CRASH });
+  await openBranch({ text: 'alg=om&n=4&title=Four&do=9-crash-1', intervention: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4&do=9-crash-1');
   openRun('alg=om&n=4&do=9-crash-1&title=Mine', { from: 'settings' });
-  openBranch({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', intervention: CRASH });
+  await openBranch({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', intervention: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&do=9-crash-2');
+});
+
+test('a fault schedule that the core refuses leaves the run as it is, and says why', async () => {
+  const { store, openRun, openBranch } = page();
+  openRun('alg=om&n=4');
+  const crashes = Array.from({ length: 4097 }, (_, tick) => `${tick}-crash-1`);
+  await openBranch({ text: withParams('alg=om&n=4', { do: crashes }), intervention: CRASH });
+  assert.equal(store.state().scenario, 'alg=om&n=4');
+  assert.match(store.state().notices[0].message, /^do: .*4,?096/);
 });

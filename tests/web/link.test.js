@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
-import { encodeValue, paramOf, sameRun, withParams } from '../../www/trace/scenario.js';
+import { encodeValue, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
 import { START } from '../../www/store/state.js';
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
@@ -50,8 +50,8 @@ test('parameters are changed in place, added and removed, and escaped by the gra
   );
   assert.equal(encodeValue("a'b(c)!*~"), 'a%27b%28c%29%21%2A~');
   assert.equal(withParams('', { __proto__x: null, n: '1' }), 'n=1');
-  assert.equal(paramOf(TEXT, 'n'), '7');
-  assert.equal(paramOf(TEXT, 'm'), null);
+  assert.equal(withParams('n=4&bad=1&say=x', { n: 5, bad: [0, 2], say: [] }), 'n=5&bad=0.2');
+  assert.deepEqual(paramsOf('title=a%20%26=b&n=%E0'), { title: 'a &=b', n: '%E0' });
 });
 
 test('title and moment do not change which run an address means', () => {

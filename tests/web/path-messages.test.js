@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse, pathMessages } from './core.js';
-import { createLoadPathMessages } from '../../www/store/commands/path-messages.js';
+import { createQueries } from '../../www/store/commands/queries.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
@@ -46,14 +46,18 @@ function stage() {
   /** @type {{ path: number[], resolve: (told: unknown) => void, reject: () => void }[]} */
   const asked = [];
   const engine = {
-    pathMessages: (/** @type {string} */ text, /** @type {number[]} */ path) =>
+    request: (/** @type {any} */ { path_messages: { text, path } }) =>
       new Promise((resolve, reject) => {
         assert.equal(text, 'alg=om');
         asked.push({ path, resolve, reject });
       }),
   };
   const store = createStore(reduce, { ...START, scenario: 'alg=om' }, (notify) => notify());
-  return { store, asked, load: createLoadPathMessages(store, /** @type {any} */ (engine)) };
+  return {
+    store,
+    asked,
+    load: createQueries(store, /** @type {any} */ (engine), async () => {}).loadPathMessages,
+  };
 }
 
 test('the path that was requested last is shown', async () => {

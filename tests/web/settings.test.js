@@ -2,17 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withoutLiesOf } from '../../www/store/fault-schedule.js';
 import { START } from '../../www/store/state.js';
 import { withoutMethod } from '../../www/store/commands/methods.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
 import { methodsDialog } from '../../www/ui/dialogs/compare-methods.js';
-import { formFor } from '../../www/ui/settings/index.js';
-import { settingsOf } from '../../www/ui/settings/visible.js';
-import { strings } from '../../www/i18n/strings.js';
+import { settingsOf } from '../../www/store/algorithms.js';
+import { formFor, GROUPS } from '../../www/ui/settings.js';
 import { describe, parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
+import { has } from '../../www/i18n/index.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { toggledFromStart } from '../../www/store/fault-schedule.js';
 
 /** @param {string} text @returns {string[]} the keys that the drawer shows for a scenario */
 function shown(text) {
@@ -23,19 +24,16 @@ function shown(text) {
   return [...main, ...rest].map(({ key }) => key);
 }
 
-test('every setting of a network has a name, and every choice too', () => {
-  const { votesSettings, networkSettings } = strings;
-  for (const algorithm of ['gossip', 'lottery']) {
+test('every setting has a name, and every choice too', () => {
+  for (const { name: algorithm, traits } of describe().algorithms) {
     const { main, rest } = settingsOf(describe(), algorithm);
     for (const { key, kind } of [...main, ...rest]) {
-      assert.ok(votesSettings.label[key] ?? networkSettings.label[key], key);
+      const scopes = traits.commander ? ['param', 'param-generals'] : ['param'];
+      const isNamed = (/** @type {string} */ id) => scopes.some((scope) => has(`${scope}-${id}`));
+      assert.ok(isNamed(key), key);
       if (kind.type !== 'choice') continue;
-      const of = key === 'then_adv' ? 'adv' : key;
       for (const option of kind.values) {
-        assert.ok(
-          votesSettings.option[of]?.[option] ?? networkSettings.option[of]?.[option],
-          `${key}=${option}`,
-        );
+        assert.ok(isNamed(`${key === 'then_adv' ? 'adv' : key}.${option}`), `${key}=${option}`);
       }
     }
   }
@@ -50,7 +48,7 @@ test('the drawer has a field for everything that a scenario can say, in a group 
     const { main, rest } = settingsOf(description, name);
     const found = new Set(
       [...main, ...rest].map(({ key, group }) => {
-        assert.ok(Object.hasOwn(strings.settingGroup, group), group);
+        assert.ok(GROUPS.includes(group) && has(`settings-group.${group}`), group);
         return key;
       }),
     );
@@ -115,10 +113,11 @@ test('another behaviour or another number of peers drops the lies that were made
 test('the list loses the lies of a peer that is honest again', () => {
   const found = 'v=1&alg=program&n=4&bad=2.3&adv=scripted&say=1-1-2-0-b.1-1-3-0-b';
   const { valid } = parse(found);
-  assert.deepEqual(withoutLiesOf(3, found, valid), { say: '1-1-2-0-b' });
-  const one = found.replace('1-1-2-0-b.', '');
-  assert.deepEqual(withoutLiesOf(3, one, valid), { say: null, adv: null });
-  assert.deepEqual(withoutLiesOf(2, one, valid), {});
+  const toggle = (/** @type {string} */ text, /** @type {number} */ node) =>
+    withParams(text, toggledFromStart(text, valid, node));
+  assert.equal(toggle(found, 3), 'v=1&alg=program&n=4&bad=2&adv=scripted&say=1-1-2-0-b');
+  assert.equal(toggle(toggle(found, 3), 2), 'v=1&alg=program&n=4');
+  assert.equal(toggle(found, 0), found.replace('bad=', 'bad=0.'));
 });
 
 test('a scenario that cannot run has a reason', () => {

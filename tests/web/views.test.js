@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readViewOptions, viewOptionsOf } from '../../www/store/address/view-options.js';
+import { readViewOptions, viewOptionsOf } from '../../www/store/link.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { activeView, TABS, viewInTab, VIEWS, viewsOf, viewTitle } from '../../www/views/index.js';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
-import { forAlgorithm, settingsOf } from '../../www/ui/settings/visible.js';
+import { forAlgorithm, settingsOf } from '../../www/store/algorithms.js';
 import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
 import { lastHeard } from '../../www/trace/last-heard.js';
 import { indexTrace } from '../../www/trace/trace-index.js';

@@ -17,11 +17,11 @@ export function createFrame(request) {
   let updates = new Set();
   /** @type {Set<() => void>} */
   let paints = new Set();
-  let asked = false;
+  let isScheduled = false;
 
   /** @param {number} now */
   function run(now) {
-    asked = false;
+    isScheduled = false;
     const due = updates;
     updates = new Set();
     for (const update of due) update(now);
@@ -30,20 +30,20 @@ export function createFrame(request) {
     for (const paint of dirty) paint();
   }
 
-  function ask() {
-    if (asked) return;
-    asked = true;
+  function schedule() {
+    if (isScheduled) return;
+    isScheduled = true;
     request(run);
   }
 
   return {
     update(task) {
       updates.add(task);
-      ask();
+      schedule();
     },
     paint(task) {
       paints.add(task);
-      ask();
+      schedule();
     },
   };
 }

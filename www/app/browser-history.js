@@ -13,7 +13,7 @@ import { lessonIn, addressOf, linkText, readLink } from '../store/link.js';
  * @property {boolean} isNew it comes after the current entry, and does not replace it
  */
 /**
- * @typedef {object} Place
+ * @typedef {object} Browser
  * @property {() => string} href the page's address
  * @property {(entry: Entry) => void} write
  * @property {(task: () => void, ms: number) => unknown} setTimer
@@ -51,7 +51,7 @@ const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from
 
 /**
  * @param {Store} store
- * @param {Place} place
+ * @param {Browser} browser
  * @returns {() => void} writes the address now
  */
 export function followState(store, { href, write, setTimer }) {

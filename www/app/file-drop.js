@@ -2,8 +2,9 @@
 // page shows and announces this. Then it opens the file, or says why it cannot.
 
 import { html, nothing, render } from 'lit';
-import { readFile } from '../ui/open-file.js';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
+import { showNotice } from '../store/state.js';
+import { openFile } from '../ui/open-file.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -19,12 +20,10 @@ const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].incl
  */
 export function mount(el, store, { commands, page, say }) {
   const show = (/** @type {boolean} */ over) => {
-    render(over ? html`<p class="file-drop-text">${strings.hints.dropHere}</p>` : nothing, el);
+    render(over ? html`<p class="file-drop-text">${t('file-drop')}</p>` : nothing, el);
     el.classList.toggle('file-drop-over', over);
-    if (over) say(strings.hints.dropHere);
+    if (over) say(t('file-drop'));
   };
-  const refuse = (/** @type {Error} */ { message }) =>
-    store.dispatch({ type: 'notice', notice: { code: 'E_FILE', key: null, message } });
 
   /** @param {DragEvent} event */
   function over(event) {
@@ -38,8 +37,8 @@ export function mount(el, store, { commands, page, say }) {
     event.preventDefault();
     show(false);
     const [file, ...others] = event.dataTransfer?.files ?? [];
-    if (!file || others.length > 0) return refuse(new Error(strings.hints.dropOne));
-    readFile(file).then(commands.openFile, refuse);
+    if (file && others.length === 0) openFile(file, store, commands);
+    else store.dispatch(showNotice('E_FILE', t('file-only-one')));
   }
   /** The event also comes when the file moves from one element of the page to another.
    * @param {DragEvent} event */

@@ -1,94 +1,129 @@
-// The header: the title of the scenario, and the buttons that open dialogs, settings and the menu.
+// The header: the title of the scenario, the buttons that open dialogs and settings, and the menu
+// “More”. The menu is a popover, so the browser opens and closes it.
 
 import { html, nothing } from 'lit';
-import { more } from './menu.js';
-import { scrollToPanel } from './panel.js';
+import { t } from '../i18n/index.js';
+import { canPrint } from '../lessons/index.js';
 import { hasPart } from '../store/state.js';
-import { titleOf } from '../ui/node-names.js';
-import { defineView } from '../ui/view.js';
+import { options, valueIn } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
-import { strings } from '../i18n/strings.js';
+import { titleOf } from '../ui/node-names.js';
+import { fileInput } from '../ui/open-file.js';
+import { defineView } from '../ui/view.js';
+import { wholePageLink } from './frame-header.js';
+import { scrollToPanel } from './panel.js';
+import { THEMES } from './theme.js';
 
-/** @import { HeaderServices } from './menu.js' */
+/** @import { LanguageMenu } from '../i18n/preference.js' */
+/** @import { Lessons } from '../lessons/index.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { DialogName, State, Theme } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
-/** @import { DialogName, State } from '../store/state.js' */
 /** @import { Mount } from '../ui/view.js' */
 
-/** @param {State} state @param {Store} store @param {HeaderServices} services */
-function header(state, store, services) {
-  const open = (/** @type {DialogName} */ dialog) => () =>
-    store.dispatch({ type: 'dialog', dialog });
-  const button = (
-    /** @type {string} */ dialog,
-    /** @type {unknown} */ icon,
-    /** @type {string} */ text,
-    extra = '',
-  ) =>
-    hasPart(state, dialog)
-      ? html`<button class="ghost ${extra}" data-action=${dialog} aria-label=${text}
-      title=${text}
-      @click=${open(/** @type {DialogName} */ (dialog))}>${icon}<span>${text}</span></button>`
-      : nothing;
-  const ownProgram = async () => {
-    await services.commands.openProgram();
+/** @typedef {{ commands: Commands, languageMenu: LanguageMenu | null, href: () => string,
+ *   lessons: Lessons }} Services `href` returns the whole page's address */
+
+/** Dialogs that have a button where the page is wide, and else an item in the menu. */
+const WIDE_TOOLS = { sweep: icons.dice, export: icons.take, embed: icons.frame };
+
+/** @param {Store} store @param {string} name @returns {() => void} */
+const opener = (store, name) => () =>
+  store.dispatch({ type: 'dialog', dialog: /** @type {DialogName} */ (name) });
+
+/** @param {string} name @param {unknown} choices @param {(value: string) => void} choose */
+const select = (name, choices, choose) => html`<label class="more-choice">
+  <span>${t(`header-${name}`)}</span><select class="field ${name}" data-action=${name}
+    @change=${(/** @type {Event} */ event) => choose(valueIn(event))}>${choices}</select></label>`;
+
+/** @param {State} state @param {Store} store @param {LanguageMenu | null} languageMenu */
+function preferences({ theme, savePower }, { dispatch }, languageMenu) {
+  const themes = options(THEMES, theme, (name) => t(`header-theme.${name}`));
+  const modes = options(['off', 'on'], savePower ? 'on' : 'off', (on) => t(`header-power.${on}`));
+  const languages = Object.entries(languageMenu?.all ?? {}).map(
+    ([tag, { name }]) =>
+      html`<option value=${tag} lang=${tag} .selected=${tag === languageMenu?.now}>${name}</option>`,
+  );
+  return [
+    select('theme', themes, (name) =>
+      dispatch({ type: 'theme', theme: /** @type {Theme} */ (name) }),
+    ),
+    select('power', modes, (value) => dispatch({ type: 'savePower', on: value === 'on' })),
+    languageMenu && select('language', languages, languageMenu.change),
+  ];
+}
+
+/** @param {State} state @param {Store} store @param {Services} services */
+function menu(state, store, { commands, languageMenu, href, lessons }) {
+  /** Opens a part of the page, by default a dialog. @param {string} part */
+  function item(part, open = opener(store, part)) {
+    if (!hasPart(state, part)) return nothing;
+    const click = () => {
+      document.getElementById('more')?.hidePopover();
+      open();
+    };
+    const hasButton = part in WIDE_TOOLS;
+    return html`<button class="plain more-item ${hasButton ? 'narrow-only' : ''}" @click=${click}
+      data-action=${hasButton ? `${part}-too` : part}>${t(`header-open.${part}`)}</button>`;
+  }
+  const showAlgorithm = () => {
+    store.dispatch({ type: 'view', view: 'algorithm' });
     scrollToPanel();
   };
-  return html`
-    <span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
-    <nav class="crumbs" aria-label=${strings.scenarios}>
-      <button class="plain" @click=${open('gallery')}>${strings.scenarios}</button>
-      <span aria-hidden="true">/</span>
-      <h1 class="crumb-title"><bdi>${
-        titleOf(state) || (state.preview && strings.noScenario)
-      }</bdi></h1>
-    </nav>
-    <div class="header-tools">
-      ${button('sweep', icons.dice, strings.sweepDialog.button, 'wide-only')}
-      ${
-        hasPart(state, 'settings')
-          ? html`<button class="ghost" data-action="settings"
-        title=${strings.settings}
-        aria-expanded=${state.settingsOpen ? 'true' : 'false'} aria-controls="settings-panel"
-        @click=${() => store.dispatch({ type: 'settings', open: !state.settingsOpen })}>
-        ${icons.sliders}<span>${strings.settings}</span></button>`
-          : nothing
-      }
-      ${button('export', icons.take, strings.exportDialog.button, 'wide-only')}
-      ${button('embed', icons.frame, strings.embedDialog.button, 'wide-only')}
-      ${button('lessons', icons.book, strings.lessons.learn)}
-      ${button('gallery', icons.tents, strings.scenarios)}
-      ${
-        hasPart(state, 'ownProgram')
-          ? html`<button class="ghost" data-action="own-program"
-        aria-label=${strings.program.own} title=${strings.program.own}
-        @click=${ownProgram}>${icons.pencil}<span>${strings.program.own}</span></button>`
-          : nothing
-      }
-      ${more(state, store, services)}
-      ${
-        hasPart(state, 'share')
-          ? html`<button class="primary" data-action="share"
-        @click=${open('share')}>${strings.share}</button>`
-          : nothing
-      }
+  const guides = html`<a class="more-item" href="./docs/index.html" target="_blank"
+    rel="noopener">${t('header-open.guides')}</a>`;
+  return html`<button class="ghost" data-action="more" popovertarget="more"
+      title=${t('header-more')}>${icons.dots}<span>${t('header-more')}</span></button>
+    <div id="more" class="more-menu" popover aria-label=${t('header-more')}>
+      ${hasPart(state, 'openPage') ? wholePageLink(state, href()) : nothing}
+      ${item('algorithm', showAlgorithm)}${item('glossary')}${item('help')}
+      ${hasPart(state, 'guides') ? guides : nothing}
+      ${item('lessonEditor', lessons.edit)}${item('drafts')}
+      ${canPrint(state) ? item('cards', lessons.printCards) : nothing}
+      ${state.lesson ? item('notes', lessons.openNotes) : nothing}
+      ${Object.keys(WIDE_TOOLS).map((part) => item(part))}
+      ${fileInput(store, commands)}${preferences(state, store, languageMenu)}
     </div>`;
 }
 
-/** @type {Mount<HeaderServices>} */
-export const mount = defineView(({ store }, services) => {
-  // The link to the whole page holds the moment that is shown.
-  const linked = /** @type {const} */ (['scenario', 't']);
-  return {
-    reads: [
-      'preview',
-      'theme',
-      'savePower',
-      'settingsOpen',
-      'hiddenParts',
-      'lesson',
-      'hideTraitors',
-      ...(hasPart(store.state(), 'openPage') ? linked : []),
-    ],
-    render: (state) => header(state, store, services),
-  };
-});
+/** @param {State} state @param {Store} store @param {Services} services */
+function header(state, store, services) {
+  /** Opens a part of the page, by default a dialog. @param {string} part @param {unknown} icon */
+  function button(part, icon, open = opener(store, part), action = part) {
+    if (!hasPart(state, part)) return nothing;
+    const text = t(`header-open.${part}`);
+    return html`<button class="ghost ${part in WIDE_TOOLS ? 'wide-only' : ''}" data-action=${action}
+      aria-label=${text} title=${text} @click=${open}>${icon}<span>${text}</span></button>`;
+  }
+  const openProgram = () => services.commands.openProgram().then(scrollToPanel);
+  const settings = html`<button class="ghost" data-action="settings" title=${t('settings-title')}
+    aria-expanded=${state.settingsOpen} aria-controls="settings-panel"
+    @click=${() => store.dispatch({ type: 'settings', open: !state.settingsOpen })}>
+    ${icons.sliders}<span>${t('settings-title')}</span></button>`;
+  const share = html`<button class="primary" data-action="share"
+    @click=${opener(store, 'share')}>${t('header-open.share')}</button>`;
+  const title = titleOf(state) || (state.preview && t('header-no-scenario'));
+  return html`
+    <span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
+    <nav class="crumbs" aria-label=${t('header-open.gallery')}>
+      <button class="plain" @click=${opener(store, 'gallery')}>${t('header-open.gallery')}</button>
+      <span aria-hidden="true">/</span>
+      <h1 class="crumb-title"><bdi>${title}</bdi></h1>
+    </nav>
+    <div class="header-tools">
+      ${hasPart(state, 'settings') ? settings : nothing}
+      ${Object.entries(WIDE_TOOLS).map(([part, icon]) => button(part, icon))}
+      ${button('lessons', icons.book)}${button('gallery', icons.tents)}
+      ${button('ownProgram', icons.pencil, openProgram, 'own-program')}
+      ${menu(state, store, services)}${hasPart(state, 'share') ? share : nothing}
+    </div>`;
+}
+
+/** The link to the whole page holds the playhead. @param {State} state */
+const linkedTick = (state) => hasPart(state, 'openPage') && state.t;
+
+/** @type {Mount<Services>} */
+export const mount = defineView(({ store }, services) => ({
+  reads: ['preview', 'theme', 'savePower', 'settingsOpen', 'lesson', 'hideTraitors', linkedTick],
+  render: (state) => header(state, store, services),
+}));

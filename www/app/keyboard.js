@@ -2,111 +2,74 @@
 
 import { html } from 'lit';
 import { hasPart, SPEEDS } from '../store/state.js';
-import { openTab, TABS, viewTitle } from '../views/index.js';
-import { strings } from '../i18n/strings.js';
+import { openTab, TABS } from '../views/index.js';
 import { stepFrom } from '../views/narration/step.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Action, State } from '../store/state.js' */
 
-/**
- * @typedef {object} Key
- * @property {string[]} keys
- * @property {string} name of a sentence in strings.keys, or of a view
- * @property {(store: Store, key: string, commands: Commands) => void} act
- */
-
-/** @param {Store} store @param {number} by */
-function changeSpeed(store, by) {
-  const at = SPEEDS.indexOf(store.state().speed) + by;
-  if (SPEEDS[at] !== undefined) store.dispatch({ type: 'speed', speed: SPEEDS[at] });
-}
-
-/** @param {Store} store @param {(state: State) => number | null | undefined} to */
-function seek(store, to) {
-  const t = to(store.state());
-  if (typeof t === 'number') store.dispatch({ type: 'seek', t });
-}
+/** The keys of each action. Where an action is named like a part of the page, it needs that part. */
+const SHORTCUTS = {
+  play: [' '],
+  next: ['ArrowRight', 'PageDown'],
+  previous: ['ArrowLeft', 'PageUp'],
+  start: ['Home'],
+  end: ['End'],
+  slower: ['-'],
+  faster: ['+', '='],
+  tab: ['1', '2', '3', '4', '5'],
+  undo: ['Ctrl+z'],
+  redo: ['Ctrl+Shift+z', 'Ctrl+y'],
+  gallery: ['g'],
+  settings: ['e'],
+  share: ['s'],
+  export: ['x'],
+  algorithm: ['h'],
+  help: ['?'],
+  escape: ['Escape'],
+};
+/** @typedef {keyof typeof SHORTCUTS} Shortcut */
+const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
 
 /** What Escape closes: first the question “Why?”, then the selection, then the settings.
  * @param {State} state @returns {Action} */
-function leaving({ why, selection }) {
+function escapeAction({ why, selection }) {
   if (why !== null) return { type: 'why', row: null };
   return selection ? { type: 'select', pick: null } : { type: 'settings', open: false };
 }
 
-/** @type {Key[]} */
-export const KEYS = [
-  {
-    keys: [' '],
-    name: 'play',
-    act: (store) => store.dispatch({ type: 'play', on: !store.state().playing }),
-  },
-  {
-    keys: ['ArrowRight', 'PageDown'],
-    name: 'on',
-    act: (store) => seek(store, () => stepFrom(store, 1)),
-  },
-  {
-    keys: ['ArrowLeft', 'PageUp'],
-    name: 'back',
-    act: (store) => seek(store, () => stepFrom(store, -1)),
-  },
-  { keys: ['Home'], name: 'start', act: (store) => seek(store, () => 0) },
-  { keys: ['End'], name: 'end', act: (store) => seek(store, ({ ticks }) => ticks) },
-  { keys: ['-'], name: 'slower', act: (store) => changeSpeed(store, -1) },
-  { keys: ['+', '='], name: 'faster', act: (store) => changeSpeed(store, 1) },
-  {
-    keys: ['1', '2', '3', '4', '5'],
-    name: 'tab',
-    act: (store, key) => openTab(store, TABS[Number(key) - 1]),
-  },
-  {
-    keys: ['Ctrl+z'],
-    name: 'undo',
-    act: (store, _, { undo }) => {
-      if (hasPart(store.state(), 'branches')) undo();
-    },
-  },
-  {
-    keys: ['Ctrl+Shift+z', 'Ctrl+y'],
-    name: 'redo',
-    act: (store, _, { redo }) => {
-      if (hasPart(store.state(), 'branches')) redo();
-    },
-  },
-  {
-    keys: ['g'],
-    name: 'gallery',
-    act: (store) => store.dispatch({ type: 'dialog', dialog: 'gallery' }),
-  },
-  {
-    keys: ['e'],
-    name: 'settingsPanel',
-    act: (store) => store.dispatch({ type: 'settings', open: !store.state().settingsOpen }),
-  },
-  {
-    keys: ['s'],
-    name: 'share',
-    act: (store) => store.dispatch({ type: 'dialog', dialog: 'share' }),
-  },
-  {
-    keys: ['x'],
-    name: 'export',
-    act: (store) => store.dispatch({ type: 'dialog', dialog: 'export' }),
-  },
-  {
-    keys: ['h'],
-    name: 'algorithm',
-    act: (store) => store.dispatch({ type: 'view', view: 'algorithm' }),
-  },
-  { keys: ['?'], name: 'help', act: (store) => store.dispatch({ type: 'dialog', dialog: 'help' }) },
-  { keys: ['Escape'], name: 'escape', act: (store) => store.dispatch(leaving(store.state())) },
-];
+/** @param {Store} store @param {Commands} commands
+ * @returns {Record<Shortcut, (key: string) => unknown>} */
+function actionsOf(store, commands) {
+  const { dispatch } = store;
+  const state = store.state();
+  const changeSpeed = (/** @type {number} */ by) =>
+    dispatch({ type: 'speed', speed: SPEEDS[SPEEDS.indexOf(state.speed) + by] ?? state.speed });
+  return {
+    play: () => dispatch({ type: 'play', on: !state.playing }),
+    next: () => dispatch({ type: 'seek', t: stepFrom(store, 1) }),
+    previous: () => dispatch({ type: 'seek', t: stepFrom(store, -1) }),
+    start: () => dispatch({ type: 'seek', t: 0 }),
+    end: () => dispatch({ type: 'seek', t: state.ticks }),
+    slower: () => changeSpeed(-1),
+    faster: () => changeSpeed(1),
+    tab: (key) => openTab(store, TABS[Number(key) - 1]),
+    undo: () => hasPart(state, 'branches') && commands.undo(),
+    redo: () => hasPart(state, 'branches') && commands.redo(),
+    gallery: () => dispatch({ type: 'dialog', dialog: 'gallery' }),
+    settings: () => dispatch({ type: 'settings', open: !state.settingsOpen }),
+    share: () => dispatch({ type: 'dialog', dialog: 'share' }),
+    export: () => dispatch({ type: 'dialog', dialog: 'export' }),
+    algorithm: () => dispatch({ type: 'view', view: 'algorithm' }),
+    help: () => dispatch({ type: 'dialog', dialog: 'help' }),
+    escape: () => dispatch(escapeAction(state)),
+  };
+}
 
 /** Where text runs from right to left, the left arrow key leads forward. @param {string} key */
-function along(key) {
+function inWritingDirection(key) {
   if (document.documentElement.dir !== 'rtl') return key;
   return { ArrowRight: 'ArrowLeft', ArrowLeft: 'ArrowRight' }[key] ?? key;
 }
@@ -157,34 +120,29 @@ export function chordOf(event) {
  * @param {Store} store */
 const turnsPages = (store) => store.state().lesson !== null || window.parent !== window;
 
-/**
- * @param {EventTarget} target
- * @param {Store} store
- * @param {Commands} commands
- * @returns {() => void} stop listening
- */
-export function listen(target, store, commands) {
-  const onKey = (/** @type {Event} */ raw) => {
-    const event = /** @type {KeyboardEvent} */ (raw);
+/** @param {Store} store @param {Commands} commands */
+export function listen(store, commands) {
+  document.addEventListener('keydown', (event) => {
     if (isTaken(event) || (/^Page/.test(event.key) && turnsPages(store))) return;
-    const key = along(chordOf(event));
-    const found = KEYS.find(({ keys }) => keys.includes(key));
-    if (!found) return;
+    const key = inWritingDirection(chordOf(event));
+    const shortcut = NAMES.find((name) => SHORTCUTS[name].includes(key));
+    if (!shortcut) return;
     event.preventDefault();
-    found.act(store, key, commands);
-  };
-  target.addEventListener('keydown', onKey);
-  return () => target.removeEventListener('keydown', onKey);
+    actionsOf(store, commands)[shortcut](key);
+  });
 }
 
-/** @param {Store} store */
+/** @param {string} chord @returns {string} as the reader's keyboard labels it */
+const labelOf = (chord) =>
+  chord
+    .replace(' ', 'Space')
+    .replace(/\w+/g, (key) => (key.length > 1 ? t(`keyboard-key.${key}`) : key.toUpperCase()));
+
+/** The list of shortcuts. @param {Store} store */
 export function help(store) {
-  const names = /** @type {Record<string, string>} */ (strings.keyName);
-  const words = /** @type {Record<string, string>} */ (strings.keys);
-  const known = KEYS.filter(({ name }) => hasPart(store.state(), name));
-  return html`<dl class="keys">${known.map(
-    ({ keys, name }) => html`<div>
-    <dt>${keys.map((key) => html`<kbd>${names[key] ?? key.toUpperCase()}</kbd>`)}</dt>
-    <dd>${words[name] ?? viewTitle(name)}</dd></div>`,
-  )}</dl>`;
+  const rows = NAMES.filter((name) => hasPart(store.state(), name)).map(
+    (name) => html`<div><dt>${SHORTCUTS[name].map((key) => html`<kbd>${labelOf(key)}</kbd>`)}</dt>
+      <dd>${t(`keyboard-action.${name}`)}</dd></div>`,
+  );
+  return html`<dl class="keys">${rows}</dl>`;
 }

@@ -2,10 +2,10 @@
 // app/site.js starts it as a site, embed/page.js as a frame in another page.
 
 import { Client } from '../worker/client.js';
-import { containedCore } from '../worker/fetch-core.js';
+import { containedCore } from '../worker/index.js';
 import { workerCountFor, Pool } from '../worker/pool.js';
 import * as selectionLink from './selection-link.js';
-import * as settingsPanel from '../ui/settings/index.js';
+import * as settingsPanel from '../ui/settings.js';
 import * as drop from './file-drop.js';
 import * as header from './header.js';
 import * as keys from './keyboard.js';
@@ -26,11 +26,12 @@ import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
-import { hasPart, START } from '../store/state.js';
+import { hasPart, START, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
-import { strings } from '../i18n/strings.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
+import { setTimer, sleep } from '../platform/browser.js';
+import { t } from '../i18n/index.js';
 import * as branches from '../views/branches/view.js';
 import * as verdicts from '../views/verdicts/view.js';
 import * as narration from '../views/narration/view.js';
@@ -64,7 +65,6 @@ const FIRST_RUN_MS = 100;
 
 /** @param {string} id */
 const place = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
-const setTimer = (/** @type {() => void} */ task, /** @type {number} */ ms) => setTimeout(task, ms);
 
 /** Finds what to look for in a run of the gallery. It is asked at every tick, so it remembers the
  * answer for the last scenario. */
@@ -106,7 +106,7 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
   return {
     unsaved: () =>
       mountWarning(place('unsaved'), { documents, save, unsavedAnswers: lessons.unsavedAnswers }),
-    keyboard: () => keys.listen(document, store, commands),
+    keyboard: () => keys.listen(store, commands),
     header: () => header.mount(place('header'), store, { commands, languageMenu, href, lessons }),
     stage: () => stage.mount(place('stage'), store, { soon: frame.paint }),
     toolbar: () => stageToolbar.mount(place('stage-toolbar'), store),
@@ -142,11 +142,8 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
           draft.kind === 'lesson'
             ? lessons.edit(draft)
             : commands.openProgramDraft(draft).then(panel.scrollToPanel),
-        saved: isSandboxed(window) ? strings.embedFrame.noDownload : '',
-        pause: () =>
-          new Promise((go) => {
-            setTimer(() => go(), 0);
-          }),
+        saved: isSandboxed(window) ? t('file-sandboxed') : '',
+        pause: () => sleep(0),
       }),
   };
 }
@@ -169,10 +166,7 @@ export function start(options) {
   allowTranslation();
   // The bundler sends this event for every `import()` that fails.
   window.addEventListener('vite:preloadError', () =>
-    store.dispatch({
-      type: 'notice',
-      notice: { code: 'NO_MODULE', key: null, message: strings.moduleMissing },
-    }),
+    store.dispatch(showNotice('NO_MODULE', t('notice-module-missing'))),
   );
   // The panel needs this view soon: it loads while the other parts are mounted.
   activeView(store.state())
@@ -182,7 +176,6 @@ export function start(options) {
   const commands = createCommands({
     store,
     client,
-    setTimer,
     otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
     // embed.html has no editor, so it shows the program of its run and never a draft.
@@ -200,12 +193,7 @@ export function start(options) {
   /** Draws the page once, together with its first run, unless that takes long.
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
-    await Promise.race([
-      firstRun,
-      new Promise((go) => {
-        setTimer(() => go(null), FIRST_RUN_MS);
-      }),
-    ]);
+    await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
     const all = Object.entries(parts(store, commands, lessons, frame, documents, options));
     for (const [name, mountPart] of all) if (hasPart(store.state(), name)) mountPart();
     document.body.dataset.whole = '';

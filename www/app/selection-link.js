@@ -2,11 +2,11 @@
 // show it, because there the panel is below the visible part of the page.
 
 import { html, nothing } from 'lit';
-import { strings } from '../i18n/strings.js';
 import * as icons from '../ui/icons.js';
 import { fullName, nodeNamesOf } from '../ui/node-names.js';
 import { defineView } from '../ui/view.js';
 import { scrollToPanel } from './panel.js';
+import { t } from '../i18n/index.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -17,9 +17,8 @@ function nameOf(state, { trace: { header, messages } }) {
   if (selection?.kind === 'node') return fullName(state, selection.id);
   if (selection?.kind !== 'message') return null;
   const { name } = nodeNamesOf(header);
-  return strings.capital(
-    strings.message(name(messages.from[selection.id]), name(messages.to[selection.id])),
-  );
+  const [from, to] = [messages.from[selection.id], messages.to[selection.id]].map(name);
+  return t('header-selection.message', { from, to });
 }
 
 export const mount = defineView(({ store }) => {
@@ -34,9 +33,8 @@ export const mount = defineView(({ store }) => {
       const name = run && state.phase === 'ready' ? nameOf(state, run) : null;
       return name === null
         ? nothing
-        : html`<button data-action="closer" @click=${go}>${strings.hints.closer(
-            name,
-          )} ${icons.chevron}</button>`;
+        : html`<button data-action="closer" @click=${go}>
+          ${t('header-selection', { name })} ${icons.chevron}</button>`;
     },
   };
 });

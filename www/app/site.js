@@ -2,39 +2,45 @@
 
 import { languageMenuOf } from '../i18n/preference.js';
 import { followState } from './browser-history.js';
-import { addressOf, LINK_MAX, linkText, readLink, lessonIn } from '../store/link.js';
-import { viewOptionsOf, readViewOptions } from '../store/address/view-options.js';
+import {
+  addressOf,
+  LINK_MAX,
+  linkText,
+  readLink,
+  lessonIn,
+  viewOptionsOf,
+  readViewOptions,
+} from '../store/link.js';
 import { isSupported, start } from './page.js';
-import { keepOffline } from '../platform/offline.js';
+import { registerServiceWorker, setTimer } from '../platform/browser.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
-import { strings } from '../i18n/strings.js';
 import { firstSavePower, firstTheme, rememberAppearance } from './theme.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Engine } from '../worker/index.js' */
 /** @import { Lessons } from '../lessons/index.js' */
-/** @import { ScriptPolicy } from '../platform/trusted-types.js' */
+/** @import { ScriptPolicy } from '../platform/browser.js' */
 
-const setTimer = (/** @type {() => void} */ task, /** @type {number} */ ms) => setTimeout(task, ms);
 const href = () => window.location.href;
 
 /** @param {string} text @returns {boolean} whether it is the id of a part of the page */
-const isPlace = (text) => document.getElementById(text) !== null;
+const isElementId = (text) => document.getElementById(text) !== null;
 
 /** Opens the scenario or the lesson of the browser's current history entry. If it names none, the
  * visit begins with a lesson, until the reader has closed the lessons.
  * @param {Commands} commands @param {Lessons} lessons */
 async function openAddress({ openRun }, lessons) {
   const { text, tooLong } = readLink(href());
-  const named = typeof history.state === 'string' ? history.state : isPlace(text) ? '' : text;
+  const named = typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
   const lesson = lessonIn(named);
   if (lesson) return lessons.openAddress(lesson);
   const name = named || tooLong ? null : lessons.current();
   if (name) return lessons.open(name);
   const notice = tooLong
-    ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) }
+    ? { code: 'E_LONG', key: null, message: t('notice-link-too-long', { max: LINK_MAX }) }
     : null;
   return openRun(named || GALLERY[0].text, { from: 'link', notice });
 }
@@ -86,8 +92,8 @@ export function open(engine, policy) {
   window.addEventListener('popstate', () => {
     const { text } = readLink(href());
     // A link to a part of the page names no scenario.
-    if (isPlace(text)) writeAddress();
+    if (isElementId(text)) writeAddress();
     else if (!text || text !== linkText(store.state())) openAddress(commands, lessons);
   });
-  if (import.meta.env.PROD) keepOffline(window, policy, setTimer);
+  if (import.meta.env.PROD) registerServiceWorker(window, policy);
 }

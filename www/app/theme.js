@@ -3,29 +3,22 @@
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Theme } from '../store/state.js' */
+import { attempt } from '../platform/browser.js';
 
 const KEY = 'bivouac-theme';
 const POWER_KEY = 'bivouac-save-power';
 
-/** @param {unknown} value @returns {value is Theme} */
-const isTheme = (value) =>
-  typeof value === 'string' && ['auto', 'light', 'dark', 'contrast', 'projector'].includes(value);
+/** @type {Theme[]} */
+export const THEMES = ['auto', 'light', 'dark', 'contrast', 'projector'];
 
-/** Reading `localStorage` throws in a sandbox.
- * @template T @param {() => T} work @returns {T | null} */
-function attempt(work) {
-  try {
-    return work();
-  } catch {
-    return null;
-  }
-}
+/** @param {unknown} value @returns {value is Theme} */
+const isTheme = (value) => THEMES.some((theme) => theme === value);
 
 /** @param {Window} scope @returns {Theme} from the address, else from the last visit */
 export function firstTheme(scope) {
-  const asked = new URL(scope.location.href).searchParams.get('theme');
-  const kept = attempt(() => scope.localStorage.getItem(KEY));
-  return [asked, kept].find(isTheme) ?? 'auto';
+  const requested = new URL(scope.location.href).searchParams.get('theme');
+  const stored = attempt(() => scope.localStorage.getItem(KEY));
+  return [requested, stored].find(isTheme) ?? 'auto';
 }
 
 /** @param {Window} scope @returns {boolean} whether the animation saved power in the last visit */

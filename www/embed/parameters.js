@@ -3,7 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { parameters } from '../pkg/messages.js';
-import { paramOf, withParams } from '../trace/scenario.js';
+import { paramsOf, withParams } from '../trace/scenario.js';
 
 /** @import { Parameter, Presentation, Problem } from '../pkg/messages.js' */
 /** @import { Action, State } from '../store/state.js' */
@@ -165,6 +165,6 @@ export function hiddenParts(controls, view, linked) {
  * @returns {Reduce} gives a scenario that the reader edits the seed of the run shown */
 export const withSeedLocked = (reduce) => (state, action) => {
   if (action.type !== 'draft' || !state.scenario) return reduce(state, action);
-  const text = withParams(action.text, { seed: paramOf(state.scenario, 'seed') });
+  const text = withParams(action.text, { seed: paramsOf(state.scenario).seed });
   return reduce(state, { ...action, text });
 };

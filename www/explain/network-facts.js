@@ -2,7 +2,6 @@
 // sentence.
 
 import { isolateName } from '../i18n/given-name.js';
-import { paramOf } from '../trace/scenario.js';
 import { present } from '../trace/decode.js';
 import { itemsIn, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
@@ -27,7 +26,7 @@ import { valueName } from '../trace/votes.js';
 
 /** @param {{ scenario: string }} header @returns {string[]} the names of the nodes */
 export function namesIn({ scenario }) {
-  const names = paramOf(scenario, 'names');
+  const names = /&names=([^&]*)/.exec(scenario)?.[1] ?? null;
   return names === null ? [] : names.split('.').map((name) => isolateName(plain(name)));
 }
 

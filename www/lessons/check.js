@@ -2,7 +2,7 @@
 // among the choices, and every goal is reached by its solution and not before.
 
 import { t } from '../i18n/index.js';
-import { withoutMoment, paramOf, withParams } from '../trace/scenario.js';
+import { withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
 import { LessonError, parseLesson } from './parse.js';
 import { isWithinReach, settingsIn, withSettings } from './tasks.js';
@@ -55,7 +55,8 @@ export function tryLesson(text) {
 /** A share link has a checksum and may be packed, so its settings cannot be changed as text.
  * @param {string} scenario @param {Core} core @returns {Promise<string>} the plain text */
 async function unpacked(scenario, { preview }) {
-  if ((paramOf(scenario, 'c') ?? paramOf(scenario, 'z')) === null) return scenario;
+  const { c, z } = paramsOf(scenario);
+  if (!c && !z) return scenario;
   const { plain, moment } = withoutMoment(scenario);
   const { valid } = await preview(plain);
   return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });
@@ -98,7 +99,7 @@ export const fewestLies = (against) => `fewest lies against ${against}`;
 export async function solutionOf({ against, solution }, scenario, { ask }) {
   if (!against) return settingsIn(solution);
   const found = await ask(fewestLies(against), scenario);
-  return { say: paramOf(found.scenario ?? '', 'say') ?? '' };
+  return { say: paramsOf(found.scenario ?? '').say ?? '' };
 }
 
 /** @param {Goal} goal @param {string} scenario @param {Core} core

@@ -3,15 +3,16 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { fullName } from '../ui/node-names.js';
-import { pendingMessages } from '../ui/interventions/pending-messages.js';
+import { pendingMessages } from '../store/fault-schedule.js';
 import { about } from '../ui/fault-menus.js';
 import { valueNumber, valueWord } from '../ui/value.js';
 import { answerButton, drawText, outcome } from './templates.js';
+import { listOf } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { MessageGroup, PendingMessage } from '../ui/interventions/pending-messages.js' */
+/** @import { MessageGroup, PendingMessage } from '../store/fault-schedule.js' */
 /** @import { Accusation } from './parse.js' */
 /** @import { LessonControl } from './control.js' */
 
@@ -109,7 +110,7 @@ export function checkAccusation(run, accused) {
 // traitors. Then the page says how many choices fit the messages, and who the traitors were.
 
 /** The generals who are accused now. @param {Record<string, string>} settings */
-const accusedIn = ({ accused = '' }) => accused.split('.').filter(Boolean).map(Number);
+const accusedIn = ({ accused = '' }) => listOf(accused).map(Number);
 
 /** @param {Accusation} accusation @param {Store} store */
 export function accusePart(accusation, store) {
@@ -149,9 +150,6 @@ function reveal({ reached }, { fits, fitting, all }, state) {
 // The game “Be the traitor”: each message of the traitors is a button that makes it a lie, or true
 // again.
 
-/** @param {string} [say] @returns {string[]} */
-const liesIn = (say = '') => say.split('.').filter(Boolean);
-
 /** @param {Store} store @param {LessonControl} control
  * @returns {(state: State) => unknown} the messages, and how many lies there are */
 export function createLies(store, control) {
@@ -159,9 +157,9 @@ export function createLies(store, control) {
   let run = null;
 
   /** @param {string[]} lies @param {PendingMessage} message */
-  function flip(lies, { place, says, scripted }) {
-    const others = lies.filter((lie) => lie !== `${place}-${says}`);
-    const next = scripted ? others : [...lies, `${place}-${says === 'a' ? 'r' : 'a'}`];
+  function flip(lies, { target, says, scripted }) {
+    const others = lies.filter((lie) => lie !== `${target}-${says}`);
+    const next = scripted ? others : [...lies, `${target}-${says === 'a' ? 'r' : 'a'}`];
     control.change({ say: next.join('.') });
   }
 
@@ -170,7 +168,7 @@ export function createLies(store, control) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
     const buttons = group.lines.map((line) => {
       const label = html`<span>${name(line.to)}</span> ${valueWord(valueNumber(line.says))}`;
-      return answerButton(label, { value: line.place, isChosen: line.scripted }, () =>
+      return answerButton(label, { value: line.target, isChosen: line.scripted }, () =>
         flip(lies, line),
       );
     });
@@ -184,10 +182,8 @@ export function createLies(store, control) {
     if (!run || !state.lesson) return nothing;
     const now = run;
     const { settings, answer } = state.lesson;
-    const lies = liesIn(settings.say);
-    const groups = now.trace.header.bad.flatMap((node) =>
-      pendingMessages(now, now.trace.header.scenario, node, 0),
-    );
+    const lies = listOf(settings.say);
+    const groups = now.trace.header.bad.flatMap((node) => pendingMessages(now, node, 0));
     return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
       <p class="small" data-figure="lies">${t('game-lies-count', { lies: lies.length })} ${answer && t('game-lies-fewest', { fewest: answer })}</p>`;
   };

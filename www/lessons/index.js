@@ -8,9 +8,8 @@ import { createProgress } from './progress.js';
 import { withoutNotes } from './source.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Commands, OpenedFile } from '../store/commands/index.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
-/** @import { OpenedFile } from '../ui/open-file.js' */
 /** @import { LessonAddress } from '../store/link.js' */
 /** @import { Results } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */

@@ -2,6 +2,8 @@
 // `localStorage`, which writes at once, so a tab can be closed at any moment. Records are not
 // cached, because another tab may change them. What the browser refuses to store stays in memory.
 
+import { attempt } from './browser.js';
+
 /**
  * @typedef {object} Draft a text that the reader typed
  * @property {'python' | 'lesson'} kind
@@ -21,15 +23,6 @@ const PREFIX = 'bivouac/';
 
 /** @param {Kind} kind @param {string} id */
 const keyOf = (kind, id) => `${PREFIX}${kind}/${id}`;
-
-/** @template T @param {() => T} use @returns {T | null} null if it throws */
-function attempt(use) {
-  try {
-    return use();
-  } catch {
-    return null;
-  }
-}
 
 /** @param {Kind} kind @param {string[]} keys @returns {string[]} */
 const idsIn = (kind, keys) =>

@@ -10,13 +10,13 @@ const NAME = `bivouac ${scope.registration.scope} `;
 const CACHE = NAME + VERSION;
 
 /** Stores all files of a version, or none: the page does not work with files of two versions. */
-async function keep() {
+async function precache() {
   const cache = await caches.open(CACHE);
   await cache.addAll(FILES.map((file) => new Request(file, { cache: 'reload' })));
 }
 
 /** Deletes the files of older versions. */
-async function takeOver() {
+async function activate() {
   for (const name of await caches.keys()) {
     if (name.startsWith(NAME) && name !== CACHE) await caches.delete(name);
   }
@@ -25,21 +25,21 @@ async function takeOver() {
 
 /** The page itself comes from the network if there is one. An older page would ask the server for
  * files that it does not have any more. @param {Request} request @returns {Promise<Response>} */
-async function answer(request) {
+async function respond(request) {
   const cache = await caches.open(CACHE);
   const { pathname } = new URL(request.url);
-  const kept = await cache.match(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
+  const cached = await cache.match(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
   // A newer page needs the files of the newer version, which waits until this one is not used.
   const isAsset = request.url.startsWith(`${scope.registration.scope}assets/`);
-  if (!kept) return (isAsset && (await caches.match(pathname))) || fetch(request);
-  return request.mode === 'navigate' ? fetch(request).catch(() => kept) : kept;
+  if (!cached) return (isAsset && (await caches.match(pathname))) || fetch(request);
+  return request.mode === 'navigate' ? fetch(request).catch(() => cached) : cached;
 }
 
-scope.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(keep()));
+scope.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(precache()));
 // This happens when no page of the older version is open any more.
-scope.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(takeOver()));
+scope.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(activate()));
 scope.addEventListener('fetch', (/** @type {any} */ event) => {
   const { request } = event;
   const ours = request.method === 'GET' && request.url.startsWith(scope.registration.scope);
-  if (ours) event.respondWith(answer(request));
+  if (ours) event.respondWith(respond(request));
 });

@@ -2,7 +2,7 @@
 // CONTRIBUTING.md says what a folder contains.
 
 import { has, inEnglish } from '../i18n/index.js';
-import { paramOf, withParams } from '../trace/scenario.js';
+import { paramsOf, withParams } from '../trace/scenario.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
 /**
@@ -25,13 +25,12 @@ export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0])
 
 /** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
 export const programIn = (scenario) =>
-  decodeURIComponent(paramOf(scenario, 'py') ?? '') ||
-  (libraryAlgorithm(paramOf(scenario, 'alg'))?.program ?? '');
+  (paramsOf(scenario).py ?? '') || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');
 
 /** @param {string} scenario @param {string} key
  * @returns {string | null} the value in the text, or else the default in the algorithm's folder */
 export const settingOf = (scenario, key) =>
-  paramOf(scenario, key) ?? libraryAlgorithm(paramOf(scenario, 'alg'))?.defaults?.[key] ?? null;
+  paramsOf(scenario)[key] ?? libraryAlgorithm(paramsOf(scenario).alg)?.defaults?.[key] ?? null;
 
 /** The scenarios that have a card in the gallery. */
 export const CARDS = LIBRARY.flatMap((algorithm) =>

@@ -1,65 +1,36 @@
-// Writes interventions into the scenario's text: faults in `do`, single lies in `say`, traitors
-// from the start in `bad`. Each intervention starts a new branch at a moment and keeps what
-// happened before; later interventions remain only in the old branch.
+// Edits the faults of a run: the fault schedule (`do`), the scripted lies (`say`), and who is faulty
+// from the start (`bad`). Each edit starts a branch at the playhead and keeps what happened before.
+// Later faults remain only in the old branch.
 
-import { withoutList, paramOf, withParams } from '../trace/scenario.js';
-import { LINK_MAX } from './link.js';
+import { listOf, paramsOf, withoutList, withParams } from '../trace/scenario.js';
+import { valueName } from '../trace/votes.js';
 
-/** @import { Run } from '../trace/run.js' */
 /** @import { Valid } from '../pkg/types.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Changes } from '../trace/scenario.js' */
 
-/**
- * An intervention by name; `t` is its moment.
- * @typedef {{ op: 'turn', node: number, traitor: boolean, t: number }
- *   | { op: NodeVerb | 'request', node: number, t: number }
- *   | { op: 'cut', node: number, peer: number, t: number }
- *   | { op: 'drop' | 'duplicate', message: number, from: number, to: number, t: number }
- *   | { op: 'delay', message: number, from: number, to: number, ticks: number, t: number }
- *   | { op: 'alter', message: number, from: number, to: number, value: string, t: number }
- *   | { op: 'say', node: number, count: number, t: number }
- *   | { op: 'heal' | 'back', t: number }} Intervention
- */
-/** @typedef {'crash' | 'restart' | 'partition' | 'fire'} NodeVerb */
-/**
- * The scenario of a branch, and the intervention that made it.
- * @typedef {{ text: string, intervention: Intervention }} Branch
- */
 /** @typedef {{ run: Run, scenario: string, valid: Valid, t: number }} RunMoment */
 /**
- * A message of a traitor and its new value; null leaves the value to the strategy.
- * @typedef {{ place: string, from: number, value: string | null }} ScriptedMessage
+ * An entry of the fault schedule. `message` is an id in the trace. `value` is the number of ticks,
+ * the name of the new value, or the command of a request.
+ * @typedef {{ kind: 'heal' }
+ *   | { kind: 'turn' | 'crash' | 'restart' | 'partition' | 'fire', node: number }
+ *   | { kind: 'cut', node: number, peer: number }
+ *   | { kind: 'request', node: number, value: string }
+ *   | { kind: 'drop', message: number }
+ *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
-
-/** The most interventions and lies that the core accepts. */
-const ENTRIES_MAX = { do: 4096, say: 20_000 };
-
-/** @param {string} text @param {string} key @returns {string[]} */
-const listOf = (text, key) => (paramOf(text, key) ?? '').split('.').filter(Boolean);
-
-/** The entries that a branch keeps: those that have already happened. @param {RunMoment} now */
-function entriesSoFar({ run: { report }, t }) {
-  const all = report.interventions ?? [];
-  return all.filter(({ tick }) => tick !== null && tick <= t).map(({ text }) => text);
-}
-
-/** @param {RunMoment} now @param {string} entry */
-const withEntry = (now, entry) =>
-  withParams(now.scenario, { do: [...entriesSoFar(now), entry].join('.') });
-
-/** @param {RunMoment} now @param {string} action */
-const atTick = (now, action) => withEntry(now, `${Math.floor(now.t)}-${action}`);
+/**
+ * What made a branch, for its name. A message is from `node` to `peer`.
+ * @typedef {{ kind: Fault['kind'] | 'corrupt' | 'restore' | 'say' | 'remove', t: number,
+ *   node?: number, peer?: number, value?: number | string }} Intervention
+ */
+/** @typedef {{ text: string, intervention: Intervention }} Branch `text` is its scenario */
 
 /** The name of a message in the fault schedule: sender, receiver and count.
  * @param {Run} run @param {number} message */
-export function messageName(
-  {
-    trace: {
-      messages: { from, to },
-    },
-    index,
-  },
-  message,
-) {
+function messageName({ trace, index }, message) {
+  const { from, to } = trace.messages;
   let count = 0;
   for (let id = 0; id <= message; id++) {
     const same = from[id] === from[message] && to[id] === to[message];
@@ -68,186 +39,133 @@ export function messageName(
   return `${from[message]}-${to[message]}-${count}`;
 }
 
-/** @param {RunMoment} now @param {number} message @param {string} verb
- * @param {(string | number)[]} rest */
-const onMessage = (now, message, verb, ...rest) =>
-  withEntry(now, [verb, messageName(now.run, message), ...rest].join('-'));
-
-/**
- * Changes whether a general is a traitor from the start. The depth of OM(m) stays the same.
- * @param {RunMoment} now
- * @param {number} node
- */
-function turnedFromStart({ scenario, valid }, node) {
-  const others = valid.bad.filter((id) => id !== node);
-  const bad = others.length < valid.bad.length ? others : [...others, node];
-  /** @type {Record<string, string | null>} */
-  const depth = Object.fromEntries(
-    ['m', 'f'].filter((key) => key in valid.values).map((key) => [key, valid.values[key]]),
-  );
-  return withParams(scenario, {
-    t: null,
-    t_pm: null,
-    pick: null,
-    ...depth,
-    bad: bad.sort((one, other) => one - other).join('.') || null,
-    ...withoutLiesOf(node, scenario, valid),
-  });
+/** @param {RunMoment} now @param {Fault} fault @returns {string} as docs/scenarios.md writes it */
+function entryOf({ run, t }, fault) {
+  if ('message' in fault) {
+    const entry = `${fault.kind}-${messageName(run, fault.message)}`;
+    return 'value' in fault ? `${entry}-${fault.value}` : entry;
+  }
+  const entry = `${Math.floor(t)}-${fault.kind}`;
+  if (fault.kind === 'heal') return entry;
+  if (fault.kind === 'request') return `${entry}-${fault.node}(${JSON.stringify(fault.value)})`;
+  const nodes = fault.kind === 'cut' ? [fault.node, fault.peer] : [fault.node];
+  return [entry, ...nodes.sort((a, b) => a - b)].join('-');
 }
 
-/** The changes that remove the lies of a node from the list.
- * @param {number} node @param {string} scenario @param {Valid} valid
- * @returns {Record<string, string | null>} */
-export function withoutLiesOf(node, scenario, valid) {
-  const lies = listOf(scenario, 'say');
-  const kept = lies.filter((lie) => senderOf(lie, valid) !== node);
-  if (kept.length === lies.length) return {};
-  return kept.length > 0 ? { say: kept.join('.') } : withoutList(scenario);
+/** The entries that have already taken effect. @param {RunMoment} now */
+const pastEntries = ({ run, t }) =>
+  (run.report.interventions ?? [])
+    .filter(({ tick }) => tick !== null && tick <= t)
+    .map(({ text }) => text);
+
+/** @param {RunMoment} now @param {Fault} fault @returns {Branch} */
+export function addFault(now, fault) {
+  const { from, to } = now.run.trace.messages;
+  const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
+  return {
+    text: withParams(now.scenario, { do: [...pastEntries(now), entryOf(now, fault)] }),
+    intervention: { ...fault, ...ends, t: now.t },
+  };
 }
 
-/** @param {string} lie @param {Valid} valid @returns {number} the sender of the lie */
-function senderOf(lie, { traits }) {
-  const pieces = lie.split('-');
-  return Number(traits.commander ? pieces[pieces.length - 3] : pieces[2]);
+/** @param {RunMoment} now @param {number} index in the fault schedule @returns {Branch} */
+export function removeFault({ run, scenario, t }, index) {
+  const entries = (run.report.interventions ?? []).map(({ text }) => text);
+  entries.splice(index, 1);
+  return { text: withParams(scenario, { do: entries }), intervention: { kind: 'remove', t } };
 }
 
-/** @param {RunMoment} now @param {number} node @returns {Branch} */
-export function turn(now, node) {
-  const { run, t } = now;
-  const traitor = !run.index.interventions.traitor(t, node);
+/** Whether a fault can still change a message.
+ * @param {Run} run @param {number} message @param {number} t */
+export function isInTransit({ trace: { messages, header } }, message, t) {
+  const isSent = header.outcomes[messages.outcome[message]] !== 'withheld';
+  return isSent && messages.queued[message] <= t && t < messages.arrived[message];
+}
+
+/** Who is faulty from the start. A text that is being edited can be newer than the core's answer.
+ * @param {string} text @param {Valid} valid @returns {number[]} */
+export function faultyIn(text, valid) {
+  const params = paramsOf(text);
+  return 't' in params || 't_pm' in params ? valid.bad : listOf(params.bad).map(Number);
+}
+
+/** The changes that make a node faulty from the start, or honest and without its lies.
+ * @param {string} text @param {Valid} valid @param {number} node @returns {Changes} */
+export function toggledFromStart(text, valid, node) {
+  const faulty = new Set(faultyIn(text, valid));
+  if (!faulty.delete(node)) faulty.add(node);
+  const changes = { bad: [...faulty].sort((a, b) => a - b), t: null, t_pm: null };
+  const lies = listOf(paramsOf(text).say);
+  // A lie ends with its sender, its receiver and its value.
+  const say = lies.filter((lie) => Number(lie.split('-').at(-3)) !== node);
+  if (say.length === lies.length) return changes;
+  return { ...changes, ...(say.length > 0 ? { say } : withoutList(text)) };
+}
+
+/** Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
+ * @param {RunMoment} now @param {number} node @returns {Branch} */
+export function toggleFaulty(now, node) {
+  const { run, scenario, valid, t } = now;
+  const wasFaulty = run.index.interventions.traitor(t, node);
+  const { m = null, f = null } = valid.values;
   const text =
-    t > 0 || traitor === now.valid.bad.includes(node)
-      ? atTick(now, `turn-${node}`)
-      : turnedFromStart(now, node);
-  return { text, intervention: { op: 'turn', node, traitor, t } };
+    t === 0 && wasFaulty === valid.bad.includes(node)
+      ? withParams(scenario, { pick: null, m, f, ...toggledFromStart(scenario, valid, node) })
+      : addFault(now, { kind: 'turn', node }).text;
+  return { text, intervention: { kind: wasFaulty ? 'restore' : 'corrupt', node, t } };
 }
 
-/** @param {RunMoment} now @param {NodeVerb} op @param {number} node @returns {Branch} */
-export function onNode(now, op, node) {
-  return { text: atTick(now, `${op}-${node}`), intervention: { op, node, t: now.t } };
-}
-
-/** @param {RunMoment} now @param {number} node @param {string} command @returns {Branch} */
-export function request(now, node, command) {
-  return {
-    text: atTick(now, `request-${node}(${JSON.stringify(command)})`),
-    intervention: { op: 'request', node, t: now.t },
-  };
-}
-
-/** @param {RunMoment} now @returns {Branch} */
-export function heal(now) {
-  return { text: atTick(now, 'heal'), intervention: { op: 'heal', t: now.t } };
-}
-
-/** @param {RunMoment} now @param {number} node @param {number} peer @returns {Branch} */
-export function cut(now, node, peer) {
-  const [one, two] = [Math.min(node, peer), Math.max(node, peer)];
-  return {
-    text: atTick(now, `cut-${one}-${two}`),
-    intervention: { op: 'cut', node, peer, t: now.t },
-  };
-}
-
-/** @param {RunMoment} now @param {number} message */
-function ends(
-  {
-    run: {
-      trace: { messages },
-    },
-    t,
-  },
-  message,
-) {
-  return { message, from: messages.from[message], to: messages.to[message], t };
-}
-
-/** @param {RunMoment} now @param {number} message @returns {Branch} */
-export function drop(now, message) {
-  return {
-    text: onMessage(now, message, 'drop'),
-    intervention: { op: 'drop', ...ends(now, message) },
-  };
-}
-
-/** @param {RunMoment} now @param {number} message @param {number} ticks @returns {Branch} */
-export function delay(now, message, ticks) {
-  return {
-    text: onMessage(now, message, 'delay', ticks),
-    intervention: { op: 'delay', ticks, ...ends(now, message) },
-  };
-}
-
-/** @param {RunMoment} now @param {number} message @param {number} ticks @returns {Branch} */
-export function duplicate(now, message, ticks) {
-  return {
-    text: onMessage(now, message, 'duplicate', ticks),
-    intervention: { op: 'duplicate', ...ends(now, message) },
-  };
-}
+/** @param {string} lie an entry of `say` @returns {string} the name of its message */
+const targetOf = (lie) => lie.slice(0, lie.lastIndexOf('-'));
 
 /**
- * @param {RunMoment} now
- * @param {number} message
- * @param {string} value the name of the new value
+ * Sets what a Byzantine node says in some of its messages.
+ * @param {RunMoment} now @param {number} node @param {string[]} targets of pending messages
+ * @param {string | null} value null leaves it to the node's strategy
  * @returns {Branch}
  */
-export function alter(now, message, value) {
+export function setLies(now, node, targets, value) {
+  const others = listOf(now.valid.values.say).filter((lie) => !targets.includes(targetOf(lie)));
+  const lies = value === null ? [] : targets.map((target) => `${target}-${value}`);
   return {
-    text: onMessage(now, message, 'alter', value),
-    intervention: { op: 'alter', value, ...ends(now, message) },
+    text: withParams(now.scenario, { say: [...others, ...lies], do: pastEntries(now) }),
+    intervention: { kind: 'say', node, t: now.t },
   };
 }
 
 /**
- * Sets what a traitor says in several messages.
- * @param {RunMoment} now
- * @param {number} node
- * @param {ScriptedMessage[]} lines
- * @returns {Branch}
+ * `target` is its name in `say`. `says` is the name of its value, or x for silence.
+ * @typedef {{ target: string, to: number, says: string, scripted: boolean }} PendingMessage
  */
-export function say(now, node, lines) {
-  const places = new Set(lines.map(({ place }) => place));
-  const placeOf = (/** @type {string} */ one) => one.slice(0, one.lastIndexOf('-'));
-  const told = lines.flatMap(({ place, value }) => (value === null ? [] : [`${place}-${value}`]));
-  const kept = listOf(now.scenario, 'say').filter((one) => !places.has(placeOf(one)));
-  const all = [...kept, ...told];
-  const text = withParams(now.scenario, {
-    say: all.join('.') || null,
-    do: entriesSoFar(now).join('.') || null,
-  });
-  return { text, intervention: { op: 'say', node, count: lines.length, t: now.t } };
-}
+/**
+ * @typedef {object} MessageGroup messages about the same subject
+ * @property {string} key
+ * @property {number} round
+ * @property {number} phase
+ * @property {number[]} path the nodes that pass it on, from the commander to the sender
+ * @property {PendingMessage[]} lines
+ */
 
 /**
- * Removes one entry of the fault schedule.
- * @param {RunMoment} now
- * @param {number} index
- * @returns {Branch}
+ * The messages that a node will send after a moment; at the very start all of them.
+ * @param {Run} run @param {number} node @param {number} t
+ * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function takeBack({ run: { report }, scenario, t }, index) {
-  const kept = (report.interventions ?? []).filter((_, other) => other !== index);
-  return {
-    text: withParams(scenario, { do: kept.map(({ text }) => text).join('.') || null }),
-    intervention: { op: 'back', t },
-  };
-}
-
-/** Whether the core accepts so many changes. @param {string} text */
-export function fits(text) {
-  return (
-    text.length <= LINK_MAX &&
-    Object.entries(ENTRIES_MAX).every(([key, max]) => listOf(text, key).length <= max)
-  );
-}
-
-/**
- * @param {Run} run
- * @param {number} message
- * @param {number} t
- * @returns {boolean} whether an intervention can still change the message
- */
-export function isUnderWay({ trace: { messages, header } }, message, t) {
-  const never = ['withheld'].includes(header.outcomes[messages.outcome[message]]);
-  return !never && messages.queued[message] <= t && t < messages.arrived[message];
+export function pendingMessages({ trace: { header, messages }, index }, node, t) {
+  const scripted = new Set(listOf(paramsOf(header.scenario).say).map(targetOf));
+  /** @type {Map<string, MessageGroup>} */
+  const groups = new Map();
+  for (let id = 0; id < messages.length; id++) {
+    if (messages.from[id] !== node || (t > 0 && messages.queued[id] <= t)) continue;
+    const path = index.path(id);
+    const [round, phase, to] = [messages.round[id], messages.phase[id], messages.to[id]];
+    const key = (header.commander === null ? [round, phase, node] : path).join('-');
+    const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
+    const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
+    const target = `${key}-${to}`;
+    const group = groups.get(key) ?? { key, round, phase, path, lines: [] };
+    group.lines.push({ target, to, says, scripted: scripted.has(target) });
+    groups.set(key, group);
+  }
+  return [...groups.values()].sort((a, b) => a.round - b.round || a.phase - b.phase);
 }

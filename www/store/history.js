@@ -1,7 +1,7 @@
 // The scenarios that the reader opened or made, as a tree of steps. It says where undo and redo go,
 // and which branches a run has. It is plain data, and keeps only the newest steps.
 
-import { paramOf } from '../trace/scenario.js';
+import { paramsOf, withoutParams, changedKeys } from '../trace/scenario.js';
 
 /** @import { Intervention } from './fault-schedule.js' */
 
@@ -36,10 +36,14 @@ export const undoStep = (history) => stepOf(history, current(history)?.parent ??
 /** @param {History} history @returns {Step | null} where a redo goes */
 export const redoStep = (history) => stepOf(history, current(history)?.next ?? null);
 
-/** Whether the reader wrote a title. Then the first scenario that had it was made here, or none had
- * it yet. @param {History} history @param {string | null} title as it is written in a scenario */
-export const isOwnTitle = ({ steps }, title) =>
-  steps.find(({ text }) => paramOf(text, 'title') === title)?.madeHere ?? true;
+/** A digest and a title belong to one run, so a changed run loses them. A title that the reader
+ * wrote stays: the first scenario that had it was made here, or none had it yet.
+ * @param {History} history @param {string} text @returns {string} */
+export function withoutStaleLabels({ steps }, text) {
+  const { title } = paramsOf(text);
+  const isOwn = steps.find((step) => paramsOf(step.text).title === title)?.madeHere ?? true;
+  return withoutParams(text, isOwn ? ['d'] : ['d', 'title']);
+}
 
 /** @param {History} history @param {number} id @param {Partial<Step>} change @returns {History} */
 function changed(history, id, change) {
@@ -64,13 +68,6 @@ export function movedTo(history, id) {
   return step.parent === null ? back : changed(back, step.parent, { next: step.id });
 }
 
-/** The keys in which two texts differ. @param {string} one @param {string} other */
-function changedKeys(one, other) {
-  const [a, b] = [new Set(one.split('&')), new Set(other.split('&'))];
-  const pairs = [...a].filter((pair) => !b.has(pair)).concat([...b].filter((pair) => !a.has(pair)));
-  return [...new Set(pairs.map((pair) => pair.split('=', 1)[0]))].sort().join(' ');
-}
-
 /** A slider that still moves makes one step, not hundreds. @param {History} history
  * @param {Step} step @param {string} text */
 function continuesStep(history, step, text) {
@@ -79,7 +76,7 @@ function continuesStep(history, step, text) {
     step.whileMoving &&
     step.next === null &&
     parent !== null &&
-    changedKeys(parent.text, step.text) === changedKeys(parent.text, text)
+    changedKeys(parent.text, step.text).join() === changedKeys(parent.text, text).join()
   );
 }
 

@@ -1,11 +1,10 @@
 // Reads what an address names, and writes it: a scenario (`#v=1&alg=om`), a step of a lesson
 // (`#lesson=three-generals.2`), or the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
 
-import { withParams } from '../trace/scenario.js';
-import { VIEW_OPTIONS } from './address/view-options.js';
+import { atTick, decodeValue, withoutParams } from '../trace/scenario.js';
+import { START } from './state.js';
 
-/** @import { ViewOptions } from './address/view-options.js' */
-/** @import { State } from './state.js' */
+/** @import { State, Layout } from './state.js' */
 /** @import { LessonState } from './lesson-state.js' */
 
 /** The longest fragment of a link. It is the longest text that the core reads. */
@@ -24,8 +23,11 @@ export function readLink(href) {
   return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
+/** How the page shows a run: the open view, the layout of a network, and the item that the stage
+ * follows. They are in the query, and do not change the run. */
+const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow']);
 /** Keys of the query that do not belong to a scenario. */
-const SHOWN = ['theme', 'lang', ...VIEW_OPTIONS];
+const PAGE_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 
 /**
  * Some tools remove the fragment of a link, so `?s=` can contain a scenario too: escaped as one
@@ -33,25 +35,10 @@ const SHOWN = ['theme', 'lang', ...VIEW_OPTIONS];
  * @param {string} address
  */
 function queryText(address) {
-  const pairs = address.slice(address.indexOf('?') + 1).split('&');
-  const at = pairs.findIndex((pair) => pair.startsWith('s='));
-  if (at < 0) return '';
-  const value = (pairs[at] ?? '').slice(2);
-  const others = pairs.slice(at + 1).filter((pair) => !SHOWN.includes(pair.split('=', 1)[0] ?? ''));
-  const escaped = /%26/i.test(value) || others.length === 0;
-  return escaped ? unescaped(value) : [value, ...others].join('&');
-}
-
-/**
- * Text with wrong escapes goes to the core unchanged, which reports the error.
- * @param {string} value
- */
-function unescaped(value) {
-  try {
-    return decodeURIComponent(value);
-  } catch {
-    return value;
-  }
+  const rest = /[?&]s=(.*)/s.exec(address)?.[1] ?? '';
+  const [value] = rest.split('&', 1);
+  const text = withoutParams(rest, PAGE_KEYS);
+  return /%26/i.test(value) || text === value ? decodeValue(value) : text;
 }
 
 /**
@@ -64,7 +51,7 @@ export function linkText(state) {
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
   const t = phase === 'ready' ? state.t : Number(preview?.valid?.at ?? 0);
-  return withParams(scenario, { at: t > 0 ? String(t) : null });
+  return atTick(scenario, t);
 }
 
 /**
@@ -110,5 +97,32 @@ export function lessonIn(text) {
     name: isText ? '' : value,
     packed: isText ? value : '',
     step: Math.max(Number(step ?? 1), 1) - 1,
+  };
+}
+
+/** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
+
+/** @type {readonly Layout[]} */
+const LAYOUTS = ['place', 'force', 'hops', 'race'];
+/** @param {string} name @returns {name is Layout} */
+const isLayout = (name) => LAYOUTS.includes(/** @type {Layout} */ (name));
+
+/** @param {State} state @returns {ViewOptions} the options that differ from the default */
+export function viewOptionsOf({ view, layout, followedItem }) {
+  return {
+    ...(view === START.view ? {} : { view }),
+    ...(layout === START.layout ? {} : { layout }),
+    ...(followedItem === null ? {} : { follow: String(followedItem) }),
+  };
+}
+
+/** @param {string} href @returns {Partial<State>} the options in an address */
+export function readViewOptions(href) {
+  const asked = new URL(href).searchParams;
+  const [view, layout, follow] = VIEW_OPTIONS.map((key) => asked.get(key) ?? '');
+  return {
+    ...(/^[a-z-]{1,40}$/.test(view) ? { view } : {}),
+    ...(isLayout(layout) ? { layout } : {}),
+    ...(/^\d{1,9}$/.test(follow) ? { followedItem: Number(follow) } : {}),
   };
 }

@@ -2,18 +2,14 @@
 // it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';
+import { checkedPart, scenarioWith } from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
 
-/** Keys that come after the playhead in a canonical text, like all unknown keys. */
-const AFTER_MOMENT = ['title', 'names', 'd'];
 /** Short links stay readable. */
 const PACK_FROM = 400;
 /** The compressed text may have at most this share of the plain length. */
 const PACKED_SHARE = 0.8;
-
-/** @param {string} pair */
-const keyOf = (pair) => pair.split('=', 1)[0] ?? '';
 
 /** The hash FNV-1a with 32 bits. @param {string} text */
 export function fnv1a(text) {
@@ -31,16 +27,10 @@ export const checksum = (text) => (fnv1a(text) & 0xffff).toString(16).padStart(4
  * @param {Pick<State, 'scenario' | 'preview' | 't' | 'hideTraitors'>} state
  */
 export function shareText({ scenario, preview, t, hideTraitors }) {
-  const [version, ...pairs] = scenario.split('&');
-  const known = preview?.valid?.values ?? {};
-  const late = pairs.findIndex(
-    (pair) => AFTER_MOMENT.includes(keyOf(pair)) || !Object.hasOwn(known, keyOf(pair)),
-  );
-  if (t > 0) pairs.splice(late < 0 ? pairs.length : late, 0, `at=${t}`);
-  const rest = pairs.join('&');
-  const plain = `${version}&c=${checksum(rest)}&${rest}`;
+  const rest = checkedPart(scenario, t, Object.keys(preview?.valid?.values ?? {}));
+  const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
   if (plain.length <= PACK_FROM && !hideTraitors) return plain;
   // The checksum comes last here: base64url may end with punctuation, which chat tools leave out.
-  const packed = `${version}&z=${pack(rest)}&c=${checksum(rest)}`;
+  const packed = scenarioWith({ z: pack(rest), c: checksum(rest) });
   return hideTraitors || packed.length <= PACKED_SHARE * plain.length ? packed : plain;
 }

@@ -3,10 +3,9 @@
 
 import { NO_HISTORY } from './history.js';
 import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
+import { decodeValue } from '../trace/scenario.js';
 
-/** @import { EditedProgram } from './commands/edit-program.js' */
-/** @import { Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree,
- *   SearchReport, PathMessages } from '../pkg/types.js' */
+/** @import { InputError, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
 /** @import { Intervention } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
@@ -24,6 +23,8 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has it */
 /** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
+/** @typedef {{ answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
+ *   programCall?: ProgramCall | null, lineMoments?: LineMoments }} Details see commands/queries.js */
 /** @typedef {{ code: string, key: string | null, message: string, detail?: string }} Notice */
 
 /**
@@ -49,6 +50,13 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  * @property {string} text
  * @property {boolean} autoRun it runs by itself if it is quickly computed
  * @property {EditedField | null} editedField
+ */
+
+/**
+ * @typedef {object} EditedProgram
+ * @property {string} text
+ * @property {boolean} isRestored it comes from a draft, and the reader has not run it since
+ * @property {InputError | null} error why it could not be run
  */
 
 /**
@@ -152,9 +160,7 @@ import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
  *   | ({ type: 'draft' } & Draft) | { type: 'leaveField' }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'draftPreview', text: string, preview: Preview }
- *   | { type: 'answered',
- *     change: { answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
- *       programCall?: ProgramCall | null, lineMoments?: LineMoments } }
+ *   | { type: 'answered', change: Details }
  *   | { type: 'tick', t: number } | { type: 'seek', t: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', pick: Pick | null } | { type: 'hover', pick: Pick | null }
@@ -297,6 +303,17 @@ export const START = Object.freeze({
 /** @param {{ hiddenParts: readonly string[] }} state @param {string} part
  * @returns {boolean} whether the page shows a view, a dialog, a tool or a place */
 export const hasPart = ({ hiddenParts }, part) => !hiddenParts.includes(part);
+
+/** @param {{ preview: Preview | null }} state
+ * @returns {string} the program of the run, empty if it has none */
+export const programOf = ({ preview }) =>
+  preview?.valid?.traits.editable ? decodeValue(preview.valid.values.py ?? '') : '';
+
+/** @param {string} code @param {string} message @returns {Action} shows a notice above the run */
+export const showNotice = (code, message) => ({
+  type: 'notice',
+  notice: { code, key: null, message },
+});
 
 /** @param {Pick | null} a @param {Pick | null} b */
 export function samePick(a, b) {

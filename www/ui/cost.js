@@ -1,32 +1,47 @@
 // The card that says, before a run starts, how many messages it needs and which conditions hold.
 
 import { html } from 'lit';
-import * as icons from './icons.js';
-import { forecastOf } from './forecast.js';
 import { coloredText } from './colored-text.js';
 import { errorText } from '../i18n/core.js';
-import { strings } from '../i18n/strings.js';
+import * as icons from './icons.js';
+import { COMMANDER } from './node-names.js';
+import { formatNumber, t } from '../i18n/index.js';
+import { markedValue } from './value.js';
 
 /** @import { Valid, Condition, Nearest, Preview } from '../pkg/types.js' */
 
-/** @param {Condition} condition */
+/** The sentence of each condition that the core names. @type {Record<string, string>} */
+const CONDITIONS = {
+  'n>=3m+1': 'generals',
+  'm>=traitors': 'depth',
+  'n>=2f+1': '2f',
+  'n>=3f+1': '3f',
+  'n>=5f+1': '5f',
+  'f>=faulty': 'faults',
+  same_to_all: 'no-equivocation',
+  'honest_power>faulty_power': 'power',
+  'block_gap>=10*delay': 'block-gap',
+};
+
+/** The core writes counts as text, because they can be too large for a number.
+ * @param {string} count */
+const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)) : count);
+/** @param {string} count */
+const countArgs = (count) => ({ count: formatCount(count), single: count === '1' });
+
+/** A condition `left >= right` of an algorithm, and whether it holds. @param {Condition} condition */
 export function condition({ name, left, right, holds }) {
-  const known = /** @type {Record<string, typeof strings.condition.bound>} */ ({
-    ...strings.votesSettings.condition,
-    ...strings.networkSettings.condition,
-  });
-  const texts = known[name] ?? strings.condition[name === 'n>=3m+1' ? 'bound' : 'traitors'];
-  const say = holds ? texts.holds : texts.broken;
-  const [one, other] = name === 'm>=traitors' ? [right, left] : [left, right];
+  const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / 1000));
+  const args = { left, right, leftMs, rightMs, below: right - 1 };
   return html`<li class="condition ${holds ? 'condition-holds' : 'condition-broken'}"
     data-condition=${name}>${holds ? icons.verdict.held : icons.verdict.violated}
-    <span>${say(String(one), String(other))}</span></li>`;
+    <span>${t(`condition-${CONDITIONS[name]}.${holds ? 'holds' : 'broken'}`, args)}</span></li>`;
 }
 
-/** For how many faulty peers a program is written. Nobody knows whether it copes with them.
+/** For how many faulty peers a program is written. Nobody knows whether it tolerates them.
  * @param {Condition} condition */
 const aim = ({ left, right }) =>
-  html`<li class="condition">${strings.program.aim(left, right)}</li>`;
+  html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
 /** @param {Valid} valid */
 export const conditionList = ({ conditions, traits }) =>
@@ -34,7 +49,7 @@ export const conditionList = ({ conditions, traits }) =>
 
 /** How many messages a run sends. @param {Valid['cost']} cost */
 export const messageCount = ({ exact, messages }) =>
-  (exact ? strings.exactly : strings.about)(messages);
+  t(exact ? 'cost-exact' : 'cost-estimate', countArgs(messages));
 
 /** Why a scenario cannot run. @param {Preview | null} preview @returns {string} */
 export function refusalOf(preview) {
@@ -42,26 +57,23 @@ export function refusalOf(preview) {
   if (wrong) return errorText(wrong);
   const cost = preview?.valid?.cost;
   if (!cost) return '';
-  const refused = cost.exact ? strings.refusedCount : strings.refusedEstimate;
-  return refused(cost.messages, cost.limit);
+  const counts = { count: formatCount(cost.messages), limit: formatCount(cost.limit) };
+  return t(cost.exact ? 'cost-refused-exact' : 'cost-refused-estimate', counts);
 }
 
 /** @param {Nearest[]} nearest @param {(changes: Record<string, string | null>) => void} change */
 function offers(nearest, change) {
   if (nearest.length === 0) return null;
-  return html`<p>${strings.nearest}</p><p class="offers">${nearest.map(
-    (one) => html`
-    <button type="button" class="ghost" data-nearest=${one.key}
-      @click=${() => change({ [one.key]: String(one.value) })}>${strings.nearestValue(
-        one.key,
-        String(one.value),
-        one.messages,
-      )}</button>`,
-  )}</p>`;
+  const buttons = nearest.map(
+    ({ key, value, messages }) => html`<button type="button" class="ghost" data-nearest=${key}
+      @click=${() => change({ [key]: String(value) })}
+      >${t('cost-offer', { key, value: String(value), ...countArgs(messages) })}</button> `,
+  );
+  return html`<p>${t('cost-offers')}</p><p class="offers">${buttons}</p>`;
 }
 
 /** @param {Valid} valid */
-function outlook(valid) {
+function forecastLine(valid) {
   const text = forecastOf(valid);
   return text ? html`<p class="forecast" data-forecast>${coloredText(text)}</p>` : null;
 }
@@ -79,14 +91,29 @@ export function costCard(valid, change) {
     ${unknown ? null : html`<p class="cost-count">${messageCount(cost)}</p>`}
     ${
       refused
-        ? html`<p>${strings.beyond}</p>
-      ${offers(cost.nearest, change)}${outlook(valid)}`
+        ? html`<p>${t('cost-too-many')}</p>
+      ${offers(cost.nearest, change)}${forecastLine(valid)}`
         : null
     }
-    ${cost.band === 'ask' ? html`<p>${strings.askFirst}</p>` : null}
+    ${cost.band === 'ask' ? html`<p>${t('cost-slow')}</p>` : null}
     ${
       valid.values.rule === 'flat'
-        ? html`<p class="small">${strings.noTheorem}</p>`
+        ? html`<p class="small">${t('cost-no-theorem')}</p>`
         : conditionList(valid)
     }</section>`;
+}
+
+/** The result of a run that is too large to compute.
+ * @param {Valid | null | undefined} valid @returns {string} empty if there is no formula for it */
+export function forecastOf(valid) {
+  if (!valid?.forecast) return '';
+  const { heard, recursive } = valid.forecast;
+  const node = heard.findIndex((_, id) => id !== COMMANDER && !valid.bad.includes(id));
+  if (node < 0) return '';
+  const { a, r, decision } = heard[node];
+  const [flat, om] = [decision, recursive.decisions[node]].map((value) =>
+    markedValue({ commander: COMMANDER }, value),
+  );
+  const text = t('cost-forecast', { attack: formatCount(a), retreat: formatCount(r), flat });
+  return recursive.decisions[node] ? `${text} ${t('cost-forecast.om', { om })}` : text;
 }

@@ -2,8 +2,8 @@
 // not store. Both offer each document as a file.
 
 import { html, nothing, render } from 'lit';
-import { strings } from '../i18n/strings.js';
 import { fileName } from './save-file.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
@@ -13,13 +13,13 @@ import { fileName } from './save-file.js';
 /** @typedef {{ documents: Documents, save: Save,
  *   openDraft: (draft: Draft) => void }} DraftServices */
 
-const words = strings.drafts;
 const ENDINGS = { python: 'py', lesson: 'md', answers: 'json' };
 const TITLE_MAX = 80;
 
 /** The first line of a draft, which is usually a heading or a comment. @param {Content} content */
 const titleOf = ({ kind, text }) =>
-  (kind !== 'answers' && /[^#\s].*/.exec(text)?.[0].slice(0, TITLE_MAX)) || words.kinds[kind];
+  (kind !== 'answers' && /[^#\s].*/.exec(text)?.[0].slice(0, TITLE_MAX)) ||
+  t(`drafts-kind.${kind}`);
 
 /** @param {Content} content */
 const nameOf = (content) => `${fileName(titleOf(content))}.${ENDINGS[content.kind]}`;
@@ -29,7 +29,7 @@ const saveFile = (save, content) => save(nameOf(content), new Blob([content.text
 
 /** The button that opens the list. @param {Store} store */
 export const draftsButton = (store) => html`<button class="ghost" data-action="show-drafts"
-  @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}>${words.title}</button>`;
+  @click=${() => store.dispatch({ type: 'dialog', dialog: 'drafts' })}>${t('drafts-title')}</button>`;
 
 /** @param {Store} store @param {DraftServices} services @param {() => void} redraw
  * @returns {() => unknown} the body of the dialog */
@@ -54,29 +54,31 @@ export function draftsDialog(store, { documents, save, openDraft }, redraw) {
   /** @param {Draft} draft */
   const row = (draft) => html`<li>
     <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
-      <b>${titleOf(draft)}</b><span class="quiet small">${words.kinds[draft.kind]} · ${new Date(
+      <b>${titleOf(draft)}</b><span class="quiet small">${t(`drafts-kind.${draft.kind}`)} · ${new Date(
         draft.time,
       ).toLocaleString(document.documentElement.lang, {
         dateStyle: 'medium',
         timeStyle: 'short',
       })}</span></button>
-    <button class="ghost" data-action="save-draft" aria-label="${words.saveFile}: ${titleOf(draft)}"
-      @click=${() => saveFile(save, draft)}>${words.saveFile}</button>
-    <button class="ghost" data-action="delete-draft" aria-label="${words.remove}: ${titleOf(draft)}"
-      @click=${() => remove(draft)}>${words.remove}</button></li>`;
+    <button class="ghost" data-action="save-draft"
+      aria-label="${t('drafts-save-file')}: ${titleOf(draft)}"
+      @click=${() => saveFile(save, draft)}>${t('drafts-save-file')}</button>
+    <button class="ghost" data-action="delete-draft"
+      aria-label="${t('drafts-remove')}: ${titleOf(draft)}"
+      @click=${() => remove(draft)}>${t('drafts-remove')}</button></li>`;
 
   documents.subscribe(() => {
     if (store.state().dialog === 'drafts') redraw();
   });
   return () => {
     const rows = documents.drafts().map(row);
-    return html`<p class="dialog-intro">${words.intro}</p>
-      ${rows.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${words.none}</p>`}
+    return html`<p class="dialog-intro">${t('drafts-intro')}</p>
+      ${rows.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
       <p role="status">${
         removed.length === 0
           ? nothing
-          : html`${words.removed(titleOf(removed[0]))}
-        <button class="plain link" id="undo-delete" @click=${undo}>${words.undo}</button>`
+          : html`${t('drafts-removed', { title: titleOf(removed[0]) })}
+        <button class="plain link" id="undo-delete" @click=${undo}>${t('drafts-undo')}</button>`
       }</p>`;
   };
 }
@@ -104,7 +106,7 @@ export function mountWarning(el, { documents, save, unsavedAnswers }) {
       unsaved.length === 0
         ? nothing
         : html`<p class="notice">
-      <span role="alert">${words.unsaved}</span>${unsaved.map(button)}</p>`,
+      <span role="alert">${t('drafts-unsaved')}</span>${unsaved.map(button)}</p>`,
       el,
     );
   });

@@ -1,259 +1,186 @@
-// The menus that edit the fault schedule of a run.
+// The menus that edit the fault schedule: one for a node, one for a message, and the list of the
+// run's faults. Every edit opens a branch of the run.
 
-import { nodeNamesOf } from './node-names.js';
-import { strings } from '../i18n/strings.js';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
-import {
-  say,
-  cut,
-  heal,
-  onNode,
-  request,
-  turn,
-  alter,
-  delay,
-  drop,
-  duplicate,
-  isUnderWay,
-  takeBack,
-} from '../store/fault-schedule.js';
-import { pendingMessages } from './interventions/pending-messages.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { voteWord } from './value.js';
+import { factsOf } from '../explain/event-facts.js';
+import { missedText } from '../i18n/core.js';
+import { capitalize, t } from '../i18n/index.js';
+import { strings } from '../i18n/strings.js';
+import {
+  addFault,
+  isInTransit,
+  pendingMessages,
+  removeFault,
+  setLies,
+  toggleFaulty,
+} from '../store/fault-schedule.js';
 import { programKindOf } from '../trace/fields.js';
 import { messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
-import { eventText } from './events.js';
 import { plainText } from './colored-text.js';
-import { factsOf } from '../explain/event-facts.js';
-import { missedText } from '../i18n/core.js';
+import { eventText } from './events.js';
+import { valueIn } from './fields.js';
+import { nodeNamesOf } from './node-names.js';
+import { markedValue, voteWord } from './value.js';
 
-/** @import { Intervention, Branch, RunMoment, NodeVerb } from '../store/fault-schedule.js' */
-/** @import { Run } from '../trace/run.js' */
-/** @import { Store } from '../store/store.js' */
-/** @import { MessageGroup, PendingMessage } from './interventions/pending-messages.js' */
 /** @import { Commands } from '../store/commands/index.js' */
+/** @import { Fault, Intervention, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { InterventionReport } from '../pkg/types.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Run } from '../trace/run.js' */
 
-const words = strings.interventions;
+/** What all parts of a menu need.
+ * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openBranch'>
+ *   & { name: (node: number) => string, isOver: boolean, hideTraitors: boolean }} Menu */
 
-/** @param {Run} run @param {string} value its name, x for silence @returns {string} */
-export function saidWord({ trace: { header } }, value) {
-  if (value === 'x') return words.silence;
-  if (value === 'u') return words.noProposal;
-  return header.commander === null
-    ? value.toUpperCase()
-    : words.order(header.values.indexOf(value));
-}
+/** How many messages in transit, and how many pending messages, a node's menu shows. */
+const IN_TRANSIT_MAX = 8;
+const PENDING_MAX = 24;
 
-/** Interventions that show who is faulty. @type {Intervention['op'][]} */
-const TELLING = ['turn', 'say'];
-
-/** @param {Intervention} intervention @param {Run} run @param {boolean} hideTraitors
- * @returns {string} */
-export function interventionName(intervention, run, hideTraitors) {
-  if (hideTraitors && TELLING.includes(intervention.op)) return words.hidden;
-  return words.branch(intervention, nodeNamesOf(run.trace.header), (value) => saidWord(run, value));
-}
-
-/** How many choices are shown at most. */
-const LINES_SHOWN = 24;
-
-/** @param {RunMoment} now @returns {string[]} what can be said, by name */
-function possibleValues({
-  run: {
-    trace: { header },
-  },
-  valid,
-}) {
-  return [...header.values, ...(valid.traits.proposals ? ['u'] : []), 'x'];
-}
-
-/** @param {RunMoment} now @param {string} value */
-const word = ({ run }, value) => strings.capital(saidWord(run, value));
-
-/** What a group is about. @param {Run} run @param {MessageGroup} group */
-export function about({ trace: { header }, index }, { path, round, phase }) {
-  if (header.commander === null) {
-    if (header.traits.relays && round > 1) {
-      return words.saidBy(nodeNamesOf(header).name(phase - 1));
-    }
-    return words.voteOf(round, (index.votes?.phases ?? 1) > 1 ? phase : null);
-  }
-  const nodeNames = nodeNamesOf(header);
-  if (path.length === 1) return words.theOrder;
-  if (path.length === 2) return words.aboutOrder;
-  return words.aboutReport(path.slice(0, -1).reverse().map(nodeNames.name));
-}
-
-/** The first groups, as many as fit. @param {MessageGroup[]} groups */
-function shown(groups) {
-  const fits = [];
-  let lines = 0;
-  for (const group of groups) {
-    lines += group.lines.length;
-    if (fits.length > 0 && lines > LINES_SHOWN) break;
-    fits.push(group);
-  }
-  return fits;
-}
-
-/**
- * @param {RunMoment} now
- * @param {string} id @param {string} label
- * @param {{ chosen: string, alone?: string }} said `chosen` is empty if nothing is chosen, and
- * `none` if the receivers differ; `alone` is the value if nothing is chosen
- * @param {(value: string | null) => void} choose
- */
-function choice(now, id, label, { chosen, alone }, choose) {
-  return html`<label for=${id}>${label}</label>
-    <select id=${id} class="field" @change=${(/** @type {Event} */ event) => {
-      const { value } = /** @type {HTMLSelectElement} */ (event.target);
-      choose(value === '' ? null : value);
-    }}>${
-      chosen === 'none'
-        ? html`<option value="none" disabled selected>${strings.comparison.choose}</option>`
-        : nothing
-    }
-      <option value="" .selected=${live(chosen === '')}>${
-        alone ? words.strategySays(saidWord(now.run, alone)) : words.strategy
-      }</option>
-      ${possibleValues(now).map(
-        (value) => html`<option value=${value}
-        .selected=${live(value === chosen)}>${word(now, value)}</option>`,
-      )}</select>`;
-}
-
-/**
- * @param {RunMoment} now
- * @param {MessageGroup} group
- * @param {(lines: PendingMessage[], value: string | null) => void} tell
- */
-function table(now, group, tell) {
-  const nodeNames = nodeNamesOf(now.run.trace.header);
-  const line = (
-    /** @type {PendingMessage} */ said,
-  ) => html`<li class="lie-line" data-line=${said.place}>
-    ${choice(
-      now,
-      `lie-${said.place}`,
-      strings.capital(nodeNames.name(said.to)),
-      said.scripted ? { chosen: said.says } : { chosen: '', alone: said.says },
-      (value) => tell([said], value),
-    )}</li>`;
-  const [first] = group.lines;
-  const alike = group.lines.every(({ says, scripted }) => scripted && says === first.says);
-  return html`<fieldset class="lie-form" data-group=${group.key}>
-    <legend>${about(now.run, group)}</legend>
-    <ul>${
-      group.lines.length < 2
-        ? nothing
-        : html`<li class="lie-line lie-all">
-      ${choice(
-        now,
-        `lie-all-${group.key}`,
-        words.toAll,
-        { chosen: alike ? first.says : 'none' },
-        (value) => tell(group.lines, value),
-      )}</li>`
-    }
-      ${group.lines.map(line)}</ul></fieldset>`;
-}
-
-/**
- * @param {RunMoment} now
- * @param {number} node
- * @param {(branch: Branch) => void} openBranch
- */
-export function lieForms(now, node, openBranch) {
-  if (now.valid.traits.payments) return nothing;
-  const groups = pendingMessages(now.run, now.scenario, node, now.t);
-  const parts = shown(groups);
-  const rest = groups.slice(parts.length).reduce((sum, { lines }) => sum + lines.length, 0);
-  const tell = (/** @type {PendingMessage[]} */ lines, /** @type {string | null} */ value) =>
-    openBranch(
-      say(
-        now,
-        node,
-        lines.map(({ place }) => ({ place, from: node, value })),
-      ),
-    );
-  return html`<details class="lie-forms" data-lies=${node}><summary>${words.hand}</summary>
-    <p class="small quiet">${groups.length === 0 ? words.handNone : words.handIntro}</p>
-    ${parts.map((group) => table(now, group, tell))}
-    ${rest > 0 ? html`<p class="small quiet">${words.handRest(rest)}</p>` : nothing}</details>`;
-}
-
-const WAYS_MAX = 8;
-
-/** @param {State} state @param {Run} run @returns {RunMoment | null} */
-export function momentOf({ preview, scenario, t }, run) {
+/** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands
+ * @returns {Menu | null} */
+function menuOf({ preview, scenario, t, ticks, hideTraitors }, { dispatch }, run, { openBranch }) {
   const valid = preview?.valid;
-  return valid ? { run, scenario, valid, t } : null;
+  if (!valid) return null;
+  const { name } = nodeNamesOf(run.trace.header);
+  const isOver = t > 0 && t >= ticks;
+  return { run, scenario, valid, t, dispatch, openBranch, name, isOver, hideTraitors };
 }
 
-/** Whether anything can still happen. @param {State} state */
-export const canIntervene = ({ t, ticks }) => t < ticks || t === 0;
+/** @param {unknown} text */
+const note = (text) => html`<p class="small quiet">${text}</p>`;
 
-/** The nodes with which a node has a connection. @param {Run} run @param {number} node
- * @returns {number[]} */
-function neighboursOf({ trace: { header } }, node) {
-  const all = Array.from({ length: header.n }, (_, id) => id).filter((id) => id !== node);
-  if (header.edges.length === 0) return all;
-  return all.filter((id) =>
-    header.edges.some(([one, two]) => (one === node && two === id) || (one === id && two === node)),
-  );
+/** @param {string} name @param {string} title @param {unknown} body */
+const section = (name, title, body) =>
+  html`<section class="part faults" data-faults=${name}><h3>${title}</h3>${body}</section>`;
+
+/** @param {Menu} menu @param {Fault} fault */
+const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
+  @click=${() => menu.openBranch(addFault(menu, fault))}>${t(`fault-add.${fault.kind}`)}</button>`;
+
+/** A form for a fault that needs a value.
+ * @param {Menu} menu @param {Fault['kind']} kind @param {unknown} field with the name `value`
+ * @param {(value: string) => Fault} faultWith */
+function faultForm(menu, kind, field, faultWith) {
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const value = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('value');
+    menu.openBranch(addFault(menu, faultWith(String(value))));
+  };
+  return html`<form class="fault-form" @submit=${submit}>
+    ${field}<button data-fault=${kind}>${t(`fault-add.${kind}`)}</button></form>`;
 }
 
-/** @param {State} state @param {boolean} traitor @param {boolean} general */
-function turnWord({ t }, traitor, general) {
-  const kind = general ? words.turn : words.faulty;
-  if (traitor) return t === 0 ? kind.loyalStart : kind.loyal;
-  return t === 0 ? kind.traitorStart : kind.traitor;
+/** @param {Menu} menu @returns {string[]} the names of the values that a message can have */
+const valuesOf = ({ run, valid }) => [
+  ...run.trace.header.values,
+  ...(valid.traits.proposals ? ['u'] : []),
+];
+
+/** @param {Run} run @param {string} value its name, or x for silence */
+function valueText(run, value) {
+  if (value === 'u') return t('fault-no-proposal');
+  return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
 }
 
-/** @param {RunMoment} now @param {Commands} commands @param {number} node */
-function cutForm(now, { openBranch }, node) {
-  const nodeNames = nodeNamesOf(now.run.trace.header);
-  const peers = neighboursOf(now.run, node).filter(
-    (peer) => !now.run.index.interventions.isCut(now.t, node, peer),
-  );
+/** The name of a branch. @param {Intervention} edit @param {Run} run @param {boolean} hideTraitors */
+export function interventionName({ kind, node = 0, peer = 0, value }, run, hideTraitors) {
+  if (hideTraitors && ['corrupt', 'restore', 'say'].includes(kind)) return t('fault-hidden');
+  const { name, commander } = nodeNamesOf(run.trace.header);
+  return t(`fault-branch.${kind}`, {
+    node: name(node),
+    peer: name(peer),
+    generals: commander !== null,
+    value: kind === 'alter' ? valueText(run, String(value)) : value,
+  });
+}
+
+/** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
+export function about({ trace: { header }, index }, { path, round, phase }) {
+  const { name } = nodeNamesOf(header);
+  if (header.commander === null) {
+    if (header.traits.relays && round > 1)
+      return t('fault-subject.said', { node: name(phase - 1) });
+    const hasPhases = (index.votes?.phases ?? 1) > 1;
+    return t(hasPhases ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
+  }
+  const earlier = path.slice(0, -1).map(name);
+  const node = earlier.pop();
+  const subject = ['order', 'said', 'report'][path.length - 1] ?? 'relayed';
+  return t(`fault-subject.${subject}`, { node, from: earlier.join(' › ') });
+}
+
+/** Chooses what a node says in one message, or in all of a group.
+ * @param {Menu} menu @param {number} node @param {string} id @param {PendingMessage[]} lines */
+function lieSelect(menu, node, id, lines) {
+  const [{ to, says }] = lines;
+  const isAll = lines.length > 1;
+  const chosen = lines.every((line) => line.scripted && line.says === says) ? says : '';
+  const isMixed = isAll && !chosen;
+  const targets = lines.map(({ target }) => target);
+  const choose = (/** @type {Event} */ event) =>
+    menu.openBranch(setLies(menu, node, targets, valueIn(event) || null));
+  const option = (/** @type {string} */ value, text = capitalize(valueText(menu.run, value))) =>
+    html`<option value=${value} .selected=${live(!isMixed && value === chosen)}>${text}</option>`;
+  const automatic =
+    isAll || chosen
+      ? t('fault-automatic')
+      : t('fault-automatic-value', { value: valueText(menu.run, says) });
+  return html`<li class="lie-line ${isAll ? 'lie-all' : ''}" data-line=${isAll ? nothing : id}>
+    <label for="lie-${id}">${isAll ? t('fault-to-all') : capitalize(menu.name(to))}</label>
+    <select id="lie-${id}" class="field" @change=${choose}>
+      ${isMixed ? html`<option disabled selected>${t('fault-choose')}</option>` : nothing}
+      ${option('', automatic)}${[...valuesOf(menu), 'x'].map((value) => option(value))}
+    </select></li>`;
+}
+
+/** The messages that a Byzantine node has not sent yet. @param {Menu} menu @param {number} node */
+function lieForms(menu, node) {
+  const forms = [];
+  let [total, omitted] = [0, 0];
+  for (const group of pendingMessages(menu.run, node, menu.t)) {
+    const { key, lines } = group;
+    total += lines.length;
+    if (forms.length > 0 && total > PENDING_MAX) {
+      omitted += lines.length;
+      continue;
+    }
+    forms.push(html`<fieldset class="lie-form" data-group=${key}>
+      <legend>${about(menu.run, group)}</legend>
+      <ul>${lines.length > 1 ? lieSelect(menu, node, `all-${key}`, lines) : nothing}
+        ${lines.map((line) => lieSelect(menu, node, line.target, [line]))}</ul></fieldset>`);
+  }
+  return html`<details class="lie-forms" data-lies=${node}><summary>${t('fault-lies')}</summary>
+    ${note(t(total === 0 ? 'fault-lies.none' : 'fault-lies.intro'))}${forms}
+    ${omitted > 0 ? note(t('fault-omitted', { count: omitted })) : nothing}</details>`;
+}
+
+/** @param {Menu} menu @param {number} node */
+function cutForm(menu, node) {
+  const { n, edges } = menu.run.trace.header;
+  const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
+  const peers = [...Array(n).keys()]
+    .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
+    .filter((peer) => !menu.run.index.interventions.isCut(menu.t, node, peer));
   if (peers.length === 0) return nothing;
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const field = /** @type {HTMLSelectElement} */ (
-      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('peer')
-    );
-    openBranch(cut(now, node, Number(field.value)));
-  };
-  return html`<form class="intervention-form" @submit=${submit}>
-    <label for="cut-peer">${words.cutTo}</label>
-    <select id="cut-peer" name="peer" class="field">${repeat(
-      peers,
-      (peer) => peer,
-      (peer) => html`<option value=${peer}>${nodeNames.name(peer)}</option>`,
-    )}</select>
-    <button data-intervene="cut">${words.cut}</button></form>`;
+  const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
+  const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
+    <select id="cut-peer" name="value" class="field">${repeat(peers, String, option)}</select>`;
+  return faultForm(menu, 'cut', field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
 }
 
-/** @param {RunMoment} now @param {Commands} commands @param {number} node */
-function requestForm(now, { openBranch }, node) {
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    openBranch(request(now, node, String(form.get('command'))));
-  };
-  return html`<form class="intervention-form" @submit=${submit}>
-    <label for="request-command">${words.command}</label>
-    <input id="request-command" name="command" class="field" required maxlength="40" size="8">
-    <button data-intervene="request">${words.request}</button></form>`;
+/** @param {Menu} menu @param {number} node */
+function requestForm(menu, node) {
+  if (!menu.run.trace.header.traits.requests) return nothing;
+  const field = html`<label for="request-command">${t('fault-label.request')}</label>
+    <input id="request-command" name="value" class="field" required maxlength="40" size="8">`;
+  return faultForm(menu, 'request', field, (value) => ({ kind: 'request', node, value }));
 }
 
-/** The value of a message, or its type if it has no value.
- * @param {Run} run @param {number} id */
-function says({ trace, index }, id) {
+/** The value of a message, or its type if it has no value. @param {Run} run @param {number} id */
+function contentOf({ trace, index }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
   const kind = programKindOf(trace, id);
   if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : voteWord(value)}`;
@@ -261,190 +188,133 @@ function says({ trace, index }, id) {
   return index.network ? strings.network.messageType(messageTypeOf(trace, id)) : nothing;
 }
 
-/** @param {RunMoment} now @param {Store} store @param {number} node */
-function messagesUnderWay({ run, t }, store, node) {
-  const { messages, header } = run.trace;
-  const nodeNames = nodeNamesOf(header);
-  const ids = [...run.index.inFlight(t), ...run.index.waiting(t, node).ids].filter(
-    (id) => messages.from[id] === node || messages.to[id] === node,
-  );
+/** Buttons that select the messages from and to a node. @param {Menu} menu @param {number} node */
+function messagesInTransit({ run, t: tick, name, dispatch }, node) {
+  const { from, to } = run.trace.messages;
+  const all = [...run.index.inFlight(tick), ...run.index.waiting(tick, node).ids];
+  const ids = all.filter((id) => from[id] === node || to[id] === node);
   if (ids.length === 0) return nothing;
-  const word = (/** @type {number} */ id) =>
-    messages.from[id] === node
-      ? words.underWayTo(nodeNames.name(messages.to[id]))
-      : words.underWayFrom(nodeNames.name(messages.from[id]));
-  return html`<p class="small quiet" id="under-way">${words.underWay}</p>
-    <ul class="chips" aria-labelledby="under-way">${ids.slice(0, WAYS_MAX).map(
-      (id) => html`<li><button
-      class="chip" data-under-way=${id}
-      @click=${() => store.dispatch({ type: 'select', pick: { kind: 'message', id } })}>${says(
-        run,
-        id,
-      )} <span>${word(id)}</span></button></li>`,
-    )}</ul>
-    ${
-      ids.length > WAYS_MAX
-        ? html`<p class="small quiet">${words.more(ids.length - WAYS_MAX)}</p>`
-        : nothing
-    }`;
+  const chips = ids.slice(0, IN_TRANSIT_MAX).map((id) => {
+    const [direction, peer] = from[id] === node ? ['to', to[id]] : ['from', from[id]];
+    return html`<li><button class="chip" data-under-way=${id}
+      @click=${() => dispatch({ type: 'select', pick: { kind: 'message', id } })}>
+      ${contentOf(run, id)} <span>${t(`fault-direction.${direction}`, { node: name(peer) })}</span>
+    </button></li>`;
+  });
+  const count = ids.length - chips.length;
+  return html`<p class="small quiet" id="under-way">${t('fault-in-transit')}</p>
+    <ul class="chips" aria-labelledby="under-way">${chips}</ul>
+    ${count > 0 ? note(t('fault-in-transit.more', { count })) : nothing}`;
 }
 
-/** @param {State} state @param {Store} store @param {Run} run @param {number} node
+/** @param {Menu} menu @param {number} node */
+function nodeActions(menu, node) {
+  const faults = menu.run.index.interventions;
+  const { commander, timers, payments } = menu.run.trace.header.traits;
+  if (faults.crashed(menu.t, node)) {
+    return html`<p class="small">${t('fault-crashed')}</p>
+      <div class="fault-row">${faultButton(menu, { kind: 'restart', node })}</div>`;
+  }
+  if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
+  const isFaulty = faults.traitor(menu.t, node);
+  const [honest, faulty] = commander ? ['loyal', 'traitor'] : ['honest', 'faulty'];
+  const label = t(`fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? honest : faulty}`);
+  const toggle = html`<button data-fault="turn"
+    @click=${() => menu.openBranch(toggleFaulty(menu, node))}>${label}</button>`;
+  const isClient = node >= menu.valid.n;
+  return html`${note(t('fault-intro'))}
+    <div class="fault-row">
+      ${isClient || menu.hideTraitors ? nothing : toggle}
+      ${faultButton(menu, { kind: 'crash', node })}
+      ${timers || payments ? faultButton(menu, { kind: 'fire', node }) : nothing}
+      ${faultButton(menu, { kind: 'partition', node })}
+      ${faults.partitioned(menu.t) ? faultButton(menu, { kind: 'heal' }) : nothing}
+    </div>
+    ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
+    ${isFaulty && !menu.hideTraitors && !payments ? lieForms(menu, node) : nothing}`;
+}
+
+/** The faults that a node can get at the playhead.
+ * @param {State} state @param {Store} store @param {Run} run @param {number} node
  * @param {Commands} commands */
 export function nodeInterventions(state, store, run, node, commands) {
-  const now = momentOf(state, run);
-  if (!now) return nothing;
-  const { openBranch } = commands;
-  const { interventions } = run.index;
-  const general = run.trace.header.commander !== null;
-  const client = node >= now.valid.n;
-  const button = (/** @type {NodeVerb} */ verb) => html`<button data-intervene=${verb}
-    @click=${() => openBranch(onNode(now, verb, node))}>${words[verb]}</button>`;
-  const { requests, timers, payments } = run.trace.header.traits;
-  const form = requests ? requestForm(now, commands, node) : nothing;
-  const body = () => {
-    if (interventions.crashed(state.t, node)) {
-      return html`<p class="small">${words.crashed}</p>
-        <div class="intervention-row">${button('restart')}</div>`;
-    }
-    if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>${form}`;
-    const traitor = interventions.traitor(state.t, node);
-    return html`<p class="small quiet">${words.intro}</p>
-      <div class="intervention-row">${
-        client || state.hideTraitors
-          ? nothing
-          : html`<button data-intervene="turn"
-        @click=${() => openBranch(turn(now, node))}>${turnWord(state, traitor, general)}</button>`
-      }
-        ${button('crash')}${timers || payments ? button('fire') : nothing}
-        ${button('partition')}
-        ${
-          interventions.partitioned(state.t)
-            ? html`<button data-intervene="heal"
-          @click=${() => openBranch(heal(now))}>${words.heal}</button>`
-            : nothing
-        }</div>
-      ${cutForm(now, commands, node)}${form}${messagesUnderWay(now, store, node)}
-      ${traitor && !state.hideTraitors ? lieForms(now, node, openBranch) : nothing}`;
-  };
-  return html`<section class="part interventions" data-interventions="node">
-    <h3>${words.title}</h3>${body()}</section>`;
+  const menu = menuOf(state, store, run, commands);
+  return menu ? section('node', t('fault-title'), nodeActions(menu, node)) : nothing;
 }
 
-/** The names of the other values that a message could have; empty if it carries no value.
- * @param {RunMoment} now @param {number} id @returns {string[]} */
-function otherValues({ run: { trace }, valid }, id) {
-  const { header, messages } = trace;
-  const says = valueName(header, messages.value[id]);
-  if (says === null) return [];
-  const unsure = valid.traits.proposals ? ['u'] : [];
-  return [...header.values, ...unsure].filter((value) => value !== says);
+/** @param {Menu} menu @param {number} message */
+function alterButtons(menu, message) {
+  const { header, messages } = menu.run.trace;
+  const says = valueName(header, messages.value[message]);
+  const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
+  if (others.length === 0) return note(t('fault-no-value'));
+  const button = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
+    @click=${() => menu.openBranch(addFault(menu, { kind: 'alter', message, value }))}>
+    ${voteWord(value)}</button>`;
+  return html`<div class="fault-row" role="group" aria-label=${t('fault-label.alter')}>
+    <span>${t('fault-label.alter')}</span>${others.map(button)}</div>`;
 }
 
-/** How long a message takes. This is the suggested delay.
- * @param {RunMoment} now @param {number} id */
-function transitTicks(
-  {
-    run: {
-      trace: { messages },
-    },
-  },
-  id,
-) {
-  return Math.max(1, messages.arrived[id] - Math.max(messages.departed[id], messages.queued[id]));
-}
-
-/** @param {RunMoment} now @param {Commands} commands @param {number} id */
-function delayForm(now, { openBranch }, id) {
-  const submit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const field = /** @type {HTMLInputElement} */ (
-      /** @type {HTMLFormElement} */ (event.target).elements.namedItem('ticks')
-    );
-    openBranch(delay(now, id, Math.max(1, Math.round(Number(field.value)))));
-  };
-  return html`<form class="intervention-form" @submit=${submit}>
-    <label for="delay-ticks">${words.delayBy}</label>
-    <input id="delay-ticks" name="ticks" class="field" type="number" inputmode="numeric" required
-      min="1" max="1000000000000" step="1" .value=${String(transitTicks(now, id))}>
-    <span class="quiet">${words.ticks}</span>
-    <button data-intervene="delay">${words.delay}</button></form>`;
-}
-
-/** @param {RunMoment} now @param {Commands} commands @param {number} id */
-function acts(now, commands, id) {
-  const { openBranch } = commands;
-  const others = otherValues(now, id);
-  return html`<p class="small quiet">${words.intro}</p>
-    <div class="intervention-row"><button data-intervene="drop" @click=${() =>
-      openBranch(drop(now, id))}>${words.drop}</button>
-      <button data-intervene="duplicate" @click=${() =>
-        openBranch(duplicate(now, id, transitTicks(now, id)))}>${words.duplicate}</button></div>
-    ${delayForm(now, commands, id)}
-    ${
-      others.length === 0
-        ? html`<p class="small quiet">${words.noValue}</p>`
-        : html`<div class="intervention-row" role="group" aria-label=${words.sayInstead}>
-        <span>${words.sayInstead}</span>${others.map(
-          (value) => html`<button
-          data-intervene="alter-${value}" @click=${() => openBranch(alter(now, id, value))}>${voteWord(
-            value,
-          )}</button>`,
-        )}</div>`
-    }`;
-}
-
-/** @param {State} state @param {Store} store @param {Run} run @param {number} id
- * @param {Commands} commands */
-export function messageInterventions(state, store, run, id, commands) {
-  const now = momentOf(state, run);
-  if (!now) return nothing;
-  const { messages } = run.trace;
-  const applied = [...new Set(run.index.interventions.to(id).map(({ kind }) => kind))];
-  const body = () => {
-    if (run.index.interventions.isExtra(id)) return nothing;
-    if (isUnderWay(run, id, state.t)) return acts(now, commands, id);
-    if (!canIntervene(state)) return html`<p class="small quiet">${words.over}</p>`;
-    const sentAt = Math.max(messages.queued[id], messages.departed[id]);
-    const wasSent = isUnderWay(run, id, sentAt);
-    return html`<p class="small quiet">${words.notUnderWay} ${
-      wasSent
-        ? html`<button
-      class="plain link" data-intervene="go" @click=${() =>
-        store.dispatch({ type: 'seek', t: sentAt })}>${words.toSending}</button>`
-        : nothing
-    }</p>`;
-  };
-  return html`<section class="part interventions" data-interventions="message">
-    <h3>${words.title}</h3>
-    ${applied.map((kind) => html`<p class="small" data-applied=${kind}>${words.applied[kind]}</p>`)}
-    ${body()}</section>`;
-}
-
-/** @param {Store} store @param {Run} run @param {InterventionReport} done */
-function what(store, run, done) {
-  const { row, tick, missed } = done;
-  if (row === null || tick === null) {
-    return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(done)}</span>`;
+/** @param {Menu} menu @param {number} message */
+function messageActions(menu, message) {
+  const { run, dispatch } = menu;
+  if (run.index.interventions.isExtra(message)) return nothing;
+  const { queued, departed, arrived } = run.trace.messages;
+  const sentAt = Math.max(queued[message], departed[message]);
+  if (!isInTransit(run, message, menu.t)) {
+    if (menu.isOver) return note(t('fault-over'));
+    const seek = html` <button class="plain link" data-fault="go"
+      @click=${() => dispatch({ type: 'seek', t: sentAt })}>${t('fault-go-to-sending')}</button>`;
+    return note([t('fault-not-in-transit'), isInTransit(run, message, sentAt) ? seek : nothing]);
   }
-  const said = plainText(eventText(factsOf(run, row), run)).replace(/\.$/, '');
-  return html`<button class="plain link" @click=${() =>
-    store.dispatch({ type: 'seek', t: tick })}>${words.at(said, tick)}</button>`;
+  const latency = Math.max(1, arrived[message] - sentAt);
+  const field = html`<label for="delay-ticks">${t('fault-label.delay')}</label>
+    <input id="delay-ticks" name="value" class="field" type="number" inputmode="numeric" required
+      min="1" max="1000000000000" step="1" .value=${String(latency)}>
+    <span class="quiet">${t('fault-label.ticks')}</span>`;
+  return html`${note(t('fault-intro'))}
+    <div class="fault-row">${faultButton(menu, { kind: 'drop', message })}
+      ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
+    ${faultForm(menu, 'delay', field, (by) => ({ kind: 'delay', message, value: Number(by) }))}
+    ${alterButtons(menu, message)}`;
 }
 
-/** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands */
-export function interventionList(state, store, run, { openBranch }) {
-  const list = run.report.interventions ?? [];
-  const now = momentOf(state, run);
-  if (list.length === 0 || !now) return nothing;
+/** The faults that a message has, and those that it can get at the playhead.
+ * @param {State} state @param {Store} store @param {Run} run @param {number} message
+ * @param {Commands} commands */
+export function messageInterventions(state, store, run, message, commands) {
+  const menu = menuOf(state, store, run, commands);
+  if (!menu) return nothing;
+  const kinds = new Set(run.index.interventions.to(message).map(({ kind }) => kind));
+  const applied = [...kinds].map(
+    (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
+  );
+  return section('message', t('fault-title'), [applied, messageActions(menu, message)]);
+}
+
+/** The fault schedule. Each entry can be removed. For one without effect, the list says why.
+ * @param {State} state @param {Store} store @param {Run} run @param {Commands} commands */
+export function interventionList(state, store, run, commands) {
+  const entries = run.report.interventions ?? [];
+  const menu = entries.length > 0 && menuOf(state, store, run, commands);
+  if (!menu) return nothing;
+  /** @param {typeof entries[number]} entry */
+  function effectOf(entry) {
+    const { row, tick, missed } = entry;
+    if (row === null || tick === null) {
+      return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
+    }
+    const event = plainText(eventText(factsOf(run, row), run)).replace(/\.$/, '');
+    return html`<button class="plain link" @click=${() => store.dispatch({ type: 'seek', t: tick })}
+      >${t('fault-at', { event, tick })}</button>`;
+  }
   const end = run.trace.rows.length;
-  const byRow = [...list.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
-  return html`<section class="part interventions" data-interventions="list"><h3>${words.done}</h3>
-    <ol class="intervention-list">${byRow.map(
-      ([index, done]) => html`<li
-      data-intervention=${done.text}>${what(store, run, done)}
-      <button class="small" data-take-back=${index}
-        @click=${() => openBranch(takeBack(now, index))}>${words.takeBack}</button></li>`,
-    )}
-    </ol></section>`;
+  const byRow = [...entries.entries()].sort(([, a], [, b]) => (a.row ?? end) - (b.row ?? end));
+  const items = byRow.map(
+    ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
+      <button class="small" data-remove-fault=${index}
+        @click=${() => menu.openBranch(removeFault(menu, index))}>${t('fault-remove')}</button>
+    </li>`,
+  );
+  return section('list', t('fault-list'), html`<ol class="fault-list">${items}</ol>`);
 }

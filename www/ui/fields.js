@@ -3,24 +3,24 @@
 
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { t } from '../i18n/index.js';
+import { t, has } from '../i18n/index.js';
 import * as icons from './icons.js';
-import { paramOf } from '../trace/scenario.js';
 import { keyed } from './colored-text.js';
 import { errorText, helpOf } from '../i18n/core.js';
-import { strings } from '../i18n/strings.js';
 
 /** @import { InputError, Param, Preview, RunTraits } from '../pkg/types.js' */
 /** @import { EditedField } from '../store/state.js' */
+/** @import { Changes } from '../trace/scenario.js' */
 
 /**
  * @typedef {object} SettingsForm what the controls read and how they write
  * @property {string} text the scenario's text as drafted
+ * @property {Record<string, string>} values of the text, with the core's defaults
  * @property {Preview | null} preview the core's reading of it
  * @property {string} algorithm
  * @property {RunTraits} traits of the algorithm
  * @property {EditedField | null} editedField
- * @property {(changes: Record<string, string | null>) => void} change
+ * @property {(changes: Changes) => void} change
  * @property {(key: string, value: string) => void} edit  the reader types or moves a slider
  * @property {() => void} leave  the reader leaves the field
  * @property {() => Promise<void>} rollSeed chooses a random seed
@@ -31,78 +31,53 @@ const SLIDER_MAX = 24;
 const PEERS_MAX = 60;
 const SEGMENTS_MAX = 2;
 
-/** @type {Record<string, string>} */
-const LABELS = strings.label;
-/** @type {Record<string, string>} */
-const OPTIONS = strings.option;
-/** @type {Record<string, string>} */
-const LIES = strings.advOption;
+/** Examples for the empty fields of lists, by their type. @type {Record<string, string>} */
+const EXAMPLES = { values: 'abca', numbers: '500.300.200', edges: '0-1.1-2', steps: '1-1-3-0-b' };
 
-/** @param {{ traits: RunTraits }} form @param {string} key */
-export function labelOf({ traits }, key) {
-  const own = traits.commander
-    ? undefined
-    : (strings.votesSettings.label[key] ?? strings.networkSettings.label[key]);
-  return own ?? LABELS[key] ?? key;
+/** Generals have their own words for some settings.
+ * @param {{ traits: RunTraits }} form @param {string} name `key` or `key.option` */
+function wordFor({ traits }, name) {
+  const ids = [...(traits.commander ? [`param-generals-${name}`] : []), `param-${name}`];
+  const id = ids.find(has);
+  return id && t(id);
 }
 
-/** @param {Event} event */
-const valueIn = (event) => /** @type {HTMLInputElement} */ (event.target).value;
+/** The name of a setting for readers. @param {{ traits: RunTraits }} form @param {string} key */
+export const labelOf = (form, key) => wordFor(form, key) ?? key;
 
-/** @param {{ traits: RunTraits }} form @param {string} key @param {string} option */
-export function optionName({ traits }, key, option) {
-  if (!traits.commander) {
-    // The options of `then_adv` have the same names as those of `adv`.
-    const of = key === 'then_adv' ? 'adv' : key;
-    return (
-      strings.votesSettings.option[of]?.[option] ??
-      strings.networkSettings.option[of]?.[option] ??
-      option
-    );
-  }
-  return (key === 'adv' ? LIES[option] : undefined) ?? OPTIONS[option] ?? option;
-}
+/** The name of a setting's value for readers. `then_adv` has the options of `adv`.
+ * @param {{ traits: RunTraits }} form @param {string} key @param {string} option */
+export const optionName = (form, key, option) =>
+  wordFor(form, `${key === 'then_adv' ? 'adv' : key}.${option}`) ?? option;
 
-/** The value in the text, even if it is wrong, or else the default of the core.
- * @param {Pick<SettingsForm, 'text' | 'preview'>} form @param {string} key */
-export function shownValue({ text, preview }, key) {
-  const given = paramOf(text, key);
-  if (given === null) return preview?.valid?.values[key] ?? '';
-  try {
-    return decodeURIComponent(given);
-  } catch {
-    return given;
-  }
-}
+/** @param {Event} event @returns {string} the value of the control that sent it */
+export const valueIn = (event) => /** @type {HTMLInputElement} */ (event.target).value;
+
+/** The options of a `select`. @param {readonly string[]} values
+ * @param {string | undefined} selected @param {(value: string) => string} nameOf */
+export const options = (values, selected, nameOf) =>
+  values.map(
+    (one) => html`<option value=${one} .selected=${one === selected}>${nameOf(one)}</option>`,
+  );
 
 /** @param {SettingsForm} form @param {Param} param @param {string[]} values */
 function choice(form, { key }, values) {
-  const now = shownValue(form, key);
-  if (values.length <= SEGMENTS_MAX) {
-    return html`<span class="segments">${values.map(
-      (option) => html`<label>
-      <input type="radio" name=${key} .checked=${live(option === now)}
-        @change=${() => form.change({ [key]: option })}>
-      <span>${optionName(form, key, option)}</span></label>`,
-    )}</span>`;
+  const choose = (/** @type {Event} */ event) => form.change({ [key]: valueIn(event) });
+  if (values.length > SEGMENTS_MAX) {
+    return html`<select id="field-${key}" class="field" @change=${choose}>
+      ${options(values, form.values[key], (value) => optionName(form, key, value))}</select>`;
   }
-  return html`<select id="field-${key}" class="field"
-    @change=${(/** @type {Event} */ event) => form.change({ [key]: valueIn(event) })}>
-    ${values.map(
-      (option) =>
-        html`<option value=${option} .selected=${option === now}>${optionName(
-          form,
-          key,
-          option,
-        )}</option>`,
-    )}</select>`;
+  const radio = (/** @type {string} */ value) => html`<label>
+    <input type="radio" name=${key} value=${value} .checked=${live(value === form.values[key])}
+      @change=${choose}><span>${optionName(form, key, value)}</span></label>`;
+  return html`<span class="segments">${values.map(radio)}</span>`;
 }
 
 /** The text of the reader does not change until the reader leaves the field, even if it is empty.
  * @param {SettingsForm} form @param {string} key @param {string} mode @param {string} [hint] */
 function textField(form, key, mode, hint = form.preview?.valid?.values[key] ?? '') {
   const { editedField } = form;
-  const value = editedField?.key === key ? editedField.value : shownValue(form, key);
+  const value = editedField?.key === key ? editedField.value : (form.values[key] ?? '');
   return html`<input id="field-${key}" class="field" inputmode=${mode} autocomplete="off"
     spellcheck="false" placeholder=${hint} aria-describedby="note-${key}" .value=${live(value)}
     @input=${(/** @type {Event} */ event) => form.edit(key, valueIn(event))}
@@ -112,7 +87,7 @@ function textField(form, key, mode, hint = form.preview?.valid?.values[key] ?? '
 /** @param {SettingsForm} form @param {Param} param @param {number} min @param {number} max */
 function slider(form, { key }, min, max) {
   return html`<span class="slider"><input type="range" min=${min} max=${max}
-      aria-label=${labelOf(form, key)} .value=${live(shownValue(form, key))}
+      aria-label=${labelOf(form, key)} .value=${live(form.values[key] ?? '')}
       @input=${(/** @type {Event} */ event) => form.edit(key, valueIn(event))} @blur=${form.leave}>
     ${textField(form, key, 'numeric')}</span>`;
 }
@@ -127,11 +102,11 @@ function control(form, param) {
   if (key === 'm') return slider(form, param, 0, Math.max((form.preview?.valid?.n ?? 2) - 2, 0));
   if (key === 'seed') {
     return html`<span class="slider">${textField(form, key, 'numeric')}
-      <button class="tool" type="button" aria-label=${strings.roll} title=${strings.roll}
+      <button class="tool" type="button" aria-label=${t('settings-new-seed')}
+        title=${t('settings-new-seed')}
         @click=${() => form.rollSeed()}>${icons.dice}</button></span>`;
   }
-  const hint =
-    param.default.type === 'derived' ? param.default.text : strings.votesSettings.hint[kind.type];
+  const hint = param.default.type === 'derived' ? param.default.text : EXAMPLES[kind.type];
   return textField(form, key, kind.type === 'int' ? 'numeric' : 'text', hint);
 }
 
@@ -139,7 +114,7 @@ function control(form, param) {
 const errorOf = ({ preview }, key) => preview?.errors.find((error) => error.key === key);
 
 /** @param {InputError} error */
-export const wrongLine = (error) => html`<b>${keyed(errorText(error), error.key)}</b>`;
+export const errorLine = (error) => html`<b>${keyed(errorText(error), error.key)}</b>`;
 
 /** @param {SettingsForm} form @param {Param} param */
 export function fieldFor(form, param) {
@@ -158,7 +133,7 @@ export function fieldFor(form, param) {
     }
     ${control(form, param)}
     <p id="note-${key}" class="setting-note">${
-      wrong ? wrongLine(wrong) : helpOf(form.algorithm, key)
+      wrong ? errorLine(wrong) : helpOf(form.algorithm, key)
     }</p>
   </div>`;
 }

@@ -1,12 +1,11 @@
 // Reads a scenario, a program, a lesson or answers from a file.
 
 import { html } from 'lit';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
+import { showNotice } from '../store/state.js';
+/** @import { Commands, OpenedFile } from '../store/commands/index.js' */
+/** @import { Store } from '../store/store.js' */
 
-/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers', name: string,
- *   text: string }} OpenedFile */
-
-const words = strings.exportDialog;
 /** A larger file is none of these. */
 export const FILE_MAX = 1024 * 1024;
 
@@ -16,11 +15,11 @@ export const FILE_MAX = 1024 * 1024;
  * @throws {Error} with a sentence for the reader
  */
 export async function readFile(file) {
-  if (file.size > FILE_MAX) throw new Error(words.fileTooLong(file.name, FILE_MAX));
+  if (file.size > FILE_MAX) throw new Error(t('file-too-long', { name: file.name, max: FILE_MAX }));
   const { name } = file;
   // Decoding removes a byte order mark.
   const text = (await file.text().catch(() => '')).replace(/\r\n?/g, '\n');
-  if (!text.trim() || text.includes('\0')) throw new Error(words.fileUnread(name));
+  if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
   if (/\.py$/i.test(name)) return { kind: 'python', name, text };
   if (/\.json$/i.test(name)) return { kind: 'answers', name, text };
   // A lesson begins with a heading. A scenario may begin with the # of its link.
@@ -28,19 +27,24 @@ export async function readFile(file) {
   return { kind: 'scenario', name, text: text.trim().replace(/^#/, '') };
 }
 
-/**
- * @param {(file: OpenedFile) => void} opened
- * @param {(sentence: string) => void} refused
- */
-export function fileChoice(opened, refused) {
-  const choose = async (/** @type {Event} */ event) => {
+/** Opens a file, or says why it cannot. @param {File} file @param {Store} store
+ * @param {Commands} commands */
+export const openFile = (file, store, commands) =>
+  readFile(file).then(commands.openFile, ({ message }) =>
+    store.dispatch(showNotice('E_FILE', message)),
+  );
+
+/** The button that opens a file. @param {Store} store @param {Commands} commands */
+export function fileInput(store, commands) {
+  const choose = (/** @type {Event} */ event) => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     const [file] = input.files ?? [];
     if (!file) return;
-    await readFile(file).then(opened, (error) => refused(error.message));
+    openFile(file, store, commands);
     input.value = '';
+    /** @type {HTMLElement | null} */ (input.closest('[popover]'))?.hidePopover();
   };
-  return html`<label class="file-choice"><span>${words.openFile}</span>
+  return html`<label class="file-choice"><span>${t('file-open')}</span>
     <input type="file" accept=".bivouac,.py,.md,.json,text/plain,text/markdown"
       @change=${choose}></label>`;
 }

@@ -4,15 +4,14 @@
 import { html } from 'lit';
 import { shortened } from '../trace/scenario.js';
 import * as icons from './icons.js';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 
-const words = strings.shareDialog;
 /** Codes of errors of the engine. For these there is a report. */
-const TROUBLES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
+const FAILURES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
 
 /**
  * The text of an error report. It says nothing about the reader.
@@ -38,24 +37,24 @@ const action = (name, text, act) =>
  * @param {State} state @param {Store} store @param {Notice} notice
  * @param {(text: string) => Promise<boolean>} copyText */
 export function errorReport(state, store, notice, copyText) {
-  if (!TROUBLES.includes(notice.code)) return null;
+  if (!FAILURES.includes(notice.code)) return null;
   const text = reportOf(state, notice, navigator.userAgent);
   const copy = async () => {
     if (!(await copyText(text))) return;
-    const copied = { code: 'COPIED', key: null, message: words.reportCopied };
+    const copied = { code: 'COPIED', key: null, message: t('notice-report-copied') };
     store.dispatch({ type: 'notice', notice: copied });
   };
-  return html`<details class="report"><summary>${words.report}</summary>
-    <pre>${text}</pre>${action('copy-report', words.copyReport, copy)}</details>`;
+  return html`<details class="report"><summary>${t('notice-report')}</summary>
+    <pre>${text}</pre>${action('copy-report', t('notice-copy-report'), copy)}</details>`;
 }
 
 /** The notice that the engine has not answered for a while. @param {State} state
  * @param {Commands} commands */
 export function stallNotice({ stalled }, { stopEngine, waitForEngine }) {
   if (!stalled) return null;
-  return html`<li class="notice" data-code="QUIET"><span>${words.quiet}
-    ${action('halt', strings.stop, stopEngine)}
-    ${action('wait', words.keepWaiting, waitForEngine)}</span></li>`;
+  return html`<li class="notice" data-code="QUIET"><span>${t('notice-stalled')}
+    ${action('halt', t('notice-stop'), stopEngine)}
+    ${action('wait', t('notice-keep-waiting'), waitForEngine)}</span></li>`;
 }
 
 /** The notice that the reader changed a scenario and opened another one before running it.
@@ -63,8 +62,8 @@ export function stallNotice({ stalled }, { stopEngine, waitForEngine }) {
 export function unsavedDraftNotice({ unsavedDraft, phase }, store, { openRun }) {
   if (unsavedDraft === null || phase === 'starting') return null;
   const back = () => openRun(unsavedDraft, { from: 'settings' });
-  return html`<li class="notice" data-code="ASIDE"><span>${words.aside}
-    ${action('bring-back', words.bringBack, back)}</span>
-    <button class="plain" aria-label=${strings.dismiss}
+  return html`<li class="notice" data-code="ASIDE"><span>${t('notice-unsaved-draft')}
+    ${action('bring-back', t('notice-restore-draft'), back)}</span>
+    <button class="plain" aria-label=${t('notice-dismiss')}
       @click=${() => store.dispatch({ type: 'discardDraft' })}>${icons.close}</button></li>`;
 }

@@ -1,8 +1,8 @@
 // What the page says in place of verdicts if the program of a run fails.
 
 import { errorText } from '../i18n/core.js';
-import { strings } from '../i18n/strings.js';
 import { nodeNamesOf } from './node-names.js';
+import { capitalize, t } from '../i18n/index.js';
 
 /** @import { Run } from '../trace/run.js' */
 
@@ -10,6 +10,6 @@ import { nodeNamesOf } from './node-names.js';
 export function failureText({ report, trace }) {
   const fault = report.output?.fault;
   if (!fault) return '';
-  const who = strings.capital(nodeNamesOf(trace.header).name(fault.node));
-  return `${strings.program.failedAt(who, fault.t)} ${errorText(fault.error)}`;
+  const node = capitalize(nodeNamesOf(trace.header).name(fault.node));
+  return `${t('notice-program-failed', { node, tick: fault.t })} ${errorText(fault.error)}`;
 }

@@ -1,8 +1,7 @@
 // Several workers for many small tasks. A free worker takes the next task; the answers are returned
 // in the order of the tasks.
 
-import { EngineError, stopped } from './engine-error.js';
-import { SupervisedWorker } from './supervised-worker.js';
+import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
 
 /** @import { Request } from '../pkg/bivouac_wasm.js' */
 /** @import { WorkerEnvironment } from './supervised-worker.js' */
@@ -75,12 +74,12 @@ export class Pool {
         },
       }));
       this.#queue = first ? [...tasks, ...this.#queue] : [...this.#queue, ...tasks];
-      this.#deal();
+      this.#schedule();
     });
   }
 
   /** Gives the tasks that wait to the workers that are free. */
-  #deal() {
+  #schedule() {
     this.#queue = this.#queue.filter(({ signal }) => !signal.aborted);
     while (this.#queue.length > 0) {
       const worker = this.#free.pop();
@@ -93,13 +92,13 @@ export class Pool {
   async #work(worker, task) {
     const { request, signal } = task;
     try {
-      const value = await worker.ask(request, { signal });
+      const value = await worker.request(request, { signal });
       if (!signal.aborted) task.resolve(value);
     } catch (cause) {
       this.#retry(task, cause);
     }
     this.#free.push(worker);
-    this.#deal();
+    this.#schedule();
   }
 
   /** Gives a task to another worker, unless the task itself caused the failure.

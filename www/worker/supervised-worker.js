@@ -1,9 +1,21 @@
 // One worker with the core in it. It starts at the first request, and is replaced if it crashes,
 // does not answer or does not stop.
 
-import { EngineError, stopped } from './engine-error.js';
+/** @import { EngineFailure, AnswerTo, Request, Response } from '../pkg/bivouac_wasm.js' */
 
-/** @import { AnswerTo, Request, Response } from '../pkg/bivouac_wasm.js' */
+/** `code` is for programs, `message` for error reports; `errors` says what is wrong with a
+ * scenario's text. */
+export class EngineError extends Error {
+  /** @param {Pick<EngineFailure, 'code' | 'message'> & Partial<EngineFailure>} failure */
+  constructor({ code, message, errors = [] }) {
+    super(message);
+    this.code = code;
+    this.errors = errors;
+  }
+}
+
+/** The reader ended the work. */
+export const stopped = () => new EngineError({ code: 'STOPPED', message: 'Stopped.' });
 
 /**
  * @typedef {object} WorkerLike the part of a Worker that is used here
@@ -34,10 +46,10 @@ import { EngineError, stopped } from './engine-error.js';
  * @property {((progress: any) => void) | undefined} onProgress
  */
 
-/** The silence of a worker is counted in turns: timers of this length. */
-const TURN_MS = 1000;
-const STALL_TURNS = 5;
-const SILENT_TURNS = 20;
+/** The watchdog counts the seconds for which a worker has been silent. */
+const WATCHDOG_MS = 1000;
+const STALL_SECONDS = 5;
+const SILENT_SECONDS = 20;
 /** A worker that has not stopped after this time is terminated. */
 const STOP_MS = 100;
 
@@ -48,14 +60,15 @@ export class SupervisedWorker {
   #worker = null;
   #starting = false;
   /** Whether the worker has sent any message. */
-  #heard = false;
+  #hasStarted = false;
   /** @type {Map<number, PendingRequest>} */
   #pending = new Map();
   #lastId = 0;
-  #counting = false;
-  #silentTurns = 0;
+  #isWatching = false;
+  #silentSeconds = 0;
   #stalled = false;
-  /** @type {(stalled: boolean) => void} */
+  /** Is called when a run or a search has reported nothing for 5 s, and when that is over.
+   * @type {(stalled: boolean) => void} */
   onStall = () => {};
 
   /** @param {WorkerEnvironment} environment */
@@ -69,23 +82,18 @@ export class SupervisedWorker {
    * @param {RequestOptions} [options]
    * @returns {Promise<AnswerTo<R>>}
    */
-  ask(request, { onProgress, signal } = {}) {
+  request(request, { onProgress, signal } = {}) {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(stopped());
       const id = ++this.#lastId;
       const message = { id, request };
-      if (this.#pending.size === 0) this.#silentTurns = 0;
+      if (this.#pending.size === 0) this.#silentSeconds = 0;
       this.#pending.set(id, { message, resolve, reject, onProgress });
       signal?.addEventListener('abort', () => this.#stop(id), { once: true });
       if (this.#worker) this.#worker.postMessage(message);
       else this.#start();
-      this.#countTurns();
+      this.#runWatchdog();
     });
-  }
-
-  /** Counts the silence from zero again. */
-  wait() {
-    this.#hearSign();
   }
 
   /** Stops all work that reports progress. */
@@ -113,13 +121,13 @@ export class SupervisedWorker {
   #spawn(module) {
     const worker = this.#newWorker();
     this.#worker = worker;
-    this.#heard = false;
+    this.#hasStarted = false;
     worker.onmessage = ({ data }) => {
-      if (worker === this.#worker) this.#hear(data);
+      if (worker === this.#worker) this.#onMessage(data);
     };
     worker.onerror = (event) => {
       if (worker !== this.#worker) return;
-      const code = this.#heard ? 'CRASH' : 'NO_START';
+      const code = this.#hasStarted ? 'CRASH' : 'NO_START';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
     };
     worker.postMessage(module);
@@ -136,9 +144,9 @@ export class SupervisedWorker {
   }
 
   /** @param {Response} response */
-  #hear(response) {
-    this.#heard = true;
-    this.#hearSign();
+  #onMessage(response) {
+    this.#hasStarted = true;
+    this.resetWatchdog();
     if (response.type === 'ready') return;
     const { id } = response;
     const pending = this.#pending.get(id);
@@ -162,7 +170,7 @@ export class SupervisedWorker {
   #terminate() {
     this.#worker?.terminate();
     this.#worker = null;
-    this.#hearSign();
+    this.resetWatchdog();
   }
 
   /** @param {number} id */
@@ -185,34 +193,35 @@ export class SupervisedWorker {
 
   /** Counts timers of the page and not the time by the clock. So a worker is not given up because
    * the device slept or was busy. */
-  #countTurns() {
-    if (this.#counting) return;
-    this.#counting = true;
+  #runWatchdog() {
+    if (this.#isWatching) return;
+    this.#isWatching = true;
     this.#environment.setTimer(() => {
-      this.#counting = false;
+      this.#isWatching = false;
       if (this.#pending.size === 0) return;
-      if (this.#worker) this.#silentTurns += 1;
-      if (this.#silentTurns >= SILENT_TURNS) return this.#fail(this.#silence());
-      if (this.#silentTurns === STALL_TURNS) this.#tellStall(true);
-      this.#countTurns();
-    }, TURN_MS);
+      if (this.#worker) this.#silentSeconds += 1;
+      if (this.#silentSeconds >= SILENT_SECONDS) return this.#fail(this.#timeoutError());
+      if (this.#silentSeconds === STALL_SECONDS) this.#setStalled(true);
+      this.#runWatchdog();
+    }, WATCHDOG_MS);
   }
 
-  #silence() {
+  #timeoutError() {
     return new EngineError(
-      this.#heard
-        ? { code: 'SILENT', message: `No message for ${SILENT_TURNS} s.` }
-        : { code: 'NO_START', message: `The worker did not start within ${SILENT_TURNS} s.` },
+      this.#hasStarted
+        ? { code: 'SILENT', message: `No message for ${SILENT_SECONDS} s.` }
+        : { code: 'NO_START', message: `The worker did not start within ${SILENT_SECONDS} s.` },
     );
   }
 
-  #hearSign() {
-    this.#silentTurns = 0;
-    this.#tellStall(false);
+  /** Gives a silent worker more time. */
+  resetWatchdog() {
+    this.#silentSeconds = 0;
+    this.#setStalled(false);
   }
 
   /** @param {boolean} stalled */
-  #tellStall(stalled) {
+  #setStalled(stalled) {
     const reports = [...this.#pending.values()].some(({ onProgress }) => onProgress);
     if (stalled === this.#stalled || (stalled && !reports)) return;
     this.#stalled = stalled;

@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { paramOf } from '../../trace/scenario.js';
+import { paramsOf } from '../../trace/scenario.js';
 import { circle, ring } from '../../ui/participants.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -11,9 +11,9 @@ import { circle, ring } from '../../ui/participants.js';
 /** The number of nodes, and the ids of the faulty ones, for the small picture. @param {string} text
  * */
 function participantsOf(text) {
-  const n = Number(paramOf(text, 'n') ?? 4);
-  const faulty = Number(paramOf(text, 't') ?? 0);
-  const named = paramOf(text, 'bad')?.split('.').map(Number);
+  const n = Number(paramsOf(text).n ?? 4);
+  const faulty = Number(paramsOf(text).t ?? 0);
+  const named = paramsOf(text).bad?.split('.').map(Number);
   return { n, bad: named ?? Array.from({ length: faulty }, (_, index) => n - 1 - index) };
 }
 

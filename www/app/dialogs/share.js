@@ -2,14 +2,13 @@
 // link is copied when the dialog opens, if the browser allows it.
 
 import { html } from 'lit';
-import { addressOf, LINK_MAX, linkText } from '../../store/link.js';
-import { viewOptionsOf } from '../../store/address/view-options.js';
-import { programOf, withParams } from '../../trace/scenario.js';
+import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
+import { programOf, hasPart } from '../../store/state.js';
+import { withParams } from '../../trace/scenario.js';
 import { titleOf } from '../../ui/node-names.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { fileName } from '../../ui/save-file.js';
 import { shareText } from '../../store/share-link.js';
-import { hasPart } from '../../store/state.js';
 import { t } from '../../i18n/index.js';
 
 /** @import { State } from '../../store/state.js' */

@@ -3,7 +3,6 @@
 import { who, withArticle } from './events.js';
 import { capital, number, plural } from './format.js';
 
-/** @import { Intervention } from '../../store/fault-schedule.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
 /** @import { NodeNames } from '../en/index.js' */
 
@@ -48,47 +47,6 @@ const EVENTS = {
   alter: ({ node, peer }, nodes, said) =>
     `Die Nachricht ${way(node, peer, nodes)} wird geändert: ${said}.`,
 };
-
-/** @param {Intervention} intervention @param {NodeNames} nodes @param {(value: string) => string}
- * said */
-function done(intervention, nodes, said) {
-  const message = () =>
-    'from' in intervention ? `Nachricht ${way(intervention.from, intervention.to, nodes)}` : '';
-  switch (intervention.op) {
-    case 'turn':
-      return `${nodes.name(intervention.node)} ${becomes(intervention.traitor, nodes)}`;
-    case 'crash':
-      return `${nodes.name(intervention.node)} fällt aus`;
-    case 'restart':
-      return `${nodes.name(intervention.node)} startet neu`;
-    case 'partition':
-      return `${nodes.name(intervention.node)} wird von allen anderen getrennt`;
-    case 'heal':
-      return 'Alle Verbindungen funktionieren wieder';
-    case 'fire':
-      return `Ein Timer ${who('von', intervention.node, nodes)} läuft ab`;
-    case 'request':
-      return `${nodes.name(intervention.node)} erhält eine Anfrage`;
-    case 'duplicate':
-      return `${message()} dupliziert`;
-    case 'cut':
-      return `Keine Verbindung zwischen ${who('dem', intervention.node, nodes)} und ${who(
-        'dem',
-        intervention.peer,
-        nodes,
-      )}`;
-    case 'drop':
-      return `${message()} verloren`;
-    case 'delay':
-      return `${message()} um ${plural(intervention.ticks, 'Tick', 'Ticks')} verzögert`;
-    case 'alter':
-      return `${message()} sagt ${said(intervention.value)}`;
-    case 'say':
-      return `Neue Nachrichten ${who('von', intervention.node, nodes)}`;
-    default:
-      return 'Ein Eingriff rückgängig gemacht';
-  }
-}
 
 export const interventions = Object.freeze({
   events: EVENTS,
@@ -179,9 +137,6 @@ export const interventions = Object.freeze({
   redo: 'Wiederholen',
   trunk: 'Ohne Eingriffe',
   hidden: 'Ein verborgener Eingriff',
-  /** @param {Intervention} intervention @param {NodeNames} nodes @param {(value: string) => string}
-   * said */
-  branch: (intervention, nodes, said) => capital(done(intervention, nodes, said)),
   compare: (/** @type {string} */ name) => `Vergleichen mit „${name}“`,
   /** @param {string} what @param {number} t */
   at: (what, t) => (t === 0 ? `${what}, von Anfang an` : `${what}, Tick ${number(t)}`),

@@ -3,7 +3,6 @@
 
 import { capital, number, plural } from './format.js';
 
-/** @import { Intervention } from '../../store/fault-schedule.js' */
 /** @import { Facts } from '../../explain/event-facts.js' */
 /** @import { NodeNames } from './index.js' */
 
@@ -43,44 +42,6 @@ const EVENTS = {
   alter: ({ node, peer }, nodes, said) =>
     `The message ${way(node, peer, nodes)} is changed: ` + `${said}.`,
 };
-
-/** @param {Intervention} intervention @param {NodeNames} nodes @param {Said} said */
-function done(intervention, nodes, said) {
-  const message = () =>
-    'from' in intervention ? `message ${way(intervention.from, intervention.to, nodes)}` : '';
-  switch (intervention.op) {
-    case 'turn':
-      return `${nodes.name(intervention.node)} ${becomes(intervention.traitor, nodes)}`;
-    case 'crash':
-      return `${nodes.name(intervention.node)} crashes`;
-    case 'restart':
-      return `${nodes.name(intervention.node)} restarts`;
-    case 'partition':
-      return `${nodes.name(intervention.node)} is separated from all others`;
-    case 'heal':
-      return 'all connections work again';
-    case 'fire':
-      return `a timer of ${nodes.name(intervention.node)} fires`;
-    case 'request':
-      return `${nodes.name(intervention.node)} gets a request`;
-    case 'duplicate':
-      return `${message()} duplicated`;
-    case 'cut':
-      return `no connection between ${nodes.name(intervention.node)} and ${nodes.name(
-        intervention.peer,
-      )}`;
-    case 'drop':
-      return `${message()} lost`;
-    case 'delay':
-      return `${message()} delayed by ${plural(intervention.ticks, 'tick')}`;
-    case 'alter':
-      return `${message()} says ${said(intervention.value)}`;
-    case 'say':
-      return `new messages of ${nodes.name(intervention.node)}`;
-    default:
-      return 'one change undone';
-  }
-}
 
 export const interventions = Object.freeze({
   events: EVENTS,
@@ -169,8 +130,6 @@ export const interventions = Object.freeze({
   redo: 'Redo',
   trunk: 'Without changes',
   hidden: 'A hidden change',
-  /** @param {Intervention} intervention @param {NodeNames} nodes @param {Said} said */
-  branch: (intervention, nodes, said) => capital(done(intervention, nodes, said)),
   compare: (/** @type {string} */ name) => `Compare with “${name}”`,
   /** @param {string} what @param {number} t */
   at: (what, t) => (t === 0 ? `${what}, from the start` : `${what}, tick ${number(t)}`),

@@ -20,9 +20,9 @@ const failed = (message) => ({ phase: 'failed', message });
 /**
  * @param {Store} store
  * @param {Client} engine not the one that answers for the first run
- * @param {(ms: number) => Promise<void>} pause
+ * @param {(ms: number) => Promise<void>} sleep
  */
-export function createCompare(store, engine, pause) {
+export function createCompare(store, engine, sleep) {
   const set = (/** @type {Partial<Comparison>} */ change, ticks = store.state().ticks) =>
     store.dispatch({ type: 'compare', change, ticks });
 
@@ -39,7 +39,7 @@ export function createCompare(store, engine, pause) {
     const scenario = withParams(valid.scenario, { at: null });
     const { buffer, report } = await engine.run(scenario, { signal });
     const trace = decode(buffer);
-    const index = await indexInSlices(trace, () => pause(0));
+    const index = await indexInSlices(trace, () => sleep(0));
     signal.throwIfAborted();
     const here = store.run()?.trace;
     if (!here) return set(failed(strings.noRun));

@@ -11,14 +11,14 @@ import { latest } from './latest.js';
 /** Runs of these costs start while the reader still edits. */
 const LIVE_BANDS = ['draw', 'run'];
 /** Two drafts are read at least this far apart. */
-const PAUSE_MS = 120;
+const THROTTLE_MS = 120;
 
 /**
  * @param {Store} store @param {Client} engine @param {OpenRun} openRun
- * @param {(ms: number) => Promise<void>} pause
+ * @param {(ms: number) => Promise<void>} sleep
  * @returns {(draft: Draft) => void}
  */
-export function createEditDraft(store, engine, openRun, pause) {
+export function createEditDraft(store, engine, openRun, sleep) {
   const read = latest(async (_, /** @type {State} */ { draft: text, opened: before }) => {
     if (text === null) return;
     // If the engine is broken, the reader hears of it when a scenario is opened.
@@ -29,7 +29,7 @@ export function createEditDraft(store, engine, openRun, pause) {
     // The reader may have run it in the meantime.
     const hasRun = opened !== before && opened?.text === text;
     if (draft === text && autoRun && quick && !hasRun) openRun(text, { from: 'settings' });
-    await pause(PAUSE_MS);
+    await sleep(THROTTLE_MS);
   });
 
   return (draft) => {

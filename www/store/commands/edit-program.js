@@ -1,33 +1,27 @@
 // The text in the editor for programs. It follows the program of the run on the page. What the
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
-import { paramOf, programOf, withParams } from '../../trace/scenario.js';
+import { programOf } from '../state.js';
+import { paramsOf, withParams } from '../../trace/scenario.js';
 import { CARDS, programIn } from '../../programs/index.js';
 import { PROGRAM } from '../../scenarios/built-in.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
-/** @import { Opened } from '../state.js' */
+/** @import { Opened, EditedProgram } from '../state.js' */
 /** @import { Store } from '../store.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Draft, DraftEditor } from '../../platform/documents.js' */
 /** @import { OpenRun } from './open-run.js' */
 
-/**
- * @typedef {object} EditedProgram
- * @property {string} text
- * @property {boolean} isRestored it comes from a draft, and the reader has not run it since
- * @property {InputError | null} error why it could not be run
- */
-
 /** The program that a visitor begins with: the first one, among four peers. */
-const FIRST = `${PROGRAM}&n=4&bad=0`;
+const FIRST = withParams(PROGRAM, { n: 4, bad: [0] });
 
 /** The title of a card of the library does not fit another program.
  * @param {string} scenario @param {string} py */
 function withProgramText(scenario, py) {
-  const title = paramOf(scenario, 'title');
+  const { title } = paramsOf(scenario);
   const losesTitle =
-    py !== programIn(scenario) && CARDS.some((card) => paramOf(card.scenario, 'title') === title);
+    py !== programIn(scenario) && CARDS.some((card) => paramsOf(card.scenario).title === title);
   return withParams(scenario, losesTitle ? { py, title: null } : { py });
 }
 

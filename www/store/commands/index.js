@@ -7,19 +7,19 @@ import { createEditDraft } from './edit-draft.js';
 import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
 import { createDrawMap } from './map.js';
-import { createMomentAnswers } from './moment-answers.js';
 import { createOpenRun } from './open-run.js';
-import { createLoadPathMessages } from './path-messages.js';
-import { createProgramCommands } from './program.js';
 import { createSearch } from './search.js';
 import { createSweep } from './sweep.js';
+import { createQueries } from './queries.js';
+import { sleep } from '../../platform/browser.js';
 
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Store } from '../store.js' */
 /** @import { DraftEditor } from '../../platform/documents.js' */
-/** @import { OpenedFile } from '../../ui/open-file.js' */
 
+/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers', name: string,
+ *   text: string }} OpenedFile */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 
 /**
@@ -28,7 +28,6 @@ import { createSweep } from './sweep.js';
  * @param {Client} parts.client runs the scenario on the page and answers questions about it
  * @param {Client} parts.otherClient runs what is compared with it
  * @param {Pool} parts.pool runs many scenarios
- * @param {(task: () => void, ms: number) => unknown} parts.setTimer
  * @param {(text: string) => unknown} parts.openLesson
  * @param {(file: OpenedFile) => unknown} parts.openAnswers
  * @param {DraftEditor} parts.programDrafts
@@ -38,19 +37,13 @@ export function createCommands({
   client,
   otherClient,
   pool,
-  setTimer,
   openLesson,
   openAnswers,
   programDrafts,
 }) {
-  /** @param {number} ms @returns {Promise<void>} */
-  const pause = (ms) =>
-    new Promise((resolve) => {
-      setTimer(() => resolve(), ms);
-    });
-  const comparison = createCompare(store, otherClient, pause);
+  const comparison = createCompare(store, otherClient, sleep);
   const search = createSearch(store, client);
-  const { openRun, stopRun } = createOpenRun(store, client, pause, () => {
+  const { openRun, stopRun } = createOpenRun(store, client, sleep, () => {
     comparison.endComparison();
     search.abort();
   });
@@ -66,25 +59,23 @@ export function createCommands({
         answers: () => openAnswers(file),
       })[file.kind](),
     stopRun,
-    editDraft: createEditDraft(store, client, openRun, pause),
-    ...createHistoryCommands(store, openRun),
-    ...createMomentAnswers(store, client, pause),
+    editDraft: createEditDraft(store, client, openRun, sleep),
+    ...createHistoryCommands(store, client, openRun),
+    ...createQueries(store, client, sleep),
     ...program,
-    ...createProgramCommands(store, client, pause),
-    loadPathMessages: createLoadPathMessages(store, client),
     ...comparison,
     search,
     sweep: createSweep(store, pool),
     compareMethods: createCompareMethods(store, client, pool),
     ...createDrawMap(store, pool),
     randomSeed: () => client.randomSeed(),
-    /** @param {string} question in the grammar of crate/core/src/analysis/questions.rs
+    /** @param {string} question as docs/teaching.md describes it
      * @param {string} text the scenario that it is about */
-    ask: (question, text) => client.ask(question, text),
+    ask: (question, text) => client.request({ question: { question, text } }),
     /** @param {string} text */
     preview: (text) => client.parse(text),
     /** Gives an engine more time that has not answered for a while. */
-    waitForEngine: () => client.wait(),
+    waitForEngine: () => client.resetWatchdog(),
     stopEngine: () => client.stop(),
   };
 }

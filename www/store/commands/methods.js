@@ -1,6 +1,6 @@
 // The algorithms that can decide between versions after gossip, and a scenario for each of them.
 
-import { forManyRuns, paramOf, withParams } from '../../trace/scenario.js';
+import { forManyRuns, paramsOf, withParams } from '../../trace/scenario.js';
 import { unusedWith } from '../algorithms.js';
 
 /** @import { Description, Outcome, Valid } from '../../pkg/types.js' */
@@ -32,7 +32,7 @@ export function withoutMethod(scenario) {
  * @returns {string} the scenario that decides in this way, without settings that only other ways
  * need */
 export function methodText(scenario, way, description) {
-  const gone = unusedWith(description, paramOf(scenario, 'alg') ?? '', 'then', way);
+  const gone = unusedWith(description, paramsOf(scenario).alg ?? '', 'then', way);
   return withParams(withoutMethod(scenario), { ...gone, then: way });
 }
 

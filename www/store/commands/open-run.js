@@ -1,13 +1,13 @@
 // Opens a scenario: reads its text, runs it if its cost allows, and shows the run. Opening another
 // scenario stops the one before.
 
-import { EngineError } from '../../worker/engine-error.js';
+import { EngineError } from '../../worker/supervised-worker.js';
 import { withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
-import { strings } from '../../i18n/strings.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
 import { latest } from './latest.js';
+import { has, t } from '../../i18n/index.js';
 
 /** @import { Store } from '../store.js' */
 /** @import { Action, Notice, Opened } from '../state.js' */
@@ -28,7 +28,7 @@ import { latest } from './latest.js';
 /** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
 
 /** Where a scenario comes from that another person may have written. */
-const GIVEN = ['link', 'file'];
+const EXTERNAL = ['link', 'file'];
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 export const HARMLESS = [
   'UNKNOWN',
@@ -42,12 +42,12 @@ export const HARMLESS = [
   'TOO_LATE',
 ];
 
-/** Says what the page uses instead of a wrong value. @param {string} key
+/** Says what the page uses fallbackText of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */
-function instead(key, valid) {
+function fallbackText(key, valid) {
   if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario'].includes(key)) return [];
   const used = key !== 'py' && Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
-  return [used === undefined ? strings.shareDialog.leftOut : strings.shareDialog.usedInstead(used)];
+  return [used === undefined ? t('notice-ignored') : t('notice-fallback', { value: used })];
 }
 
 /** @param {Preview} preview @returns {Notice[]} what the reader should know of the text */
@@ -57,19 +57,19 @@ function noticesOf({ errors, notices, valid }) {
     .map((error) => ({
       code: error.code,
       key: error.key,
-      message: [errorText(error), ...instead(error.key, valid)].join(' '),
+      message: [errorText(error), ...fallbackText(error.key, valid)].join(' '),
     }));
-  const worthSaying = notices.map((notice) => ({
+  const warnings = notices.map((notice) => ({
     code: notice.code,
     key: 'key' in notice ? notice.key : null,
     message: noticeText(notice),
   }));
-  return [...wrong, ...worthSaying];
+  return [...wrong, ...warnings];
 }
 
 /** A reader who changed a scenario does not expect the digest that it came with.
  * @param {Request} request */
-const isEdited = ({ from, confirmed }) => !GIVEN.includes(from) && !confirmed;
+const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed;
 
 /** Whether the run changes the one on the page and is quickly computed.
  * @param {Request} request @param {Preview} preview */
@@ -85,8 +85,8 @@ function isBranch({ from }, { ok, valid }) {
  * @returns {Extract<Action, { type: 'read' }>} */
 function reading(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
-  const sound = notices.every(({ code }) => HARMLESS.includes(code));
-  const matchesLink = sound || (!GIVEN.includes(request.from) && !request.notice);
+  const isIntact = notices.every(({ code }) => HARMLESS.includes(code));
+  const matchesLink = isIntact || (!EXTERNAL.includes(request.from) && !request.notice);
   const scenario = withParams(preview.valid?.scenario ?? '', {
     at: null,
     ...(isEdited(request) ? { d: null } : {}),
@@ -95,35 +95,28 @@ function reading(request, preview) {
 }
 
 /** @param {unknown} cause @returns {Action} a sentence for the reader; the scenario stays */
-function trouble(cause) {
+function failureOf(cause) {
   const code = cause instanceof EngineError ? cause.code : 'FAILED';
   if (code === 'STOPPED') return { type: 'stop' };
   const detail = cause instanceof Error ? cause.message : String(cause);
-  const notice = { code, key: null, detail, message: strings.engineTrouble(code, detail) };
-  return { type: 'failed', notice };
-}
-
-/** If a run failed, the one before is not shown any longer. @param {Store} store
- * @param {Action} action */
-function fail(store, action) {
-  if (action.type === 'failed') store.attach(null);
-  store.dispatch(action);
+  const message = t(`notice-failure.${has(`notice-failure.${code}`) ? code : 'other'}`, { detail });
+  return { type: 'failed', notice: { code, key: null, detail, message } };
 }
 
 /** Notices about a finished run: it is not the shared one, or an intervention changed nothing.
  * @param {Request} request @param {Preview} preview @param {RunAnswer['report']} report
  * @returns {Action[]} */
-function remarks(request, preview, { digest, interventions = [] }) {
+function noticesAfterRun(request, preview, { digest, interventions = [] }) {
   /** @type {Action[]} */
   const found = [];
   const expected = isEdited(request) ? '' : (preview.valid?.digest ?? '');
   if (!digest.startsWith(expected)) {
-    const message = strings.replayDiffers(expected, digest);
+    const message = t('notice-other-digest', { expected, digest });
     found.push({ type: 'differs', notice: { code: 'E_DIGEST', key: null, message } });
   }
-  const vain = interventions.find(({ missed }) => missed !== null);
-  if (vain?.missed) {
-    const notice = { code: 'E_MISSED', key: 'do', message: missedText(vain) };
+  const noOp = interventions.find(({ missed }) => missed !== null);
+  if (noOp?.missed) {
+    const notice = { code: 'E_MISSED', key: 'do', message: missedText(noOp) };
     found.push({ type: 'notice', notice });
   }
   return found;
@@ -136,10 +129,8 @@ function firstTick(store, preview, { moment, at, defaultAt = 0 }) {
   const milestones = store.run()?.index.milestones() ?? [];
   const found = milestones.find(({ kind }) => kind === moment);
   if (found || !moment) return found?.t ?? Number(preview.valid?.at ?? defaultAt);
-  const message = strings.teaching.noMoment(
-    moment,
-    milestones.map(({ kind }) => kind),
-  );
+  const allowed = [...new Set(milestones.map(({ kind }) => kind))].join(', ');
+  const message = t('notice-no-moment', { moment, allowed });
   store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
   return 0;
 }
@@ -147,10 +138,10 @@ function firstTick(store, preview, { moment, at, defaultAt = 0 }) {
 /**
  * @param {Store} store
  * @param {Client} engine
- * @param {(ms: number) => Promise<void>} pause
+ * @param {(ms: number) => Promise<void>} sleep
  * @param {() => void} endOthers ends the work that is about the run on the page
  */
-export function createOpenRun(store, engine, pause, endOthers) {
+export function createOpenRun(store, engine, sleep, endOthers) {
   const { dispatch } = store;
 
   /** The settings need the table of parameters. If the engine is broken, the run says so. */
@@ -179,15 +170,15 @@ export function createOpenRun(store, engine, pause, endOthers) {
     });
     const trace = decode(buffer);
     /** The page can draw and listen between two pieces of this work. */
-    const breathe = async () => {
-      await pause(0);
+    const yieldToMain = async () => {
+      await sleep(0);
       signal.throwIfAborted();
     };
-    const index = await indexInSlices(trace, breathe);
-    await breathe();
+    const index = await indexInSlices(trace, yieldToMain);
+    await yieldToMain();
     store.attach({ trace, index, report });
     if (replaces) dispatch(read);
-    for (const remark of remarks(request, preview, report)) dispatch(remark);
+    for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
     const { n, bad, ticks } = trace.header;
     dispatch({
       type: 'ready',
@@ -205,7 +196,11 @@ export function createOpenRun(store, engine, pause, endOthers) {
       const preview = await engine.parse(plain, request.from !== 'link');
       if (!signal.aborted) await run({ ...request, moment }, preview, signal);
     } catch (cause) {
-      if (!signal.aborted) fail(store, trouble(cause));
+      if (signal.aborted) return;
+      const action = failureOf(cause);
+      // If a run failed, the one before is not shown any longer.
+      if (action.type === 'failed') store.attach(null);
+      dispatch(action);
     }
   });
 

@@ -2,7 +2,8 @@
 
 import { html } from 'lit';
 import { addressOf } from '../../store/link.js';
-import { programOf, shortened } from '../../trace/scenario.js';
+import { programOf } from '../../store/state.js';
+import { shortened } from '../../trace/scenario.js';
 import { shareText } from '../../store/share-link.js';
 import { readPalette } from '../../draw/palette.js';
 import { strings } from '../../i18n/strings.js';

@@ -2,7 +2,7 @@
 // promise to two neighbours (Fischer, Lynch and Merritt, 1986).
 
 import { html, nothing } from 'lit';
-import { paramOf } from '../../trace/scenario.js';
+import { paramsOf, withParams } from '../../trace/scenario.js';
 import { strings } from '../../i18n/strings.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 
@@ -13,16 +13,11 @@ import { nodeNamesOf } from '../../ui/node-names.js';
 
 const words = strings.program.ring;
 const SETTINGS = 'v=1&n=6&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b';
-/** What the ring takes over from the run of three. */
-const KEPT = ['alg', 'promise', 'rounds', 'seed', 'py'];
 
 /** @param {string} scenario @returns {string} the ring with the same program */
 export function ringOf(scenario) {
-  const kept = KEPT.flatMap((key) => {
-    const value = paramOf(scenario, key);
-    return value === null ? [] : [`${key}=${value}`];
-  });
-  return [SETTINGS, ...kept].join('&');
+  const { alg, promise, rounds, seed, py } = paramsOf(scenario);
+  return withParams(SETTINGS, { alg, promise, rounds, seed, py });
 }
 
 /** @param {Pair} pair @returns {'agreement' | 'validity' | 'termination' | 'kept'} */

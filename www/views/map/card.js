@@ -2,7 +2,7 @@
 // histogram whose bars open runs.
 
 import { html, nothing, svg } from 'lit';
-import { paramOf, sameRun } from '../../trace/scenario.js';
+import { paramsOf, sameRun } from '../../trace/scenario.js';
 import { fewHonest } from '../../ui/many-runs.js';
 import { cellsOf, seeded } from './plan.js';
 import { strings } from '../../i18n/strings.js';
@@ -103,7 +103,7 @@ export function card(store, commands) {
     cellsOf(plan)[state.map.selectedCell],
   )}>
     <h3>${words.name(cellsOf(plan)[state.map.selectedCell])}${
-      judgement && paramOf(plan.base, 'rule') !== 'flat'
+      judgement && paramsOf(plan.base).rule !== 'flat'
         ? html` <span class="quiet">${words.depth(judgement.m)}</span>`
         : nothing
     }</h3>

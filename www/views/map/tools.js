@@ -2,7 +2,7 @@
 // number of runs for each cell.
 
 import { html, nothing } from 'lit';
-import { paramOf } from '../../trace/scenario.js';
+import { paramsOf } from '../../trace/scenario.js';
 import { algorithmIn, behaviourOf } from '../../store/algorithms.js';
 import { labelOf } from '../../ui/fields.js';
 import { behaviourLine, programFault } from '../../ui/many-runs.js';
@@ -103,7 +103,7 @@ function axis({ description, preview, map }, algorithm, side, alter) {
 
 /** @param {State} state @returns {string} the rule by which the generals of the map decide */
 const ruleOf = ({ map: { plan }, preview }) =>
-  (plan ? paramOf(plan.base, 'rule') : preview?.valid?.values.rule) ?? 'recursive';
+  (plan ? paramsOf(plan.base).rule : preview?.valid?.values.rule) ?? 'recursive';
 
 /** What the faulty did in the runs of a map, and the first error of a program.
  * @param {State} state @param {Plan} plan */

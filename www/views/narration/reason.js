@@ -2,7 +2,7 @@
 // a look next.
 
 import { html } from 'lit';
-import { paramOf, withParams } from '../../trace/scenario.js';
+import { paramsOf, withParams } from '../../trace/scenario.js';
 import { nextStepOf, reasonsOf } from '../../explain/reason.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { strings } from '../../i18n/strings.js';
@@ -20,7 +20,7 @@ export function reasonText(run) {
     heard(strings.capital(name(node)), attack, retreat),
   );
   const tied =
-    paramOf(run.trace.header.scenario, 'tie') !== 'first' &&
+    paramsOf(run.trace.header.scenario).tie !== 'first' &&
     reasons.some(({ attack, retreat }) => attack === retreat);
   return [...said, ...(tied ? [tie] : [])].map((sentence) => ` ${sentence}`).join('');
 }

@@ -4,7 +4,7 @@ import { glyph, rider } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { valueStyle, shownOrder } from '../../draw/values.js';
-import { paramOf } from '../../trace/scenario.js';
+import { paramsOf } from '../../trace/scenario.js';
 import { brickWorth, drawScrolls, isDeep } from './tally.js';
 
 /** @import { Layout } from '../../draw/camp-layout.js' */
@@ -78,7 +78,7 @@ function captionOf(scene, layout, form, count) {
 /** Entries for runs in which each general has a single messenger.
  * @param {Scene} scene @returns {Entry[]} */
 function messengerEntries({ trace: { header }, words }) {
-  if (paramOf(header.scenario, 'messengers') === 'each' || header.n < 3) return [];
+  if (paramsOf(header.scenario).messengers === 'each' || header.n < 3) return [];
   /** @type {(text: string, wide: number, sign: (pen: Pen) => void) => Entry} */
   const entry = (text, wide, sign) => ({
     text,

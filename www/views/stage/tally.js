@@ -1,7 +1,7 @@
 // Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
 // that wait for its messenger.
 
-import { paramOf } from '../../trace/scenario.js';
+import { paramsOf } from '../../trace/scenario.js';
 import { glyph } from '../../draw/figures.js';
 import { CAMP } from '../../draw/camp-layout.js';
 import { textWidth } from '../../draw/pen.js';
@@ -44,7 +44,7 @@ function worthOf(most) {
  * @param {Trace['header']} header
  * @returns {boolean}
  */
-export const isDeep = ({ rounds, scenario }) => rounds > 2 && paramOf(scenario, 'rule') !== 'flat';
+export const isDeep = ({ rounds, scenario }) => rounds > 2 && paramsOf(scenario).rule !== 'flat';
 
 /**
  * What the blocks beside a camp count: messages, and once a general decided, the votes it decided

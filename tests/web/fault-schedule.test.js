@@ -1,11 +1,17 @@
-// Interventions as the page writes them, run by the core: each leaves the events before it
+// Faults as the page writes them, run by the core: each leaves the events before it
 // unchanged, several at one moment all take effect, and the trace records them.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as interventions from '../../www/store/fault-schedule.js';
-import { paramOf } from '../../www/trace/scenario.js';
-import { pendingMessages } from '../../www/ui/interventions/pending-messages.js';
+import { paramsOf } from '../../www/trace/scenario.js';
+import {
+  pendingMessages,
+  addFault,
+  isInTransit,
+  removeFault,
+  setLies,
+  toggleFaulty,
+} from '../../www/store/fault-schedule.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { concealed } from '../../www/trace/conceal.js';
 import { decode } from '../../www/trace/decode.js';
@@ -67,27 +73,27 @@ function branch(now, { text }) {
 
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
-  const turned = branch(now, interventions.turn(now, 3));
+  const turned = branch(now, toggleFaulty(now, 3));
   const { traitor } = turned.run.index.interventions;
   assert.deepEqual([traitor(0, 3), traitor(25000, 3), traitor(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].loyal, false);
   assert.deepEqual(turned.run.trace.header.bad, [3, 5]);
-  const back = branch(turned, interventions.turn(turned, 3));
+  const back = branch(turned, toggleFaulty(turned, 3));
   assert.equal(back.run.index.interventions.traitor(25000, 3), false);
-  assert.equal(paramOf(back.scenario, 'do')?.split('.').length, 2);
+  assert.equal(paramsOf(back.scenario).do?.split('.').length, 2);
 });
 
 test('at the start a general becomes a traitor for the whole run, at the same depth', () => {
   const now = at('v=1&alg=om&n=7&t=1&say=0-6-1-a', 0);
-  const more = at(interventions.turn(now, 3).text, 0);
+  const more = at(toggleFaulty(now, 3).text, 0);
   assert.deepEqual(more.valid.bad, [3, 6]);
   assert.equal(more.valid.m, 1);
-  assert.equal(paramOf(more.scenario, 'say'), '0-6-1-a');
-  const fewer = at(interventions.turn(more, 6).text, 0);
-  assert.deepEqual([fewer.valid.bad, paramOf(fewer.scenario, 'say')], [[3], null]);
+  assert.equal(paramsOf(more.scenario).say, '0-6-1-a');
+  const fewer = at(toggleFaulty(more, 6).text, 0);
+  assert.deepEqual([fewer.valid.bad, paramsOf(fewer.scenario).say], [[3], undefined]);
 });
 
-test('two interventions at one moment have the same result in either order', () => {
+test('two faults at one moment have the same result in either order', () => {
   for (const [text, t] of /** @type {[string, number][]} */ ([
     [SEVEN, 25000],
     [VOTES, 4000],
@@ -95,10 +101,10 @@ test('two interventions at one moment have the same result in either order', () 
     const now = at(text, t);
     const [one, two] = now.run.index.inFlight(t).slice(-2);
     const says = text === SEVEN ? 'r' : 'b';
-    const first = branch(now, interventions.drop(now, one));
-    const both = branch(first, interventions.alter(first, two, says));
-    const other = branch(now, interventions.alter(now, two, says));
-    const again = branch(other, interventions.drop(other, one));
+    const first = branch(now, addFault(now, { kind: 'drop', message: one }));
+    const both = branch(first, addFault(first, { kind: 'alter', message: two, value: says }));
+    const other = branch(now, addFault(now, { kind: 'alter', message: two, value: says }));
+    const again = branch(other, addFault(other, { kind: 'drop', message: one }));
     assert.equal(both.scenario, again.scenario);
     const {
       trace: { messages, header },
@@ -116,40 +122,37 @@ test('two interventions at one moment have the same result in either order', () 
 test('a message is delayed by the given time, also repeatedly', () => {
   const now = at(SEVEN, 25000);
   const [id] = now.run.index.inFlight(25000);
-  const once = branch(now, interventions.delay(now, id, 700));
-  const twice = branch(once, interventions.delay(once, id, 11));
+  const once = branch(now, addFault(now, { kind: 'delay', message: id, value: 700 }));
+  const twice = branch(once, addFault(once, { kind: 'delay', message: id, value: 11 }));
   assert.equal(twice.run.trace.messages.arrived[id], now.run.trace.messages.arrived[id] + 711);
-  assert.ok(interventions.isUnderWay(twice.run, id, 25000));
+  assert.ok(isInTransit(twice.run, id, 25000));
 });
 
-test('a crash and a cut work in a network, and a fork drops later interventions', () => {
+test('a crash and a cut work in a network, and a fork drops later faults', () => {
   const now = at(GOSSIP, 1200000);
-  const crashed = branch(now, interventions.onNode(now, 'crash', 2));
+  const crashed = branch(now, addFault(now, { kind: 'crash', node: 2 }));
   assert.equal(crashed.run.index.network?.offline(2000000, 2), true);
-  const cut = branch(crashed, interventions.cut(crashed, 4, 1));
+  const cut = branch(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.interventions.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, t: 600000 };
-  const forked = branch(earlier, interventions.onNode(earlier, 'crash', 5));
-  assert.equal(paramOf(forked.scenario, 'do')?.split('.').length, 1);
+  const forked = branch(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
+  assert.equal(paramsOf(forked.scenario).do?.split('.').length, 1);
 });
 
 test('the reader can change only those messages of a traitor that are not yet sent', () => {
   const now = at(SEVEN, 0);
-  const groups = pendingMessages(now.run, now.scenario, 5, 0);
+  const groups = pendingMessages(now.run, 5, 0);
   assert.deepEqual(groups[0].path, [0, 5]);
   assert.deepEqual(
     groups[0].lines.map(({ says }) => says),
     ['r', 'r', 'r', 'r', 'r'],
   );
-  const lines = groups[0].lines.map(({ place, to }) => ({
-    place,
-    from: 5,
-    value: to === 1 ? 'a' : to === 2 ? 'x' : null,
-  }));
-  const forked = interventions.say(now, 5, lines);
-  assert.equal(paramOf(forked.text, 'say'), '0-5-1-a.0-5-2-x');
+  const targets = groups[0].lines.map(({ target }) => target);
+  const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
+  const forked = setLies(first, 5, [targets[1]], 'x');
+  assert.equal(paramsOf(forked.text).say, '0-5-1-a.0-5-2-x');
   const told = at(forked.text, 0);
-  const heard = pendingMessages(told.run, told.scenario, 5, 0)[0].lines;
+  const heard = pendingMessages(told.run, 5, 0)[0].lines;
   assert.deepEqual(
     heard.map(({ says }) => says),
     ['a', 'x', 'r', 'r', 'r'],
@@ -158,36 +161,25 @@ test('the reader can change only those messages of a traitor that are not yet se
     heard.map(({ scripted }) => scripted),
     [true, true, false, false, false],
   );
-  assert.deepEqual(pendingMessages(told.run, told.scenario, 5, told.run.trace.header.ticks), []);
-  const undone = interventions.say(
-    told,
-    5,
-    lines.map((line) => ({ ...line, value: null })),
-  );
-  assert.equal(paramOf(undone.text, 'say'), null);
+  assert.deepEqual(pendingMessages(told.run, 5, told.run.trace.header.ticks), []);
+  const undone = setLies(told, 5, targets, null);
+  assert.equal(paramsOf(undone.text).say, undefined);
 });
 
-test('the reader chooses lies by round, and their number is limited', () => {
+test('the reader chooses lies by round', () => {
   const now = at(VOTES, 0);
-  const groups = pendingMessages(now.run, now.scenario, 6, 0);
+  const groups = pendingMessages(now.run, 6, 0);
   assert.equal(groups[0].lines.length, 6);
-  assert.equal(groups[0].lines[0].place, '1-1-6-0');
-  const forked = interventions.say(now, 6, [{ place: '1-1-6-0', from: 6, value: 'b' }]);
-  assert.ok(parse(forked.text).ok && interventions.fits(forked.text));
-  const many = Array.from({ length: 20_001 }, (_, place) => ({
-    place: `1-1-6-${place}`,
-    from: 6,
-    value: 'a',
-  }));
-  assert.equal(interventions.fits(interventions.say(now, 6, many).text), false);
+  assert.equal(groups[0].lines[0].target, '1-1-6-0');
+  assert.ok(parse(setLies(now, 6, ['1-1-6-0'], 'b').text).ok);
 });
 
-test('removing an intervention keeps the others', () => {
+test('removing a fault keeps the others', () => {
   const now = at(SEVEN, 25000);
-  const once = branch(now, interventions.turn(now, 3));
-  const twice = branch(once, interventions.onNode(once, 'crash', 1));
-  assert.equal(at(interventions.takeBack(twice, 1).text, 0).scenario, once.scenario);
-  assert.equal(paramOf(interventions.takeBack(twice, 0).text, 'do'), '25000-crash-1');
+  const once = branch(now, toggleFaulty(now, 3));
+  const twice = branch(once, addFault(once, { kind: 'crash', node: 1 }));
+  assert.equal(at(removeFault(twice, 1).text, 0).scenario, once.scenario);
+  assert.equal(paramsOf(removeFault(twice, 0).text).do, '25000-crash-1');
 });
 
 test('a crash lasts until the restart, and a partition until it heals', () => {
@@ -208,7 +200,7 @@ test('duplicates and injected messages do not change the names of later messages
   const now = at('v=1&alg=benor&n=4&do=duplicate-0-1-1-5.1-inject-9-1-0-1-a', 0);
   const { from, to, phase, queued } = now.run.trace.messages;
   const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
-  const { text } = interventions.drop({ ...now, t: queued[id] }, id);
+  const { text } = addFault({ ...now, t: queued[id] }, { kind: 'drop', message: id });
   assert.match(text, /drop-0-1-2/);
   assert.equal(at(text, 0).run.index.interventions.to(id)[0].kind, 'drop');
 });
@@ -217,10 +209,14 @@ test('a command reaches the program as it was typed, also after another change',
   const program = encodeURIComponent('def request(me, command):\n print(command)');
   const command = `a.b) 'ü" \\ 5%&`;
   const once = at(
-    interventions.request(at(`v=1&alg=program&n=3&py=${program}`, 5), 1, command).text,
+    addFault(at(`v=1&alg=program&n=3&py=${program}`, 5), {
+      kind: 'request',
+      node: 1,
+      value: command,
+    }).text,
     5,
   );
-  const twice = at(interventions.request(once, 2, 'x').text, 5);
+  const twice = at(addFault(once, { kind: 'request', node: 2, value: 'x' }).text, 5);
   assert.deepEqual(
     twice.run.report.output?.printed.map(({ text }) => text),
     [command, 'x'],

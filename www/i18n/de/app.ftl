@@ -1,0 +1,130 @@
+header-frame-open-title = Diesen Lauf in einem eigenen Fenster öffnen
+header-frame-open = Ganze Seite öffnen
+header-frame-poster = Es gibt nicht genug Platz, um diesen Lauf zu zeigen.
+header-more = Mehr
+header-no-scenario = keines
+header-selection = { $name }: Details zeigen
+    .message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
+header-theme = Farben
+    .auto = wie das System
+    .light = hell
+    .dark = dunkel
+    .contrast = hoher Kontrast
+    .projector = für den Beamer
+header-power = Animation
+    .off = flüssig
+    .on = spart Strom
+header-language = Sprache
+header-open =
+    .sweep = Viele Läufe
+    .export = Export
+    .embed = Einbetten
+    .lessons = Lernen
+    .gallery = Szenarien
+    .ownProgram = Eigener Algorithmus
+    .share = Teilen
+    .algorithm = So geht es
+    .glossary = Glossar
+    .help = Tastenkürzel
+    .guides = Anleitungen (englisch)
+    .lessonEditor = Eine Lektion schreiben
+    .drafts = Deine Entwürfe
+    .cards = Rollenkarten drucken
+    .notes = Deine Notizen öffnen
+
+keyboard-action =
+    .next = Nächstes Ereignis
+    .previous = Voriges Ereignis
+    .play = Abspielen oder Pause
+    .start = Zum Anfang
+    .end = Zum Ende
+    .slower = Langsamer
+    .faster = Schneller
+    .undo = Eine Änderung rückgängig machen
+    .redo = Eine Änderung wiederholen
+    .tab = Eine Ansicht öffnen
+    .gallery = Szenarien
+    .share = Teilen
+    .export = Export
+    .help = Diese Liste
+    .escape = Schließen oder nichts auswählen
+    .settings = Einstellungen
+    .algorithm = So geht es
+keyboard-key =
+    .Ctrl = Strg
+    .Shift = Umschalt
+    .Space = Leertaste
+    .ArrowRight = →
+    .ArrowLeft = ←
+    .Home = Pos1
+    .End = Ende
+    .Escape = Esc
+    .PageDown = Bild ab
+    .PageUp = Bild auf
+
+notice-module-missing =
+    Ein Teil der Seite konnte nicht geladen werden. Du bist offline, oder es gibt eine neue Version.
+    Lade die Seite neu, sobald du online bist.
+notice-link-too-long = Dieser Link hat mehr als { $max } Zeichen. Die Seite hat ihn nicht geöffnet.
+notice-ignored = Die Seite ignoriert es.
+notice-fallback = Die Seite verwendet { $value }.
+notice-other-digest =
+    Dieser Lauf ist nicht derselbe wie der geteilte. Der Link hat den Digest { $expected }, dieser
+    Lauf hat { $digest }.
+notice-report-copied = Der Bericht ist kopiert.
+notice-report = Fehlerbericht
+notice-copy-report = Bericht kopieren
+notice-stalled = Die Simulation hat seit 5 Sekunden nicht geantwortet.
+notice-stop = Anhalten
+notice-keep-waiting = Weiter warten
+notice-unsaved-draft =
+    Du hast ein Szenario geändert, aber nicht gestartet. Die Seite hat es behalten.
+notice-restore-draft = Wieder öffnen
+notice-dismiss = Schließen
+notice-program-failed = { $node } brach bei Tick { $tick } mit einem Fehler ab.
+notice-failure =
+    .NO_CORE =
+        Die Simulation konnte nicht heruntergeladen werden. Prüfe die Verbindung und lade die Seite
+        neu. Dein Szenario bleibt erhalten.
+    .NO_START =
+        Die Simulation ist nicht innerhalb von 20 Sekunden gestartet. Vielleicht darf diese Seite
+        keinen Web Worker starten.
+    .SILENT =
+        Die Simulation hat 20 Sekunden lang nicht geantwortet. Die Seite hat sie neu gestartet. Dein
+        Szenario bleibt erhalten.
+    .E_MEMORY =
+        Dieser Lauf braucht mehr Speicher, als eine Seite verwenden darf. Dein Szenario bleibt
+        erhalten. Du kannst es mit dem Befehl bivouac starten.
+    .CRASH =
+        Die Simulation ist abgestürzt. Die Seite hat sie neu gestartet. Dein Szenario bleibt
+        erhalten.
+    .other = Der Lauf ist fehlgeschlagen: { $detail }. Dein Szenario bleibt erhalten.
+notice-no-moment =
+    Dieser Lauf hat keinen Moment namens { $moment }. Er hat { $allowed } oder eine Zahl.
+
+file-drop = Ziehe ein Szenario, ein Programm oder eine Lektion zum Öffnen auf die Seite.
+file-only-one = Du kannst nur eine Datei auf einmal öffnen.
+file-sandboxed =
+     Wenn es keine Datei gibt, öffne den Lauf in einem eigenen Fenster und versuche es noch einmal.
+file-too-long = { $name } ist zu groß. Erlaubt sind höchstens { $max } Byte.
+file-unreadable =
+    { $name } ist leer oder kein Text in UTF-8. Die Seite öffnet Szenarien (.bivouac), Programme
+    (.py) und Lektionen (.md).
+file-open = Datei öffnen
+
+drafts-title = Deine Entwürfe
+drafts-save-file = Als Datei speichern
+drafts-remove = Löschen
+drafts-intro =
+    Dieser Browser speichert deine Programme und Lektionen, während du tippst. Er kann sie löschen,
+    etwa wenn du ein privates Fenster schließt. Speichere Wichtiges auch als Datei.
+drafts-none = Du hast keine Entwürfe.
+drafts-removed = „{ $title }“ ist gelöscht.
+drafts-undo = Rückgängig
+drafts-unsaved =
+    Deine Arbeit ist nicht gespeichert, weil der Speicher dieses Browsers gesperrt oder voll ist.
+    Speichere sie als Datei:
+drafts-kind =
+    .python = Programm
+    .lesson = Lektion
+    .answers = Antworten

@@ -1,0 +1,102 @@
+fault-no-proposal = kein Vorschlag
+fault-hidden = Ein verborgener Eingriff
+fault-automatic = automatisch
+fault-automatic-value = automatisch: { $value }
+fault-to-all = An alle
+fault-choose = Auswählen…
+fault-lies = Wählen, was er sagt
+    .none = Er sendet nach diesem Zeitpunkt keine Nachricht.
+    .intro = Du kannst jede Nachricht wählen, die er noch nicht gesendet hat.
+fault-label =
+    .cut = Verbindung beenden zu
+    .request = Anfrage eines Clients
+    .alter = Sie soll sagen
+    .delay = Verzögern um
+    .ticks = Ticks
+fault-in-transit = Nachrichten unterwegs
+    .more = und { $count } weitere
+fault-crashed = Er ist ausgefallen.
+fault-over =
+    Nach diesem Zeitpunkt geschieht nichts mehr. Gehe in der Zeit zurück, um etwas zu ändern.
+fault-intro = Die Änderung beginnt am gezeigten Zeitpunkt. Frühere Ereignisse ändern sich nicht.
+fault-title = Diesen Lauf ändern
+fault-no-value = Diese Nachricht hat keinen Wert, den du ändern könntest.
+fault-go-to-sending = Zum Zeitpunkt, an dem sie gesendet wurde
+fault-not-in-transit = Zu diesem Zeitpunkt ist sie nicht unterwegs.
+fault-remove = Rückgängig
+fault-list = Eingriffe in diesen Lauf
+fault-add =
+    .crash = Jetzt ausfallen lassen
+    .restart = Jetzt neu starten
+    .partition = Von allen anderen trennen
+    .heal = Alle Verbindungen wiederherstellen
+    .fire = Nächsten Timer auslösen
+    .request = Senden
+    .cut = Beenden
+    .drop = Diese Nachricht verlieren
+    .delay = Verzögern
+    .duplicate = Duplizieren
+fault-make-now =
+    .traitor = Jetzt zum Verräter machen
+    .loyal = Jetzt loyal machen
+    .faulty = Jetzt fehlerhaft machen
+    .honest = Jetzt ehrlich machen
+fault-make-start =
+    .traitor = Zum Verräter machen
+    .loyal = Loyal machen
+    .faulty = Fehlerhaft machen
+    .honest = Ehrlich machen
+fault-applied =
+    .drop = Du hast diese Nachricht verloren gehen lassen.
+    .duplicate = Das ist eine Kopie. Der Absender hat die Nachricht nur einmal gesendet.
+    .inject = Diese Nachricht wurde eingeschleust. Der Algorithmus hat sie nicht gesendet.
+    .delay = Du hast diese Nachricht verzögert.
+    .alter = Du hast diese Nachricht geändert. Ihr Absender hat nicht gelogen.
+fault-branch =
+    .corrupt =
+        { $generals ->
+            [true] { CAPITALIZE($node) } wird zum Verräter
+           *[false] { CAPITALIZE($node) } wird fehlerhaft
+        }
+    .restore =
+        { $generals ->
+            [true] { CAPITALIZE($node) } wird loyal
+           *[false] { CAPITALIZE($node) } wird ehrlich
+        }
+    .crash = { CAPITALIZE($node) } fällt aus
+    .restart = { CAPITALIZE($node) } startet neu
+    .partition = { CAPITALIZE($node) } wird von allen anderen getrennt
+    .heal = Alle Verbindungen funktionieren wieder
+    .fire = Ein Timer { INFLECT($node, "von") } läuft ab
+    .request = { CAPITALIZE($node) } erhält eine Anfrage
+    .cut = Keine Verbindung zwischen { INFLECT($node, "dem") } und { INFLECT($peer, "dem") }
+    .drop = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } verloren
+    .duplicate = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } dupliziert
+    .delay =
+        Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } um { $value ->
+            [one] 1 Tick
+           *[other] { $value } Ticks
+        } verzögert
+    .alter = Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } sagt { $value }
+    .say = Neue Nachrichten { INFLECT($node, "von") }
+    .remove = Ein Eingriff rückgängig gemacht
+fault-subject =
+    .order = Der Befehl
+    .said = Was { $node } gesagt hat
+    .report = Was { $node } { INFLECT($from, "von") } gehört hat
+    .relayed = Was { $node } gehört hat ({ $from })
+    .round = Runde { $round }
+    .phase = Runde { $round }, Phase { $phase }
+fault-omitted =
+    { $count ->
+        [one] 1 spätere Nachricht nicht gezeigt. Gehe in der Zeit vor, um sie zu sehen.
+       *[other] { $count } spätere Nachrichten nicht gezeigt. Gehe in der Zeit vor, um sie zu sehen.
+    }
+fault-direction =
+    .to = an { INFLECT($node, "den") }
+    .from = { INFLECT($node, "von") }
+fault-at =
+    { $tick ->
+        [0] { $event }, von Anfang an
+       *[other] { $event }, Tick { $tick }
+    }

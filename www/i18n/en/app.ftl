@@ -1,0 +1,135 @@
+## The header and its menu.
+
+header-frame-open-title = Open this run in its own window
+header-frame-open = Open whole page
+header-frame-poster = There is not enough space to show this run.
+header-more = More
+header-no-scenario = none
+header-selection = { $name }: show details
+    .message = { CAPITALIZE($from) } to { $to }
+header-theme = Colours
+    .auto = as the system
+    .light = light
+    .dark = dark
+    .contrast = high contrast
+    .projector = for a projector
+header-power = Animation
+    .off = smooth
+    .on = saves power
+header-language = Language
+header-open =
+    .sweep = Many runs
+    .export = Export
+    .embed = Embed
+    .lessons = Learn
+    .gallery = Scenarios
+    .ownProgram = Your own algorithm
+    .share = Share
+    .algorithm = How it works
+    .glossary = Glossary
+    .help = Keyboard shortcuts
+    .guides = Guides
+    .lessonEditor = Write a lesson
+    .drafts = Your drafts
+    .cards = Print role cards
+    .notes = Open your notes
+
+## Keyboard shortcuts.
+
+keyboard-action =
+    .next = Next event
+    .previous = Previous event
+    .play = Play or pause
+    .start = To the start
+    .end = To the end
+    .slower = Slower
+    .faster = Faster
+    .tab = Open a view
+    .undo = Undo a change
+    .redo = Redo a change
+    .gallery = Scenarios
+    .share = Share
+    .export = Export
+    .help = This list
+    .escape = Close, or select nothing
+    .settings = Settings
+    .algorithm = How it works
+keyboard-key =
+    .Ctrl = Ctrl
+    .Shift = Shift
+    .Space = Space
+    .ArrowRight = →
+    .ArrowLeft = ←
+    .Home = Home
+    .End = End
+    .Escape = Esc
+    .PageDown = Page Down
+    .PageUp = Page Up
+
+## Notices above the run.
+
+notice-module-missing =
+    A part of the page could not be downloaded. You are offline, or the site has a new version.
+    Reload the page when you are online.
+notice-link-too-long = This link has more than { $max } characters. The page did not open it.
+notice-ignored = The page ignores it.
+notice-fallback = The page uses { $value }.
+notice-other-digest =
+    This run is not the same as the shared one. The link has digest { $expected }, this run has
+    { $digest }.
+notice-report-copied = The report is copied.
+notice-report = Error report
+notice-copy-report = Copy the report
+notice-stalled = The simulation has not answered for 5 seconds.
+notice-stop = Stop
+notice-keep-waiting = Keep waiting
+notice-unsaved-draft = You changed a scenario but did not run it. The page has kept it.
+notice-restore-draft = Open it again
+notice-dismiss = Close
+notice-program-failed = { $node } stopped with an error at tick { $tick }.
+notice-failure =
+    .NO_CORE =
+        The simulation could not be downloaded. Check your connection and reload the page. Your
+        scenario is kept.
+    .NO_START =
+        The simulation did not start within 20 seconds. Perhaps this page may not start a web
+        worker.
+    .SILENT =
+        The simulation did not answer for 20 seconds. The page started it again. Your scenario is
+        kept.
+    .E_MEMORY =
+        This run needs more memory than a page may use. Your scenario is kept. You can run it with
+        the bivouac command.
+    .CRASH = The simulation crashed. The page started it again. Your scenario is kept.
+    .other = The run failed: { $detail }. Your scenario is kept.
+notice-no-moment = This run has no moment called { $moment }. It has { $allowed }, or a number.
+
+## Opening and saving files.
+
+file-drop = Drop a scenario, a program or a lesson anywhere on the page to open it.
+file-only-one = You can only open one file at a time.
+file-sandboxed =  If there is no file, open the run in its own window and try again.
+file-too-long = { $name } is too large. A file may have at most { $max } bytes.
+file-unreadable =
+    { $name } is empty or is not text in UTF-8. The page opens scenarios (.bivouac), programs (.py)
+    and lessons (.md).
+file-open = Open a file
+
+## What the browser stores for the reader.
+
+drafts-title = Your drafts
+drafts-save-file = Save as a file
+drafts-remove = Delete
+drafts-intro =
+    This browser saves your programs and lessons while you type. It can delete them, for example
+    when you close a private window. Save important work as a file, too.
+drafts-none = You have no drafts.
+drafts-removed = “{ $title }” is deleted.
+drafts-undo = Undo
+drafts-unsaved =
+    Your work is not saved, because the storage of this browser is blocked or full. Save it as a
+    file:
+drafts-kind =
+    .python = Program
+    .lesson = Lesson
+    .answers = Answers

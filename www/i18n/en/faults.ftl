@@ -1,0 +1,103 @@
+## The menus that edit the fault schedule. $node and $peer are names of nodes.
+
+fault-no-proposal = no proposal
+fault-hidden = A hidden change
+fault-automatic = automatic
+fault-automatic-value = automatic: { $value }
+fault-to-all = To all
+fault-choose = Choose…
+fault-lies = Choose what it says
+    .none = It sends no message after this moment.
+    .intro = You can choose every message that it has not sent yet.
+fault-label =
+    .cut = End its connection to
+    .request = Request of a client
+    .alter = Let it say
+    .delay = Delay it by
+    .ticks = ticks
+fault-in-transit = Messages on their way
+    .more = and { $count } more
+fault-crashed = It has crashed.
+fault-over = Nothing happens after this moment. Go back in time to change something.
+fault-intro = The change begins at the moment shown. Earlier events do not change.
+fault-title = Change this run
+fault-no-value = This message has no value that you could change.
+fault-go-to-sending = Go to the moment when it was sent
+fault-not-in-transit = It is not on its way at this moment.
+fault-remove = Undo
+fault-list = Changes in this run
+fault-add =
+    .crash = Let it crash now
+    .restart = Restart it now
+    .partition = Separate it from all others
+    .heal = Restore all connections
+    .fire = Fire its next timer
+    .request = Send
+    .cut = End
+    .drop = Lose this message
+    .delay = Delay
+    .duplicate = Duplicate it
+fault-make-now =
+    .traitor = Make it a traitor now
+    .loyal = Make it loyal now
+    .faulty = Make it faulty now
+    .honest = Make it honest now
+fault-make-start =
+    .traitor = Make it a traitor
+    .loyal = Make it loyal
+    .faulty = Make it faulty
+    .honest = Make it honest
+fault-applied =
+    .drop = You let this message be lost.
+    .duplicate = This is a copy. Its sender sent the message only once.
+    .inject = This message was injected. The algorithm did not send it.
+    .delay = You delayed this message.
+    .alter = You changed this message. Its sender did not lie.
+fault-branch =
+    .corrupt =
+        { $generals ->
+            [true] { CAPITALIZE($node) } becomes a traitor
+           *[false] { CAPITALIZE($node) } becomes faulty
+        }
+    .restore =
+        { $generals ->
+            [true] { CAPITALIZE($node) } becomes loyal
+           *[false] { CAPITALIZE($node) } becomes honest
+        }
+    .crash = { CAPITALIZE($node) } crashes
+    .restart = { CAPITALIZE($node) } restarts
+    .partition = { CAPITALIZE($node) } is separated from all others
+    .heal = All connections work again
+    .fire = A timer of { $node } fires
+    .request = { CAPITALIZE($node) } gets a request
+    .cut = No connection between { $node } and { $peer }
+    .drop = Message from { $node } to { $peer } lost
+    .duplicate = Message from { $node } to { $peer } duplicated
+    .delay =
+        Message from { $node } to { $peer } delayed by { $value ->
+            [one] 1 tick
+           *[other] { $value } ticks
+        }
+    .alter = Message from { $node } to { $peer } says { $value }
+    .say = New messages of { $node }
+    .remove = One change undone
+fault-subject =
+    .order = The order
+    .said = What { $node } said
+    .report = What { $node } heard from { $from }
+    .relayed = What { $node } heard ({ $from })
+    .round = Round { $round }
+    .phase = Round { $round }, phase { $phase }
+fault-omitted =
+    { $count ->
+        [one] 1 later message not shown. Go forward in time to see them.
+       *[other] { $count } later messages not shown. Go forward in time to see them.
+    }
+fault-direction =
+    .to = to { $node }
+    .from = from { $node }
+fault-at =
+    { $tick ->
+        [0] { $event }, from the start
+       *[other] { $event }, tick { $tick }
+    }

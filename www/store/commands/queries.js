@@ -1,0 +1,74 @@
+// Asks the core for details that are not in the trace. A view calls these commands whenever it is
+// drawn. The core is asked only if the request or the run is new.
+
+import { lieutenantOf } from '../lieutenant.js';
+import { latest } from './latest.js';
+
+/** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
+/** @import { Client } from '../../worker/client.js' */
+/** @import { Details } from '../state.js' */
+/** @import { Store } from '../store.js' */
+
+/** While time moves, two requests of one kind are at least this far apart. */
+const THROTTLE_MS = 120;
+
+/** @param {Store} store @param {Client} client @param {(ms: number) => Promise<void>} sleep */
+export function createQueries(store, client, sleep) {
+  /** Makes a function that sends requests of one kind. One that fails changes nothing.
+   * @returns {<R extends Request>(request: R, toState: (answer: AnswerTo<R>) => Details) => void} */
+  function query() {
+    const send = latest((_, /** @type {() => Promise<void>} */ work) => work());
+    let last = { preview: store.state().preview, key: '' };
+    return (request, toState) => {
+      const { preview } = store.state();
+      const key = JSON.stringify(request);
+      if (last.preview === preview && last.key === key) return;
+      last = { preview, key };
+      send(async () => {
+        const change = await client.request(request).then(toState, () => ({}));
+        if (store.state().preview === preview) store.dispatch({ type: 'answered', change });
+        await sleep(THROTTLE_MS);
+      });
+    };
+  }
+  const [votes, tree, call, lines] = [query(), query(), query(), query()];
+
+  /** The run if it is ready, the playhead, and the selected node. */
+  function now() {
+    const { phase, t, selection } = store.state();
+    const node = selection?.kind === 'node' ? selection.id : null;
+    return { run: phase === 'ready' ? store.run() : null, t, node };
+  }
+
+  return {
+    /** What the selected general would decide now. */
+    loadAnswers() {
+      const { run, t, node } = now();
+      if (!run || node === null || run.trace.header.commander === null) return;
+      votes({ answers: { t, node } }, (answers) => ({ answers }));
+    },
+    /** The reports that a lieutenant has now, and the majorities of them. */
+    loadReportTree() {
+      const { run, t } = now();
+      const node = run && lieutenantOf(store.state(), run);
+      if (node !== null) tree({ report_tree: { t, node } }, (reportTree) => ({ reportTree }));
+    },
+    /** The last call of the selected node's program, or of any node's. */
+    loadProgramCall() {
+      const { run, t, node } = now();
+      if (run) call({ program_call: { t, node } }, (programCall) => ({ programCall }));
+    },
+    /** The moments at which a line of the program ran. @param {number} line */
+    loadLineMoments(line) {
+      if (!now().run) return;
+      lines({ line_moments: { line } }, (all) => ({ lineMoments: { line, moments: all ?? [] } }));
+    },
+    /** The messages along a path of a scenario that is too large to run. */
+    loadPathMessages: latest(async (signal, /** @type {number[]} */ path) => {
+      const request = { path_messages: { text: store.state().scenario, path } };
+      const pathMessages = await client.request(request).catch(() => null);
+      if (!pathMessages || signal.aborted) return;
+      store.dispatch({ type: 'answered', change: { pathMessages } });
+    }),
+  };
+}
