@@ -8,10 +8,9 @@
 #[allow(dead_code, reason = "the tables are for another test file")]
 mod scenarios;
 
-use bivouac::protocols::om::evaluation::evaluate;
-use bivouac::protocols::om::message_index::MessageIndex;
-use bivouac::protocols::om::{self, OmConfig, pruned};
-use bivouac::{Path, Report, Run, Scenario, Value};
+use bivouac::protocols::om::evaluation::{Evaluator, decisions, evaluate};
+use bivouac::protocols::om::{self, OmConfig, Rule};
+use bivouac::{Report, Run, Scenario, Value, path_messages};
 
 use scenarios::{Pick, random_scenario, random_script};
 
@@ -112,7 +111,7 @@ fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
                 let order = pick.one_of(&["a", "r"]);
                 let text = format!("alg=om&n={n}&m={m}&bad={bad}&adv={adv}&order={order}");
                 let scenario = parse(&text);
-                let decisions = pruned::decisions(&scenario);
+                let decisions = decisions(&scenario, Rule::Recursive, u128::MAX);
                 assert_eq!(decisions, Some(of_the_loyal(&scenario)), "{text}");
             }
         }
@@ -124,38 +123,45 @@ fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
     for seed in 0..2_400 {
         let text = any_generals(seed);
         let scenario = parse(&text);
-        assert_eq!(pruned::decisions(&scenario), Some(of_the_loyal(&scenario)), "{text}");
+        assert_eq!(
+            decisions(&scenario, Rule::Recursive, u128::MAX),
+            Some(of_the_loyal(&scenario)),
+            "{text}"
+        );
     }
+    let paths = |scenario| Some(Evaluator::new(scenario)?.cost(Rule::Recursive));
     let large = parse("alg=om&n=64&t=5&m=11&adv=random");
-    assert!(pruned::paths(&large).is_some_and(|paths| paths == 1), "a loyal commander is obeyed");
+    assert!(paths(&large).is_some_and(|paths| paths == 1), "a loyal commander is obeyed");
     let traitor = parse("alg=om&n=16&bad=0.12.13.14.15&m=5&adv=random");
-    assert_eq!(pruned::paths(&traitor), Some(1 + 4 + 12 + 24 + 24), "paths of traitors alone");
+    assert_eq!(paths(&traitor), Some(1 + 4 + 12 + 24 + 24), "paths of traitors alone");
 }
 
-/// The index has the value of every message in the trace. All other messages are missing.
 #[test]
-fn the_message_index_has_the_messages_of_the_trace() {
+fn the_messages_along_each_path_are_those_of_the_trace() {
     for seed in 0..900 {
         let text = any_generals(seed);
         let scenario = parse(&text);
-        let index = MessageIndex::of(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
         let run = Run::begin(&text).expect("a valid text").finish();
         let messages = run.trace().messages();
-        let mut numbers: Vec<Vec<u64>> = vec![Vec::new(); 12];
+        let mut rounds = vec![Vec::new(); 12];
         for message in 0..messages.to.len() {
-            let hops = run.trace().path(message as u32);
-            let path =
-                hops[1..].iter().fold(Path::from_origin(0), |path, &hop| path.then(hop.into()));
-            let to = messages.to[message];
-            let sent = messages.outcome[message] == 0;
-            let value = sent.then_some(Value(messages.value[message]));
-            assert_eq!(index.value(&path, to), value, "{path:?} to {to} of {text}");
-            numbers[hops.len() - 1].push(index.number(&path, to).expect("a message"));
+            let path: Vec<u32> =
+                run.trace().path(message as u32).iter().map(|&id| id.into()).collect();
+            let value = || scenario.alphabet().name(Value(messages.value[message]));
+            let says = (messages.outcome[message] == 0).then(value);
+            rounds[path.len() - 1].push((path, messages.to[message], says));
         }
-        for (numbers, round) in numbers.iter_mut().zip(1..) {
-            numbers.sort_unstable();
-            let all: Vec<u64> = (0..index.messages(round)).collect();
-            assert_eq!(*numbers, all, "round {round} of {text}");
+        for round in &mut rounds {
+            round.sort_unstable();
+            let mut number = 1;
+            for sent in round.chunk_by(|one, other| one.0 == other.0) {
+                let found = path_messages(&scenario, &sent[0].0).expect("a path");
+                let rows = found.rows.iter().map(|row| (found.path.clone(), row.to, row.says));
+                assert_eq!(rows.collect::<Vec<_>>(), sent, "{text}");
+                assert_eq!(found.first, number.to_string(), "{text}");
+                assert_eq!(found.messages, round.len().to_string(), "{text}");
+                number += sent.len();
+            }
         }
     }
 }

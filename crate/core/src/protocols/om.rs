@@ -8,25 +8,24 @@
 //! every report counts as a vote. Two generals can send receipts instead, see [`receipts`].
 //!
 //! A decision is valid if the lieutenants obey a loyal commander.
+//!
+//! The engine runs [`general`]. Sweeps, the map and huge runs use [`evaluation`]. [`search`] finds
+//! lies that violate agreement or validity.
 
-mod answers;
-mod cost;
+mod bit_counters;
 mod eig_tree;
 pub mod evaluation;
 mod forecast;
 mod general;
+mod lies;
 mod map;
-pub mod message_index;
 mod params;
-mod path_messages;
 mod payment_votes;
-pub mod pruned;
 mod receipts;
 mod report;
 mod report_tree;
 mod search;
 
-pub use cost::messages;
 pub use general::{General, Report, generals, rounds};
 pub use params::{OmConfig, Order, Rule, Tie};
 
@@ -38,7 +37,7 @@ use crate::protocol::{
     Algorithm, AlgorithmStep, Analyses, Command, Config, OF_A_MESSAGE, Participants, PaymentVotes,
     Protocol, ProtocolReport, ProtocolRun, RunTraits, STEP, Speed, ValidDecision,
 };
-use crate::scenario::cost::Cost;
+use crate::scenario::cost::{Band, Cost};
 use crate::scenario::params::{Param, groups::COMPLETE_GRAPH};
 use crate::scenario::{Allowed, Lie, ParamReader, Scenario};
 use crate::simulation::engine::{Engine, Instance};
@@ -73,16 +72,16 @@ static ALGORITHM: Algorithm = Algorithm {
     speed: Speed::Fast,
     steps: STEPS,
     analyses: Analyses {
-        answers: Some(answers::reply),
+        answers: Some(report_tree::reply),
         report_tree: Some(report_tree::report_tree),
         program_call: None,
         line_moments: None,
-        path_messages: Some(path_messages::path_messages),
+        path_messages: Some(forecast::path_messages),
         forecast: Some(forecast::forecast),
-        loyal_decisions: Some(path_messages::loyal_decisions),
+        loyal_decisions: Some(forecast::loyal_decisions),
         verdict: Some(map::verdict),
         search: Some(search::begin),
-        judge: Some(map::judge),
+        judge: Some(map::check_cell),
     },
 };
 
@@ -111,7 +110,7 @@ impl Protocol for OralMessages {
 
     fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
         let (n, m) = (u64::from(scenario.n), u64::from(scenario.config::<OmConfig>().m));
-        let (shallower, fewer) = cost::nearest(n, m);
+        let (shallower, fewer) = nearest(n, m);
         let shallower = shallower.map(|m| ("m", m, messages(n, m)));
         let fewer = fewer.map(|n| ("n", n, messages(n, m)));
         shallower.into_iter().chain(fewer).collect()
@@ -169,5 +168,54 @@ impl Protocol for OralMessages {
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
         Some(&payment_votes::Votes)
+    }
+}
+
+/// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds
+/// k = 1..=m+1 (Lamport, Shostak, Pease 1982, section 3). `None` beyond 128 bits.
+pub fn messages(n: u64, m: u64) -> Option<u128> {
+    let mut level = Some(1_u128);
+    let mut sum = Some(0_u128);
+    for round in 1..=(m + 1).min(n.saturating_sub(1)) {
+        level = level?.checked_mul(u128::from(n - round));
+        sum = sum?.checked_add(level?);
+    }
+    sum
+}
+
+/// The deepest m with the same n, then the greatest n with the same m, that still run.
+fn nearest(n: u64, m: u64) -> (Option<u64>, Option<u64>) {
+    let runs = |n, m| Band::of(messages(n, m)) != Band::Refuse;
+    ((0..m).rev().find(|&m| runs(n, m)), (m + 2..n).rev().find(|&n| runs(n, m)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn known_numbers_of_messages_come_out() {
+        let table = [
+            (4, 1, 9),
+            (7, 2, 156),
+            (10, 3, 3_609),
+            (13, 4, 108_384),
+            (16, 5, 3_999_675),
+            (19, 6, 174_865_860),
+            (15, 10, 19_029_436_804),
+            (30, 10, 1_457_513_533_249_789),
+            (1, 0, 0),
+            (2, 0, 1),
+        ];
+        for (n, m, count) in table {
+            assert_eq!(messages(n, m), Some(count), "n={n} m={m}");
+        }
+        assert_eq!(messages(1_000, 998), None);
+    }
+
+    #[test]
+    fn the_nearest_values_are_the_greatest_that_run() {
+        assert_eq!(nearest(30, 10), (Some(3), None));
+        assert_eq!(nearest(16, 5), (Some(4), Some(13)));
     }
 }

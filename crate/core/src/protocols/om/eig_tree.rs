@@ -79,11 +79,11 @@ impl EigTree {
         self.missing == 0
     }
 
-    /// Notes the report of a path. The first one counts.
+    /// Records the report of a path. The first one counts.
     /// Says whether it is the first one of this path.
-    pub(crate) fn note(&mut self, path: &[u16], report: Received) -> bool {
-        let place = self.place(path);
-        let slot = &mut self.levels[path.len() - 1][place];
+    pub(crate) fn record(&mut self, path: &[u16], report: Received) -> bool {
+        let index = self.index(path);
+        let slot = &mut self.levels[path.len() - 1][index];
         let new = *slot == Received::Nothing;
         if new {
             *slot = report;
@@ -95,8 +95,8 @@ impl EigTree {
     /// The paths of a round whose reports are missing.
     pub(crate) fn missing(&self, round: Round) -> Vec<Path> {
         let Some(level) = self.levels.get(usize::from(round) - 1) else { return Vec::new() };
-        let places = level.iter().enumerate().filter(|(_, heard)| **heard == Received::Nothing);
-        places.map(|(place, _)| self.path(round, place)).collect()
+        let indices = level.iter().enumerate().filter(|(_, heard)| **heard == Received::Nothing);
+        indices.map(|(index, _)| self.path(round, index)).collect()
     }
 
     /// OM(m), step 3, from the last level to the first: the report of a path and the majorities of
@@ -124,8 +124,8 @@ impl EigTree {
     /// The votes for every path of a level, given those of the next level.
     fn resolve_level(&self, depth: usize, below: &[Votes]) -> Vec<Votes> {
         let relays = if below.is_empty() { 0 } else { self.relays(depth) };
-        let votes = self.levels[depth].iter().enumerate().map(|(place, &own)| {
-            let resolved = &below[place * relays..(place + 1) * relays];
+        let votes = self.levels[depth].iter().enumerate().map(|(index, &own)| {
+            let resolved = &below[index * relays..(index + 1) * relays];
             Votes::of(resolved.iter().map(|votes| votes.answer).chain([own.vote()]), RETREAT)
         });
         votes.collect()
@@ -156,9 +156,9 @@ impl EigTree {
 
     /// The same tree with another value in one report.
     #[must_use]
-    pub(crate) fn with_report(&self, depth: usize, place: usize, value: Value) -> Self {
+    pub(crate) fn with_report(&self, depth: usize, index: usize, value: Value) -> Self {
         let mut other = self.clone();
-        other.levels[depth][place] = Received::Value(value);
+        other.levels[depth][index] = Received::Value(value);
         other
     }
 
@@ -169,23 +169,23 @@ impl EigTree {
 
     /// The number of a path in its level. Each relay is a digit: its rank among those who could be
     /// next.
-    pub(super) fn place(&self, path: &[u16]) -> usize {
+    pub(super) fn index(&self, path: &[u16]) -> usize {
         let relays = &path[1..];
-        relays.iter().enumerate().fold(0, |place, (depth, &hop)| {
-            let smaller_gone = relays[..depth].iter().filter(|&&gone| gone < hop).count();
+        relays.iter().enumerate().fold(0, |index, (depth, &hop)| {
+            let smaller_used = relays[..depth].iter().filter(|&&used| used < hop).count();
             let behind_me = usize::from(u32::from(hop) > self.me);
-            let rank = usize::from(hop) - 1 - behind_me - smaller_gone;
-            place * (self.n as usize - 2 - depth) + rank
+            let rank = usize::from(hop) - 1 - behind_me - smaller_used;
+            index * (self.n as usize - 2 - depth) + rank
         })
     }
 
     /// The path with this number in its level.
-    pub(super) fn path(&self, round: Round, mut place: usize) -> Path {
+    pub(super) fn path(&self, round: Round, mut index: usize) -> Path {
         let mut ranks = Vec::new();
         for depth in (0..usize::from(round) - 1).rev() {
             let base = self.n as usize - 2 - depth;
-            ranks.push(place % base);
-            place /= base;
+            ranks.push(index % base);
+            index /= base;
         }
         let start = Path::from_origin(super::COMMANDER);
         ranks.into_iter().rev().fold(start, |path, rank| {
@@ -234,8 +234,9 @@ mod tests {
             let tree = EigTree::new(6, 3, me);
             for round in 1..=4 {
                 let paths = tree.missing(round);
-                let places: Vec<usize> = paths.iter().map(|path| tree.place(path.hops())).collect();
-                assert_eq!(places, (0..paths.len()).collect::<Vec<_>>(), "me {me} round {round}");
+                let indices: Vec<usize> =
+                    paths.iter().map(|path| tree.index(path.hops())).collect();
+                assert_eq!(indices, (0..paths.len()).collect::<Vec<_>>(), "me {me} round {round}");
                 assert!(paths.iter().all(|path| !path.passes(me)));
             }
         }
@@ -247,10 +248,10 @@ mod tests {
         // Lieutenant 1 of four heard ATTACK from the commander and from 2, RETREAT from 3.
         let mut tree = EigTree::new(4, 1, 1);
         let order = Path::from_origin(0);
-        tree.note(order.hops(), Received::Value(ATTACK));
+        tree.record(order.hops(), Received::Value(ATTACK));
         assert_eq!(tree.resolve().answer, Some(ATTACK));
-        tree.note(order.then(2).hops(), Received::Value(ATTACK));
-        tree.note(order.then(3).hops(), Received::Value(RETREAT));
+        tree.record(order.then(2).hops(), Received::Value(ATTACK));
+        tree.record(order.then(3).hops(), Received::Value(RETREAT));
         assert!(tree.complete());
         let votes = Votes { attack: 2, retreat: 1, answer: Some(ATTACK) };
         assert_eq!((tree.resolve(), tree.count(Tie::Retreat)), (votes, votes));
@@ -260,8 +261,8 @@ mod tests {
     fn silence_is_a_vote_for_retreat_in_om_and_no_vote_in_the_flat_count() {
         let mut tree = EigTree::new(3, 1, 2);
         let order = Path::from_origin(0);
-        tree.note(order.hops(), Received::Value(ATTACK));
-        tree.note(order.then(1).hops(), Received::Silence);
+        tree.record(order.hops(), Received::Value(ATTACK));
+        tree.record(order.then(1).hops(), Received::Silence);
         assert_eq!(tree.resolve().answer, Some(RETREAT));
         assert_eq!(tree.count(Tie::Retreat), Votes { attack: 1, retreat: 0, answer: Some(ATTACK) });
     }

@@ -1,18 +1,21 @@
-//! The decisions by both rules without any message, if every traitor sends the same value to
-//! everybody.
-//!
-//! Then the value of a report depends only on whether its path is all loyal. So the flat count is a
-//! difference of two sums of falling factorials, and OM(m) has one majority for each combination of
-//! value, loyal and traitors that are left. This holds for the strategies honest, retreat and
-//! attack, without listed lies, lost messages or a time-out.
+//! Facts about a run that may be too large to carry out: how many reports its generals receive,
+//! what they decide, and the messages along one path.
 
 use super::COMMANDER;
-use super::params::{OmConfig, Tie};
-use crate::analysis::forecast::{Forecast, HeardCounts};
-use crate::analysis::report::Answer;
+use super::bit_counters::set_bits;
+use super::evaluation::{self, Evaluator};
+use super::lies::{ScenarioLies, extended};
+use super::params::{OmConfig, Rule, Tie};
+use crate::analysis::checks;
+use crate::analysis::forecast::{Forecast, HeardCounts, LoyalDecisions, PathMessage, PathMessages};
+use crate::analysis::report::{Answer, names};
 use crate::scenario::{Scenario, Strategy};
 use crate::terms::{ATTACK, NodeId, RETREAT, Value};
-use std::collections::BTreeMap;
+
+/// The most paths that are evaluated while somebody types.
+const PATHS_MAX: u128 = 1 << 18;
+/// The most messages that are numbered.
+const NUMBERS_MAX: u128 = 1 << 63;
 
 /// What one general receives and decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +30,8 @@ struct GeneralForecast {
     recursive: Option<Value>,
 }
 
-/// How a run will end; `None` where the formula does not hold or the counts are beyond 128 bits.
+/// How a run will end if all traitors always send the same value, or the truth. `None` for other
+/// runs, and for counts beyond 128 bits.
 pub(super) fn forecast(scenario: &Scenario) -> Option<Forecast> {
     let network = &scenario.network;
     let changed =
@@ -41,9 +45,8 @@ pub(super) fn forecast(scenario: &Scenario) -> Option<Forecast> {
         Strategy::Attack => Some(ATTACK),
         _ => return None,
     };
-    let mut formula = Formula { scenario, om: scenario.config(), lie, resolved: BTreeMap::new() };
     let generals: Option<Vec<GeneralForecast>> =
-        (0..scenario.n).map(|node| formula.general(node)).collect();
+        (0..scenario.n).map(|node| forecast_of(scenario, lie, node)).collect();
     let generals = generals?;
     let heard = generals.iter().map(|general| HeardCounts {
         a: general.attack.to_string(),
@@ -71,65 +74,26 @@ fn arrangements(from: u128, m: u32) -> Option<u128> {
     Some(sum)
 }
 
-/// A scenario whose traitors all send `lie`, or the truth.
-struct Formula<'a> {
-    scenario: &'a Scenario,
-    om: &'a OmConfig,
-    lie: Option<Value>,
-    /// The majorities that are known, by value, loyal and traitors left.
-    resolved: BTreeMap<(Value, u32, u32), Value>,
-}
-
-impl Formula<'_> {
-    fn general(&mut self, node: NodeId) -> Option<GeneralForecast> {
-        let scenario = self.scenario;
-        if node == COMMANDER {
-            return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });
-        }
-        let order = self.sent(self.om.order, scenario.loyal(COMMANDER));
-        let others = (1..scenario.n).filter(|&other| other != node);
-        let loyal = others.filter(|&other| scenario.loyal(other)).count() as u32;
-        let traitors = scenario.n - 2 - loyal;
-        let all = arrangements(u128::from(scenario.n - 2), self.om.m)?;
-        let changes_nothing = self.lie.is_none_or(|lie| lie == order);
-        let kept = if changes_nothing { all } else { arrangements(u128::from(loyal), self.om.m)? };
-        let (attack, retreat) =
-            if order == ATTACK { (kept, all - kept) } else { (all - kept, kept) };
-        let tied = if self.om.tie == Tie::First { order } else { RETREAT };
-        let flat = Some(majority(attack, retreat, tied));
-        let recursive = Some(self.resolve(order, loyal, traitors, self.om.m));
-        Some(GeneralForecast { attack, retreat, flat, recursive })
+/// The forecast for one general if all traitors send `lie`. A report says the order if its relays
+/// are all loyal, and else the lie.
+fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<GeneralForecast> {
+    if node == COMMANDER {
+        return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });
     }
-
-    /// What a general that has the value `held` sends.
-    fn sent(&self, held: Value, loyal: bool) -> Value {
-        if loyal { held } else { self.lie.unwrap_or(held) }
-    }
-
-    /// What a lieutenant resolves for a path with the report `value`, if `relays` more relays
-    /// follow.
-    fn resolve(&mut self, value: Value, loyal: u32, traitors: u32, relays: u32) -> Value {
-        if relays == 0 {
-            return value;
-        }
-        if let Some(&known) = self.resolved.get(&(value, loyal, traitors)) {
-            return known;
-        }
-        let mut votes = [0_u128; 2];
-        votes[usize::from(value.0)] += 1;
-        if loyal > 0 {
-            let relayed = self.resolve(value, loyal - 1, traitors, relays - 1);
-            votes[usize::from(relayed.0)] += u128::from(loyal);
-        }
-        if traitors > 0 {
-            let lie = self.sent(value, false);
-            let relayed = self.resolve(lie, loyal, traitors - 1, relays - 1);
-            votes[usize::from(relayed.0)] += u128::from(traitors);
-        }
-        let answer = majority(votes[1], votes[0], RETREAT);
-        self.resolved.insert((value, loyal, traitors), answer);
-        answer
-    }
+    let om: &OmConfig = scenario.config();
+    let order = lie.filter(|_| !scenario.loyal(COMMANDER)).unwrap_or(om.order);
+    let relays = u128::from(scenario.n - 2);
+    let contradicts = om.m > 0 && lie.is_some_and(|lie| lie != order);
+    let liars = scenario.bad.iter().filter(|&&id| contradicts && id != node).count() as u128;
+    let by_value = |pro, contra| if order == ATTACK { (pro, contra) } else { (contra, pro) };
+    let truthful = arrangements(relays - liars, om.m)?;
+    let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
+    let flat = majority(attack, retreat, if om.tie == Tie::First { order } else { RETREAT });
+    // The last majority of a loyal path has the fewest votes for the order. All others follow it.
+    let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
+    let votes = by_value(1 + loyal_left, liars);
+    let recursive = majority(votes.0, votes.1, RETREAT);
+    Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
 }
 
 fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
@@ -137,5 +101,87 @@ fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
         std::cmp::Ordering::Greater => ATTACK,
         std::cmp::Ordering::Less => RETREAT,
         std::cmp::Ordering::Equal => tied,
+    }
+}
+
+/// What the loyal decide; `None` if too many paths would have to be evaluated.
+pub(super) fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
+    let paths = Evaluator::new(scenario)?.cost(Rule::Recursive);
+    let decisions = evaluation::decisions(scenario, Rule::Recursive, PATHS_MAX)?;
+    Some(LoyalDecisions {
+        agreement: checks::agreement(scenario, &decisions),
+        validity: checks::validity(scenario, &decisions),
+        decisions: names(scenario, &decisions),
+        paths: paths as u64,
+    })
+}
+
+/// The messages along a path; `None` if the scenario has no such path or is not accepted.
+///
+/// They follow from the order and the path alone, because lies are drawn by path. The messages of a
+/// round are numbered by their paths, then by their receivers.
+pub(super) fn path_messages(scenario: &Scenario, path: &[NodeId]) -> Option<PathMessages> {
+    let om = Evaluator::new(scenario).filter(|om| om.messages() <= NUMBERS_MAX)?;
+    let round = path.len() as u32;
+    if path.first() != Some(&COMMANDER) || round > om.m + 1 || scenario.n == 1 {
+        return None;
+    }
+    let lies = ScenarioLies::new(scenario);
+    let (mut hops, mut to) = (extended(None, COMMANDER), om.lieutenants());
+    let mut heard = Some(scenario.config::<OmConfig>().order);
+    let mut sent = om.sent(&lies, None, COMMANDER, om.attack, to);
+    let mut earlier_messages = 0;
+    for &relay in &path[1..] {
+        let rank = set_bits(to).position(|id| id == relay)?;
+        to &= !(1 << relay);
+        earlier_messages = (earlier_messages + rank as u64) * u64::from(to.count_ones());
+        heard = sent.get(relay);
+        sent = om.sent(&lies, Some(&hops), relay, heard == Some(ATTACK), to);
+        hops = hops.then(relay);
+    }
+    let name = |value: Option<Value>| value.map(|value| scenario.alphabet().name(value));
+    Some(PathMessages {
+        path: path.to_vec(),
+        heard: name(heard),
+        rows: set_bits(to).map(|to| PathMessage { to, says: name(sent.get(to)) }).collect(),
+        messages: om.messages_in(round).to_string(),
+        first: (earlier_messages + 1).to_string(),
+        goes_on: round <= om.m,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::analysis::checks::Agreement;
+
+    fn messages_along(text: &str, path: &[NodeId]) -> Option<PathMessages> {
+        path_messages(&Scenario::parse(text).expect("a valid text"), path)
+    }
+
+    #[test]
+    fn the_messages_along_any_path_of_a_run_with_175_million_are_known() {
+        let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=flip&order=a";
+        let order = messages_along(text, &[0]).expect("the commander's messages");
+        assert_eq!((order.heard, order.rows.len()), (Some("a"), 18));
+        assert!(order.rows.iter().all(|row| row.says == Some("r")), "a flipped order");
+        let deep = messages_along(text, &[0, 3, 15, 7, 14, 1, 2]).expect("the last round");
+        assert_eq!((deep.rows.len(), deep.messages.as_str()), (12, "160392960"));
+        // The commander flipped it, and so did two traitors on the path.
+        assert_eq!((deep.heard, deep.goes_on), (Some("r"), false));
+        assert!(deep.rows.iter().all(|row| row.says == Some("r")));
+        for wrong in [&[][..], &[1], &[0, 0], &[0, 19], &[0, 1, 2, 3, 4, 5, 6, 7]] {
+            assert!(messages_along(text, wrong).is_none(), "{wrong:?}");
+        }
+    }
+
+    #[test]
+    fn the_decisions_of_the_loyal_need_few_paths() {
+        let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=split&order=a";
+        let loyal_decisions =
+            loyal_decisions(&Scenario::parse(text).expect("a valid text")).expect("few paths");
+        assert_eq!(loyal_decisions.agreement, Agreement::Held);
+        assert_eq!(loyal_decisions.decisions.iter().flatten().count(), 13);
+        assert!(loyal_decisions.paths < 2_000, "{}", loyal_decisions.paths);
     }
 }

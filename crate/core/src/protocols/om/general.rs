@@ -103,22 +103,22 @@ impl Node for General {
     }
 
     fn receive(&mut self, _from: NodeId, report: Report, cx: &mut Context<Report>) {
-        self.note(report.path, Received::Value(report.value), cx);
+        self.record(report.path, Received::Value(report.value), cx);
     }
 
     fn round_ended(&mut self, round: Round, cx: &mut Context<Report>) {
         for path in self.tree.missing(round) {
             cx.report_silence(path);
-            self.note(path, Received::Silence, cx);
+            self.record(path, Received::Silence, cx);
         }
     }
 }
 
 impl General {
-    /// Notes the report of a path, relays it (step 2), and decides when no report is missing (step
+    /// Records the report of a path, relays it (step 2), and decides when no report is missing (step
     /// 3).
-    fn note(&mut self, path: Path, report: Received, cx: &mut Context<Report>) {
-        if !self.tree.note(path.hops(), report) {
+    fn record(&mut self, path: Path, report: Received, cx: &mut Context<Report>) {
+        if !self.tree.record(path.hops(), report) {
             return;
         }
         if u32::from(path.round()) <= self.m {

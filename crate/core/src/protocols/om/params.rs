@@ -108,7 +108,7 @@ pub(super) fn configure(reader: &mut ParamReader, participants: &Participants) -
 pub(super) fn lie_error(lie: &Lie, n: u32, m: u32) -> Option<Allowed> {
     let MessageKey::Path(path) = &lie.key else { return Some(Allowed::Type(ParamType::Paths)) };
     let hops = path.hops();
-    let repeats = (1..hops.len()).any(|place| hops[..place].contains(&hops[place]));
+    let repeats = (1..hops.len()).any(|index| hops[..index].contains(&hops[index]));
     let known = hops.iter().all(|&hop| NodeId::from(hop) < n) && lie.to < n;
     let long = u32::from(path.round()) > m + 1;
     let wrong = hops[0] != 0 || repeats || !known || path.passes(lie.to) || long;

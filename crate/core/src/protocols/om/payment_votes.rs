@@ -59,11 +59,11 @@ impl PaymentVotes for Votes {
         &self,
         engine: &Engine,
         contested: &ContestedPayments,
-        place: usize,
+        index: usize,
     ) -> Vec<Decision> {
         let n = contested.scenario.n as usize;
-        let orders = &engine.trace().tallies()[1 + place * n..][..n];
-        (0..n).map(|me| majority(orders, me, &contested.payments[place])).collect()
+        let orders = &engine.trace().tallies()[1 + index * n..][..n];
+        (0..n).map(|me| majority(orders, me, &contested.payments[index])).collect()
     }
 
     fn instances(&self, n: u32) -> usize {

@@ -130,8 +130,8 @@ mod tests {
         for receipts in 1..=11 {
             for lost in 1..=receipts + 1 {
                 let report = run(receipts, lost).report();
-                let parted = lost == receipts + 1;
-                let expected = if parted { Agreement::Violated } else { Agreement::Held };
+                let disagree = lost == receipts + 1;
+                let expected = if disagree { Agreement::Violated } else { Agreement::Held };
                 assert_eq!(
                     report.verdict.unwrap().agreement,
                     expected,
@@ -139,7 +139,7 @@ mod tests {
                 );
                 assert_eq!(report.verdict.unwrap().validity, Validity::Violated);
                 let sender = lost as usize % 2;
-                assert_eq!(report.decisions[1 - sender] == Some("a"), parted);
+                assert_eq!(report.decisions[1 - sender] == Some("a"), disagree);
             }
         }
     }

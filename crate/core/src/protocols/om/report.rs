@@ -1,9 +1,9 @@
 //! The report on a run of generals: the decisions by both rules, and how many reports there were.
 
 use super::COMMANDER;
-use super::answers::{Answers, answers};
 use super::evaluation::Evaluation;
 use super::params::{OmConfig, Rule};
+use super::report_tree::{Answers, answers};
 use crate::analysis::checks;
 use crate::analysis::measures::Measures;
 use crate::analysis::report::{Answer, Generals, Verdict};

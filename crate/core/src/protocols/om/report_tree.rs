@@ -1,14 +1,87 @@
 //! The reports of one lieutenant at a moment with the majorities that lead to its decision, and
-//! which of them would change the decision.
+//! which of them would change the decision. The trees are built from the trace.
 
-use super::answers::tree_at;
 use super::eig_tree::{EigTree, Received, Votes};
 use super::params::{OmConfig, Tie};
 use super::receipts::counted_path;
-use crate::analysis::moment::{Count, Level, ReportTree};
+use crate::analysis::moment::{Count, Level, Reply, ReportTree, Tally};
 use crate::scenario::Scenario;
 use crate::terms::{ATTACK, NodeId, RETREAT, Round, Tick, Value};
 use crate::trace::{RowKind, Trace};
+
+/// The decisions of one general.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Answers {
+    /// Every report counts as a vote.
+    pub(super) flat: Votes,
+    /// OM(m).
+    pub(super) recursive: Votes,
+}
+
+/// The decisions of all generals at tick `t`.
+pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answers> {
+    let om: &OmConfig = scenario.config();
+    let mut trees: Vec<EigTree> =
+        (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
+    for_each_report((om, trace), t, |node, path, report| {
+        trees[node as usize].record(path, report);
+    });
+    let answers =
+        trees.iter().map(|tree| Answers { flat: tree.count(om.tie), recursive: tree.resolve() });
+    answers.collect()
+}
+
+/// The decisions of one general at tick `t`, with their votes.
+pub(super) fn reply(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> Reply {
+    let tree = tree_at(scenario, trace, t, node);
+    let tally = |votes: Votes| Tally {
+        a: votes.attack,
+        r: votes.retreat,
+        answer: votes.answer.map(|value| scenario.alphabet().name(value)),
+    };
+    Reply {
+        t,
+        node,
+        expected: tree.expected(),
+        flat: tally(tree.count(scenario.config::<OmConfig>().tie)),
+        recursive: tally(tree.resolve()),
+    }
+}
+
+/// The reports that one general has at tick `t`.
+fn tree_at(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> EigTree {
+    let om: &OmConfig = scenario.config();
+    let mut tree = EigTree::new(scenario.n, om.m, node);
+    for_each_report((om, trace), t, |other, path, report| {
+        if other == node {
+            tree.record(path, report);
+        }
+    });
+    tree
+}
+
+/// Calls `record` for each report that reached a general up to tick `t`, and for each silence that
+/// one noticed.
+fn for_each_report(
+    (om, trace): (&OmConfig, &Trace),
+    t: Tick,
+    mut record: impl FnMut(NodeId, &[u16], Received),
+) {
+    let mut record = |node: NodeId, path: &[u16], report| {
+        if let Some(path) = counted_path(om, path) {
+            record(node, path, report);
+        }
+    };
+    let rows = trace.rows();
+    let until = rows.time.partition_point(|time| time <= t);
+    for row in (0..until).filter(|&row| rows.kind[row] == RowKind::Arrive as u8) {
+        let report = Received::Value(Value(rows.value[row]));
+        record(rows.node[row], trace.path(rows.message[row]), report);
+    }
+    for (row, path) in trace.silences().iter().filter(|(row, _)| (*row as usize) < until) {
+        record(rows.node[*row as usize], path.hops(), Received::Silence);
+    }
+}
 
 /// The tree of one general at tick `t`.
 pub(super) fn report_tree(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> ReportTree {
@@ -23,12 +96,12 @@ pub(super) fn report_tree(scenario: &Scenario, trace: &Trace, t: Tick, node: Nod
     let levels = (0..votes.len()).map(|depth| {
         let heard = &tree.levels()[depth];
         let last = depth + 1 == votes.len();
-        let places = 0..heard.len();
+        let indices = 0..heard.len();
         let flat = heard.iter().map(|&own| flat.has(depth, own));
         Level {
             relays: if last { 0 } else { tree.relays(depth) as u32 },
-            from: places.map(|place| tree.path(depth as Round + 1, place).sender()).collect(),
-            heard: heard.iter().map(|&heard| sign(heard)).collect(),
+            from: indices.map(|index| tree.path(depth as Round + 1, index).sender()).collect(),
+            heard: heard.iter().map(|&heard| symbol(heard)).collect(),
             message: messages[depth].clone(),
             attack: votes[depth].iter().map(|votes| votes.attack).collect(),
             retreat: votes[depth].iter().map(|votes| votes.retreat).collect(),
@@ -48,7 +121,7 @@ fn letter(value: Option<Value>) -> char {
     value.map_or('-', |value| if value == ATTACK { 'a' } else { 'r' })
 }
 
-fn sign(heard: Received) -> char {
+fn symbol(heard: Received) -> char {
     match heard {
         Received::Nothing => '-',
         Received::Silence => 's',
@@ -78,7 +151,7 @@ fn messages(
         let arrives = rows.kind[row] == RowKind::Arrive as u8 && rows.node[row] == node;
         let path = arrives.then(|| trace.path(rows.message[row]));
         if let Some(path) = path.and_then(|path| counted_path(om, path)) {
-            found[path.len() - 1][tree.place(path)].get_or_insert(rows.message[row]);
+            found[path.len() - 1][tree.index(path)].get_or_insert(rows.message[row]);
         }
     }
     found
@@ -89,10 +162,10 @@ fn complete(tree: &EigTree) -> Vec<Vec<bool>> {
     let mut levels: Vec<Vec<bool>> = Vec::new();
     for (depth, level) in tree.levels().iter().enumerate().rev() {
         let below = levels.last();
-        let complete = level.iter().enumerate().map(|(place, &own)| {
+        let complete = level.iter().enumerate().map(|(index, &own)| {
             let rest = below.is_none_or(|below| {
                 let relays = tree.relays(depth);
-                below[place * relays..(place + 1) * relays].iter().all(|&complete| complete)
+                below[index * relays..(index + 1) * relays].iter().all(|&complete| complete)
             });
             own != Received::Nothing && rest
         });
@@ -109,10 +182,10 @@ fn pivots(tree: &EigTree, votes: &[Vec<Votes>]) -> (Vec<Vec<bool>>, Vec<Vec<bool
     let mut pivotal: Vec<Vec<bool>> = Vec::new();
     let mut alone: Vec<Vec<bool>> = Vec::new();
     for (depth, level) in tree.levels().iter().enumerate() {
-        let here = votes[depth].iter().enumerate().map(|(place, own)| match depth.checked_sub(1) {
+        let here = votes[depth].iter().enumerate().map(|(index, own)| match depth.checked_sub(1) {
             None => own.answer.is_some(),
             Some(above) => {
-                let parent = place / tree.relays(above);
+                let parent = index / tree.relays(above);
                 pivotal[above][parent]
                     && own.answer.is_some_and(|answer| votes[above][parent].depends_on(answer))
             }
@@ -137,18 +210,18 @@ struct FlatPivots {
 impl FlatPivots {
     fn of(tree: &EigTree, tie: Tie) -> Self {
         let answer = tree.count(tie).answer;
-        let turns = |depth: usize, place: usize, value: Value| {
-            tree.with_report(depth, place, other(value)).count(tie).answer != answer
+        let flips = |depth: usize, index: usize, value: Value| {
+            tree.with_report(depth, index, other(value)).count(tie).answer != answer
         };
         let first = |value: Value| {
             let mut relayed = tree.levels().iter().enumerate().skip(1);
             relayed.find_map(|(depth, level)| {
-                let place = level.iter().position(|&heard| heard == Received::Value(value))?;
-                Some(turns(depth, place, value))
+                let index = level.iter().position(|&heard| heard == Received::Value(value))?;
+                Some(flips(depth, index, value))
             })
         };
         let direct = match tree.levels().first().map(|level| level[0]) {
-            Some(Received::Value(value)) => turns(0, 0, value),
+            Some(Received::Value(value)) => flips(0, 0, value),
             _ => false,
         };
         Self { direct, relayed: [RETREAT, ATTACK].map(|value| first(value).unwrap_or(false)) }
@@ -197,19 +270,19 @@ mod tests {
         let tie = scenario.config::<OmConfig>().tie;
         let tree = tree_at(scenario, trace, shown.t, shown.node);
         for (depth, level) in tree.levels().iter().enumerate() {
-            for (place, &report) in level.iter().enumerate() {
-                let flag = |flags: &str| flags.as_bytes()[place] == b'1';
+            for (index, &report) in level.iter().enumerate() {
+                let flag = |flags: &str| flags.as_bytes()[index] == b'1';
                 let shown = &shown.levels[depth];
                 let changes = |rule: &dyn Fn(&EigTree) -> Option<Value>| match report {
                     Received::Value(value) => {
-                        rule(&tree.with_report(depth, place, other(value))) != rule(&tree)
+                        rule(&tree.with_report(depth, index, other(value))) != rule(&tree)
                     }
                     _ => false,
                 };
-                let what = format!("{}, level {depth}, place {place}", scenario.text());
+                let what = format!("{}, level {depth}, index {index}", scenario.text());
                 assert_eq!(flag(&shown.alone), changes(&|tree| tree.resolve().answer), "{what}");
                 assert_eq!(flag(&shown.flat), changes(&|tree| tree.count(tie).answer), "{what}");
-                assert_eq!(shown.message[place].is_some(), matches!(report, Received::Value(_)));
+                assert_eq!(shown.message[index].is_some(), matches!(report, Received::Value(_)));
             }
         }
     }

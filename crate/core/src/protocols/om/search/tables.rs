@@ -8,22 +8,35 @@
 //! * Loyal lieutenants are interchangeable. Where only lies along paths of traitors matter, two
 //!   tables that give the same lists of lies to different receivers count as one.
 
-use super::judge::{Judge, Recorder, lie};
+use super::Objective;
 use crate::protocols::om::COMMANDER;
+use crate::protocols::om::bit_counters::set_bits;
+use crate::protocols::om::lies::{Lies, ReceiverMasks, extended, lie};
+use crate::protocols::om::params::Rule;
 use crate::scenario::Lie;
 use crate::simulation::path::Path;
+use crate::simulation::rng::{Purpose, generator};
 use crate::terms::{ATTACK, NodeId, RETREAT, Value};
+use rand::RngExt;
+use rand_chacha::ChaCha8Rng;
 use std::collections::BTreeMap;
 
 /// The most messages of traitors that a table may have.
 pub(super) const VARIABLES_MAX: usize = 20_000;
 
+/// The value of each choice; `None` for silence.
+pub(super) type Table = Vec<Option<Value>>;
+
 /// The choices that a table consists of, and the messages that each choice decides.
 pub(super) struct Layout {
-    /// The choice that decides each message, if one does, in the order in which they are asked for.
-    order: Vec<Option<u32>>,
     /// The messages that matter, with their choices.
-    messages: Vec<(Path, NodeId, u32)>,
+    messages: Vec<(Path, NodeId, usize)>,
+    /// Their receivers and choices before the last round, by [`Path::counters`].
+    by_path: BTreeMap<[u64; 2], Vec<(NodeId, usize)>>,
+    /// The same for all paths of the last round.
+    last_round: Vec<(NodeId, usize)>,
+    /// How many times reports are relayed.
+    m: u32,
     /// How many lists of choices there are, and how long each is. There are several if the
     /// receivers are interchangeable.
     lists: usize,
@@ -35,75 +48,61 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// The choices for a judge's scenario; `None` if there are too many messages.
-    pub(super) fn of(judge: &Judge) -> Option<Self> {
-        let mut recorder = Recorder::default();
-        judge.batch.run(&mut recorder);
-        let loyal = judge.loyal();
-        let rank = |to: &NodeId| loyal.binary_search(to).ok();
-        let last = judge.batch.m + 1;
-        let is_last = |path: &Path| u32::from(path.round()) == last;
-        let relevant = recorder.messages.iter().filter(|(_, to)| rank(to).is_some());
-        if relevant.clone().count() > VARIABLES_MAX {
-            return None;
+    /// The choices for an objective; `None` if there are too many messages.
+    pub(super) fn of(objective: &Objective) -> Option<Self> {
+        let om = &objective.evaluator;
+        let mut messages = Vec::new();
+        list_messages(objective, Path::from_origin(COMMANDER), om.lieutenants(), &mut messages)?;
+        let loyal = om.loyal_lieutenants();
+        let is_early = |path: &Path| u32::from(path.round()) <= om.m;
+        let by_traitors = |path: &Path| path.hops()[1..].iter().all(|&id| om.is_traitor(id.into()));
+        let symmetric = messages.iter().all(|(path, ..)| !is_early(path) || by_traitors(path));
+        // Interchangeable receivers have lists of the same length and order.
+        let mut indices = BTreeMap::new();
+        for (path, to, choice) in &mut messages {
+            let key = (Some(*path).filter(is_early), if symmetric { 0 } else { *to });
+            let next = indices.len();
+            *choice = *indices.entry(key).or_insert(next);
         }
-        let no_loyal_lieutenant = |path: &Path| {
-            let mut hops = path.hops().iter().map(|&hop| NodeId::from(hop));
-            hops.all(|hop| hop == COMMANDER || judge.batch.traitors >> hop & 1 == 1)
-        };
-        let early = relevant.clone().filter(|(path, _)| !is_last(path));
-        let alike = early.clone().all(|(path, _)| no_loyal_lieutenant(path));
-        // Interchangeable receivers have lists of the same length and order: by path, with the
-        // choice for the last round at the end.
-        let mut numbers: BTreeMap<(Option<Path>, NodeId), u32> = BTreeMap::new();
-        let name = |path: &Path, to: NodeId| {
-            (Some(*path).filter(|path| !is_last(path)), if alike { 0 } else { to })
-        };
-        for (path, to) in relevant.clone() {
-            let next = numbers.len() as u32;
-            numbers.entry(name(path, *to)).or_insert(next);
+        let (mut by_path, mut last_round) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());
+        for (path, to, choice) in &mut messages {
+            if symmetric {
+                let rank = (loyal & ((1 << *to) - 1)).count_ones();
+                *choice += rank as usize * indices.len();
+            }
+            if is_early(path) {
+                by_path.entry(path.counters()).or_default().push((*to, *choice));
+            } else {
+                last_round.insert(*to, *choice);
+            }
         }
-        let length = numbers.len();
-        let choice = |(path, to): &(Path, NodeId)| {
-            let rank = rank(to)?;
-            let number = *numbers.get(&name(path, *to))?;
-            Some(if alike { (rank * length) as u32 + number } else { number })
-        };
-        let order: Vec<Option<u32>> = recorder.messages.iter().map(choice).collect();
-        let messages = recorder.messages.iter().zip(&order);
-        let messages = messages.filter_map(|(&(path, to), &choice)| Some((path, to, choice?)));
         Some(Self {
-            messages: messages.collect(),
-            order,
-            lists: if alike { loyal.len() } else { 1 },
-            length,
-            values: if judge.batch.prunes { 2 } else { 3 },
-            only: judge.disobedience(),
+            messages,
+            by_path,
+            last_round: last_round.into_iter().collect(),
+            m: om.m,
+            lists: if symmetric { loyal.count_ones() as usize } else { 1 },
+            length: indices.len(),
+            values: if objective.rule == Rule::Recursive { 2 } else { 3 },
+            only: objective.invalid_value(),
         })
     }
 
-    /// The choice that decides each message, if one does, in the order in which they are asked for.
-    pub(super) fn choices(&self) -> &[Option<u32>] {
-        &self.order
-    }
-
     /// How many choices a table has in all.
-    pub(super) fn size(&self) -> usize {
+    fn size(&self) -> usize {
         self.lists * self.length
     }
 
-    /// How many values a choice has.
-    pub(super) fn values(&self) -> u64 {
-        self.values
-    }
-
-    /// The receiver of a choice, and its place among the lies to it.
-    pub(super) fn place(&self, choice: usize) -> (usize, usize) {
+    /// For each choice, its receiver and its index among the lies to it.
+    fn positions(&self) -> Vec<(usize, usize)> {
         if self.lists > 1 {
-            return (choice / self.length, choice % self.length);
+            return (0..self.size()).map(|it| (it / self.length, it % self.length)).collect();
         }
-        let message = self.messages.iter().find(|(_, _, number)| *number as usize == choice);
-        (message.map_or(0, |(_, to, _)| *to as usize), choice)
+        let mut positions = vec![(0, 0); self.size()];
+        for &(_, to, choice) in &self.messages {
+            positions[choice] = (to as usize, choice);
+        }
+        positions
     }
 
     /// How many different lists of lies there are; `None` beyond 64 bits.
@@ -125,106 +124,154 @@ impl Layout {
 
     /// The lies of a table, message by message.
     pub(super) fn lies(&self, table: &[Option<Value>]) -> Vec<Lie> {
-        let says = |choice: u32| table.get(choice as usize).copied().flatten();
-        self.messages.iter().map(|&(path, to, choice)| lie(path, to, says(choice))).collect()
+        self.messages.iter().map(|&(path, to, choice)| lie(path, to, table[choice])).collect()
     }
 }
 
-/// Up to 64 tables. For each choice there is a word with a bit for each table.
-#[derive(Debug)]
-pub(super) struct TableBatch {
-    attack: Vec<u64>,
-    silence: Vec<u64>,
-    used: u32,
-}
-
-impl TableBatch {
-    /// A batch without tables.
-    pub(super) fn new(layout: &Layout) -> Self {
-        Self { attack: vec![0; layout.size()], silence: vec![0; layout.size()], used: 0 }
+/// Lists the messages of traitors to the loyal that matter, along a path and those that continue
+/// it. `to` are the generals that are not on it. Their choices are 0. `None` if there are too many.
+fn list_messages(
+    objective: &Objective,
+    path: Path,
+    to: u64,
+    messages: &mut Vec<(Path, NodeId, usize)>,
+) -> Option<()> {
+    let om = &objective.evaluator;
+    if om.is_traitor(path.sender()) {
+        messages.extend(set_bits(to & om.loyal_lieutenants()).map(|to| (path, to, 0)));
+    } else if objective.rule == Rule::Recursive && om.settles(to) {
+        return Some(());
     }
-
-    /// The tables in which a choice is ATTACK.
-    pub(super) fn attack(&self, choice: u32) -> u64 {
-        self.attack[choice as usize]
-    }
-
-    /// How many tables there are.
-    pub(super) fn used(&self) -> u32 {
-        self.used
-    }
-
-    /// Adds a table with these values.
-    pub(super) fn add(&mut self, value: impl Fn(usize) -> Option<Value>) {
-        let bit = 1 << self.used;
-        for choice in 0..self.attack.len() {
-            match value(choice) {
-                Some(ATTACK) => self.attack[choice] |= bit,
-                Some(_) => {}
-                None => self.silence[choice] |= bit,
-            }
+    if u32::from(path.round()) <= om.m {
+        for relay in set_bits(to) {
+            list_messages(objective, path.then(relay), to & !(1 << relay), messages)?;
         }
-        self.used += 1;
+    }
+    (messages.len() <= VARIABLES_MAX).then_some(())
+}
+
+/// A table, as the evaluator reads it.
+pub(super) struct TableLies<'a> {
+    layout: &'a Layout,
+    table: &'a [Option<Value>],
+    last_round: ReceiverMasks,
+}
+
+impl<'a> TableLies<'a> {
+    pub(super) fn new(layout: &'a Layout, table: &'a [Option<Value>]) -> Self {
+        Self { layout, table, last_round: masks(&layout.last_round, table) }
+    }
+}
+
+impl Lies for TableLies<'_> {
+    fn sent(&self, before: Option<&Path>, sender: NodeId, _attack: bool, to: u64) -> ReceiverMasks {
+        if u32::from(before.map_or(0, Path::round)) == self.layout.m {
+            return self.last_round.among(to);
+        }
+        let choices = self.layout.by_path.get(&extended(before, sender).counters());
+        choices.map(|choices| masks(choices, self.table)).unwrap_or_default()
     }
 
-    /// One of the tables.
-    pub(super) fn table(&self, lane: u32) -> Vec<Option<Value>> {
-        let says = |(attack, silence): (&u64, &u64)| {
-            let value = if attack >> lane & 1 == 1 { ATTACK } else { RETREAT };
-            (silence >> lane & 1 == 0).then_some(value)
-        };
-        self.attack.iter().zip(&self.silence).map(says).collect()
+    fn last_round(&self) -> Option<[u64; 2]> {
+        Some([self.last_round.attack; 2])
     }
+}
+
+fn masks(choices: &[(NodeId, usize)], table: &[Option<Value>]) -> ReceiverMasks {
+    let mut masks = ReceiverMasks::default();
+    for &(to, choice) in choices {
+        masks.set(to, table[choice]);
+    }
+    masks
 }
 
 /// Enumerates all tables. Their lists are in ascending order.
-pub(super) struct Count {
+pub(super) struct Enumeration {
     lists: Vec<u64>,
     last: u64,
-    over: bool,
+    /// Whether there are no more.
+    pub(super) done: bool,
 }
 
-impl Count {
+impl Enumeration {
     pub(super) fn new(layout: &Layout) -> Self {
         let last = layout.different_lists().map_or(0, |lists| lists - 1);
-        Self { lists: vec![0; layout.lists], last, over: false }
+        Self { lists: vec![0; layout.lists], last, done: false }
     }
 
-    /// Whether there are no more.
-    pub(super) fn over(&self) -> bool {
-        self.over
-    }
-
-    /// Adds tables until there are `most`, and returns how many there are.
-    pub(super) fn fill(&mut self, layout: &Layout, tables: &mut TableBatch, most: u32) -> u32 {
-        if layout.only.is_some() {
-            tables.add(|_| layout.only);
-            self.over = true;
+    /// The next table.
+    pub(super) fn next(&mut self, layout: &Layout) -> Table {
+        let mut table = vec![layout.only; layout.size()];
+        if layout.only.is_some() || table.is_empty() {
+            self.done = true;
+            return table;
         }
-        while !self.over && tables.used() < most {
-            let says = |choice: usize| {
-                let (rank, number) = (choice / layout.length, choice % layout.length);
-                let list = self.lists[rank] / layout.values.pow(number as u32);
-                value(list % layout.values)
-            };
-            tables.add(says);
-            self.step();
+        for (choices, mut digits) in table.chunks_mut(layout.length).zip(self.lists.iter().copied())
+        {
+            for choice in choices {
+                *choice = value(digits % layout.values);
+                digits /= layout.values;
+            }
         }
-        tables.used()
+        if let Some(index) = self.lists.iter().rposition(|&list| list < self.last) {
+            let next = self.lists[index] + 1;
+            self.lists[index..].fill(next);
+        } else {
+            self.done = true;
+        }
+        table
+    }
+}
+
+/// Random tables, for scenarios with too many to try them all. Some split the loyal lieutenants
+/// into two groups, some change the worst table so far a little.
+pub(super) struct LocalSearch {
+    random: ChaCha8Rng,
+    drawn: u64,
+    /// See [`Layout::positions`].
+    positions: Vec<(usize, usize)>,
+}
+
+impl LocalSearch {
+    pub(super) fn new(layout: &Layout, seed: u64) -> Self {
+        Self { random: generator(seed, Purpose::Search), drawn: 0, positions: layout.positions() }
     }
 
-    fn step(&mut self) {
-        let Some(place) = self.lists.iter().rposition(|&list| list < self.last) else {
-            self.over = true;
-            return;
-        };
-        let next = self.lists[place] + 1;
-        self.lists[place..].fill(next);
+    /// The next table.
+    pub(super) fn next(&mut self, layout: &Layout, worst: &[Option<Value>]) -> Table {
+        self.drawn += 1;
+        match self.drawn % 4 {
+            0 => self.two_groups(false),
+            1 => self.two_groups(true),
+            2 if !worst.is_empty() => self.variation(layout, worst),
+            _ => (0..layout.size()).map(|_| self.any(layout)).collect(),
+        }
+    }
+
+    /// Each receiver belongs to a random group and gets the value of this group. With `exceptions`,
+    /// random positions of the lists have the opposite value for every receiver.
+    fn two_groups(&mut self, exceptions: bool) -> Table {
+        let receivers = self.positions.iter().map(|position| position.0 + 1).max().unwrap_or(0);
+        let length = self.positions.iter().map(|position| position.1 + 1).max().unwrap_or(0);
+        let groups: Vec<bool> = (0..receivers).map(|_| self.random.random()).collect();
+        let opposite: Vec<bool> = (0..length).map(|_| exceptions && self.random.random()).collect();
+        let says = |&(receiver, index): &(usize, usize)| groups[receiver] != opposite[index];
+        self.positions.iter().map(|position| value(says(position).into())).collect()
+    }
+
+    /// The worst table so far, with about one choice in eight drawn again.
+    fn variation(&mut self, layout: &Layout, worst: &[Option<Value>]) -> Table {
+        let mut again = |old| if self.random.random_ratio(1, 8) { self.any(layout) } else { old };
+        worst.iter().map(|&old| again(old)).collect()
+    }
+
+    fn any(&mut self, layout: &Layout) -> Option<Value> {
+        value(self.random.random_range(0..layout.values))
     }
 }
 
 /// The value with this number.
-pub(super) fn value(number: u64) -> Option<Value> {
+fn value(number: u64) -> Option<Value> {
     match number {
         0 => Some(RETREAT),
         1 => Some(ATTACK),

@@ -3,25 +3,25 @@
 
 /// Counters with `P` binary digits. The lowest digit is first.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct BitCounters<const P: usize>([u64; P]);
+pub(super) struct BitCounters<const P: usize>([u64; P]);
 
 impl<const P: usize> BitCounters<P> {
     /// A counter with at least this value is full, see [`Self::full`].
-    pub(crate) const HALF: u64 = 1 << (P - 1);
+    const HALF: u64 = 1 << (P - 1);
 
     /// All counters have this value.
-    pub(crate) fn all(count: u64) -> Self {
+    pub(super) fn all(count: u64) -> Self {
         Self(std::array::from_fn(|digit| (count >> digit & 1).wrapping_neg()))
     }
 
     /// Counters that are full after `need` votes. At most `HALF - 1` votes may follow.
-    pub(crate) fn full_with(need: u32) -> Self {
+    pub(super) fn full_with(need: u32) -> Self {
         Self::all(Self::HALF - u64::from(need).min(Self::HALF))
     }
 
     /// Adds one to the counters in the mask.
     #[inline]
-    pub(crate) fn add(&mut self, mask: u64) {
+    pub(super) fn add(&mut self, mask: u64) {
         let mut carry = mask;
         for digit in &mut self.0 {
             (*digit, carry) = (*digit ^ carry, *digit & carry);
@@ -30,7 +30,7 @@ impl<const P: usize> BitCounters<P> {
 
     /// The same for many digits, most of which stay as they are.
     #[inline]
-    pub(crate) fn add_seldom_far(&mut self, mask: u64) {
+    pub(super) fn add_sparse(&mut self, mask: u64) {
         let mut carry = mask;
         for digit in &mut self.0 {
             if carry == 0 {
@@ -42,34 +42,40 @@ impl<const P: usize> BitCounters<P> {
 
     /// The counters that have reached `HALF`.
     #[inline]
-    pub(crate) fn full(&self) -> u64 {
+    pub(super) fn full(&self) -> u64 {
         self.0[P - 1]
+    }
+
+    /// The counters that are not full, but can be after this many more votes.
+    #[inline]
+    pub(super) fn undecided(&self, votes: u32) -> u64 {
+        self.at_least(Self::HALF as u32 - votes) & !self.full()
     }
 
     /// The counters that are at least `need`, which must be below `2 * HALF`.
     #[inline]
-    pub(crate) fn at_least(&self, need: u32) -> u64 {
+    fn at_least(&self, need: u32) -> u64 {
         let digits = self.0.iter().enumerate();
         // Without a branch, because `need` changes from path to path.
-        digits.fold(u64::MAX, |reached, (place, digit)| {
-            let zero = u64::from(need >> place & 1).wrapping_sub(1);
+        digits.fold(u64::MAX, |reached, (index, digit)| {
+            let zero = u64::from(need >> index & 1).wrapping_sub(1);
             (reached & digit) | ((reached | digit) & zero)
         })
     }
 
     /// The value of one counter.
-    pub(crate) fn count(&self, place: u32) -> u64 {
+    pub(super) fn count(&self, index: u32) -> u64 {
         let digits = self.0.iter().enumerate();
-        digits.map(|(digit, word)| (word >> place & 1) << digit).sum()
+        digits.map(|(digit, word)| (word >> index & 1) << digit).sum()
     }
 }
 
-/// The places of the bits that are set, ascending.
-pub(crate) fn places(mut mask: u64) -> impl Iterator<Item = u32> {
+/// The indices of the bits that are set, ascending.
+pub(super) fn set_bits(mut mask: u64) -> impl Iterator<Item = u32> {
     std::iter::from_fn(move || {
-        let place = (mask != 0).then(|| mask.trailing_zeros())?;
+        let index = (mask != 0).then(|| mask.trailing_zeros())?;
         mask &= mask - 1;
-        Some(place)
+        Some(index)
     })
 }
 
@@ -84,16 +90,16 @@ mod tests {
         for mask in masks {
             counters.add(mask);
         }
-        for place in 0..64 {
-            let votes = masks.iter().filter(|&mask| mask >> place & 1 == 1).count() as u64;
-            assert_eq!(counters.count(place), 2 + votes);
-            assert_eq!(counters.full() >> place & 1 == 1, 2 + votes >= 8);
+        for index in 0..64 {
+            let votes = masks.iter().filter(|&mask| mask >> index & 1 == 1).count() as u64;
+            assert_eq!(counters.count(index), 2 + votes);
+            assert_eq!(counters.full() >> index & 1 == 1, 2 + votes >= 8);
             for need in 0..16 {
-                let reached = counters.at_least(need) >> place & 1 == 1;
+                let reached = counters.at_least(need) >> index & 1 == 1;
                 assert_eq!(reached, 2 + votes >= u64::from(need));
             }
         }
-        assert_eq!(places(0b1001_0010).collect::<Vec<_>>(), [1, 4, 7]);
+        assert_eq!(set_bits(0b1001_0010).collect::<Vec<_>>(), [1, 4, 7]);
     }
 
     #[test]

@@ -1,12 +1,11 @@
 //! The fewest lies that break OM(m), exactly.
 //!
 //! Only two lieutenants matter: one who disobeys, or two who decide differently. What a lie along a
-//! path changes for them lies in the part of their report trees below that path, and no two lies
-//! share a part. So the costs of the parts add up. Parts with equally many loyal and faulty
-//! generals left cost the same, which leaves few different parts.
+//! path changes for them is in their subtrees below that path. So the costs of subtrees add up.
+//! Subtrees with equally many loyal generals and traitors left cost the same, so few differ.
 
-use super::judge::lie;
 use crate::protocols::om::COMMANDER;
+use crate::protocols::om::lies::lie;
 use crate::protocols::om::params::OmConfig;
 use crate::scenario::{Lie, Scenario};
 use crate::simulation::path::{HOPS_MAX, Path};
@@ -20,9 +19,9 @@ const NEVER: u128 = u128::MAX;
 /// With more generals it would take too long.
 const GENERALS_MAX: u32 = 30;
 
-/// A part of the report trees: what follows from a message along a path.
+/// A subtree of the report trees: what follows from a message along a path.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-struct Part {
+struct Subtree {
     /// How many more times the message is relayed.
     rounds: u32,
     /// How many loyal and how many faulty generals have not relayed it, without the lieutenants
@@ -46,34 +45,34 @@ enum Relay {
 }
 
 /// The fewest lies for a scenario.
-pub(super) struct Fewest {
+pub(super) struct ExactSearch {
     scenario: Scenario,
     rounds: u32,
     order: usize,
-    known: BTreeMap<Part, Costs>,
+    memo: BTreeMap<Subtree, Costs>,
 }
 
-impl Fewest {
+impl ExactSearch {
     /// `None` if there are too many generals, or longer paths than a message can have.
     pub(super) fn of(scenario: &Scenario) -> Option<Self> {
         let om: &OmConfig = scenario.config();
         let (rounds, order) = (om.m, usize::from(om.order.0));
         let scenario = scenario.clone();
         let few = scenario.n <= GENERALS_MAX && (rounds as usize) < HOPS_MAX;
-        few.then_some(Self { scenario, rounds, order, known: BTreeMap::new() })
+        few.then_some(Self { scenario, rounds, order, memo: BTreeMap::new() })
     }
 
     /// How many lies it takes until two loyal lieutenants decide differently; `None` if no lies are
     /// enough.
     pub(super) fn against_agreement(&mut self) -> Option<(u128, [usize; 2])> {
-        let costs = self.whole(2).map(|part| self.costs(part))?;
+        let costs = self.root(2).map(|subtree| self.costs(subtree))?;
         let split = [[0, 1], [1, 0]].map(|goal| (costs[goal[0]][goal[1]], goal));
         split.into_iter().min().filter(|&(lies, _)| lies < NEVER)
     }
 
     /// How many lies it takes until a loyal lieutenant disobeys; `None` if no lies are enough.
     pub(super) fn against_validity(&mut self) -> Option<(u128, [usize; 2])> {
-        let costs = self.whole(1).map(|part| self.costs(part))?;
+        let costs = self.root(1).map(|subtree| self.costs(subtree))?;
         let goal = [1 - self.order, 0];
         Some((costs[goal[0]][0], goal)).filter(|&(lies, _)| lies < NEVER)
     }
@@ -82,12 +81,12 @@ impl Fewest {
     /// those who matter.
     pub(super) fn lies(&mut self, lieutenants: usize, goal: [usize; 2]) -> Vec<Lie> {
         let mut lies = Vec::new();
-        let Some(part) = self.whole(lieutenants) else { return lies };
+        let Some(subtree) = self.root(lieutenants) else { return lies };
         let mut loyal: Vec<NodeId> = self.lieutenants(true);
         let chosen = loyal.split_off(loyal.len() - lieutenants);
         let others = [loyal, self.lieutenants(false)].concat();
         let path = Path::from_origin(COMMANDER);
-        self.write(part, (&path, &others, &chosen), goal, &mut lies);
+        self.write(subtree, (&path, &others, &chosen), goal, &mut lies);
         lies
     }
 
@@ -96,8 +95,8 @@ impl Fewest {
     }
 
     /// The whole report trees; `None` if there are fewer loyal lieutenants.
-    fn whole(&self, lieutenants: usize) -> Option<Part> {
-        Some(Part {
+    fn root(&self, lieutenants: usize) -> Option<Subtree> {
+        Some(Subtree {
             rounds: self.rounds,
             loyal: self.lieutenants(true).len().checked_sub(lieutenants)? as u32,
             traitors: self.lieutenants(false).len() as u32,
@@ -107,44 +106,45 @@ impl Fewest {
         })
     }
 
-    /// How many lies a part takes, for each pair of values that the lieutenants get from it.
-    fn costs(&mut self, part: Part) -> Costs {
-        if let Some(&costs) = self.known.get(&part) {
+    /// How many lies a subtree takes, for each pair of values that the lieutenants get from it.
+    fn costs(&mut self, subtree: Subtree) -> Costs {
+        if let Some(&costs) = self.memo.get(&subtree) {
             return costs;
         }
         let mut costs = [[NEVER; 2]; 2];
-        let mut note = |[first, second]: [usize; 2], lies: u128| {
+        let mut record = |[first, second]: [usize; 2], lies: u128| {
             costs[first][second] = lies.min(costs[first][second]);
         };
-        if part.rounds == 0 {
-            for heard in part.outcomes() {
-                let second = if part.lieutenants == 2 { part.lies(heard[1]) } else { 0 };
-                note(heard, part.lies(heard[0]).saturating_add(second));
+        if subtree.rounds == 0 {
+            for heard in subtree.outcomes() {
+                let second = if subtree.lieutenants == 2 { subtree.lies(heard[1]) } else { 0 };
+                record(heard, subtree.lies(heard[0]).saturating_add(second));
             }
         } else {
-            let votes = self.votes(part);
+            let votes = self.votes(subtree);
             let last = votes.last().expect("there is a table without any relay");
             for (&attack, &lies) in last {
-                note(part.majority(attack), lies);
+                record(subtree.majority(attack), lies);
             }
         }
-        self.known.insert(part, costs);
+        self.memo.insert(subtree, costs);
         costs
     }
 
-    /// For the first relays of a part, the first none of them: how many lies it takes until the
+    /// For the first relays of a subtree, the first none of them: how many lies it takes until the
     /// lieutenants count this many votes for ATTACK.
-    fn votes(&mut self, part: Part) -> Vec<Votes> {
+    fn votes(&mut self, subtree: Subtree) -> Vec<Votes> {
         let mut tables = vec![Votes::from([([0, 0], 0)])];
-        for relay in part.relays() {
-            let prices = part.outcomes().map(|votes| (votes, self.price(part, relay, votes).0));
-            let possible: Vec<_> = prices.filter(|&(_, price)| price < NEVER).collect();
+        for relay in subtree.relays() {
+            let costs =
+                subtree.outcomes().map(|votes| (votes, self.relay_cost(subtree, relay, votes).0));
+            let possible: Vec<_> = costs.filter(|&(_, cost)| cost < NEVER).collect();
             let mut next = Votes::new();
             for (counted, lies) in &tables[tables.len() - 1] {
-                for (votes, price) in &possible {
+                for (votes, cost) in &possible {
                     let sum = [counted[0] + votes[0], counted[1] + votes[1]];
                     let least = next.entry(sum).or_insert(NEVER);
-                    *least = lies.saturating_add(*price).min(*least);
+                    *least = lies.saturating_add(*cost).min(*least);
                 }
             }
             tables.push(next);
@@ -154,66 +154,66 @@ impl Fewest {
 
     /// How many lies it takes until a relay gives the lieutenants these votes, and what the relay
     /// hears then.
-    fn price(&mut self, part: Part, relay: Relay, votes: [usize; 2]) -> (u128, usize) {
+    fn relay_cost(&mut self, subtree: Subtree, relay: Relay, votes: [usize; 2]) -> (u128, usize) {
         let heard = |heard: usize| {
             let rest = match relay {
                 Relay::Lieutenant(it) if votes[it] != heard => NEVER,
-                Relay::Lieutenant(_) if part.lieutenants == 1 => 0,
-                Relay::Lieutenant(it) => self.costs(part.after(relay, heard))[votes[1 - it]][0],
-                _ => self.costs(part.after(relay, heard))[votes[0]][votes[1]],
+                Relay::Lieutenant(_) if subtree.lieutenants == 1 => 0,
+                Relay::Lieutenant(it) => self.costs(subtree.after(relay, heard))[votes[1 - it]][0],
+                _ => self.costs(subtree.after(relay, heard))[votes[0]][votes[1]],
             };
-            (part.lies(heard).saturating_add(rest), heard)
+            (subtree.lies(heard).saturating_add(rest), heard)
         };
         [0, 1].map(heard).into_iter().min().expect("two values")
     }
 
-    /// Writes the lies of a part that leads the lieutenants to `goal`.
+    /// Writes the lies of a subtree that leads the lieutenants to `goal`.
     fn write(
         &mut self,
-        part: Part,
+        subtree: Subtree,
         (path, others, chosen): (&Path, &[NodeId], &[NodeId]),
         goal: [usize; 2],
         lies: &mut Vec<Lie>,
     ) {
         let say = |to: NodeId, value: usize| lie(*path, to, Some(Value(value as u8)));
-        if self.costs(part)[goal[0]][goal[1]] == 0 {
+        if self.costs(subtree)[goal[0]][goal[1]] == 0 {
             return;
         }
-        if part.rounds == 0 {
-            let misled = chosen.iter().zip(goal).filter(|&(_, value)| value != part.value);
+        if subtree.rounds == 0 {
+            let misled = chosen.iter().zip(goal).filter(|&(_, value)| value != subtree.value);
             return lies.extend(misled.map(|(&to, value)| say(to, value)));
         }
         let without = |ids: &[NodeId], id| ids.iter().copied().filter(|&it| it != id).collect();
         let ids: Vec<NodeId> = [others, chosen].concat();
-        for ((relay, votes), id) in self.choices(part, goal).into_iter().zip(ids) {
-            let (_, heard) = self.price(part, relay, votes);
-            if heard != part.value {
+        for ((relay, votes), id) in self.choices(subtree, goal).into_iter().zip(ids) {
+            let (_, heard) = self.relay_cost(subtree, relay, votes);
+            if heard != subtree.value {
                 lies.push(say(id, heard));
             }
             let goal = match relay {
-                Relay::Lieutenant(_) if part.lieutenants == 1 => continue,
+                Relay::Lieutenant(_) if subtree.lieutenants == 1 => continue,
                 Relay::Lieutenant(it) => [votes[1 - it], 0],
                 _ => votes,
             };
             let (others, chosen): (Vec<_>, Vec<_>) = (without(others, id), without(chosen, id));
-            self.write(part.after(relay, heard), (&path.then(id), &others, &chosen), goal, lies);
+            self.write(subtree.after(relay, heard), (&path.then(id), &others, &chosen), goal, lies);
         }
     }
 
-    /// The votes that each relay of a part gives the lieutenants, so that they decide `goal`.
-    fn choices(&mut self, part: Part, goal: [usize; 2]) -> Vec<(Relay, [usize; 2])> {
-        let tables = self.votes(part);
+    /// The votes that each relay of a subtree gives the lieutenants, so that they decide `goal`.
+    fn choices(&mut self, subtree: Subtree, goal: [usize; 2]) -> Vec<(Relay, [usize; 2])> {
+        let tables = self.votes(subtree);
         let last = tables[tables.len() - 1].iter();
-        let best = last.filter(|(counted, _)| part.majority(**counted) == goal);
+        let best = last.filter(|(counted, _)| subtree.majority(**counted) == goal);
         let mut counted = *best.min_by_key(|(_, lies)| **lies).expect("a way to the goal").0;
         let mut choices = Vec::new();
-        for (place, relay) in part.relays().into_iter().enumerate().rev() {
+        for (index, relay) in subtree.relays().into_iter().enumerate().rev() {
             let before = |votes: [usize; 2]| {
                 Some([counted[0].checked_sub(votes[0])?, counted[1].checked_sub(votes[1])?])
             };
-            let cheapest = part.outcomes().filter_map(|votes| {
-                let lies = *tables[place].get(&before(votes)?)?;
-                Some((lies.saturating_add(self.price(part, relay, votes).0), votes))
+            let cheapest = subtree.outcomes().filter_map(|votes| {
+                let lies = *tables[index].get(&before(votes)?)?;
+                Some((lies.saturating_add(self.relay_cost(subtree, relay, votes).0), votes))
             });
             let (_, votes) = cheapest.min().expect("a way to the count");
             counted = before(votes).expect("the way that was found");
@@ -227,7 +227,7 @@ impl Fewest {
 /// How many lies it takes, by how many votes for ATTACK the lieutenants count.
 type Votes = BTreeMap<[usize; 2], u128>;
 
-impl Part {
+impl Subtree {
     /// The pairs of values that the lieutenants may decide; for one lieutenant, its value and 0.
     fn outcomes(self) -> impl Iterator<Item = [usize; 2]> {
         let pairs = [[0, 0], [1, 0], [0, 1], [1, 1]];
@@ -255,7 +255,7 @@ impl Part {
 
     /// What follows after a relay that heard `value`.
     fn after(self, relay: Relay, value: usize) -> Self {
-        let left = |count: u32, gone: bool| count - u32::from(gone);
+        let left = |count: u32, relayed: bool| count - u32::from(relayed);
         Self {
             rounds: self.rounds - 1,
             loyal: left(self.loyal, relay == Relay::Loyal),

@@ -1,44 +1,68 @@
-//! What a faulty general sends to many receivers at once, as bit masks over the receivers' ids.
+//! What a traitor sends to many receivers at once, as bit masks over the receivers' ids.
 
-use super::bit_counters::places;
-use crate::scenario::{Scenario, Script, Strategy};
+use super::bit_counters::set_bits;
+use crate::scenario::{Lie, Scenario, Script, Strategy};
 use crate::simulation::adversary::Adversary;
 use crate::simulation::message_key::MessageKey;
 use crate::simulation::path::Path;
 use crate::simulation::rng::{Counter, DrawState};
 use crate::terms::{ATTACK, NodeId, RETREAT, Value};
 
+/// What the traitors send.
+pub(super) trait Lies {
+    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
+    /// commander has it from nobody.
+    fn sent(&self, before: Option<&Path>, sender: NodeId, attack: bool, to: u64) -> ReceiverMasks;
+
+    /// The receivers that get ATTACK in the last round from a traitor that has RETREAT, and from
+    /// one that has ATTACK; `None` if it depends on the path.
+    fn last_round(&self) -> Option<[u64; 2]>;
+}
+
+/// The path along which `sender` sends what it has from the path `before`.
+#[inline]
+pub(super) fn extended(before: Option<&Path>, sender: NodeId) -> Path {
+    before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender))
+}
+
+/// The lie that the message along a path has this value.
+pub(super) fn lie(path: Path, to: NodeId, says: Option<Value>) -> Lie {
+    Lie { key: MessageKey::Path(path), to, says }
+}
+
 /// The messages to a set of receivers. A receiver in neither mask gets RETREAT.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ReceiverMasks {
+pub(super) struct ReceiverMasks {
     /// The receivers that get ATTACK.
-    pub(crate) attack: u64,
+    pub(super) attack: u64,
     /// The receivers that get nothing.
-    pub(crate) silence: u64,
+    pub(super) silence: u64,
 }
 
 impl ReceiverMasks {
     /// The same messages, to these receivers only.
     #[must_use]
-    fn among(self, to: u64) -> Self {
+    pub(super) fn among(self, to: u64) -> Self {
         Self { attack: self.attack & to, silence: self.silence & to }
     }
 
-    fn set(&mut self, receiver: NodeId, value: Option<Value>) {
-        let bit = 1 << receiver;
-        self.attack &= !bit;
-        self.silence &= !bit;
-        match value {
-            Some(ATTACK) => self.attack |= bit,
-            Some(_) => {}
-            None => self.silence |= bit,
-        }
+    /// The message to one receiver; `None` for silence.
+    pub(super) fn get(self, receiver: NodeId) -> Option<Value> {
+        let value = if self.attack >> receiver & 1 == 1 { ATTACK } else { RETREAT };
+        (self.silence >> receiver & 1 == 0).then_some(value)
+    }
+
+    /// Replaces the message to one receiver.
+    pub(super) fn set(&mut self, receiver: NodeId, value: Option<Value>) {
+        let others = self.among(!(1 << receiver));
+        self.attack = others.attack | u64::from(value == Some(ATTACK)) << receiver;
+        self.silence = others.silence | u64::from(value.is_none()) << receiver;
     }
 
     /// The messages to `to`, one after another.
     fn each(to: u64, value: impl Fn(NodeId) -> Option<Value>) -> Self {
         let mut masks = Self::default();
-        places(to).for_each(|receiver| masks.set(receiver, value(receiver)));
+        set_bits(to).for_each(|receiver| masks.set(receiver, value(receiver)));
         masks
     }
 }
@@ -55,17 +79,16 @@ enum Choice {
     ByMessage,
 }
 
-/// The faulty of a scenario of at most 64 generals.
+/// The strategy and the script of a scenario of at most 64 generals.
 #[derive(Debug)]
-pub(crate) struct AdversaryMasks<'a> {
+pub(super) struct ScenarioLies<'a> {
     adversary: Adversary,
     script: &'a Script,
     choice: Choice,
 }
 
-impl<'a> AdversaryMasks<'a> {
-    /// The faulty of a scenario.
-    pub(crate) fn new(scenario: &'a Scenario) -> Self {
+impl<'a> ScenarioLies<'a> {
+    pub(super) fn new(scenario: &'a Scenario) -> Self {
         let adversary = Adversary::new(scenario);
         let all = u64::MAX >> (64 - scenario.n);
         let key = MessageKey::Path(Path::from_origin(0));
@@ -80,25 +103,19 @@ impl<'a> AdversaryMasks<'a> {
         };
         Self { adversary, script: &scenario.adversary_config.script, choice }
     }
+}
 
-    /// What `sender` sends to each of `to` if it has the value `attack` from the path `before`. The
-    /// commander has it from nobody.
+impl Lies for ScenarioLies<'_> {
     #[inline]
-    pub(super) fn sent(
-        &self,
-        before: Option<&Path>,
-        sender: NodeId,
-        attack: bool,
-        to: u64,
-    ) -> ReceiverMasks {
-        let path = || before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender));
+    fn sent(&self, before: Option<&Path>, sender: NodeId, attack: bool, to: u64) -> ReceiverMasks {
+        let path = || extended(before, sender);
         let mut masks = match &self.choice {
             Choice::ByValue(masks) => masks[usize::from(attack)].among(to),
             Choice::Drawn(draw, receivers) => {
                 let draw = draw.by(&path().counters());
                 // The highest bit chooses one of the two values.
                 let value = |to: NodeId| draw.then(receivers[to as usize]).bits() >> 63 << to;
-                ReceiverMasks { attack: places(to).map(value).sum(), silence: 0 }
+                ReceiverMasks { attack: set_bits(to).map(value).sum(), silence: 0 }
             }
             Choice::ByMessage => {
                 let (key, held) = (MessageKey::Path(path()), if attack { ATTACK } else { RETREAT });
@@ -115,10 +132,8 @@ impl<'a> AdversaryMasks<'a> {
         masks
     }
 
-    /// The receivers that get ATTACK from a sender that has RETREAT, and from one that has ATTACK,
-    /// where nothing else matters.
     #[inline]
-    pub(crate) fn by_value(&self) -> Option<[u64; 2]> {
+    fn last_round(&self) -> Option<[u64; 2]> {
         match &self.choice {
             Choice::ByValue(masks) if self.script.is_empty() => {
                 Some(masks.map(|masks| masks.attack))
