@@ -1,7 +1,8 @@
-// Runs the specs in Chromium and Firefox, headless, one spec at a time in each. More pages at once
-// would be too slow on a small machine.
+// Runs the specs in Chromium and Firefox, headless, two at a time. More pages at once would be too
+// slow on a small machine.
 
 import { defineConfig } from '@playwright/test';
+import { LONG } from '../web/long.js';
 
 const chromiumFlags = [
   '--no-sandbox',
@@ -33,15 +34,15 @@ const OWN_SCRIPT = [
   'views',
   'votes',
 ];
-/** These take long in Firefox, so it runs them only with `--long`. Chromium always runs them. */
-const SLOW = process.env.LONG_TESTS ? [] : ['accessibility', 'reader', 'typing'];
+/** Without `--long`, Firefox runs only the specs in which browsers differ most. */
+const FIREFOX_SAMPLE = /\/(back|digest|embed|every-use|export|frame|play|recovery|site)\.spec\.js$/;
 
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.js',
   outputDir: '../../target/playwright/results',
   globalSetup: './site.js',
-  workers: 1,
+  workers: 2,
   forbidOnly: true,
   // Tests wait for states, so on a slow machine they only take longer.
   timeout: 180_000,
@@ -62,7 +63,8 @@ export default defineConfig({
     },
     {
       name: 'firefox',
-      testIgnore: [...OWN_SCRIPT, ...SLOW].map((name) => `${name}.spec.js`),
+      testMatch: LONG ? '*.spec.js' : FIREFOX_SAMPLE,
+      testIgnore: OWN_SCRIPT.map((name) => `${name}.spec.js`),
       use: {
         browserName: 'firefox',
         channel: 'moz-firefox',

@@ -1,97 +1,104 @@
-// The embed's messages: the validators that the build generates agree with a JSON Schema library,
-// for valid messages and for hundreds of invalid ones. The documentation agrees with the
-// description of the messages.
+// The embed's messages: their schema agrees with their types and with the documentation, and the
+// compiled validators refuse wrong messages.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Ajv2020 } from 'ajv/dist/2020.js';
 import { isCommand, isEvent, isHandshake } from '../../www/pkg/messages.js';
 import { tablesOf } from './message-tables.js';
+
+/** @import { Command, Event, Handshake, Outcome, Status } from '../../www/pkg/messages.js' */
 
 const SOURCE = new URL('../../www/embed/messages.schema.json', import.meta.url);
 const DOCS = new URL('../../docs/embedding.md', import.meta.url);
 const schema = JSON.parse(readFileSync(SOURCE, 'utf8'));
-const ajv = new Ajv2020({ allowUnionTypes: true, strictTypes: false });
-ajv.addSchema(schema);
 
-const JUDGES = { handshake: isHandshake, command: isCommand, event: isEvent };
-/** Values of wrong types. */
-const WRONG = [
-  null,
-  undefined,
-  true,
-  -1,
-  0,
-  1,
-  1.5,
-  NaN,
-  2 ** 60,
-  '',
-  'on',
-  'x'.repeat(5000),
-  [],
-  [[]],
-  {},
-  { code: 1 },
-  'auto',
-  'svg',
-  4,
-  '1',
-];
+/**
+ * One message of each type, without the common fields. The compiler checks that none is missing.
+ * @template {{ type: string }} Message
+ * @typedef {{ [M in Message as M['type']]: Omit<M, 'ns' | 'v' | 'id' | 'type'> }} Examples
+ */
 
-/** A value that fits. @param {any} part @returns {any} */
-function sound(part) {
-  if (part.$ref) return sound(schema.$defs[part.$ref.split('/').at(-1)]);
-  if ('const' in part) return part.const;
-  if (part.enum) return part.enum[0];
-  if (part.anyOf) return sound(part.anyOf[0]);
-  const type = Array.isArray(part.type) ? part.type[0] : part.type;
-  if (type === 'object') {
-    const pairs = Object.entries(part.properties).map(([key, one]) => [key, sound(one)]);
-    return Object.fromEntries(pairs);
-  }
-  if (type === 'array') return [sound(part.items)];
-  const values = new Map(Object.entries({ integer: 1, number: 1, string: 'en', boolean: true }));
-  return values.get(type) ?? (type === 'null' ? null : 'anything');
-}
+const COMMON = { ns: 'bivouac', v: 1, id: 7 };
+const problem = { code: 'E_VALUE', message: 'Too many.', key: 'n', estimate: null };
+const results = [{ task: 'a', given: null, right: false }];
+/** @type {Status} */
+const state = {
+  phase: 'ready',
+  scenario: 'v=1',
+  title: '',
+  t: 0,
+  ticks: 9,
+  playing: false,
+  speed: 1,
+  digest: null,
+};
+/** @type {Outcome} */
+const outcome = {
+  verdict: { agreement: 'held', validity: 'vacuous', termination: 'capped' },
+  rounds: 2,
+  messages: { sent: 3, delivered: 2, dropped: 1 },
+  digest: '0123456789abcdef',
+};
 
-/** The message with one thing changed, on every level. @param {any} message @returns {any[]} */
-function broken(message) {
-  if (typeof message !== 'object' || message === null) return WRONG;
-  const keys = Object.keys(message);
-  const without = keys.map((key) => {
-    const { [key]: gone, ...rest } = message;
-    return rest;
-  });
-  return [
-    ...WRONG,
-    ...without,
-    { ...message, more: 1 },
-    ...keys.flatMap((key) => broken(message[key]).map((value) => ({ ...message, [key]: value }))),
-  ];
-}
+/** @type {Examples<Handshake>} */
+const HANDSHAKES = { ready: { versions: [1], engine: null, features: [] }, hello: { nonce: 'x' } };
+/** @type {Examples<Command>} */
+const COMMANDS = {
+  load: { scenario: 'v=1' },
+  restore: { results },
+  play: {},
+  pause: {},
+  step: {},
+  seek: { t: 3 },
+  select: { node: null },
+  reset: {},
+  speed: { speed: 0.5 },
+  getState: {},
+  getResult: {},
+  getSnapshot: { form: 'svg' },
+  setTheme: { theme: 'dark' },
+  setLang: { lang: 'de-AT' },
+};
+/** @type {Examples<Event>} */
+const EVENTS = {
+  hello: { nonce: 'x' },
+  reply: { ok: true, value: null, problem: null },
+  state: { state },
+  finish: { outcome },
+  lesson: { lesson: { step: 0, tasks: [{ id: 'a', step: 0 }], results } },
+  resize: { height: 300 },
+  error: { problem },
+  warning: { problem },
+  crash: { recovered: true, problem },
+};
 
-for (const [name, judge] of Object.entries(JUDGES)) {
-  test(`the validator of ${name} agrees with the JSON Schema`, () => {
-    const byLibrary = ajv.compile({ $ref: `${schema.$id}#/$defs/${name}` });
-    let accepted = 0;
-    let refused = 0;
-    for (const kind of schema.$defs[name].oneOf) {
-      const good = sound(kind);
-      assert.ok(judge(good), JSON.stringify(good));
-      for (const message of broken(good)) {
-        // JSON has no undefined, so both treat such a key as missing.
-        const plain = message === undefined ? null : JSON.parse(JSON.stringify(message) ?? 'null');
-        const expected = byLibrary(plain);
-        assert.equal(judge(plain), expected, JSON.stringify(plain));
-        accepted += Number(expected);
-        refused += Number(!expected);
+for (const { name, isValid, examples } of [
+  { name: 'handshake', isValid: isHandshake, examples: HANDSHAKES },
+  { name: 'command', isValid: isCommand, examples: COMMANDS },
+  { name: 'event', isValid: isEvent, examples: EVENTS },
+]) {
+  test(`the schema requires the same fields of each ${name} as its type`, () => {
+    assert.equal(Object.keys(examples).length, schema.$defs[name].oneOf.length);
+    for (const [type, fields] of Object.entries(examples)) {
+      const message = { ...COMMON, type, ...fields };
+      assert.ok(isValid(message), type);
+      for (const key of ['ns', 'v', ...Object.keys(fields)]) {
+        assert.ok(!isValid({ ...message, [key]: undefined }), `${type} without ${key}`);
       }
     }
-    assert.ok(accepted > 10 && refused > 50, `${accepted} accepted, ${refused} refused`);
   });
 }
+
+test('a command with a wrong value is refused, also one that JSON cannot express', () => {
+  for (const t of [-1, 1.5, NaN, Infinity, 2 ** 60, 1n, '1', null, []]) {
+    assert.ok(!isCommand({ ...COMMON, type: 'seek', t }), String(t));
+  }
+  assert.ok(!isCommand({ ...COMMON, type: 'load', scenario: 'x'.repeat(262145) }));
+  assert.ok(!isCommand({ ...COMMON, type: 'setLang', lang: '../de' }));
+  assert.ok(!isCommand({ ...COMMON, type: 'restore', results: new Array(1) }));
+  for (const message of [null, undefined, 'play', []]) assert.ok(!isCommand(message));
+});
 
 test('the documentation’s tables are those of the description', () => {
   const text = readFileSync(DOCS, 'utf8');

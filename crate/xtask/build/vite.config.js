@@ -1,6 +1,5 @@
 // What Vite builds: the page, the same page in one file, and three scripts: the engine's worker,
-// the custom element for other pages, and the widget for notebooks. `npx vite --config
-// crate/xtask/build/vite.config.js` serves the page during development.
+// the custom element for other pages, and the widget for notebooks.
 
 import { fileURLToPath } from 'node:url';
 import { catalogs } from './catalogs.js';
@@ -63,7 +62,6 @@ export const page = {
     },
   },
 };
-export default page;
 
 /** What an embed never uses is left out of its file, to keep the file small: see
  * www/embed/parameters.js. An embed shows programs, but has no editor for them. Each has the paths of

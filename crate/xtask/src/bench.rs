@@ -18,7 +18,7 @@ const PEERS: &str = "tests/bench/requirements.txt";
 /// that bench and writes no page.
 pub(crate) fn all(only: Option<&str>) -> Result<()> {
     setup::ready()?;
-    build::site(None)?;
+    build::site(bindings::Profile::Full, None)?;
     bindings::sabotaged()?;
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;
     browsers::install()?;
@@ -56,7 +56,7 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
 /// once, by its own build driver.
 fn earlier(target: &Path) -> Result<PathBuf> {
     let folder = target.join("earlier");
-    let path = folder.to_str().context("the path of the repository is not text")?;
+    let path = shell::text(&folder)?;
     if !folder.exists() {
         shell::run(&["git", "worktree", "add", "--force", "--detach", path, EARLIER])?;
     }

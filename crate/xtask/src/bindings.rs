@@ -85,7 +85,7 @@ fn bind(compiled: &Path, folder: &Path) -> Result<()> {
 }
 
 fn shrink(wasm: &Path) -> Result<()> {
-    let path = wasm.to_str().context("the path of the repository is not text")?;
+    let path = shell::text(wasm)?;
     let tool = "node_modules/binaryen/bin/wasm-opt";
     shell::run(&["node", tool, path, "-o", path, "-O2", "--strip-debug", "--strip-producers"])
 }

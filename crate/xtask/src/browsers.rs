@@ -9,7 +9,7 @@ use crate::shell;
 
 /// A browser, the programs that its tests start, and the Debian packages that contain them.
 pub(crate) struct Browser {
-    pub(crate) name: &'static str,
+    name: &'static str,
     /// The programs, each with its possible names.
     programs: &'static [&'static [&'static str]],
     packages: &'static [&'static str],
@@ -40,10 +40,8 @@ const RSVG: Browser =
 impl Browser {
     /// The browser's own program.
     pub(crate) fn program(&self) -> Result<PathBuf> {
-        if let [Some(first), ..] = self.found().as_slice() {
-            return Ok(first.clone());
-        }
-        bail!("{} is missing", self.name)
+        self.present()?;
+        Ok(self.found().remove(0).expect("all its programs are present"))
     }
 
     /// Fails with what is missing and how to get it.

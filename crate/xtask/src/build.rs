@@ -9,30 +9,27 @@ use anyhow::{Context, Result, ensure};
 use crate::bindings::{self, Profile};
 use crate::{notices, setup, shell};
 
-/// Builds the deployable site into `out` (a path from where the command was called), or `dist/`.
-pub(crate) fn site(out: Option<&str>) -> Result<PathBuf> {
-    with(Profile::Full, &folder(out)?)
-}
-
-/// Builds a site in `dist/` for this machine. That takes less time, but the site is larger and
-/// slower.
-pub(crate) fn preview() -> Result<PathBuf> {
-    with(Profile::Preview, &folder(None)?)
-}
-
-fn with(profile: Profile, folder: &Path) -> Result<PathBuf> {
+/// Builds the site into `out` (a path from where the command was called), or `dist/`.
+pub(crate) fn site(profile: Profile, out: Option<&str>) -> Result<PathBuf> {
+    let folder = folder(out)?;
     let _lock = lock()?;
     println!("1 of 3: installing packages");
     setup::ready()?;
     println!("2 of 3: compiling the simulation");
     bindings::generate(profile)?;
     println!("3 of 3: bundling the page");
-    let path = folder.to_str().context("the path of the site is not text")?;
+    let path = shell::text(&folder)?;
     shell::run(&["node", "crate/xtask/build/site.js", path])?;
-    notices::write(folder)?;
+    notices::write(&folder)?;
     fs::write(folder.join("version.txt"), version()).context("cannot write version.txt")?;
     println!("The site is in {}", folder.display());
-    Ok(folder.to_path_buf())
+    Ok(folder)
+}
+
+/// `cargo xtask dev`: builds the site, serves it and watches its sources until it is stopped.
+pub(crate) fn dev(port: u16) -> Result<()> {
+    site(Profile::Preview, None)?;
+    shell::run(&["node", "crate/xtask/build/dev.js", &port.to_string()])
 }
 
 /// The folder of the site. The build empties it first, so it must be new, empty or an earlier site.

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Map, Value};
 
-use crate::{shell, tools};
+use crate::{setup, shell};
 
 /// The crate of the fuzz targets.
 const FOLDER: &str = "tests/fuzz";
@@ -22,7 +22,7 @@ const KEPT_MAX: (usize, usize) = (600, 150);
 
 /// Fuzzes every target for this many seconds, and keeps inputs that cover new code.
 pub(crate) fn all(seconds: u32) -> Result<()> {
-    let tool = tools::installed(TOOL)?;
+    let tool = setup::cargo_tool(TOOL)?;
     for target in TARGETS {
         seed(target)?;
         let time = format!("-max_total_time={seconds}");
@@ -43,7 +43,7 @@ fn memory(target: &str) -> u32 {
 /// could check.
 fn cargo_fuzz(tool: &Path, words: &[&str]) -> Result<()> {
     let (verb, rest) = words.split_first().context("a verb")?;
-    let tool = tool.to_str().context("the path of the tool is not text")?;
+    let tool = shell::text(&tool)?;
     shell::run(&[&[tool, verb, "--fuzz-dir", FOLDER, "--sanitizer", "none"], rest].concat())
 }
 

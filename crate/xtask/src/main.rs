@@ -9,26 +9,31 @@ mod notices;
 mod python;
 mod recipes;
 mod release;
-mod serve;
 mod setup;
 mod shell;
+mod style;
 mod supply;
 mod tally;
 mod test;
-mod tools;
 
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 
+use bindings::Profile;
+use tally::Tally;
+
 const HELP: &str = "\
 cargo xtask build [--out DIR]    builds the site for a web host, in dist/ or in DIR
-cargo xtask serve [--port N]     builds the site, serves it on this machine and prints its address
+cargo xtask build --quick        builds a larger and slower site in dist/, in less time
+cargo xtask dev [--port N]       serves the page on this machine, and reloads it after each change
+cargo xtask format               formats Rust, JavaScript, CSS and Python
+cargo xtask lint                 checks their format and their lints
 cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long adds the
-                                 tests in Python, and all cases of tests that else use a sample
+                                 recipes, and all cases of tests that else use a sample
 cargo xtask release              packs the site, the command, and packages for Python and npm into
                                  target/release-files/
-cargo xtask recipes              tests docs/recipes/ and the Python package
+cargo xtask recipes              tests docs/recipes/ and the wheel of the Python package
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
 cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery
 cargo xtask deny                 checks the licences and origins of all crates
@@ -37,52 +42,50 @@ cargo xtask fuzz [--seconds N]   tests links, files, messages and programs with 
                                  seconds each, and keeps useful ones in tests/hostile/fuzzed.json";
 
 fn main() -> ExitCode {
-    let mut words = std::env::args().skip(1);
-    let verb = words.next().unwrap_or_default();
-    match dispatch(&verb, &words.collect::<Vec<_>>()) {
-        Ok(true) => ExitCode::SUCCESS,
-        Ok(false) => ExitCode::FAILURE,
-        Err(error) => {
-            eprintln!("{error:#}");
-            ExitCode::FAILURE
-        }
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    if let Err(error) = dispatch(&args.iter().map(String::as_str).collect::<Vec<_>>()) {
+        eprintln!("{error:#}");
+        return ExitCode::FAILURE;
     }
+    ExitCode::SUCCESS
 }
 
-/// Runs a subcommand. Returns whether everything passed.
-fn dispatch(verb: &str, words: &[String]) -> Result<bool> {
-    match verb {
-        "build" => build::site(option(words, "--out")?).map(|_| true),
-        "serve" => {
-            let port = option(words, "--port")?.unwrap_or("5173");
-            let port = port.parse().context("--port takes a number from 0 to 65535")?;
-            serve::site(port).map(|()| true)
+fn dispatch(args: &[&str]) -> Result<()> {
+    match args {
+        ["build"] => build::site(Profile::Full, None).map(drop),
+        ["build", "--out", folder] => build::site(Profile::Full, Some(folder)).map(drop),
+        ["build", "--quick"] => build::site(Profile::Preview, None).map(drop),
+        ["dev"] => build::dev(5173),
+        ["dev", "--port", port] => {
+            build::dev(port.parse().context("--port takes a number from 0 to 65535")?)
         }
-        "test" if words == ["--long"] => test::everything(true),
-        "test" => option(words, "").and_then(|_| test::everything(false)),
-        "release" => option(words, "").and_then(|_| release::files()).map(|_| true),
-        "recipes" => option(words, "").and_then(|_| recipes::all()),
-        "sabotage" => option(words, "").and_then(|_| bindings::sabotaged()).map(|_| true),
-        "deny" => option(words, "").and_then(|_| supply::deny()).map(|()| true),
-        "reproduce" => option(words, "").and_then(|_| supply::reproduce()),
-        "fuzz" => {
-            let seconds = option(words, "--seconds")?.unwrap_or("60");
-            fuzz::all(seconds.parse().context("--seconds takes a whole number")?).map(|()| true)
+        ["format"] => style::format(),
+        ["lint"] => run_steps(style::lint),
+        ["test"] => run_steps(|tally| test::everything(tally, false)),
+        ["test", "--long"] => run_steps(|tally| test::everything(tally, true)),
+        ["release"] => release::files().map(drop),
+        ["recipes"] => run_steps(recipes::all),
+        ["bench"] => bench::all(None),
+        ["bench", "--only", name] => bench::all(Some(name)),
+        ["sabotage"] => bindings::sabotaged().map(drop),
+        ["deny"] => supply::deny(),
+        ["reproduce"] => supply::reproduce(),
+        ["fuzz"] => fuzz::all(60),
+        ["fuzz", "--seconds", seconds] => {
+            fuzz::all(seconds.parse().context("--seconds takes a whole number")?)
         }
-        "bench" => bench::all(option(words, "--only")?).map(|()| true),
-        "" | "help" | "--help" => {
+        [] | ["help" | "--help"] => {
             println!("{HELP}");
-            Ok(true)
+            Ok(())
         }
-        other => bail!("there is no command \"{other}\"\n{HELP}"),
+        _ => bail!("there is no command \"{}\"\n{HELP}", args.join(" ")),
     }
 }
 
-/// The value of the only option, if it was given. Other words are an error.
-fn option<'a>(words: &'a [String], name: &str) -> Result<Option<&'a str>> {
-    match words {
-        [] => Ok(None),
-        [key, value] if key == name => Ok(Some(value)),
-        _ => bail!("unknown option \"{}\"\n{HELP}", words.join(" ")),
-    }
+/// Runs checks or tests, and ends with their sum.
+fn run_steps(steps: impl FnOnce(&mut Tally)) -> Result<()> {
+    setup::ready()?;
+    let mut tally = Tally::default();
+    steps(&mut tally);
+    tally.finish()
 }

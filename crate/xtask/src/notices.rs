@@ -60,7 +60,6 @@ fn page(notices: &[Notice]) -> Result<String> {
 /// The crates that are linked into what a package builds, without the project's own.
 fn crates(package: &str, platform: &str) -> Result<Vec<Notice>> {
     let words = ["cargo", "metadata", "--format-version", "1", "--filter-platform", platform];
-    // The published core is built with this feature, which links more crates.
     let graph: Value = serde_json::from_str(&shell::capture(&words)?)?;
     let linked = linked(&graph, package).context("Cargo's graph has another form")?;
     let packages = graph["packages"].as_array().into_iter().flatten();

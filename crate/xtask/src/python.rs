@@ -1,14 +1,15 @@
 //! Python environments with their own packages, in a folder below `target/`. The machine's own
 //! Python packages do not change.
 
-use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 
 use crate::shell;
 
+/// The requirements file of maturin and ruff.
+pub(crate) const TOOLS: &str = "crate/xtask/requirements.txt";
 /// The oldest version that the packages support.
 const VERSION: (u32, u32) = (3, 11);
 
@@ -28,25 +29,21 @@ pub(crate) fn missing() -> Option<String> {
     }
 }
 
-/// A Python with the packages that a file of the repository lists. They are installed again only if
-/// the file has changed.
+/// A Python with the packages that a file of the repository lists. pip uses the network only if
+/// one is missing.
 pub(crate) fn with(requirements: &str) -> Result<PathBuf> {
+    if let Some(reason) = missing() {
+        bail!(reason);
+    }
     let name = requirements.replace(['/', '.'], "-");
     let folder = shell::target_dir()?.join("python").join(name);
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
-    let wanted = fs::read_to_string(shell::root().join(requirements))
-        .with_context(|| format!("cannot read {requirements}"))?;
-    let installed = folder.join("installed.txt");
-    if fs::read_to_string(&installed).is_ok_and(|text| text == wanted) {
-        return Ok(python);
+    if !python.exists() {
+        println!("installing the packages of {requirements}");
+        shell::run(&["python3", "-m", "venv", "--clear", shell::text(&folder)?])?;
     }
-    let path = folder.to_str().context("the path of the repository is not text")?;
-    println!("installing the packages of {requirements}");
-    shell::run(&["python3", "-m", "venv", "--clear", path])?;
-    let program = python.to_str().context("the path of the repository is not text")?;
-    let pip = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check"];
-    shell::run(&[&[program], &pip[..], &["--requirement", requirements]].concat())
+    let pip = ["-m", "pip", "install", "--quiet", "--no-compile", "--disable-pip-version-check"];
+    shell::run(&[&[shell::text(&python)?], &pip[..], &["--requirement", requirements]].concat())
         .with_context(|| format!("the packages of {requirements} could not be installed"))?;
-    fs::write(installed, wanted).context("cannot note what was installed")?;
     Ok(python)
 }

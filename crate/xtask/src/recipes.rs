@@ -1,13 +1,14 @@
 //! The tests in Python: the recipes of `docs/`, with the packages that they need, and the Python
-//! package as people install it.
+//! package, from its sources and as people install it.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
+use std::{env, fs};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 
 use crate::browsers::{self, CHROMIUM};
+use crate::release::PACKAGE;
 use crate::tally::{self, Counts, Tally};
 use crate::{python, release, shell};
 
@@ -17,62 +18,56 @@ const RECIPES: [(&str, &str); 2] = [
     ("the recipe for Dask", "test_dask_sweep.py"),
     ("the Python of docs/sweeps.md", "test_page.py"),
 ];
-const PACKAGE: &str = "crate/python";
 
-/// Runs them. Returns whether all passed.
-pub(crate) fn all() -> Result<bool> {
-    if let Some(reason) = python::missing() {
-        bail!("the recipes cannot be tested here: {reason}");
-    }
-    let mut tally = Tally::default();
-    each(&mut tally);
-    Ok(tally.finish())
-}
-
-/// Adds them to the counts of other tests. They are skipped if there is no Python.
-pub(crate) fn count(tally: &mut Tally) {
-    match python::missing() {
-        None => each(tally),
-        Some(reason) => tally.skip("tests in Python", &reason),
-    }
-}
-
-fn each(tally: &mut Tally) {
+/// Tests the recipes and the files of a release.
+pub(crate) fn all(tally: &mut Tally) {
     for (name, script) in RECIPES {
         tally.count(name, || recipe(script));
     }
-    tally.count("the Python package and its notebook", package);
+    tally.count("the wheel and its notebook", wheel);
+}
+
+/// Tests the sources of the package, with the command that `cargo test` has built and the site in
+/// `dist/`.
+pub(crate) fn package() -> Result<Counts> {
+    release::copy_page(&shell::root().join("dist"))?;
+    let python = python::with(&format!("{PACKAGE}/requirements.txt"))?;
+    let mut path = vec![shell::target_dir()?.join("debug")];
+    path.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
+    let mut test = command(&python, PACKAGE, "test_package.py");
+    tally::printed(test.env("PATH", env::join_paths(path)?), tally::unittest)
 }
 
 fn recipe(script: &str) -> Result<Counts> {
     let python = python::with(&format!("{DASK}/requirements.txt"))?;
-    let build = ["cargo", "build", "--quiet", "--profile", "test", "--package", "bivouac-cli"];
-    shell::run(&build)?;
+    // `cargo build` would choose other features than the tests, and compile everything again.
+    shell::run(&["cargo", "test", "--quiet", "--no-run", "--test", "command"])?;
     let bivouac = shell::target_dir()?.join("debug/bivouac");
-    test(&python, DASK, script, &[("BIVOUAC", bivouac)])
+    tally::printed(command(&python, DASK, script).env("BIVOUAC", bivouac), tally::unittest)
 }
 
-/// Installs the wheel of a release among the packages of its test.
-fn package() -> Result<Counts> {
+/// Installs the wheel of a release, and runs all tests of the package with it.
+fn wheel() -> Result<Counts> {
+    let python = python::with(&format!("{PACKAGE}/release-requirements.txt"))?;
     let release = release::files()?;
-    let python = python::with(&format!("{PACKAGE}/requirements.txt"))?;
-    let wheel = fs::read_dir(&release)?.flatten().map(|entry| entry.path());
-    let wheel = wheel.into_iter().find(|path| path.extension().is_some_and(|end| end == "whl"));
+    let mut files = fs::read_dir(&release)?.flatten().map(|entry| entry.path());
+    let wheel = files.find(|path| path.extension().is_some_and(|end| end == "whl"));
     let wheel = wheel.context("the release has no wheel")?;
-    let words = ["-m", "pip", "install", "--quiet", "--no-deps", "--force-reinstall"];
-    let status = Command::new(&python).args(words).arg(wheel).status()?;
-    anyhow::ensure!(status.success(), "the wheel cannot be installed");
+    let pip = ["-m", "pip", "install", "--quiet", "--no-deps", "--force-reinstall"];
+    shell::run(&[&[shell::text(&python)?], &pip[..], &[shell::text(&wheel)?]].concat())?;
     browsers::install()?;
-    // Without this, Python would use the sources beside the test instead of the package.
-    let installed = ("PYTHONSAFEPATH", "1".into());
-    let env = [installed, ("RELEASE", release), ("CHROMIUM", CHROMIUM.program()?)];
-    test(&python, PACKAGE, "test_package.py", &env)
+    let run = |script| {
+        let mut test = command(&python, PACKAGE, script);
+        // Without this, Python would use the sources beside the test instead of the package.
+        test.env("PYTHONSAFEPATH", "1");
+        test.env("RELEASE", &release).env("CHROMIUM", CHROMIUM.program()?);
+        tally::printed(&mut test, tally::unittest)
+    };
+    Ok(run("test_package.py")?.and(run("test_release.py")?))
 }
 
-fn test(python: &Path, folder: &str, script: &str, env: &[(&str, PathBuf)]) -> Result<Counts> {
-    let mut tests = Command::new(python);
-    tests.arg(script).current_dir(shell::root().join(folder));
-    tests.envs(env.iter().map(|(name, value)| (name, value)));
-    tests.env("PYTHONDONTWRITEBYTECODE", "1");
-    tally::printed(&mut tests, tally::unittest)
+fn command(python: &Path, folder: &str, script: &str) -> Command {
+    let mut command = Command::new(python);
+    command.arg(script).current_dir(shell::root().join(folder));
+    command
 }

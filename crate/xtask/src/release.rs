@@ -7,9 +7,11 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
+use crate::bindings::Profile;
+use crate::shell::text;
 use crate::{bindings, build, notices, python, shell};
 
-const PACKAGE: &str = "crate/python";
+pub(crate) const PACKAGE: &str = "crate/python";
 /// The files of the site that are in the Python package: their names there, and their paths in the
 /// site.
 const PARTS: [(&str, &str); 2] = [("embed.html", "embed.html"), ("notebook.js", "v1/notebook.js")];
@@ -24,7 +26,7 @@ pub(crate) fn files() -> Result<PathBuf> {
         fs::remove_dir_all(&folder).context("cannot empty the folder of the release")?;
     }
     fs::create_dir_all(&folder).context("cannot create the folder of the release")?;
-    let site = build::site(None)?;
+    let site = build::site(Profile::Full, None)?;
     let platform = platform()?;
     let program = program()?;
     notices::of_command(&platform, &program.with_file_name(LICENCES))?;
@@ -52,18 +54,22 @@ fn program() -> Result<PathBuf> {
     Ok(folder.join("bivouac").with_extension(std::env::consts::EXE_EXTENSION))
 }
 
+/// Copies the page into the sources of the Python package. Returns the folder that it is in.
+pub(crate) fn copy_page(site: &Path) -> Result<PathBuf> {
+    let folder = shell::root().join(PACKAGE).join("bivouac/pkg");
+    fs::create_dir_all(&folder).context("cannot create the folder of the package's parts")?;
+    for (name, path) in PARTS {
+        fs::copy(site.join(path), folder.join(name))
+            .with_context(|| format!("cannot copy {name}"))?;
+    }
+    Ok(folder)
+}
+
 /// Builds the Python package, which contains the command and the page.
 fn wheel(site: &Path, program: &Path, folder: &Path) -> Result<()> {
-    let package = shell::root().join(PACKAGE).join("bivouac/pkg");
-    fs::create_dir_all(&package).context("cannot create the folder of the package's parts")?;
-    let copy = |from: &Path, name: &str| {
-        fs::copy(from, package.join(name)).with_context(|| format!("cannot copy {name}"))
-    };
-    for (name, path) in PARTS {
-        copy(&site.join(path), name)?;
-    }
-    copy(&program.with_file_name(LICENCES), LICENCES)?;
-    let python = python::with(&format!("{PACKAGE}/build-requirements.txt"))?;
+    fs::copy(program.with_file_name(LICENCES), copy_page(site)?.join(LICENCES))
+        .context("cannot copy the licences")?;
+    let python = python::with(python::TOOLS)?;
     let mut maturin = Command::new(python);
     maturin.args(["-m", "maturin", "build", "--quiet", "--release", "--out"]).arg(folder);
     run(maturin.current_dir(shell::root().join(PACKAGE)))
@@ -81,8 +87,4 @@ fn run(command: &mut Command) -> Result<()> {
     let status = command.status().context("cannot start the build of the command")?;
     ensure!(status.success(), "the command does not build");
     Ok(())
-}
-
-fn text(path: &Path) -> Result<&str> {
-    path.to_str().context("a path is not text")
 }

@@ -1,7 +1,7 @@
 //! Runs other programs from the root of the repository. An error names the program.
 
 use std::io::{BufRead, BufReader, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 
 use anyhow::{Context, Result, bail};
@@ -20,6 +20,11 @@ pub(crate) fn target_dir() -> Result<PathBuf> {
     let folder = root().join(given.unwrap_or_else(|| "target".into()));
     std::fs::create_dir_all(&folder).context("cannot create the target folder")?;
     Ok(folder)
+}
+
+/// A path as an argument of a command.
+pub(crate) fn text(path: &Path) -> Result<&str> {
+    path.to_str().with_context(|| format!("the path {} is not UTF-8", path.display()))
 }
 
 /// A command that starts in the root, from words: the program and its arguments.
@@ -49,17 +54,17 @@ pub(crate) fn tee(command: &mut Command) -> Result<(String, bool)> {
     let name = command.get_program().to_string_lossy().into_owned();
     let child = command.stdout(Stdio::piped()).spawn();
     let mut child = child.with_context(|| cannot_start(&[&name]))?;
-    let mut kept = String::new();
+    let mut output = String::new();
     let lines = BufReader::new(child.stdout.take().expect("standard output is piped")).split(b'\n');
     for line in lines {
         let line = line.with_context(|| format!("lost the output of {name}"))?;
         let line = String::from_utf8_lossy(&line);
         writeln!(std::io::stdout(), "{line}").context("cannot write to standard output")?;
-        kept.push_str(&line);
-        kept.push('\n');
+        output.push_str(&line);
+        output.push('\n');
     }
     let status = child.wait().with_context(|| format!("cannot wait for {name}"))?;
-    Ok((kept, status.success()))
+    Ok((output, status.success()))
 }
 
 fn cannot_start(words: &[&str]) -> String {

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::{release, shell, tools};
+use crate::{release, setup, shell};
 
 /// The tool that reads deny.toml.
 const TOOL: (&str, &str) = ("cargo-deny", "0.20.2");
@@ -15,21 +15,21 @@ const TOOL: (&str, &str) = ("cargo-deny", "0.20.2");
 /// Checks all crates, those of the fuzz targets too. Security advisories are not checked, because
 /// they need a database from the network.
 pub(crate) fn deny() -> Result<()> {
-    let tool = tools::installed(TOOL)?;
-    let tool = tool.to_str().context("the path of the tool is not text")?;
+    let tool = setup::cargo_tool(TOOL)?;
+    let tool = shell::text(&tool)?;
     for manifest in ["Cargo.toml", "tests/fuzz/Cargo.toml"] {
-        let place = ["--manifest-path", manifest, "--config", "deny.toml"];
+        let config = ["--manifest-path", manifest, "--config", "deny.toml"];
         // One of the two manifests may need an exception that the other does not.
         let loose = ["--allow", "unused-wrapper", "--allow", "license-not-encountered"];
         let which = ["bans", "licenses", "sources"];
-        shell::run(&[&[tool], &place[..], &["check"], &loose, &which].concat())?;
+        shell::run(&[&[tool], &config[..], &["check"], &loose, &which].concat())?;
     }
     Ok(())
 }
 
-/// Makes the release here, and in another folder from a copy of the sources. Returns whether all
+/// Makes the release here, and in another folder from a copy of the sources. Fails unless all
 /// files have the same bytes.
-pub(crate) fn reproduce() -> Result<bool> {
+pub(crate) fn reproduce() -> Result<()> {
     let here = sums(&release::files()?)?;
     let elsewhere = shell::target_dir()?.join("reproduce/elsewhere");
     if elsewhere.exists() {
@@ -45,7 +45,8 @@ pub(crate) fn reproduce() -> Result<bool> {
     for line in &differ {
         println!("{line}");
     }
-    Ok(here == there)
+    ensure!(here == there, "the two releases differ");
+    Ok(())
 }
 
 fn sums(release: &Path) -> Result<String> {
@@ -55,9 +56,9 @@ fn sums(release: &Path) -> Result<String> {
 /// Copies all files that git knows, with their present content.
 fn copy(to: &Path) -> Result<()> {
     for file in shell::capture(&["git", "ls-files"])?.lines() {
-        let place = to.join(file);
-        fs::create_dir_all(place.parent().context("a file has a folder")?)?;
-        fs::copy(shell::root().join(file), place).with_context(|| format!("cannot copy {file}"))?;
+        let path = to.join(file);
+        fs::create_dir_all(path.parent().context("a file has a folder")?)?;
+        fs::copy(shell::root().join(file), path).with_context(|| format!("cannot copy {file}"))?;
     }
     Ok(())
 }

@@ -4,7 +4,7 @@
 use std::path::Path;
 use std::process::Command;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 use crate::shell;
@@ -49,7 +49,7 @@ impl Tally {
             println!("{error:#}");
             Counts::FAILED
         });
-        println!("== took {} s", start.elapsed().as_secs());
+        println!("== {name}: {} s", start.elapsed().as_secs());
         self.counts = self.counts.and(counts);
         if counts.failed > 0 {
             self.failures.push(name.to_owned());
@@ -62,8 +62,24 @@ impl Tally {
         self.skipped.push(format!("{name}: {reason}"));
     }
 
-    /// Prints the sum. Returns whether everything passed.
-    pub(crate) fn finish(&self) -> bool {
+    /// Runs two sequences of steps at the same time.
+    pub(crate) fn parallel(
+        &mut self,
+        first: impl FnOnce(&mut Self),
+        second: impl FnOnce(&mut Self) + Send,
+    ) {
+        let mut other = Self::default();
+        std::thread::scope(|scope| {
+            scope.spawn(|| second(&mut other));
+            first(self);
+        });
+        self.counts = self.counts.and(other.counts);
+        self.failures.extend(other.failures);
+        self.skipped.extend(other.skipped);
+    }
+
+    /// Prints the sum. If a test failed, the sum is the error.
+    pub(crate) fn finish(&self) -> Result<()> {
         println!();
         for name in &self.failures {
             println!("failed: {name}");
@@ -71,15 +87,17 @@ impl Tally {
         for name in &self.skipped {
             println!("skipped: {name}");
         }
-        println!("{} passed, {} failed", self.counts.passed, self.counts.failed);
-        self.counts.failed == 0
+        let sum = format!("{} passed, {} failed", self.counts.passed, self.counts.failed);
+        ensure!(self.counts.failed == 0, sum);
+        println!("{sum}");
+        Ok(())
     }
 }
 
 /// Runs a test runner and reads its counts from what it printed.
 pub(crate) fn printed(command: &mut Command, read: fn(&str) -> Counts) -> Result<Counts> {
     let (text, success) = shell::tee(command)?;
-    Ok(judged(read(&text), success))
+    Ok(with_status(read(&text), success))
 }
 
 /// Runs Playwright and reads its counts from the report that it leaves at `report`.
@@ -90,11 +108,11 @@ pub(crate) fn reported(command: &mut Command, report: &Path) -> Result<Counts> {
     let number = |key: &str| stats[key].as_u64().unwrap_or(0);
     // A test that passes only when repeated counts as failed.
     let failed = number("unexpected") + number("flaky");
-    Ok(judged(Counts { passed: number("expected"), failed }, success))
+    Ok(with_status(Counts { passed: number("expected"), failed }, success))
 }
 
 /// Adds one failure if the runner failed without a failed test, or ran no test at all.
-fn judged(counts: Counts, success: bool) -> Counts {
+fn with_status(counts: Counts, success: bool) -> Counts {
     let silent = !success && counts.failed == 0 || counts == Counts::default();
     Counts { failed: counts.failed + u64::from(silent), ..counts }
 }
@@ -135,13 +153,23 @@ pub(crate) fn unittest(text: &str) -> Counts {
 
 #[cfg(test)]
 mod tests {
-    use super::{Counts, cargo, judged, node, unittest};
+    use super::{Counts, Tally, cargo, node, unittest, with_status};
 
     #[test]
     fn every_result_of_cargo_is_summed() {
         let text = "running 2 tests\ntest result: ok. 2 passed; 0 failed; 1 ignored; 0 measured\n\
                     test result: FAILED. 39 passed; 1 failed; 0 ignored; 0 measured\n";
         assert_eq!(cargo(text), Counts { passed: 41, failed: 1 });
+    }
+
+    #[test]
+    fn a_failure_in_a_parallel_step_counts() {
+        let mut tally = Tally::default();
+        tally.parallel(
+            |tally| tally.check("first", || Ok(())),
+            |tally| tally.check("second", || anyhow::bail!("wrong")),
+        );
+        assert_eq!(tally.finish().expect_err("a step failed").to_string(), "1 passed, 1 failed");
     }
 
     #[test]
@@ -162,8 +190,8 @@ mod tests {
     #[test]
     fn a_runner_that_breaks_or_finds_no_test_has_failed() {
         let some = Counts { passed: 3, failed: 0 };
-        assert_eq!(judged(some, true), some);
-        assert_eq!(judged(some, false), Counts { passed: 3, failed: 1 });
-        assert_eq!(judged(Counts::default(), true), Counts { passed: 0, failed: 1 });
+        assert_eq!(with_status(some, true), some);
+        assert_eq!(with_status(some, false), Counts { passed: 3, failed: 1 });
+        assert_eq!(with_status(Counts::default(), true), Counts { passed: 0, failed: 1 });
     }
 }

@@ -2,42 +2,43 @@
 //! runner's tests are counted, and the last line is the sum: `N passed, N failed`.
 
 use std::process::Command;
-use std::thread;
 
-use anyhow::{Result, anyhow};
+use anyhow::Result;
 
-use crate::browsers::{self, Browser, CHROMIUM, FIREFOX, WEBKIT};
+use crate::bindings::{self, Profile};
+use crate::browsers::{self, CHROMIUM, FIREFOX, WEBKIT};
 use crate::tally::{self, Counts, Tally};
-use crate::{bindings, build, recipes, setup, shell};
+use crate::{build, python, recipes, shell, style};
 
-/// Runs every step, also after a failure, and returns whether all passed. Without `long` some tests
-/// run a sample of their cases, and the recipes are left out.
-pub(crate) fn everything(long: bool) -> Result<bool> {
-    setup::ready()?;
-    let mut tally = Tally::default();
-    style(&mut tally);
-    native(&mut tally, long);
-    if long {
-        recipes::count(&mut tally);
+/// Runs every step, also after a failure. Without `long` some tests run a sample of their cases,
+/// and the recipes are left out. Steps that use one core run in pairs.
+pub(crate) fn everything(tally: &mut Tally, long: bool) {
+    tally.parallel(
+        |tally| {
+            tally.check("the site builds", || build::site(Profile::Full, None).map(drop));
+            tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
+        },
+        |tally| {
+            tally.check("the browsers can be installed", browsers::install);
+            tally.check("a core that fails on purpose builds", || bindings::sabotaged().map(drop));
+        },
+    );
+    style::lint(tally);
+    native(tally, long);
+    tally.parallel(
+        |tally| tally.count("tests under Node", || under_node(long)),
+        |tally| {
+            tally.count("tests in WebKit", || webkit(long));
+            match python::missing() {
+                None => tally.count("the Python package", recipes::package),
+                Some(reason) => tally.skip("tests in Python", &reason),
+            }
+        },
+    );
+    tally.count("tests in Chromium and Firefox", || playwright(long));
+    if long && python::missing().is_none() {
+        recipes::all(tally);
     }
-    tally.check("the site builds", || build::site(None).map(drop));
-    page(&mut tally, long);
-    tally.check("a core that fails on purpose builds", || bindings::sabotaged().map(drop));
-    tally.check("the browsers can be installed", browsers::install);
-    tally.count("tests in Chromium, and beside them those in Firefox and WebKit", || {
-        side_by_side(long)
-    });
-    Ok(tally.finish())
-}
-
-fn style(tally: &mut Tally) {
-    let lint = ["cargo", "clippy", "--quiet"];
-    let host = ["--workspace", "--exclude", "bivouac-wasm", "--all-targets"];
-    let wasm = ["--package", "bivouac-wasm", "--all-features", "--target", setup::TARGET];
-    let deny = ["--", "-D", "warnings"];
-    tally.check("format", || shell::run(&["cargo", "fmt", "--all", "--check"]));
-    tally.check("lints", || shell::run(&[&lint[..], &host, &deny].concat()));
-    tally.check("lints of the wasm crate", || shell::run(&[&lint[..], &wasm, &deny].concat()));
 }
 
 fn native(tally: &mut Tally, long: bool) {
@@ -56,14 +57,10 @@ fn native(tally: &mut Tally, long: bool) {
     }
 }
 
-fn page(tally: &mut Tally, long: bool) {
-    let tsc = "node_modules/typescript/bin/tsc";
-    tally.check("types of the page", || shell::run(&["node", tsc, "--project", "tsconfig.json"]));
-    tally.count("tests under Node", || {
-        let files = shell::scripts("tests/web", ".test.js")?;
-        let mut command = shell::command(&["node"]);
-        tally::printed(node(all_cases(&mut command, long)).args(files), tally::node)
-    });
+fn under_node(long: bool) -> Result<Counts> {
+    let files = shell::scripts("tests/web", ".test.js")?;
+    let mut command = shell::command(&["node"]);
+    tally::printed(node(all_cases(&mut command, long)).args(files), tally::node)
 }
 
 /// Sets the variable that makes long tests run all their cases instead of a sample.
@@ -75,30 +72,14 @@ fn cargo(words: &[&str]) -> Command {
     shell::command(&[&["cargo", "test", "--quiet", "--no-fail-fast"], words].concat())
 }
 
-/// Runs two browsers at a time. Chromium has the most tests, so the other two take turns beside it.
-fn side_by_side(long: bool) -> Result<Counts> {
-    let (chromium, others) = thread::scope(|scope| {
-        let others = scope.spawn(|| (playwright(&FIREFOX, "FIREFOX", long), webkit(long)));
-        (playwright(&CHROMIUM, "CHROMIUM", long), others.join())
-    });
-    let (firefox, webkit) =
-        others.map_err(|_| anyhow!("the run in Firefox or WebKit broke off"))?;
-    Ok(chromium?.and(firefox?).and(webkit?))
-}
-
-/// Runs the specs in one browser. The config reads the path of its program from a variable.
-fn playwright(browser: &Browser, variable: &str, long: bool) -> Result<Counts> {
-    browser.present()?;
-    let project = browser.name.to_lowercase();
-    let report = shell::target_dir()?.join(format!("playwright/{project}.json"));
+/// Runs the specs. The config reads the paths of the browsers from variables.
+fn playwright(long: bool) -> Result<Counts> {
+    let report = shell::target_dir()?.join("playwright/report.json");
     // Without this, the report of an earlier run could be read for this one.
     let _ = std::fs::remove_file(&report);
-    let config = "--config=tests/browser/playwright.config.js";
-    let cli = "node_modules/@playwright/test/cli.js";
-    let kept = shell::target_dir()?.join(format!("playwright/{project}"));
-    let mut command = shell::command(&["node", cli, "test", config, "--project", &project]);
-    all_cases(&mut command, long).arg("--output").arg(kept);
-    command.env(variable, browser.program()?).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
+    let mut command = shell::command(&["npm", "run", "test:browser"]);
+    command.env("CHROMIUM", CHROMIUM.program()?).env("FIREFOX", FIREFOX.program()?);
+    all_cases(&mut command, long).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
     tally::reported(english(&mut command), &report)
 }
 

@@ -18,9 +18,8 @@ from pathlib import Path
 import pandas
 import polars
 import pyarrow
-from distributed import Client, LocalCluster
-
 from dask_sweep import sweep
+from distributed import Client, LocalCluster
 
 COMMAND = os.environ["BIVOUAC"]
 os.environ["PATH"] = f"{Path(COMMAND).parent}:{os.environ['PATH']}"

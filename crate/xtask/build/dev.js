@@ -1,0 +1,86 @@
+// The server of `cargo xtask dev`: node crate/xtask/build/dev.js PORT. Vite serves the page from
+// its sources. What the build makes is built again when its sources have changed.
+
+import { execFile } from 'node:child_process';
+import { join, relative } from 'node:path';
+import { promisify } from 'node:util';
+import { createServer, normalizePath, preview } from 'vite';
+import { page } from './vite.config.js';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const HOST = '127.0.0.1';
+/** The sources of www/pkg. The page needs it, so a change starts a build at once. */
+const PKG_SOURCES = /\.rs$|Cargo\.toml$|^www\/(programs\/|scenarios\/|worker\/|embed\/messages\.)/;
+/** Addresses that only the built site has. They are built again when a browser asks for them. */
+const BUILT_URLS = /^\/(embed\.html|(docs|examples|v1)\/|[\w-]+\.(txt|zip))/;
+
+let isStale = false;
+let lastBuild = Promise.resolve(true);
+
+/** @returns {Promise<boolean>} false after an error, which the terminal and the page show */
+async function build() {
+  isStale = false;
+  console.log('Building…');
+  try {
+    await promisify(execFile)('cargo', ['xtask', 'build', '--quick'], { cwd: ROOT });
+    console.log('Built.');
+    return true;
+  } catch (error) {
+    const { message } = /** @type {Error} */ (error);
+    console.error(message);
+    server.ws.send({ type: 'error', err: { message, stack: '' } });
+    return false;
+  }
+}
+
+/** Builds run one at a time. All changes during a build share the next one. */
+function buildIfStale() {
+  lastBuild = lastBuild.then((succeeded) => (isStale ? build() : succeeded));
+  return lastBuild;
+}
+
+function reload() {
+  server.environments.client.moduleGraph.invalidateAll();
+  server.ws.send({ type: 'full-reload' });
+}
+
+/** @type {import('vite').Plugin} */
+const buildOnRequest = {
+  name: 'bivouac-build-on-request',
+  configureServer({ middlewares }) {
+    middlewares.use(async (request, _, next) => {
+      if (BUILT_URLS.test(request.url ?? '')) await buildIfStale();
+      next();
+    });
+  },
+};
+
+const site = await preview({ configFile: false, root: ROOT, preview: { host: HOST, port: 0 } });
+const server = await createServer({
+  ...page,
+  configFile: false,
+  clearScreen: false,
+  plugins: [page.plugins, buildOnRequest],
+  optimizeDeps: { entries: 'index.html' },
+  server: {
+    host: HOST,
+    port: Number(process.argv[2]),
+    proxy: { [BUILT_URLS.source]: { target: site.resolvedUrls?.local[0] } },
+    // The page must not reload while a build has written only some of the files.
+    watch: { ignored: '**/www/pkg/**' },
+  },
+});
+
+server.watcher.add(['Cargo.toml', 'crate', 'docs'].map((path) => join(ROOT, path)));
+server.watcher.on('all', async (_, file) => {
+  const path = normalizePath(relative(ROOT, file));
+  isStale = true;
+  if (PKG_SOURCES.test(path)) {
+    if (await buildIfStale()) reload();
+  } else if (path.endsWith('.ftl')) {
+    // Vite does not know that a new file belongs to a catalog.
+    reload();
+  }
+});
+await server.listen();
+server.printUrls();

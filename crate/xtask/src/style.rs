@@ -1,0 +1,38 @@
+//! `cargo xtask lint` and `cargo xtask format`: the usual tools of Rust, JavaScript and Python.
+
+use anyhow::Result;
+
+use crate::tally::Tally;
+use crate::{python, setup, shell};
+
+/// Checks the format and the lints of all sources.
+pub(crate) fn lint(tally: &mut Tally) {
+    let clippy = |which: &[&str]| {
+        shell::run(&[&["cargo", "clippy", "--quiet"], which, &["--", "-D", "warnings"]].concat())
+    };
+    tally.check("rustfmt", || shell::run(&["cargo", "fmt", "--all", "--check"]));
+    tally
+        .check("clippy", || clippy(&["--workspace", "--exclude", "bivouac-wasm", "--all-targets"]));
+    tally.check("clippy for wasm", || {
+        clippy(&["--package", "bivouac-wasm", "--all-features", "--target", setup::TARGET])
+    });
+    tally.check("Prettier and ESLint", || shell::run(&["npm", "run", "lint"]));
+    match python::missing() {
+        None => tally.check("ruff", || ruff(&["format", "--check"]).and(ruff(&["check"]))),
+        Some(reason) => tally.skip("ruff", &reason),
+    }
+}
+
+/// Formats all sources.
+pub(crate) fn format() -> Result<()> {
+    setup::ready()?;
+    shell::run(&["cargo", "fmt", "--all"])?;
+    shell::run(&["npm", "run", "format"])?;
+    ruff(&["check", "--select", "I", "--fix", "--extend-exclude", "www/programs"])?;
+    ruff(&["format"])
+}
+
+fn ruff(args: &[&str]) -> Result<()> {
+    let python = python::with(python::TOOLS)?;
+    shell::run(&[&[shell::text(&python)?, "-m", "ruff"], args].concat())
+}
