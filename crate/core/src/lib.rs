@@ -15,6 +15,7 @@ mod describe;
 mod protocol;
 pub mod protocols;
 pub mod questions;
+mod request;
 mod run;
 pub mod scenario;
 mod simulation;
@@ -38,6 +39,7 @@ pub use analysis::report::{
 pub use analysis::{checks, map, search, sweep};
 pub use describe::{Description, describe};
 pub use protocol::{Algorithm, AlgorithmStep, Analyses, RunTraits, Speed, ValidDecision};
+pub use request::Request;
 pub use run::{Progress, Run};
 pub use scenario::preview::{Cost, Nearest, Preview, Valid, preview};
 pub use scenario::{InputError, Notice, Scenario, Source, TEXT_MAX};

@@ -8,7 +8,7 @@ use ts_rs::{Config, TS};
 /// Adds the declarations of some types to a text.
 macro_rules! declare {
     ($text:ident, $($type:ty),+ $(,)?) => {
-        $( $text.push(format!("export {}", <$type>::decl(&Config::default()))); )+
+        $( $text.push(format!("export {}", <$type>::decl(&Config::default().with_large_int("number")))); )+
     };
 }
 
@@ -38,6 +38,7 @@ fn scenarios(text: &mut Vec<String>) {
         protocol::RunTraits,
         protocol::Speed,
         protocol::ValidDecision,
+        crate::Request,
         describe::Description,
         preview::Preview,
         preview::Valid,

@@ -10,8 +10,9 @@ mod session;
 mod trace_buffer;
 pub mod worker;
 
+use bivouac::Request;
 use js_sys::{Error, Object};
-use messages::{Failure, Request, to_js};
+use messages::{Failure, to_js};
 use session::{SESSION, Session, Step};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

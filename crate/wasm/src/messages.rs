@@ -1,8 +1,7 @@
 //! The messages between a page and its worker, as types in Rust and in TypeScript.
 
-use bivouac::InputError;
-use bivouac::search::Goal;
 use bivouac::sweep::Sample;
+use bivouac::{InputError, Request};
 use js_sys::ArrayBuffer;
 use serde::{Deserialize, Serialize};
 use serde_wasm_bindgen::{Serializer, preserve};
@@ -18,68 +17,16 @@ pub(crate) struct Message {
     pub(crate) request: Option<Request>,
 }
 
-/// The requests: objects with one property, such as `{ run: { text } }`. `TYPES` below describes
-/// their answers.
-#[derive(Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Request {
-    Describe {},
-    Parse { text: String, file: bool },
-    Run { text: String },
-    Search { text: String, goal: Goal, budget: u64 },
-    Answers { t: f64, node: u32 },
-    ReportTree { t: f64, node: u32 },
-    ProgramCall { t: f64, node: Option<u32> },
-    LineMoments { line: u32 },
-    PathMessages { text: String, path: Vec<u32> },
-    Sample { text: String, from: u64, to: u64 },
-    Verdicts { text: String, from: u64, to: u64 },
-    Outcome { text: String, parts: Vec<Sample> },
-    Judge { text: String, tries: u64 },
-    Question { question: String, text: String },
-    RandomSeed {},
-}
-
+/// The signature of `call`, and the messages that hold JavaScript values. ts-rs declares the rest.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-import type { Description, Goal, InputError, Judgement, LineMoment, Outcome, PathMessages,
-  Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, SearchProgress,
+import type { Description, InputError, Judgement, LineMoment, Outcome, PathMessages,
+  Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
   SearchReport } from './types.js';
 
-/** The requests and their parameters. A moment `t` is in ticks; a fraction of a tick is dropped. */
-export interface Requests {
-  describe: {};
-  /** A text from a file need not begin with its version. */
-  parse: { text: string, file: boolean };
-  run: { text: string };
-  /** Looks for the fewest lies that reach a goal, in at most `budget` tables of lies. */
-  search: { text: string, goal: Goal, budget: number };
-  /** What a general of the last run would decide at a moment. */
-  answers: { t: number, node: number };
-  /** What reports a general of the last run has at a moment, and their majorities. */
-  report_tree: { t: number, node: number };
-  /** What a peer's program did in its last call up to a moment. Null stands for any peer. */
-  program_call: { t: number, node: number | null };
-  /** When a line of the last run's program ran. */
-  line_moments: { line: number };
-  /** The messages along a path of a scenario that need not be run. */
-  path_messages: { text: string, path: number[] };
-  /** Runs with the seeds numbered from `from` up to, not including, `to`. */
-  sample: { text: string, from: number, to: number };
-  /** The same with verdicts only, which is faster for generals. */
-  verdicts: { text: string, from: number, to: number };
-  /** The results of all parts together. Their order does not matter. */
-  outcome: { text: string, parts: SamplePart[] };
-  /** Whether lies break a cell of the map. Tries at most `tries` tables per set of traitors. */
-  judge: { text: string, tries: number };
-  /** A question of a lesson about a scenario, see crate/core/src/questions.rs. */
-  question: { question: string, text: string };
-  random_seed: {};
-}
+export type { Request };
 
-/** An object whose only property is named like the request, such as `{ run: { text } }`. */
-export type Request = { [Name in keyof Requests]: { [N in Name]: Requests[N] } }[keyof Requests];
-
+/** The answer to each request. */
 export interface Answers {
   describe: Description;
   parse: Preview;

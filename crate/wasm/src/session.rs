@@ -1,8 +1,9 @@
 //! The state of an instance: its run, and the run or search in progress. Short requests are
 //! answered at once, a run or a search advances step by step.
 
-use crate::messages::{Failure, Request, RunAnswer, sample_to_js, to_js};
+use crate::messages::{Failure, RunAnswer, sample_to_js, to_js};
 use crate::trace_buffer::TraceBuffer;
+use bivouac::Request;
 use bivouac::questions;
 use bivouac::search::{Goal, Search};
 use bivouac::trace::Record;

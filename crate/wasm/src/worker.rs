@@ -1,8 +1,9 @@
 //! The worker. A run or a search is computed in slices, so that the worker can handle other
 //! messages between two of them.
 
-use crate::messages::{Failure, Message, Request, Response, to_js};
+use crate::messages::{Failure, Message, Response, to_js};
 use crate::session::{SESSION, Step};
+use bivouac::Request;
 use js_sys::{Array, Function, Reflect};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -1,0 +1,48 @@
+//! What the page can ask of the core. `crate/wasm` answers.
+
+use crate::search::Goal;
+use crate::sweep::Sample;
+use serde::Deserialize;
+
+/// In JavaScript, an object with one property, such as `{ run: { text } }`. `text` is a scenario.
+/// A moment `t` is in ticks; a fraction of a tick is dropped.
+#[derive(Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+#[allow(missing_docs, reason = "the comments of the type and its variants explain the fields")]
+pub enum Request {
+    /// All algorithms, settings and measures.
+    Describe {},
+    /// Checks a scenario. A text from a file need not begin with its version.
+    Parse { text: String, file: bool },
+    /// Runs a scenario and records its trace.
+    Run { text: String },
+    /// Looks for the fewest lies that reach a goal, in at most `budget` tables of lies.
+    Search { text: String, goal: Goal, budget: u64 },
+    /// What a general of the last run would decide at a moment.
+    Answers { t: f64, node: u32 },
+    /// What reports a general of the last run has at a moment, and their majorities.
+    ReportTree { t: f64, node: u32 },
+    /// What a peer's program did in its last call up to a moment. Null stands for any peer.
+    ProgramCall { t: f64, node: Option<u32> },
+    /// When a line of the last run's program ran.
+    LineMoments { line: u32 },
+    /// The messages along a path of a scenario that need not be run.
+    PathMessages { text: String, path: Vec<u32> },
+    /// Runs with the seeds numbered from `from` up to, not including, `to`.
+    Sample { text: String, from: u64, to: u64 },
+    /// The same with verdicts only, which is faster for generals.
+    Verdicts { text: String, from: u64, to: u64 },
+    /// The results of all parts together. Their order does not matter.
+    Outcome {
+        text: String,
+        #[cfg_attr(feature = "types", ts(type = "unknown[]"))]
+        parts: Vec<Sample>,
+    },
+    /// Whether lies break a cell of the map. Tries at most `tries` tables per set of traitors.
+    Judge { text: String, tries: u64 },
+    /// A question of a lesson about a scenario.
+    Question { question: String, text: String },
+    /// A new seed.
+    RandomSeed {},
+}
