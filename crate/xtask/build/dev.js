@@ -2,6 +2,7 @@
 // its sources. What the build makes is built again when its sources have changed.
 
 import { execFile } from 'node:child_process';
+import { builtinModules } from 'node:module';
 import { join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { createServer, normalizePath, preview } from 'vite';
@@ -14,6 +15,10 @@ const PKG_SOURCES = /\.rs$|Cargo\.toml$|^www\/(programs\/|scenarios\/|worker\/|e
 /** Addresses that only the built site has. They are built again when a browser asks for them. */
 const BUILT_URLS = /^\/(embed\.html|(docs|examples|v1)\/|[\w-]+\.(txt|zip))/;
 
+// `preview` would choose production for the whole process. Builds keep the caller's environment.
+const env = { ...process.env };
+process.env.NODE_ENV = 'development';
+
 let isStale = false;
 let lastBuild = Promise.resolve(true);
 
@@ -22,7 +27,7 @@ async function build() {
   isStale = false;
   console.log('Building…');
   try {
-    await promisify(execFile)('cargo', ['xtask', 'build', '--quick'], { cwd: ROOT });
+    await promisify(execFile)('cargo', ['xtask', 'build', '--quick'], { cwd: ROOT, env });
     console.log('Built.');
     return true;
   } catch (error) {
@@ -61,7 +66,8 @@ const server = await createServer({
   configFile: false,
   clearScreen: false,
   plugins: [page.plugins, buildOnRequest],
-  optimizeDeps: { entries: 'index.html' },
+  // The scan for dependencies also reads a module for Node that a plugin replaces.
+  optimizeDeps: { entries: 'index.html', exclude: builtinModules.map((name) => `node:${name}`) },
   server: {
     host: HOST,
     port: Number(process.argv[2]),
