@@ -104,12 +104,7 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
       await page.keyboard.press('Escape');
       await expect(page.locator('dialog[open]')).toHaveCount(0);
     }
-    await page.locator('[data-action=more]').click();
-    await page.locator('#more [data-action=sweep-too]').click();
-    await page.locator('dialog[open]').waitFor();
-    expect(await wide(), 'runner').toBeLessThanOrEqual(320);
-    await page.keyboard.press('Escape');
-    await expect(page.locator('dialog[open]')).toHaveCount(0);
+
     await page.keyboard.press('e');
     await page.locator('details.more summary').click();
     await page.locator('details.more[open] .setting').first().waitFor();

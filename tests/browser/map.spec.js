@@ -186,7 +186,7 @@ test('a map can be exported as a picture and as a table', async ({ page }) => {
   await openMap(page, GENERALS);
   await redraw(page, '4, 6', '1, 2', '40');
   await isDrawn(page);
-  await page.locator('[data-action=map-export]').click();
+  await page.keyboard.press('x');
   const take = async (/** @type {string} */ what) =>
     String((await saved(page, () => page.locator(`[data-take=${what}]`).click())).bytes);
   const svg = await take('map-svg');

@@ -93,7 +93,7 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
   await page.goto('./?view=editor#v=1&alg=program&n=3&bad=2');
   await page.locator('[data-action=ring]').click();
   await expect(page.locator('.program-ring li')).toHaveCount(6);
-  await expect(page.locator('.program-ring .broken').first()).toContainText('promise broken');
+  await expect(page.locator('.program-ring .broken').first()).toContainText('is violated');
   await openView(page, 'votes');
   await expect(page.locator('#view-logs')).toHaveCount(0);
   await openView(page, 'editor');

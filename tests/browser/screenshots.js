@@ -35,7 +35,6 @@ const DIALOGS = {
   keys: (page) => page.keyboard.press('?'),
   export: (page) => page.keyboard.press('x'),
   share: (page) => page.locator('[data-action=share]').click(),
-  sweepDialog: (page) => page.locator('[data-action=sweep]').first().dispatchEvent('click'),
   drawer: (page) => page.keyboard.press('e'),
   embed: async (page) => {
     const wide = page.getByRole('button', { name: 'Embed', exact: true });

@@ -2,12 +2,13 @@
 // printed in the notebook, and a case opens as a run.
 
 import { expect, test } from './test.js';
+import { openView } from './panel.js';
 
 // Seed rows 19, 23.
 test('the notebook’s cases have the printed results and open as runs', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=4&t=2&rule=flat&tie=first');
   await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', /^[0-9a-f]{16}$/);
-  await page.locator('[data-action=sweep]').click();
+  await openView(page, 'sweep');
   await page.locator('[name=cases]').fill('9,3; 4,2; 3,5');
   await page.locator('[name=runs]').fill('3');
   await page.locator('[data-action=run-sweep]').click();
@@ -22,7 +23,7 @@ test('the notebook’s cases have the printed results and open as runs', async (
 
 test('an invalid list of cases is explained, and nothing runs', async ({ page }) => {
   await page.goto('./#v=1&alg=majority&n=5');
-  await page.locator('[data-action=sweep]').click();
+  await openView(page, 'sweep');
   await page.locator('[name=cases]').fill('nine');
   await expect(page.locator('[data-sweep]')).toContainText('Write cases such as 9,3; 4,2.');
   await page.locator('[name=cases]').fill('5,1; 7,2');

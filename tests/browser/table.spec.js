@@ -171,14 +171,13 @@ test('heads are shown at their blocks, at two moments', async ({ page }) => {
 // Seed rows 44, 47.
 test('the ways to decide are compared, with their requirements', async ({ page }) => {
   const text = 'v=1&alg=gossip&n=9&t=3&adv=silent&loc=course&until=3000000';
-  await open(page, text, 'table');
-  await page.locator('[data-action="compare"]').click();
+  await open(page, text, 'sweep');
   await page.locator('input[name="runs"]').fill('2');
-  await page.locator('[data-action="run-compare"]').click();
-  await expect(page.locator('[data-compare]')).toHaveAttribute('data-compare', 'idle', {
+  await page.locator('[data-action="run-sweep"]').click();
+  await expect(page.locator('[data-sweep]')).toHaveAttribute('data-sweep', 'idle', {
     timeout: 60_000,
   });
-  await expect(page.locator('tr[data-method]')).toHaveCount(5);
+  await expect(page.locator('tr[data-case]')).toHaveCount(5);
   await expect(page.locator('[data-condition="n>=3m+1"].condition-broken')).toHaveCount(1);
   await expect(page.locator('[data-condition="n>=5f+1"].condition-broken')).toHaveCount(1);
   await page.getByRole('button', { name: /Majority of neighbours/ }).click();

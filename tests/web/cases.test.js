@@ -3,32 +3,35 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { NO_SWEEP } from '../../www/store/batch-state.js';
-import { reduce } from '../../www/store/reducer.js';
 import {
   casesOf,
   caseText,
   readCases,
   sharedBy,
   sweepText,
-} from '../../www/store/commands/cases.js';
-import { sweepDialog } from '../../www/ui/dialogs/sweep.js';
+} from '../../www/store/commands/sweep.js';
+import { reduce } from '../../www/store/reducer.js';
+import { sweepView } from '../../www/views/sweep.js';
 import { describe, parse, sample } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
-/** The dialog after some cases ran with a scenario. @param {string} text @param {string} now the
+/** The view after some cases ran with a scenario. @param {string} text @param {string} now the
  * scenario on the page @param {string | null} [adv] what the reader chose */
-function dialogAfter(text, now, adv = null) {
+function viewAfter(text, now, adv = null) {
   const shared = sweepText({ sweep: { ...NO_SWEEP, adv }, scenario: text });
   const rows = [
     ['4', '2'],
     ['4', '3'],
-  ].map(([n, t]) => ({ n, t, outcome: sample(caseText(shared, { n, t }), 40) }));
+  ].map(([n, t]) => {
+    const scenario = caseText(shared, { n, t });
+    return { cell: { n, t }, scenario, preview: null, outcome: sample(scenario, 40) };
+  });
   const store = storeAt(now, 0, {
     description: describe(),
     sweep: { ...NO_SWEEP, adv, rows, text: shared },
   });
-  return markupOf(sweepDialog(store, /** @type {any} */ ({})));
+  return markupOf(sweepView(store, /** @type {any} */ ({})));
 }
 
 const PROGRAM = 'v=1&alg=program&n=4&bad=3&adv=equivocate';
@@ -61,7 +64,7 @@ test('many runs do not keep the lies and interventions that were made for one ru
 
 test('results are shown only beside the scenario and the behaviour that they are about', () => {
   const shown = (/** @type {string} */ now, /** @type {string | null} */ adv = null) =>
-    dialogAfter(PROGRAM, now, adv).includes('data-case');
+    viewAfter(PROGRAM, now, adv).includes('data-case');
   assert.ok(shown(PROGRAM) && shown(`${PROGRAM}&seed=9&t=2`.replace('bad=3&', '')));
   assert.ok(!shown(`${PROGRAM}&promise=sender`) && !shown(PROGRAM.replace('equivocate', 'flip')));
   const chosen = storeAt(PROGRAM, 0, { sweep: { ...NO_SWEEP, adv: 'same' } }).state();
@@ -76,12 +79,12 @@ test('results are shown only beside the scenario and the behaviour that they are
 });
 
 test('results name the behaviour, what a percentage is of, and where too few are honest', () => {
-  const results = dialogAfter(PROGRAM, PROGRAM);
+  const results = viewAfter(PROGRAM, PROGRAM);
   assert.match(results, /Faulty peers: tell every peer something else\./);
   assert.equal(results.match(/only one is honest/g)?.length, 1);
   assert.match(results, /data-label=Agreement, but not validity><div>.*? of \d+ runs?</);
   const listed = 'v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b';
-  assert.match(dialogAfter(listed, listed), /Faulty peers: tell all the same random value\./);
+  assert.match(viewAfter(listed, listed), /Faulty peers: tell all the same random value\./);
 });
 
 test('the list begins with the scenario on the page, and keeps what the reader wrote', () => {

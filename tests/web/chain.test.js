@@ -3,13 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { becameOf } from '../../www/views/chain/ledger.js';
-import { standing } from '../../www/views/chain/cards.js';
-import { layOutChain } from '../../www/views/chain/layout.js';
-import { plainText } from '../../www/ui/colored-text.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { GENESIS, GENESIS_ID } from '../../www/trace/chain.js';
 import { decode } from '../../www/trace/decode.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { plainText } from '../../www/ui/colored-text.js';
+import { layOutChain } from '../../www/views/chain/diagram.js';
+import { blockStatus, paymentResult } from '../../www/views/chain/view.js';
 import { run } from './core.js';
 import { encode, kind } from './trace-buffer.js';
 
@@ -144,10 +143,10 @@ test('a block beside the main chain is orphaned, a block on top of it is not', (
   const place = (/** @type {number} */ id) => /** @type {number} */ (chain.placeOf(id));
   assert.deepEqual(chain.forks(11), []);
   assert.deepEqual(chain.forks(12), [GENESIS]);
-  assert.equal(standing(chain, 99, place(11)), 'orphan');
-  assert.equal(standing(chain, 99, place(13)), 'main');
-  assert.equal(standing(chain, 99, place(14)), 'ahead');
-  assert.equal(standing(chain, 20, place(12)), 'orphan');
+  assert.equal(blockStatus(chain, 99, place(11)), 'orphan');
+  assert.equal(blockStatus(chain, 99, place(13)), 'main');
+  assert.equal(blockStatus(chain, 99, place(14)), 'ahead');
+  assert.equal(blockStatus(chain, 20, place(12)), 'orphan');
   assert.ok(!chain.orphaned(9, place(11)), 'it is not mined yet');
 });
 
@@ -170,7 +169,7 @@ test('the merchant loses what it shipped if its chain does not hold the payment'
   const { ledger } = fork();
   const became = (/** @type {number} */ t) => {
     const [entry] = ledger.entries(t);
-    return plainText(becameOf(entry, ledger.ship));
+    return plainText(paymentResult(entry, ledger.ship));
   };
   assert.equal(ledger.entries(1).length, 0);
   assert.equal(became(3), 'not received yet');

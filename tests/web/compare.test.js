@@ -4,14 +4,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withParams } from '../../www/trace/scenario.js';
+import { has } from '../../www/i18n/index.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
-import { differInRule, presetsOf, withSeed } from '../../www/views/compare/presets.js';
-import { strings } from '../../www/i18n/strings.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { firstDifference, inboxes } from '../../www/trace/compare.js';
 import { decode } from '../../www/trace/decode.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { differInRule, presetsOf, withSeed } from '../../www/views/compare.js';
 import { parse, run } from './core.js';
 
 /** @param {string} text */
@@ -93,7 +93,7 @@ test('a comparison offers only other runs that the core accepts', () => {
     'v=1&alg=om&n=2',
   ]) {
     const { valid } = parse(text);
-    /** @type {[keyof typeof strings.comparison.presets, string][]} */
+    /** @type {[string, string][]} */
     const offers = [...presetsOf(valid.scenario, valid), ['seed', withSeed(valid.scenario, '77')]];
     for (const [name, other] of offers) {
       const preview = parse(other);
@@ -103,7 +103,7 @@ test('a comparison offers only other runs that the core accepts', () => {
         withParams(valid.scenario, { title: null }),
         `${text} ${name}`,
       );
-      assert.ok(strings.comparison.presets[name]);
+      assert.ok(has(`compare-presets.${name}`));
       if (name === 'loyal') assert.deepEqual(preview.valid.bad, []);
       if (name === 'commander') assert.deepEqual(preview.valid.bad, [0]);
     }
@@ -121,7 +121,6 @@ test('runs that differ only in their rule are told apart, even if their rows are
     assert.ok(differInRule(valid, parse(other).valid) && !differInRule(valid, valid));
   }
   assert.ok(!differInRule(parse(small).valid, null));
-  assert.match(strings.comparison.sameCounted(2), /every message counts.*OM\(2\)/);
 });
 
 test('two runs share the longer clock, and a new run ends the comparison', () => {

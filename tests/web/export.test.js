@@ -6,15 +6,15 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { asPng, asSvg } from '../../www/ui/picture.js';
-import { fileName } from '../../www/ui/save-file.js';
-import { sweepCells } from '../../www/ui/dialogs/batch-tables.js';
 import { csvOf, csvOfCells } from '../../www/trace/csv.js';
 import { absent } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
+import { asPng, asSvg } from '../../www/ui/picture.js';
+import { fileName } from '../../www/ui/save-file.js';
+import { VIEWS, viewsOf } from '../../www/views/index.js';
 import * as log from '../../www/views/log/picture.js';
 import * as spacetime from '../../www/views/spacetime/view.js';
-import { VIEWS, viewsOf } from '../../www/views/index.js';
+import { sweepCells } from '../../www/views/sweep.js';
 import { load, storeAt } from './store.js';
 
 /** @import { Cells } from '../../www/trace/csv.js' */
@@ -91,7 +91,6 @@ test('an exported picture opens in another program', { skip: missing }, async ()
   for (const [text, name] of [
     [GENERALS, 'stage'],
     [GENERALS, 'graph'],
-    [SETTLED, 'table'],
   ]) {
     const picture = MODULES.get(name)?.picture?.(storeAt(text), SIZE);
     assert.ok(picture, name);

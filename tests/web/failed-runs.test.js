@@ -3,13 +3,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { encodeValue } from '../../www/trace/scenario.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { emitEvents } from '../../www/embed/events.js';
-import { itemResults } from '../../www/views/table/item-results.js';
-import { sweepCells } from '../../www/ui/dialogs/batch-tables.js';
-import { runState } from '../../www/views/map/cell.js';
+import { runState } from '../../www/store/map.js';
+import { encodeValue } from '../../www/trace/scenario.js';
 import { narrationOf } from '../../www/views/narration/view.js';
+import { sweepCells } from '../../www/views/sweep.js';
+import { itemResults } from '../../www/views/table/item-results.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { run, sample } from './core.js';
 import { load, storeAt } from './store.js';

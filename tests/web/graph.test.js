@@ -5,18 +5,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
-import { drawGraph, graphNames } from '../../www/views/graph/draw.js';
 import { overlap } from '../../www/draw/text-layout.js';
-import { placeLabels } from '../../www/views/graph/labels.js';
-import { layOutGraph } from '../../www/views/graph/layout.js';
 import { namesIn } from '../../www/explain/network-facts.js';
-import { strings } from '../../www/i18n/strings.js';
+import { decode } from '../../www/trace/decode.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { layOutGraph, layOutLabels } from '../../www/views/graph/layout.js';
+import { drawGraph, graphNames } from '../../www/views/graph/view.js';
 import { run } from './core.js';
 import { gallery } from './gallery.js';
 
-/** @import { GraphScene } from '../../www/views/graph/draw.js' */
+/** @import { GraphScene } from '../../www/views/graph/view.js' */
 
 const FOUR_TWO = 'v=1&alg=om&n=4&m=2&bad=2.3&order=a';
 const SIZES = [
@@ -36,7 +34,6 @@ function sceneOf(text) {
     hover: null,
     hideTraitors: false,
     names: namesIn(trace.header),
-    words: strings.graph,
   };
 }
 
@@ -63,7 +60,7 @@ test('no label of (4,1) and (4,2) covers a node or another label', () => {
   for (const text of [FOUR_TWO, 'v=1&alg=om&n=4&m=1&bad=3&order=a']) {
     for (const size of SIZES) {
       const layout = layOutGraph(sceneOf(text).trace, size);
-      const placed = placeLabels(layout, layout.arcs, () => '2 R');
+      const placed = layOutLabels(layout, layout.arcs, () => '2 R');
       assert.equal(placed.size, layout.arcs.length, `${text} in ${size.width}`);
       const boxes = [...placed.values()];
       const clashes = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlap(a, b)));

@@ -5,13 +5,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { sentencesOf } from './fluent.js';
-import { has, suffixesOf, t } from '../../www/i18n/index.js';
-import { languageOf, applyLanguage } from '../../www/i18n/preference.js';
 import { errorText, noticeText } from '../../www/i18n/core.js';
 import { de } from '../../www/i18n/de/index.js';
 import { en } from '../../www/i18n/en/index.js';
+import { has, suffixesOf, t } from '../../www/i18n/index.js';
+import { applyLanguage, languageOf } from '../../www/i18n/preference.js';
 import { describe, parse } from './core.js';
+import { sentencesOf } from './fluent.js';
 import { gallery } from './gallery.js';
 
 /** @typedef {[string, any, any]} Pair a path, and what both languages have there */
@@ -333,13 +333,7 @@ test('rounding never makes all or none of a share', () => {
       [4999, '99.98'],
       [1, '0.02'],
     ])) {
-      const part = count / 5000;
-      const share = { count, all: 5000, share: part, low: part, high: part };
       for (const text of [
-        words.sweepDialog.share(share),
-        words.sweepDialog.interval(share),
-        words.methodsDialog.interval(share),
-        words.map.says({ kind: 'share', share }, ''),
         words.network.percent(count, 5000),
         words.network.verdict.coverage(count, 5000),
       ]) {
@@ -350,6 +344,5 @@ test('rounding never makes all or none of a share', () => {
       [0, 0.001, 0.999, 1].map(words.shortPerCent).join().replaceAll('\u00a0%', ''),
       '0,<1,>99,100',
     );
-    assert.equal(words.map.figure({ kind: 'mean', mean: 0.001 }), `0${point}001`);
   }
 });

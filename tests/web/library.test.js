@@ -3,12 +3,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { t } from '../../www/i18n/index.js';
 import { helpOf } from '../../www/i18n/core.js';
+import { t } from '../../www/i18n/index.js';
 import { withSettings } from '../../www/lessons/tasks.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
 import { how } from '../../www/views/algorithm/view.js';
-import { ringOf } from '../../www/views/editor/ring.js';
+import { ringOf } from '../../www/views/editor/tools.js';
 import { describe, parse, run, sample } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';

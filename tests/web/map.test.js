@@ -2,33 +2,40 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { boundOf, lieState, runState, wantsSample } from '../../www/views/map/cell.js';
+import { LIGHT } from '../../www/draw/palette.js';
+import { serialize, svgPen } from '../../www/draw/svg.js';
+import { has } from '../../www/i18n/index.js';
+import { strings } from '../../www/i18n/strings.js';
 import {
   baseOf,
-  byChance,
+  boundOf,
   cellsOf,
   cellText,
+  EMPTY,
+  lieState,
   planOf,
   readValues,
+  requestFor,
+  runState,
   samePlan,
   valuesFor,
   variable,
-  requestFor,
-} from '../../www/views/map/plan.js';
-import { mapCells } from '../../www/views/map/table.js';
-import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
+  wantsSample,
+  withRandomLies,
+} from '../../www/store/map.js';
 import { START } from '../../www/store/state.js';
-import { sampleAll } from '../../www/worker/sampler.js';
-import { drawMap } from '../../www/views/map/draw.js';
-import { sceneOf, spokenOf } from '../../www/views/map/scene.js';
-import { cellAfter } from '../../www/views/map/grid.js';
-import { card } from '../../www/views/map/card.js';
-import { tools } from '../../www/views/map/tools.js';
 import { costCard } from '../../www/ui/cost.js';
 import { programFault } from '../../www/ui/many-runs.js';
-import { layOutMap } from '../../www/views/map/layout.js';
-import { strings } from '../../www/i18n/strings.js';
+import { drawMap, layOutMap } from '../../www/views/map/diagram.js';
+import {
+  cellDescription,
+  cellLabel,
+  cellSentence,
+  mapCells,
+  sceneOf,
+} from '../../www/views/map/scene.js';
+import { card, cellAfter, tools } from '../../www/views/map/view.js';
+import { sampleAll } from '../../www/worker/sampler.js';
 import { call, describe, parse, sample } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
@@ -43,7 +50,7 @@ const NOBODY = { n: 4, bad: [3] };
 /** @param {string} text @param {boolean} [sampled] */
 function cellOf(text, sampled = true) {
   const judgement = call({ judge: { text, tries: 5000 } });
-  const outcome = sampled ? sample(byChance(text), 200) : null;
+  const outcome = sampled ? sample(withRandomLies(text), 200) : null;
   return { judgement, outcome, refused: false };
 }
 
@@ -315,7 +322,7 @@ test('as a table the map has a line a cell, and as a picture its cells, signs an
   assert.match(svg, /the bound n = 3m \+ 1/);
   assert.match(svg, new RegExp(`stroke="${LIGHT.accent}"`));
   assert.doesNotMatch(svg, /NaN|undefined|Infinity/);
-  assert.match(spokenOf(state, 0), /^n = 4, t = 1\. Safe: n is at least 3m/);
+  assert.match(cellDescription(state, 0), /^n = 4, t = 1\. Safe: n is at least 3m/);
 });
 
 test('every state of a cell is a sentence, and every measure has a name', () => {
@@ -334,9 +341,19 @@ test('every state of a cell is a sentence, and every measure has a name', () => 
     'mean',
   ]);
   for (const kind of kinds) {
-    const said = strings.map.says({ ...plain, kind }, 'Agreement');
+    const said = cellSentence(
+      { ...plain, kind, share: { count: 1, all: 2, share: 0.5, low: 0.1, high: 0.9 } },
+      'Agreement',
+    );
     assert.match(said, /^[A-Z].*\.$/);
     assert.doesNotMatch(said, /undefined|null|NaN/);
   }
-  for (const { name } of description.measures) assert.ok(strings.map.measure[name], name);
+  for (const { name } of description.measures) assert.ok(has(`map-measure.${name}`), name);
+});
+
+test('a cell never rounds a share to all or a mean to none', () => {
+  const share = { count: 4999, all: 5000, share: 0.9998, low: 0.9998, high: 0.9998 };
+  const cell = { ...runState(EMPTY, 'agreed'), share, mean: 0.001 };
+  assert.equal(cellSentence({ ...cell, kind: 'share' }, '').match(/99\.98\s%/g)?.length, 3);
+  assert.equal(cellLabel({ ...cell, kind: 'mean' }), '0.001');
 });

@@ -7,14 +7,14 @@ import * as graph from '../../www/views/graph/view.js';
 import * as spacetime from '../../www/views/spacetime/view.js';
 import * as stage from '../../www/views/stage/view.js';
 import * as tree from '../../www/views/tree/view.js';
-import * as votes from '../../www/views/votes/view.js';
+import * as votes from '../../www/views/votes.js';
 import { gallery } from './gallery.js';
 import { storeAt } from './store.js';
 
-/** @import { Picture } from '../../www/ui/picture.js' */
 /** @import { State } from '../../www/store/state.js' */
-/** @import { Run } from '../../www/trace/run.js' */
 /** @import { Store } from '../../www/store/store.js' */
+/** @import { Run } from '../../www/trace/run.js' */
+/** @import { Picture } from '../../www/ui/picture.js' */
 
 /** Scenarios whose messages are too many to be traced, so they have no stage. */
 export const UNSENT = ['fifteen-ten'];

@@ -2,18 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { START } from '../../www/store/state.js';
-import { withoutMethod } from '../../www/store/commands/methods.js';
-import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
-import { methodsDialog } from '../../www/ui/dialogs/compare-methods.js';
+import { has } from '../../www/i18n/index.js';
 import { settingsOf } from '../../www/store/algorithms.js';
+import { withoutMethod } from '../../www/store/commands/sweep.js';
+import { toggledFromStart } from '../../www/store/fault-schedule.js';
+import { START } from '../../www/store/state.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
 import { formFor, GROUPS } from '../../www/ui/settings.js';
+import { sweepView } from '../../www/views/sweep.js';
 import { describe, parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
-import { has } from '../../www/i18n/index.js';
-import { withParams } from '../../www/trace/scenario.js';
-import { toggledFromStart } from '../../www/store/fault-schedule.js';
 
 /** @param {string} text @returns {string[]} the keys that the drawer shows for a scenario */
 function shown(text) {
@@ -146,17 +146,17 @@ test('an algorithm that cannot decide after gossip has a reason beside the condi
     ['v=1&alg=gossip&n=9&produce_count=1&then=om&then_adv=crash', /possible: then_adv: “crash”/],
     ['v=1&alg=gossip&n=25&t=5&produce_count=6&then=om', /possible: This run .* can compute/],
   ])) {
-    const methods = {
-      ...START.methods,
+    const sweep = {
+      ...START.sweep,
       text: withoutMethod(text),
-      rows: [{ then: 'om', preview: parse(text), outcome: null }],
+      rows: [{ cell: { then: 'om' }, scenario: text, preview: parse(text), outcome: null }],
     };
     const store = storeAt(text.split('&then=')[0], 0, {
       description: describe(),
-      methods,
+      sweep,
       scenario: text,
     });
-    const table = markupOf(methodsDialog(store, /** @type {any} */ ({})));
+    const table = markupOf(sweepView(store, /** @type {any} */ ({})));
     assert.match(table, reason);
     assert.equal(table.match(/condition-holds/g)?.length, 2);
   }

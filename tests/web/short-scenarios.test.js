@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { quotes } from '../../www/ui/dialogs/export.js';
+import { citationOf } from '../../www/ui/dialogs/export.js';
 import { reportOf } from '../../www/ui/problems.js';
 import { caption } from '../../www/views/map/view.js';
 import { storeAt } from './store.js';
@@ -13,7 +13,7 @@ test('a citation, a caption and an error report name the settings but not the pr
   const store = storeAt(TEXT);
   const services = { href: () => 'https://example.org/' };
   const texts = [
-    quotes(/** @type {any} */ ({ store, run: store.run(), services })).citation,
+    citationOf(/** @type {any} */ ({ store, run: store.run(), services })),
     caption(/** @type {any} */ ({ map: { plan: { base: TEXT } } })),
     reportOf(store.state(), { code: 'CRASH', key: null, message: '' }, ''),
   ];

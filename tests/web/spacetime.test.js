@@ -5,15 +5,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { strings } from '../../www/i18n/strings.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
+import { causalPastOf, decisionRow } from '../../www/trace/causal-past.js';
 import { decode } from '../../www/trace/decode.js';
-import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
-import { timeScaleOf, TIME_SCALES } from '../../www/trace/time-scale.js';
-import { drawSpacetime, messagesIn } from '../../www/views/spacetime/draw.js';
-import { nextMessage, whatIsAt } from '../../www/views/spacetime/hit-test.js';
+import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { drawSpacetime, lineOf, messagesIn } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
-import { lineOf } from '../../www/views/spacetime/messages.js';
+import { nextMessage, whatIsAt } from '../../www/views/spacetime/view.js';
 import { run } from './core.js';
 
 /** @import { By } from '../../www/trace/time-scale.js' */
@@ -33,7 +31,6 @@ function sceneOf(text) {
     hover: null,
     hideTraitors: false,
     past: null,
-    words: { ...strings.spacetime, round: strings.round },
   };
 }
 
@@ -42,10 +39,10 @@ const whole = (scene, by, zoom = zoomToFit(scene, SIZE, by)) =>
   layOutSpacetime(scene, SIZE, { by, zoom, scrolled: 0 });
 
 /** @param {Parameters<typeof drawSpacetime>[1]} scene
- * @param {Parameters<typeof drawSpacetime>[2]} plan */
-function draw(scene, plan) {
+ * @param {Parameters<typeof drawSpacetime>[2]} layout */
+function draw(scene, layout) {
   const { pen, tree } = svgPen(SIZE, LIGHT);
-  drawSpacetime(pen, scene, plan);
+  drawSpacetime(pen, scene, layout);
   return serialize(tree);
 }
 
@@ -80,18 +77,18 @@ test('by events every tick with a row is one step', () => {
 test('if the whole run is visible, every message has an arrow that goes downward', () => {
   const scene = sceneOf(SEVEN);
   for (const by of TIME_SCALES) {
-    const plan = whole(scene, by);
-    const ids = messagesIn(scene, plan) ?? [];
+    const layout = whole(scene, by);
+    const ids = messagesIn(scene, layout) ?? [];
     assert.deepEqual(
       [...ids].sort((a, b) => a - b),
       Array.from({ length: 156 }, (_, id) => id),
     );
     for (const id of ids) {
-      const { x1, y1, x2, y2 } = lineOf(scene, plan, id);
+      const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
       assert.ok(y2 > y1 && x1 !== x2);
-      assert.ok([x1, x2].every((x) => x > plan.left && x < SIZE.width));
+      assert.ok([x1, x2].every((x) => x > layout.left && x < SIZE.width));
     }
-    const text = draw(scene, plan);
+    const text = draw(scene, layout);
     assert.equal(text.match(/data-message=/g)?.length, 156);
     assert.doesNotMatch(text, /NaN|undefined|Infinity/);
   }
@@ -100,10 +97,10 @@ test('if the whole run is visible, every message has an arrow that goes downward
 test('only what is in the window is drawn', () => {
   const scene = sceneOf(SEVEN);
   const { messages } = scene.trace;
-  const plan = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
-  const seen = new Set(messagesIn(scene, plan));
+  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
+  const seen = new Set(messagesIn(scene, layout));
   for (let id = 0; id < messages.length; id++) {
-    const inside = messages.departed[id] <= plan.until && messages.arrived[id] > plan.from;
+    const inside = messages.departed[id] <= layout.until && messages.arrived[id] > layout.from;
     assert.equal(seen.has(id), inside, String(id));
   }
   assert.ok(seen.size > 0 && seen.size < 60);
@@ -112,9 +109,9 @@ test('only what is in the window is drawn', () => {
 test('100,000 messages are drawn as bars, and as arrows after zooming in', () => {
   const scene = sceneOf('v=1&alg=om&n=13&t=4&rule=flat');
   assert.ok(scene.trace.messages.length > 100_000);
-  const plan = whole(scene, 'events');
-  assert.equal(messagesIn(scene, plan), null);
-  const text = draw(scene, plan);
+  const layout = whole(scene, 'events');
+  assert.equal(messagesIn(scene, layout), null);
+  const text = draw(scene, layout);
   assert.match(text, /Bars show/);
   assert.ok(text.length < 1_500_000);
   const close = messagesIn(scene, whole(scene, 'events', 0));
@@ -131,12 +128,12 @@ test('lies, silence and loss are marked, and hidden roles also hide the lies', (
   const count = (/** @type {string} */ name) =>
     Array.from(messages.outcome).filter((outcome) => header.outcomes[outcome] === name).length;
   assert.ok(count('lost') > 0 && count('withheld') > 0);
-  const plan = layOutSpacetime(
+  const layout = layOutSpacetime(
     lossy,
     { width: 520, height: 4000 },
     { by: 'time', zoom: -1, scrolled: 0 },
   );
-  const text = draw(lossy, plan);
+  const text = draw(lossy, layout);
   const drawn = new Set(Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id)));
   const all = Array.from(messages.outcome, (_, id) => id);
   const silent = all.filter((id) => header.outcomes[messages.outcome[id]] === 'withheld');
@@ -145,15 +142,15 @@ test('lies, silence and loss are marked, and hidden roles also hide the lies', (
 
 test('arrows and nodes are found where they are drawn, and keys move between arrows', () => {
   const scene = sceneOf(SEVEN);
-  const plan = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 1, scrolled: 0 });
-  for (const id of (messagesIn(scene, plan) ?? []).slice(0, 8)) {
-    const { x1, y1, x2, y2 } = lineOf(scene, plan, id);
+  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 1, scrolled: 0 });
+  for (const id of (messagesIn(scene, layout) ?? []).slice(0, 8)) {
+    const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
     const found = [0.3, 0.5, 0.7].map(
-      (u) => whatIsAt(scene, plan, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
+      (u) => whatIsAt(scene, layout, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
     );
     assert.ok(found.includes(id), String(id));
   }
-  assert.deepEqual(whatIsAt(scene, plan, plan.x(4), 20), { kind: 'node', id: 4 });
+  assert.deepEqual(whatIsAt(scene, layout, layout.x(4), 20), { kind: 'node', id: 4 });
   const start = nextMessage({ ...scene, t: 0 }, 1);
   assert.equal(start, 0);
   const walk = [Number(start)];
@@ -169,8 +166,8 @@ test('arrows and nodes are found where they are drawn, and keys move between arr
 test('the bars, too, count only what led to a decision while the reader asks about it', () => {
   const scene = sceneOf('v=1&alg=om&n=11&t=3');
   const { header } = scene.trace;
-  const plan = whole(scene, 'events');
-  assert.equal(messagesIn(scene, plan), null);
+  const layout = whole(scene, 'events');
+  assert.equal(messagesIn(scene, layout), null);
   const past = causalPastOf(scene, decisionRow(scene, 2, header.ticks));
   assert.ok(past && past.count < scene.trace.messages.length / 2);
   const bars = (/** @type {string} */ text) =>
@@ -180,7 +177,7 @@ test('the bars, too, count only what led to a decision while the reader asks abo
       ),
       ([, path]) => path.split('M').length - 1,
     ).reduce((sum, count) => sum + count, 0);
-  const all = bars(draw(scene, plan));
-  const led = bars(draw({ ...scene, past }, plan));
+  const all = bars(draw(scene, layout));
+  const led = bars(draw({ ...scene, past }, layout));
   assert.ok(led > 0 && led < all, `${led} of ${all}`);
 });

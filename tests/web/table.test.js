@@ -3,27 +3,27 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { plainText } from '../../www/ui/colored-text.js';
+import { methodsOf, methodText, settledOf, withoutMethod } from '../../www/store/commands/sweep.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
-import { itemResults } from '../../www/views/table/item-results.js';
-import { settlementOf } from '../../www/trace/settlement.js';
-import {
-  methodsOf,
-  methodText,
-  settledOf,
-  withoutMethod,
-} from '../../www/store/commands/methods.js';
-import { wilsonInterval } from '../../www/ui/wilson-interval.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { COLUMNS_MAX, stageAt, tableModel } from '../../www/views/table/model.js';
-import { besides, storeOf } from '../../www/views/table/stores.js';
-import { verdictSentence } from '../../www/views/table/verdicts.js';
+import { settlementOf } from '../../www/trace/settlement.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { plainText } from '../../www/ui/colored-text.js';
+import { wilsonInterval } from '../../www/ui/wilson-interval.js';
+import { itemResults } from '../../www/views/table/item-results.js';
+import {
+  COLUMNS_MAX,
+  compareStores,
+  stageAt,
+  storeOf,
+  tableModel,
+} from '../../www/views/table/model.js';
+import { verdictSentence } from '../../www/views/table/view.js';
 import { describe, parse, run as compute, sample } from './core.js';
 
-/** @import { Items } from '../../www/trace/items.js' */
 /** @import { TableSettings } from '../../www/store/state.js' */
+/** @import { Items } from '../../www/trace/items.js' */
 
 const BASE =
   'v=1&alg=gossip&n=11&clients=1&loc=course&downtime=random&bandwidth=free&validate=off' +
@@ -114,7 +114,7 @@ test('two stores side by side: what is in both, in which version, at which place
   const [one, other] = [2, 9].map((node) =>
     storeOf(items, header.ticks, node, rows.value, rows.time),
   );
-  const found = besides(one, other);
+  const found = compareStores(one, other);
   const twins = one.filter(({ item }) => other.some((entry) => entry.item === item));
   assert.equal(found.both, twins.length);
   assert.equal(found.missing, one.length + other.length - 2 * twins.length);
@@ -128,7 +128,7 @@ test('two stores side by side: what is in both, in which version, at which place
     found.lines.map(([left]) => left?.rank).filter(Boolean),
     one.map((_, i) => i + 1),
   );
-  assert.deepEqual(besides([], []).lines, []);
+  assert.deepEqual(compareStores([], []).lines, []);
 });
 
 const METHODS = methodsOf(describe(), parse('v=1&alg=gossip&n=7').valid);

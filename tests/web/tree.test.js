@@ -6,16 +6,14 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { lieutenantOf } from '../../www/store/lieutenant.js';
-import { strings } from '../../www/i18n/strings.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
 import { drawTree } from '../../www/views/tree/draw.js';
-import { messageFor, spotOf } from '../../www/views/tree/keyboard.js';
 import { layOutTree, nodeAt, NODES_MAX } from '../../www/views/tree/layout.js';
+import { messageFor, selectedNode } from '../../www/views/tree/view.js';
 import { reportTree as folded, run } from './core.js';
 
-/** @import { ReportTree } from '../../www/pkg/types.js' */
-/** @import { TreeScene } from '../../www/views/tree/scene.js' */
+/** @import { TreeScene } from '../../www/views/tree/draw.js' */
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 const ROOM = { width: 540, height: 700 };
@@ -36,16 +34,15 @@ function sceneOf(text, node, share = 1) {
     hideTraitors: false,
     why: null,
     rule: 'OM(2)',
-    words: strings.tree,
     report,
   };
 }
 
 /** @param {TreeScene} scene */
 function draw(scene) {
-  const plan = layOutTree(scene.reportTree, ROOM);
-  const { pen, tree } = svgPen(plan.size, LIGHT);
-  drawTree(pen, scene, plan);
+  const layout = layOutTree(scene.reportTree, ROOM);
+  const { pen, tree } = svgPen(layout.size, LIGHT);
+  drawTree(pen, scene, layout);
   return serialize(tree);
 }
 
@@ -53,7 +50,7 @@ function draw(scene) {
 const count = (text, part) => text.split(part).length - 1;
 
 // Seed row 13.
-test('the tree has a place for every report, each with its message and its sender', () => {
+test('the tree has a position for every report, each with its message and its sender', () => {
   const {
     reportTree,
     trace: { messages },
@@ -64,12 +61,12 @@ test('the tree has a place for every report, each with its message and its sende
   );
   assert.deepEqual(reportTree.levels[1].from, [1, 2, 4, 5, 6]);
   reportTree.levels.forEach((level, depth) =>
-    level.message.forEach((id, place) => {
+    level.message.forEach((id, position) => {
       assert.ok(id !== null);
       assert.equal(messages.to[id], 3);
-      assert.equal(messages.from[id], level.from[place]);
+      assert.equal(messages.from[id], level.from[position]);
       assert.equal(messages.round[id], depth + 1);
-      assert.equal('ra'[messages.value[id]], level.heard[place]);
+      assert.equal('ra'[messages.value[id]], level.heard[position]);
     }),
   );
 });
@@ -128,7 +125,7 @@ test('while the reader asks about a decision, the reports that decided it have a
     .flatMap(({ alone }) => [...alone])
     .filter((flagged) => flagged === '1').length;
   const text = draw({ ...scene, why: 'alone' });
-  assert.ok(text.includes(strings.tree.pivotal(framed, 1).slice(0, 12)));
+  assert.ok(text.includes(`With a frame: ${framed} `));
   assert.equal(framed, 2, 'two of three votes attack: each of the two is needed');
 });
 
@@ -136,8 +133,8 @@ test('a tree of thousands of reports is drawn with few cells', () => {
   const scene = sceneOf('v=1&alg=om&n=13&t=4', 1);
   const all = scene.reportTree.levels.reduce((sum, { from }) => sum + from.length, 0);
   assert.ok(all > 9000 && all > NODES_MAX);
-  const plan = layOutTree(scene.reportTree, ROOM);
-  assert.equal(plan.form, 'icicle');
+  const layout = layOutTree(scene.reportTree, ROOM);
+  assert.equal(layout.form, 'icicle');
   const text = draw(scene);
   assert.match(text, /9,032 messages/);
   assert.ok(count(text, '<path') < 3000);
@@ -150,13 +147,13 @@ test('every node is found where it is drawn, and the keys reach every report', (
     [330, 'right'],
   ])) {
     const { reportTree } = sceneOf(SEVEN, 3);
-    const plan = layOutTree(reportTree, { width, height: 700 });
-    assert.equal(plan.form, form);
-    plan.counts.forEach((many, depth) => {
-      for (let place = 0; place < many; place++) {
-        const { x, y } = plan.at(depth, place);
-        assert.ok(x > 0 && x < width && y < plan.foot);
-        assert.deepEqual(nodeAt(plan, x, y), { depth, place });
+    const layout = layOutTree(reportTree, { width, height: 700 });
+    assert.equal(layout.form, form);
+    layout.counts.forEach((many, depth) => {
+      for (let position = 0; position < many; position++) {
+        const { x, y } = layout.at(depth, position);
+        assert.ok(x > 0 && x < width && y < layout.foot);
+        assert.deepEqual(nodeAt(layout, x, y), { depth, position });
       }
     });
     const along = form === 'down' ? 'ArrowRight' : 'ArrowDown';
@@ -174,8 +171,8 @@ test('every node is found where it is drawn, and the keys reach every report', (
     }
     assert.equal(seen.size, 26);
     assert.deepEqual(
-      spotOf(reportTree, { kind: 'message', id: Number(reportTree.levels[2].message[7]) }),
-      { depth: 2, place: 7 },
+      selectedNode(reportTree, { kind: 'message', id: Number(reportTree.levels[2].message[7]) }),
+      { depth: 2, position: 7 },
     );
   }
 });

@@ -3,14 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { plainText } from '../../www/ui/colored-text.js';
 import { forAlgorithm, settingsOf } from '../../www/store/algorithms.js';
-import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
+import { decode } from '../../www/trace/decode.js';
 import { lastHeard } from '../../www/trace/last-heard.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
 import { UNSURE, valueName } from '../../www/trace/votes.js';
-import { layOutVotes, votesAt } from '../../www/views/votes/layout.js';
+import { plainText } from '../../www/ui/colored-text.js';
+import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
+import { layOutVotes, votesAt } from '../../www/views/votes.js';
 import { describe, parse, run as compute } from './core.js';
 
 /** @import { VoteHistory } from '../../www/trace/votes.js' */

@@ -215,15 +215,6 @@ const TABLE = {
   heading: { fill: 'ink', size: 13, weight: 650, anchor: 'start' },
   note: { fill: 'ink-2', size: 11.5, anchor: 'start' },
   // the table of peers and items
-  'table-cell': { fill: 'surface', stroke: 'line', width: 1 },
-  'table-true': { fill: 'value', stroke: 'line', width: 1 },
-  'table-none': { fill: 'sunken', stroke: 'line', width: 1 },
-  'table-later': { fill: 'paper', stroke: 'line', width: 1 },
-  'table-head': { fill: 'ink', size: 11, weight: 650, anchor: 'middle' },
-  'table-number': { fill: 'ink', size: 12, anchor: 'middle' },
-  'table-wrong': { fill: 'violated', size: 12, weight: 700, anchor: 'middle' },
-  'table-letter': { fill: 'value', size: 11, weight: 700, anchor: 'middle' },
-  'table-share': { fill: 'ink-2', opacity: 0.6 },
   ...heats(5),
   // the log
   'log-text': { fill: 'ink', size: 13, anchor: 'start' },

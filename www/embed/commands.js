@@ -51,10 +51,20 @@ const refused = (key, got, allowed) =>
 
 /** @param {State} state @param {Run | null} run @returns {Status} */
 export function statusOf(state, run) {
-  const { phase, scenario, t, ticks, playing, speed } = state;
+  const { phase, scenario, t: tick, ticks, playing, speed } = state;
   const digest = phase === 'ready' && run ? run.report.digest : null;
   const selection = state.selection?.kind === 'node' ? state.selection.id : null;
-  return { phase, scenario, title: titleOf(state), t, ticks, playing, speed, selection, digest };
+  return {
+    phase,
+    scenario,
+    title: titleOf(state),
+    t: tick,
+    ticks,
+    playing,
+    speed,
+    selection,
+    digest,
+  };
 }
 
 /** @param {Run} run @returns {Outcome | null} null if its program failed */
@@ -99,10 +109,10 @@ async function svgSnapshot({ store, document, picture }, run) {
   const made = picture(store, SNAPSHOT_SIZE);
   if (!made) throw new Error(t('frame-no-run'));
   const { t: tick, ticks } = store.state();
-  const caption = strings.exportDialog.caption({
+  const caption = t('export-caption', {
     title: titleOf(store.state()),
     digest: run.report.digest,
-    t: strings.number(tick),
+    tick: strings.number(tick),
     ticks: strings.number(ticks),
   });
   return asSvg(made, caption, readPalette(getComputedStyle(document.documentElement))).text();
@@ -205,7 +215,7 @@ export function commandsFor(services) {
     play: () => running(() => store.dispatch({ type: 'play', on: true })),
     pause: () => running(() => store.dispatch({ type: 'play', on: false })),
     step: ({ by = 1 }) => running(() => store.dispatch({ type: 'seek', t: stepFrom(store, by) })),
-    seek: ({ t }) => running(() => store.dispatch({ type: 'seek', t })),
+    seek: ({ t: tick }) => running(() => store.dispatch({ type: 'seek', t: tick })),
     select: async ({ node }) => {
       await untilReady(store);
       const n = store.run()?.trace.header.n;

@@ -111,7 +111,6 @@ const ONLY_WHOLE_PAGE = [
   'map',
   'algorithm',
   'sweep',
-  'methods',
   'glossary',
   'guides',
   'search',

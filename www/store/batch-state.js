@@ -1,36 +1,28 @@
-// The state of all that runs many scenarios: the list of cases, the comparison of algorithms that
-// decide between versions, and the map over two settings.
+// The state of the views that run many scenarios: the sweep and the map.
 
 /** @import { InputError, Outcome, Preview } from '../pkg/types.js' */
-/** @import { MapCell } from '../views/map/cell.js' */
-/** @import { Plan, MapRequest } from '../views/map/plan.js' */
+/** @import { MapCell } from './map.js' */
+/** @import { Plan, MapRequest } from './map.js' */
 
 /**
- * The dialog that runs a list of cases.
+ * The sweep over a list of cases.
  * @typedef {object} Sweep
  * @property {string | null} cases as the reader wrote them; null: the page chooses some
  * @property {string} runs how many of each case, as the reader wrote it
  * @property {string | null} adv what the faulty do; null: what they do in the scenario
  * @property {'idle' | 'running'} phase
- * @property {number} left cases without a result
  * @property {string} text the part of the scenario that all cases share
- * @property {boolean} commander whether the runs have a commander
  * @property {SweepRow[]} rows @property {string} message
  */
 /**
- * A case, its result, and the error with which a reader's program ended.
- * @typedef {{ n: string, t: string, outcome: Outcome | null, fault?: InputError | null }} SweepRow
+ * A case and its result.
+ * @typedef {object} SweepRow
+ * @property {Record<string, string>} cell the settings that vary: `n` and `t`, or `then`
+ * @property {string} scenario
+ * @property {Preview | null} preview has the conditions of the algorithm, where `then` varies
+ * @property {Outcome | null} outcome
+ * @property {InputError | null} [fault] the error with which a reader's program ended
  */
-/**
- * The comparison of the algorithms that can decide between versions after gossip.
- * @typedef {object} MethodComparison
- * @property {string} runs how many of each algorithm, as the reader wrote it
- * @property {'idle' | 'running'} phase
- * @property {string} text the scenario that was compared, without its `then`
- * @property {number} left algorithms without a result
- * @property {MethodRow[]} rows @property {string} message
- */
-/** @typedef {{ then: string, preview: Preview | null, outcome: Outcome | null }} MethodRow */
 /**
  * The map over two settings.
  * @typedef {object} MapState
@@ -64,22 +56,10 @@ export const NO_MAP = Object.freeze({
 /** @type {Sweep} */
 export const NO_SWEEP = Object.freeze({
   cases: null,
-  runs: '3',
+  runs: '10',
   adv: null,
   phase: 'idle',
-  left: 0,
   text: '',
-  commander: false,
-  rows: [],
-  message: '',
-});
-
-/** @type {MethodComparison} */
-export const NO_METHODS = Object.freeze({
-  runs: '10',
-  phase: 'idle',
-  text: '',
-  left: 0,
   rows: [],
   message: '',
 });

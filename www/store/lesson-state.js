@@ -50,7 +50,7 @@ const OPENING = Object.freeze({
 });
 
 /** Parts that the page hides while a lesson is open. */
-const OUTSIDE = ['settings', 'branches', 'sweep', 'methods', 'export', 'embed'];
+const OUTSIDE = ['settings', 'branches', 'sweep', 'export', 'embed'];
 
 /** @typedef {Pick<State, 'lesson' | 'hiddenParts' | 'hideTraitors'>} Shown */
 

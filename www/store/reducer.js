@@ -145,7 +145,6 @@ const CHANGES = {
   settings: (state, { open }) => (hasPart(state, 'settings') ? { settingsOpen: open } : {}),
   sweep: (state, { change }) => ({ sweep: { ...state.sweep, ...change } }),
   table: (state, { change }) => ({ table: { ...state.table, ...change } }),
-  methods: (state, { change }) => ({ methods: { ...state.methods, ...change } }),
   map: (state, { change }) => ({ map: { ...state.map, ...change } }),
   search: (state, { change }) => ({ search: { ...state.search, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),

@@ -2,14 +2,14 @@
 // it. reducer.js says what each action changes.
 
 import { NO_HISTORY } from './history.js';
-import { NO_MAP, NO_METHODS, NO_SWEEP } from './batch-state.js';
+import { NO_MAP, NO_SWEEP } from './batch-state.js';
 import { decodeValue } from '../trace/scenario.js';
 
 /** @import { InputError, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
 /** @import { Intervention } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
-/** @import { MapState, Sweep, MethodComparison } from './batch-state.js' */
+/** @import { MapState, Sweep } from './batch-state.js' */
 
 /** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
  *   | 'failed'} Phase */
@@ -19,7 +19,7 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {{ by: By, zoom: number, folded: number | null }} ViewSettings the time scale, the
  *   zoom, and how many levels of a report tree are folded (null: all) */
 /** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
-/** @typedef {'gallery' | 'help' | 'share' | 'export' | 'sweep' | 'methods'
+/** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
 /** @typedef {'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has it */
 /** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
@@ -135,7 +135,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
  * @property {Sweep} sweep @property {Comparison} compare
- * @property {TableSettings} table @property {MethodComparison} methods
+ * @property {TableSettings} table
  * @property {Search} search @property {MapState} map
  * @property {EmbedSettings} embed
  * @property {PathMessages | null} pathMessages messages of a run that is too large to be sent
@@ -174,7 +174,6 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'settings', open: boolean }
  *   | { type: 'sweep', change: Partial<Sweep> }
  *   | { type: 'table', change: Partial<TableSettings> }
- *   | { type: 'methods', change: Partial<MethodComparison> }
  *   | { type: 'search', change: Partial<Search> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
  *   | { type: 'compare', change: Partial<Comparison>, ticks?: number }
@@ -292,7 +291,6 @@ export const START = Object.freeze({
   program: { text: '', isRestored: false, error: null },
   sweep: NO_SWEEP,
   table: DEFAULT_TABLE,
-  methods: NO_METHODS,
   search: NO_SEARCH,
   embed: DEFAULT_EMBED,
   map: NO_MAP,

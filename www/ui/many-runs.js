@@ -3,31 +3,46 @@
 
 import { html } from 'lit';
 import { errorText } from '../i18n/core.js';
-import { strings } from '../i18n/strings.js';
+import { formatNumber, formatPercent, rounded, t } from '../i18n/index.js';
 import { labelOf, optionName } from './fields.js';
 
 /** @import { InputError, Valid } from '../pkg/types.js' */
 
-const words = strings.sweepDialog;
-
 /** @param {Valid} valid @param {string} adv what the faulty did */
 export function behaviourLine(valid, adv) {
   const { then = 'none', then_adv: later = '' } = valid.values;
-  const said = (/** @type {string} */ key, /** @type {string} */ value) =>
+  const text = (/** @type {string} */ key, /** @type {string} */ value) =>
     `${labelOf(valid, key)}: ${optionName(valid, key, value)}.`;
-  return html`<p class="small" data-behaviour=${adv}><b>${said('adv', adv)}${
-    then === 'none' ? '' : ` ${said('then_adv', later)}`
-  }</b> ${words.others}</p>`;
+  return html`<p class="small" data-behaviour=${adv}><b>${text('adv', adv)}${
+    then === 'none' ? '' : ` ${text('then_adv', later)}`
+  }</b> ${t('sweep-others')}</p>`;
 }
 
-/** @param {{ [key: string]: string }} settings of the runs */
-export const fewHonest = ({ n, t }) =>
-  words.few[Number(n) - Number(t)]
-    ? html`<div class="small quiet">${words.few[Number(n) - Number(t)]}</div>`
-    : null;
+/** @param {Record<string, string>} settings of the runs */
+export function fewHonest(settings) {
+  const count = Number(settings.n) - Number(settings.t);
+  if (count !== 0 && count !== 1) return null;
+  return html`<div class="small quiet">${t('sweep-honest', { count })}</div>`;
+}
+
+/** @param {Record<string, string>} settings @returns {string} such as "n = 4, t = 1" */
+export const settingsText = (settings) =>
+  Object.entries(settings)
+    .map(([key, value]) => `${key} = ${value}`)
+    .join(', ');
+
+/** A share and its confidence interval, as arguments of a sentence.
+ * @param {{ share: number, low: number, high: number }} estimate */
+export const formatShare = ({ share, low, high }) => ({
+  share: formatPercent(share),
+  low: formatPercent(low),
+  high: formatPercent(high),
+});
+
+/** @param {number} value */
+export const formatDecimal = (value) =>
+  formatNumber(rounded(value, 2), { maximumFractionDigits: 20 });
 
 /** @param {{ [key: string]: string }} settings of the runs @param {InputError} fault */
 export const programFault = (settings, fault) =>
-  html`<p class="program-error" role="alert">${strings.map.fault(
-    strings.map.name(settings),
-  )} ${errorText(fault)}</p>`;
+  html`<p class="program-error" role="alert">${t('map-fault', { cell: settingsText(settings) })} ${errorText(fault)}</p>`;

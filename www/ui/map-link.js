@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { hasPart } from '../store/state.js';
-import { strings } from '../i18n/strings.js';
+import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 
@@ -16,7 +16,7 @@ export function mapLink(store) {
     const page = /** @type {HTMLElement} */ (target).ownerDocument;
     page.getElementById('panel')?.scrollIntoView({ block: 'start' });
   };
-  return html`<p class="map-link"><button class="plain link" data-action="map-ask" @click=${open}>${
-    strings.map.open
-  }</button></p>`;
+  return html`<p class="map-link"><button class="plain link" data-action="map-ask" @click=${open}>${t(
+    'map-open',
+  )}</button></p>`;
 }

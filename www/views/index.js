@@ -58,7 +58,7 @@ export const VIEWS = [
   view('inspector', 'details', () => import('./inspector/view.js')),
   view('graph', 'diagram', () => import('./graph/view.js'), (run) => run.commander),
   view('logs', 'diagram', () => import('./logs/view.js'), keepsLog),
-  view('votes', 'diagram', () => import('./votes/view.js'), (run) => run.votes),
+  view('votes', 'diagram', () => import('./votes.js'), (run) => run.votes),
   view('chain', 'diagram', () => import('./chain/view.js'), (run) => run.blocks),
   view('table', 'diagram', () => import('./table/view.js'), (run) => run.payments),
   view('spacetime', 'diagram', () => import('./spacetime/view.js'), (run) => !run.payments),
@@ -67,7 +67,8 @@ export const VIEWS = [
   view('algorithm', 'code', () => import('./algorithm/view.js')),
   view('log', 'events', () => import('./log/view.js')),
   view('map', 'runs', () => import('./map/view.js')),
-  view('compare', 'runs', () => import('./compare/view.js'), (run) => !run.payments),
+  view('sweep', 'runs', () => import('./sweep.js')),
+  view('compare', 'runs', () => import('./compare.js'), (run) => !run.payments),
 ];
 
 /** @typedef {ReturnType<typeof view>} ViewEntry */

@@ -69,7 +69,6 @@ export const page = {
 const LEFT_OUT = [
   [/^(?:app\/site|lessons\/editor)\.js$/, 'export {};'],
   [/^views\/editor\/editor\.js$/, "export * from './listing.js';"],
-  [/^i18n\/\w+\/program-help\.js$/, 'export const help = null;'],
 ];
 
 /** @type {import('vite').Plugin} */

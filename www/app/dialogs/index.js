@@ -10,8 +10,6 @@ import { embedDialog } from './embed.js';
 import { exportDialog } from '../../ui/dialogs/export.js';
 import { gallery } from './gallery.js';
 import { glossary } from './glossary.js';
-import { sweepDialog } from '../../ui/dialogs/sweep.js';
-import { methodsDialog } from '../../ui/dialogs/compare-methods.js';
 import { shareDialog } from './share.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -26,9 +24,7 @@ const TITLES = {
   gallery: t('gallery-title'),
   help: strings.helpTitle,
   share: t('share-title'),
-  export: strings.exportDialog.title,
-  sweep: strings.sweepDialog.title,
-  methods: strings.methodsDialog.title,
+  export: t('export-title'),
   glossary: t('glossary-title'),
   embed: t('embed-title'),
   lessons: t('lesson-title'),
@@ -36,7 +32,7 @@ const TITLES = {
 };
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
-const READS = /** @type {const} */ (['sweep', 'methods', 'embed', 'phase', 'scenario']);
+const READS = /** @type {const} */ (['embed', 'phase', 'scenario']);
 
 /** Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
  * it. The browser sends `cancel` before it closes the dialog, and `close` some time later. By then
@@ -95,8 +91,6 @@ export function mount(el, store, services) {
       share: shares.body,
       embed: embeds.body,
       drafts,
-      sweep: () => sweepDialog(store, commands),
-      methods: () => methodsDialog(store, commands),
       glossary: () => glossary(store),
       lessons: () => until(services.lessonList(), nothing),
     };

@@ -1,8 +1,6 @@
 // Every sentence of the page in German. {a} and {r} stand for the values Angriff and Rückzug in
 // their colours; {a:den Angriff} gives them another wording in the same colour.
 
-import { chain } from './chain.js';
-import { comparison } from './compare.js';
 import { drafts } from './drafts.js';
 import { interventions } from './interventions.js';
 import { settingsPanel } from './settings.js';
@@ -10,24 +8,15 @@ import { embedFrame } from './embed.js';
 import { embedDialog } from './embed-dialog.js';
 import { errors } from './errors.js';
 import { COMMANDER, events, named, said } from './events.js';
-import { exportDialog } from './export.js';
 import { OM } from './glossary.js';
-import { graph } from './graph.js';
 import { gossipStage, networkStage } from './network-stage.js';
-import { map } from './map.js';
 import { network } from './network.js';
-import { sweepDialog } from './sweep.js';
 import { pathMessages } from './path-messages.js';
 import { program } from './program.js';
 import { search } from './search.js';
-import { methodsDialog } from './compare-methods.js';
 import { shareDialog } from './share.js';
-import { spacetime } from './spacetime.js';
 import { stage } from './stage.js';
-import { table } from './table.js';
-import { tree } from './tree.js';
 import { generalsHelp } from './verdicts.js';
-import { votesChart } from './votes-chart.js';
 import { votes } from './votes.js';
 import { networkSettings } from './network-settings.js';
 import { votesSettings } from './votes-settings.js';
@@ -60,29 +49,18 @@ export const de = Object.freeze({
   number,
   shortPerCent,
   capital,
-  chain,
-  comparison,
   interventions,
   embedFrame,
   embedDialog,
-  exportDialog,
   pathMessages,
   gossipStage,
-  graph,
-  map,
   network,
   networkSettings,
   networkStage,
-  sweepDialog,
   search,
-  methodsDialog,
   shareDialog,
-  spacetime,
   stage,
-  table,
-  tree,
   votes,
-  votesChart,
   program,
   votesSettings,
   hints,

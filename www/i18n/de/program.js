@@ -1,6 +1,5 @@
 // The view with the program that all peers run, in German.
 
-import { help } from './program-help.js';
 import { byCount, number, plural } from './format.js';
 
 export const program = {
@@ -60,7 +59,6 @@ export const program = {
       `Nach ${plural(tried, 'Lauf', 'Läufen')} gefunden, mit ${plural(lies, 'Lüge', 'Lügen')}.`,
     shown: 'Das ist der gefundene Lauf.',
   },
-  help,
   logs: {
     entry: 'Eintrag',
     committed: 'festgeschrieben',

@@ -1,6 +1,5 @@
 // The view with the program that all peers run, in English.
 
-import { help } from './program-help.js';
 import { number, plural } from './format.js';
 
 export const program = {
@@ -54,7 +53,6 @@ export const program = {
       `Found after ${plural(tried, 'run')}, with ${plural(lies, 'lie')}.`,
     shown: 'This is the run that was found.',
   },
-  help,
   logs: { entry: 'Entry', committed: 'committed', empty: 'No peer has an entry in its log yet.' },
   ring: {
     title: 'The ring of six',

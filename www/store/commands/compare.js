@@ -1,18 +1,16 @@
 // Computes a second run and shows it beside the first.
 
-import { withParams } from '../../trace/scenario.js';
 import { errorText } from '../../i18n/core.js';
-import { strings } from '../../i18n/strings.js';
-import { indexInSlices } from '../../trace/trace-index.js';
+import { t } from '../../i18n/index.js';
 import { firstDifference } from '../../trace/compare.js';
 import { decode } from '../../trace/decode.js';
+import { withParams } from '../../trace/scenario.js';
+import { indexInSlices } from '../../trace/trace-index.js';
 import { latest } from './latest.js';
 
-/** @import { Store } from '../store.js' */
-/** @import { Comparison } from '../state.js' */
 /** @import { Client } from '../../worker/client.js' */
-
-const words = strings.comparison;
+/** @import { Comparison } from '../state.js' */
+/** @import { Store } from '../store.js' */
 
 /** @param {string} message @returns {Partial<Comparison>} */
 const failed = (message) => ({ phase: 'failed', message });
@@ -34,15 +32,16 @@ export function createCompare(store, engine, sleep) {
       valid,
       errors: [error],
     } = preview;
-    if (!ok || !valid) return set(failed(words.failed(error ? errorText(error) : '')));
-    if (['refuse', 'ask'].includes(valid.cost.band)) return set(failed(words.tooLarge));
+    if (!ok || !valid)
+      return set(failed(t('compare-failed', { why: error ? errorText(error) : '' })));
+    if (['refuse', 'ask'].includes(valid.cost.band)) return set(failed(t('compare-too-large')));
     const scenario = withParams(valid.scenario, { at: null });
     const { buffer, report } = await engine.run(scenario, { signal });
     const trace = decode(buffer);
     const index = await indexInSlices(trace, () => sleep(0));
     signal.throwIfAborted();
     const here = store.run()?.trace;
-    if (!here) return set(failed(strings.noRun));
+    if (!here) return set(failed(t('panel-no-run')));
     store.attachOther({ trace, index, report });
     set(
       { phase: 'ready', preview, first: firstDifference(here, trace)?.t ?? null },
@@ -56,7 +55,7 @@ export function createCompare(store, engine, sleep) {
       await compute(signal, text);
     } catch (cause) {
       const { message } = /** @type {Error} */ (cause);
-      if (!signal.aborted) set(failed(words.failed(message)));
+      if (!signal.aborted) set(failed(t('compare-failed', { why: message })));
     }
   });
 

@@ -2,7 +2,6 @@
 // results to the store.
 
 import { createCompare } from './compare.js';
-import { createCompareMethods } from './compare-methods.js';
 import { createEditDraft } from './edit-draft.js';
 import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
@@ -65,8 +64,7 @@ export function createCommands({
     ...program,
     ...comparison,
     search,
-    sweep: createSweep(store, pool),
-    compareMethods: createCompareMethods(store, client, pool),
+    sweep: createSweep(store, client, pool),
     ...createDrawMap(store, pool),
     randomSeed: () => client.randomSeed(),
     /** @param {string} question as docs/teaching.md describes it

@@ -2,29 +2,28 @@
 // known.
 
 import { chunkFor, sampleAll } from '../../worker/sampler.js';
-import { EMPTY, wantsSample } from '../../views/map/cell.js';
-import { byChance, cellsOf, cellText, planOf, requestFor, samePlan } from '../../views/map/plan.js';
 import { algorithmIn } from '../algorithms.js';
-import { strings } from '../../i18n/strings.js';
+import {
+  cellsOf,
+  cellText,
+  EMPTY,
+  planOf,
+  requestFor,
+  samePlan,
+  wantsSample,
+  withRandomLies,
+} from '../map.js';
 import { latest } from './latest.js';
+import { failureText } from './sweep.js';
 
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { MapState } from '../batch-state.js' */
+/** @import { MapCell, MapRequest, Plan } from '../map.js' */
 /** @import { State } from '../state.js' */
-/** @import { MapCell } from '../../views/map/cell.js' */
-/** @import { MapRequest, Plan } from '../../views/map/plan.js' */
 /** @import { Store } from '../store.js' */
-
-const words = strings.map;
 
 /** How many tables of lies are tried for each choice of traitors. */
 const TRIES = 50_000;
-
-/** @param {{ code?: string, message?: string }} error @returns {Partial<MapState>} */
-function failure({ code, message = '' }) {
-  if (code === 'STOPPED') return { phase: 'idle', autoUpdate: false, message: words.stopped };
-  return { phase: 'idle', autoUpdate: false, message: words.failed + message };
-}
 
 /** @param {State} state @returns {{ request: MapRequest, plan: Plan } | null} */
 function planFor(state) {
@@ -37,7 +36,7 @@ function planFor(state) {
 }
 
 /** @param {Plan} plan @returns {number} the largest number of participants in a cell */
-function mostOf(plan) {
+function largestSize(plan) {
   const sizes = cellsOf(plan).map(({ n }) => Number(n));
   return Math.max(1, ...sizes.filter(Number.isFinite));
 }
@@ -64,7 +63,9 @@ async function draw(pool, plan, chunk, signal, set) {
 
   /** @param {number[]} indexes @param {'sample' | 'verdicts'} request */
   function sample(indexes, request) {
-    const sampled = indexes.map((at) => (request === 'sample' ? texts[at] : byChance(texts[at])));
+    const sampled = indexes.map((at) =>
+      request === 'sample' ? texts[at] : withRandomLies(texts[at]),
+    );
     return sampleAll(pool, sampled, {
       request,
       seeds: plan.seeds,
@@ -77,7 +78,7 @@ async function draw(pool, plan, chunk, signal, set) {
     });
   }
 
-  async function judge() {
+  async function tryAllLies() {
     await pool.run(
       texts.map((text) => ({ judge: { text, tries: TRIES } })),
       {
@@ -99,7 +100,7 @@ async function draw(pool, plan, chunk, signal, set) {
         texts.map((_, index) => index),
         'sample',
       )
-    : judge());
+    : tryAllLies());
   set({ phase: 'idle', left: 0 });
 }
 
@@ -122,10 +123,12 @@ export function createDrawMap(store, pool) {
     const found = planFor(state);
     if (!found) return;
     const { plan } = found;
-    const chunk = chunkFor(algorithmIn(state)?.speed, mostOf(plan));
+    const chunk = chunkFor(algorithmIn(state)?.speed, largestSize(plan));
     // The first request stays, so that a run that is opened from the map does not change the map.
     set({ ...found, phase: 'running', autoUpdate: true, cells: [], message: '', selectedCell: 0 });
-    await draw(pool, plan, chunk, signal, set).catch((error) => set(failure(error)));
+    await draw(pool, plan, chunk, signal, set).catch((error) =>
+      set({ phase: 'idle', autoUpdate: false, message: failureText(error) }),
+    );
   });
   return {
     drawMap,

@@ -1,21 +1,20 @@
 // The export dialog: every view as a picture, the run as tables, and texts for a citation.
 
 import { html } from 'lit';
-import { addressOf } from '../../store/link.js';
-import { programOf } from '../../store/state.js';
-import { shortened } from '../../trace/scenario.js';
-import { shareText } from '../../store/share-link.js';
 import { readPalette } from '../../draw/palette.js';
-import { strings } from '../../i18n/strings.js';
+import { formatNumber, has, t } from '../../i18n/index.js';
+import { addressOf } from '../../store/link.js';
+import { shareText } from '../../store/share-link.js';
+import { programOf } from '../../store/state.js';
 import { csvOf, csvOfCells } from '../../trace/csv.js';
+import { shortened } from '../../trace/scenario.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { titleOf } from '../node-names.js';
 import { asPng, asSvg } from '../picture.js';
 import { fileName } from '../save-file.js';
-import { batchTables } from './batch-tables.js';
 
-/** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { ExportTable, ViewModule } from '../../views/index.js' */
 /** @import { Save } from '../save-file.js' */
 
@@ -31,7 +30,6 @@ import { batchTables } from './batch-tables.js';
 /** @typedef {Record<string, ViewModule>} Modules the loaded views of the run, by name */
 /** @typedef {{ store: Store, run: Run, views: Modules, services: ExportServices }} Source */
 
-const words = strings.exportDialog;
 const PARTS_PER_PAUSE = 8;
 
 /** @param {Store} store @returns {Promise<Modules>} */
@@ -46,11 +44,11 @@ function captionOf({ store, run }, view) {
   const state = store.state();
   return (
     view.caption?.(state) ??
-    words.caption({
+    t('export-caption', {
       title: titleOf(state),
       digest: run.report.digest,
-      t: strings.number(state.t),
-      ticks: strings.number(state.ticks),
+      tick: formatNumber(state.t),
+      ticks: formatNumber(state.ticks),
     })
   );
 }
@@ -59,7 +57,7 @@ function captionOf({ store, run }, view) {
 function saveFile({ store, services }, ending, blob) {
   const file = `${fileName(titleOf(store.state()))}${ending}`;
   services.save(file, blob);
-  return words.done(file) + services.saved;
+  return t('export-done', { file }) + services.saved;
 }
 
 /** @param {Source} source @param {string} name @param {'svg' | 'png'} format
@@ -71,14 +69,15 @@ async function savePicture(source, name, format) {
     services: { document },
   } = source;
   const picture = view.picture?.(store, view.pictureSize ?? { width: 900, height: 700 });
-  if (!picture) return words.nothing[name] ?? words.failed;
+  if (!picture)
+    return has(`export-nothing.${name}`) ? t(`export-nothing.${name}`) : t('export-failed');
   const palette = readPalette(getComputedStyle(document.documentElement));
   const caption = captionOf(source, view);
   const blob =
     format === 'svg'
       ? asSvg(picture, caption, palette)
       : await asPng(picture, caption, palette, document.createElement('canvas'));
-  return blob ? saveFile(source, `-${name}.${format}`, blob) : words.noPng;
+  return blob ? saveFile(source, `-${name}.${format}`, blob) : t('export-no-png');
 }
 
 /** @param {Source} source @param {string} ending @param {Iterable<string>} parts
@@ -93,10 +92,10 @@ async function saveText(source, ending, parts, type) {
   return saveFile(source, ending, new Blob(blobs, { type }));
 }
 
-/** The tables of the views and of many runs, by name. @param {Source} source
+/** The tables of the views, by name. @param {Source} source
  * @returns {Record<string, ExportTable>} */
 function tablesOf({ store, run, views }) {
-  const all = Object.assign({}, ...Object.values(views).map(({ tables }) => tables), batchTables);
+  const all = Object.assign({}, ...Object.values(views).map(({ tables }) => tables));
   return Object.fromEntries(
     /** @type {[string, ExportTable][]} */ (Object.entries(all)).filter(([, table]) =>
       table.has(run, store.state()),
@@ -113,7 +112,7 @@ function dataOf(source) {
   const { store, run, views } = source;
   const csv = (/** @type {string} */ name, /** @type {() => Iterable<string>} */ parts) => ({
     name,
-    format: words.csv,
+    format: t('export-csv'),
     save: () => saveText(source, `-${name}.csv`, parts(), 'text/csv'),
   });
   return [
@@ -127,7 +126,7 @@ function dataOf(source) {
         ? [
             {
               name,
-              format: words.text,
+              format: t('export-text'),
               save: () => saveText(source, `-${name}.txt`, text(store, run), 'text/plain'),
             },
           ]
@@ -135,7 +134,7 @@ function dataOf(source) {
     ),
     {
       name: 'trace',
-      format: words.file,
+      format: t('export-file'),
       save: async () =>
         saveFile(
           source,
@@ -145,14 +144,14 @@ function dataOf(source) {
     },
     {
       name: 'scenario',
-      format: words.file,
+      format: t('export-file'),
       save: () => saveText(source, '.bivouac', [`${store.state().scenario}\n`], 'text/plain'),
     },
     ...(programOf(store.state())
       ? [
           {
             name: 'python',
-            format: words.python,
+            format: t('export-python'),
             save: () => saveText(source, '.py', [store.state().program.text], 'text/x-python'),
           },
         ]
@@ -161,21 +160,18 @@ function dataOf(source) {
 }
 
 /** @param {Source} source */
-export function quotes({ store, run, services }) {
+export function citationOf({ store, run, services }) {
   const state = store.state();
   const link = addressOf(services.href(), shareText(state)) ?? '';
   const { digest } = run.report;
   const scenario = shortened(state.scenario);
   // A link that contains a program is too long for a citation.
-  const citation = words
-    .cite({
-      title: titleOf(state),
-      scenario,
-      digest,
-      link: scenario === state.scenario ? link : '',
-    })
-    .trimEnd();
-  return { link, digest, citation };
+  return t('export-cite', {
+    title: titleOf(state),
+    scenario,
+    digest,
+    link: scenario === state.scenario ? link : '',
+  }).trimEnd();
 }
 
 /** @param {Source} source
@@ -184,15 +180,15 @@ function pictureList(source, onClick) {
   const names = Object.entries(source.views)
     .filter(([, { picture, hasPicture }]) => picture && (hasPicture?.(source.store) ?? true))
     .map(([name]) => name);
-  return html`<section class="export-part"><h3>${words.pictures}</h3>
-    <p class="small quiet">${words.picturesNote}</p>
+  return html`<section class="export-part"><h3>${t('export-pictures')}</h3>
+    <p class="small quiet">${t('export-pictures-note')}</p>
     ${names.map(
       (name) => html`<div class="export-line"><span>${viewTitle(name)}</span>
       ${
         /** @type {const} */ (['svg', 'png']).map(
           (format) => html`<button
-        aria-label=${words.take(words[format], viewTitle(name))} data-take="${name}-${format}"
-        @click=${onClick(() => savePicture(source, name, format))}>${words[format]}</button>`,
+        aria-label=${t('export-save', { form: t(`export-format.${format}`), what: viewTitle(name) })} data-take="${name}-${format}"
+        @click=${onClick(() => savePicture(source, name, format))}>${t(`export-format.${format}`)}</button>`,
         )
       }
     </div>`,
@@ -202,31 +198,23 @@ function pictureList(source, onClick) {
 /** @param {Source} source
  * @param {(save: () => Promise<string>) => () => void} onClick */
 function dataList(source, onClick) {
-  return html`<section class="export-part"><h3>${words.data}</h3>
-    <p class="small quiet">${words.dataNote}</p>
+  return html`<section class="export-part"><h3>${t('export-data')}</h3>
+    <p class="small quiet">${t('export-data-note')}</p>
     ${dataOf(source).map(({ name, format, save }) => {
-      const title = words.table[name] ?? name;
+      const title = t(`export-table.${name}`);
       return html`<div class="export-line"><span>${title}</span><button
-        aria-label=${words.take(format, title)} data-take=${name} @click=${onClick(save)}>${
+        aria-label=${t('export-save', { form: format, what: title })} data-take=${name} @click=${onClick(save)}>${
           format
         }</button></div>`;
     })}</section>`;
 }
 
-/** @param {ReturnType<typeof quotes>} texts @param {(text: string) => () => void} copy */
-function quoteList(texts, copy) {
-  return html`<section class="export-part"><h3>${words.words}</h3>
-    ${
-      /** @type {const} */ (['link', 'digest', 'citation'])
-        .filter((name) => texts[name])
-        .map(
-          (name) => html`<div class="export-line"><span>${words[name]}
-        <span class="export-text">${texts[name]}</span></span><button
-        aria-label="${words.copy}: ${words[name]}" data-copy=${name}
-        @click=${copy(texts[name])}>${words.copy}</button></div>`,
-        )
-    }</section>`;
-}
+/** @param {string} citation @param {(text: string) => () => void} copy */
+const citationPart = (citation, copy) => html`<section class="export-part">
+  <h3>${t('export-citation')}</h3>
+  <div class="export-line"><span class="export-text">${citation}</span>
+    <button aria-label="${t('export-copy')}: ${t('export-citation')}" data-copy="citation"
+      @click=${copy(citation)}>${t('export-copy')}</button></div></section>`;
 
 /**
  * @param {Store} store
@@ -247,14 +235,14 @@ export function exportDialog(store, services, redraw) {
   }
   /** @param {() => Promise<string>} save */
   const saving = (save) => async () => {
-    if (last.status === words.writing) return;
-    report(words.writing);
-    report(await save().catch(() => words.failed));
+    if (last.status === t('export-writing')) return;
+    report(t('export-writing'));
+    report(await save().catch(() => t('export-failed')));
   };
   /** @param {string} text */
   const copying = (text) => async () => {
     const copied = await services.copyText(text);
-    report(copied ? words.copied : words.notCopied, copied ? '' : text);
+    report(copied ? t('export-copied') : t('export-not-copied'), copied ? '' : text);
   };
 
   return {
@@ -266,21 +254,21 @@ export function exportDialog(store, services, redraw) {
     },
     body() {
       const run = store.run();
-      if (!run) return html`<p>${words.noRun}</p>`;
+      if (!run) return html`<p>${t('export-no-run')}</p>`;
       if (!views) return null;
       const source = { store, run, views, services };
       // The data show who the traitors are.
       const hidden = store.state().hideTraitors;
       return html`${pictureList(source, saving)}${
         hidden
-          ? html`<p>${words.hidden}</p>`
-          : html`${dataList(source, saving)}${quoteList(quotes(source), copying)}`
+          ? html`<p>${t('export-hidden')}</p>`
+          : html`${dataList(source, saving)}${citationPart(citationOf(source), copying)}`
       }
         <p role="status" class="small export-said">${last.status}</p>
         ${
           last.text
             ? html`<textarea class="field" readonly rows="3" .value=${last.text}
-          aria-label=${words.notCopied}></textarea>`
+          aria-label=${t('export-not-copied')}></textarea>`
             : null
         }`;
     },

@@ -1,28 +1,28 @@
-// The chain view: a summary, the tree of blocks in a scrolling area, the selected block, and the
-// merchant's ledger.
+// The chain view: a summary, the tree of blocks, the selected block, and the merchant's ledger.
 
 import { html } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { strings } from '../../i18n/strings.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
+import { GENESIS } from '../../trace/chain.js';
 import { keepLast } from '../../trace/memoize.js';
-import { nodeName } from '../../ui/item-names.js';
+import { coloredText } from '../../ui/colored-text.js';
+import { book } from '../../ui/icons.js';
+import { itemName, nodeName, versionLetter, versionWord } from '../../ui/item-names.js';
 import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';
-import { blockCard, blockList, summary } from './cards.js';
-import { drawChain } from './draw.js';
-import { layOutChain } from './layout.js';
-import { book } from './ledger.js';
+import { formatTime, versionMarkup } from '../payment-text.js';
+import { drawChain, layOutChain } from './diagram.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Chain } from '../../trace/chain.js' */
+/** @import { Block, Chain } from '../../trace/chain.js' */
+/** @import { Cells } from '../../trace/csv.js' */
+/** @import { Entry, Ledger, Moment } from '../../trace/ledger.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 
-export { tables } from './tables.js';
-
-const words = strings.chain;
 export const pictureSize = { width: 760, height: 1400 };
 /** How far beyond the visible part the tree is painted, in px. */
 const OVERSCAN = 60;
@@ -31,9 +31,9 @@ const OVERSCAN = 60;
 const ready = ({ phase }, store) => (phase === 'ready' ? store.run() : null);
 
 /** @param {State} state @param {Chain} chain @param {number} top @param {number} bottom */
-function sceneOf({ t, selection, hover, names }, chain, top, bottom) {
+function sceneOf({ t: tick, selection, hover, names }, chain, top, bottom) {
   const name = (/** @type {number} */ node) => nodeName(names, node);
-  return { chain, t, selection, hover, words, top, bottom, name };
+  return { chain, t: tick, selection, hover, top, bottom, name };
 }
 
 const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
@@ -70,20 +70,20 @@ export const mount = defineView((host) => {
     responsive: true,
     render(state) {
       const run = ready(state, store);
-      if (!run) return html`<p class="quiet pad">${strings.noRun}</p>`;
+      if (!run) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
       const { chain } = run.index;
-      if (!chain) return html`<p class="quiet pad">${words.none}</p>`;
+      if (!chain) return html`<p class="quiet pad">${t('chain-none')}</p>`;
       // The texts change with events, the tree with every tick.
       const inputs = [run, upperBound(run.trace.rows.time, state.t), state.selection];
       const details = () => [
         blockCard(state, run),
-        book(state, store, run),
+        ledgerSection(state, store, run),
         blockList(state, chain),
       ];
       return html`<div @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
         <div class="table-section">${guard(inputs, () => summary(state, chain))}</div>
-        <div class="chain-scroll" tabindex="0" role="region" aria-label=${words.heading}
-          @scroll=${update}><svg class="diagram" role="img" aria-label=${words.title}></svg></div>
+        <div class="chain-scroll" tabindex="0" role="region" aria-label=${t('chain-heading')}
+          @scroll=${update}><svg class="diagram" role="img" aria-label=${t('chain-title')}></svg></div>
         <div class="table-section">${guard(inputs, details)}</div></div>`;
     },
     updated(state, previous) {
@@ -103,3 +103,275 @@ export const mount = defineView((host) => {
     },
   };
 });
+
+const BLOCK_COLUMNS = ['height', 'miner', 'time', 'payments', 'heads', 'state'];
+const LIST_MAX = 40;
+
+/** @param {Chain} chain @param {number} tick @param {number} position
+ * @returns {'main' | 'orphan' | 'ahead'} */
+export function blockStatus(chain, tick, position) {
+  if (chain.within(position, chain.best(tick))) return 'main';
+  return chain.orphaned(tick, position) ? 'orphan' : 'ahead';
+}
+
+/** @param {State} state @param {Chain} chain */
+export function summary({ t: tick, names }, chain) {
+  const heads = chain.heads(tick);
+  const best = chain.best(tick);
+  const peers = [...heads.values()].reduce((sum, { length }) => sum + length, 0);
+  const made = chain.blocks.slice(0, chain.minedBy(tick));
+  const orphans = made.filter(({ place: position }) => chain.orphaned(tick, position)).length;
+  const given = chain.reorganisations.filter((one) => one.t <= tick);
+  const deepest = given.reduce(
+    (deep, one) => (deep && deep.left >= one.left ? deep : one),
+    /** @type {typeof given[0] | null} */ (null),
+  );
+  const clashes = chain.twice(best);
+  return html`<h2>${t('chain-heading')}</h2>
+    <p data-chain=${chain.heightOf(best)} data-heads=${heads.size}>${t('chain-summary', { height: chain.heightOf(best), peers, heads: heads.size })}</p>
+    <p>${t('chain-forks', { forks: chain.forks(tick).length, orphans })} ${t('chain-reorganised', { count: given.length, deepest: deepest?.left ?? 0, who: nodeName(names, deepest?.node ?? 0), time: formatTime(deepest?.t ?? 0) })}</p>
+    ${
+      clashes.size > 0
+        ? html`<p class="wrong" data-clashes=${clashes.size}><b>${t('chain-double-spends', { count: clashes.size })}</b></p>`
+        : null
+    }
+    <p class="small quiet">${t('chain-legend')}</p>`;
+}
+
+/** @param {string} label @param {unknown} value */
+const fact = (label, value) => html`<div class="fact"><dt>${label}</dt><dd>${value}</dd></div>`;
+
+/** @param {Chain} chain @param {number} position */
+function blockButton(chain, position) {
+  if (position === GENESIS) return t('chain-genesis-name');
+  const { id, height } = chain.blocks[position];
+  return html`<button class="plain link" data-block=${id}>${t('chain-block', { height })}</button>`;
+}
+
+/** @param {State} state @param {Run} run @param {Block} block */
+function payments({ names }, { index: { items, chain } }, block) {
+  if (block.payments.length === 0) return html`<p class="quiet">${t('chain-no-payments')}</p>`;
+  return html`<ul class="payments">${block.payments.map(({ item, value }) => {
+    const clash = chain?.clashes.find(
+      (one) => one.block === block.place && one.item === item && one.value === value,
+    );
+    const known = items?.item(item);
+    return html`<li><button class="plain" data-item=${item}>${
+      known ? itemName(names, known) : item
+    }</button> ${versionWord(value)}${
+      clash
+        ? html`
+      <b class="wrong">${t('chain-both', { height: chain?.heightOf(clash.earlier) ?? 0 })}</b>`
+        : null
+    }</li>`;
+  })}</ul>`;
+}
+
+/** @param {State} state @param {Run} run */
+export function blockCard(state, run) {
+  const { chain } = run.index;
+  const { selection, t: tick, names } = state;
+  const position = selection?.kind === 'block' && chain ? chain.placeOf(selection.id) : null;
+  if (!chain || position === null || position === GENESIS || position >= chain.minedBy(tick))
+    return null;
+  const block = chain.blocks[position];
+  const best = chain.best(tick);
+  const where = blockStatus(chain, tick, position);
+  const heads = chain.heads(tick).get(position) ?? [];
+  const depth = where === 'main' ? chain.heightOf(best) - block.height + 1 : 0;
+  return html`<section class="part" data-detail aria-live="polite">
+    <h3>${t('chain-block', { height: block.height })}</h3>
+    <dl class="facts">${fact(
+      t('chain-miner'),
+      html`<button class="plain link"
+      data-node=${block.miner}>${nodeName(names, block.miner)}</button>`,
+    )}
+      ${fact(t('chain-mined-at'), formatTime(block.tick))}
+      ${fact(t('chain-parent'), blockButton(chain, block.parent))}
+      ${fact(
+        t('chain-heads'),
+        html`<span class="neighbours">${
+          heads.map((node) => nodeName(names, node)).join(' ') || t('chain-nobody')
+        }</span>`,
+      )}</dl>
+    <p>${t(`chain-block-state.${where}`, { depth })}</p>
+    <h3>${t('chain-payments')}</h3>${payments(state, run, block)}</section>`;
+}
+
+/** @param {Block} block */
+function pays({ payments: all }) {
+  const counts = new Map();
+  for (const { value } of all) {
+    const letter = versionLetter(value);
+    counts.set(letter, (counts.get(letter) ?? 0) + 1);
+  }
+  return (
+    [...counts]
+      .map(([letter, count]) => `${valueStyle(letter ?? 'u').letter} ${count}`)
+      .sort()
+      .join(', ') || '—'
+  );
+}
+
+/** The same tree as a list, for screen readers. @param {State} state @param {Chain} chain */
+export function blockList({ t: tick, names }, chain) {
+  const made = chain.minedBy(tick);
+  const shown = chain.blocks.slice(Math.max(0, made - LIST_MAX), made).toReversed();
+  const heads = chain.heads(tick);
+  return html`<details class="part"><summary>${t('chain-list')}</summary>
+    <div class="scroll-x" tabindex="0" role="region" aria-label=${t('chain-list')}><table class="tally">
+    <thead><tr>${BLOCK_COLUMNS.map((key) => html`<th scope="col">${t(`chain-columns.${key}`)}</th>`)}</tr></thead>
+    <tbody>${shown.map(
+      (block) => html`<tr><th scope="row"><button class="plain link"
+      data-block=${block.id}>${t('chain-block', { height: block.height })}</button></th>
+      <td>${nodeName(names, block.miner)}</td><td>${formatTime(block.tick)}</td>
+      <td>${pays(block)}</td><td>${heads.get(block.place)?.length ?? 0}</td>
+      <td>${t(`chain-block-status.${blockStatus(chain, tick, block.place)}`)}</td></tr>`,
+    )}</tbody></table></div>
+    <p class="quiet">${shown.length < made ? t('chain-latest', { shown: shown.length, all: made }) : null}</p></details>`;
+}
+
+const LEDGER_COLUMNS = ['item', 'seen', 'block', 'depth', 'shipped', 'reversed', 'word'];
+const ROWS_MAX = 100;
+
+/** @param {Entry} entry @param {number} ship @returns {string} */
+export function paymentResult({ seen, inBlock, depth, holds, shipped, lost }, ship) {
+  if (shipped) {
+    return lost > 0
+      ? t('chain-payment-result.lost', {
+          version: versionMarkup(versionLetter(shipped.value)),
+          inChain: versionLetter(holds) !== null,
+          other: versionMarkup(versionLetter(holds)),
+          lost,
+        })
+      : t('chain-payment-result.shipped');
+  }
+  if (depth > 0 && seen && holds !== seen.value)
+    return t('chain-payment-result.other', { version: versionMarkup(versionLetter(holds)) });
+  if (depth > 0) return t('chain-payment-result.waiting', { depth, ship });
+  if (inBlock) return t('chain-payment-result.undone');
+  return seen ? t('chain-payment-result.seen') : t('chain-payment-result.unseen');
+}
+
+/** @param {Store} store @param {Moment | null} moment @param {boolean} [versioned] */
+function momentCell(store, moment, versioned = false) {
+  if (!moment) return html`<td class="quiet">—</td>`;
+  return html`<td>${versioned ? versionWord(moment.value) : null} <button class="plain link"
+    @click=${() => store.dispatch({ type: 'seek', t: moment.t })}>${formatTime(
+      moment.t,
+    )}</button></td>`;
+}
+
+/** @param {State} state @param {Store} store @param {Entry} entry @param {number} ship */
+function line({ names, selection }, store, entry, ship) {
+  const { item, seen, inBlock, depth, shipped, reversed, lost } = entry;
+  const chosen = selection?.kind === 'item' && selection.id === item.id;
+  return html`<tr data-lost=${lost} class=${chosen ? 'row-chosen' : ''}>
+    <th scope="row"><button class="plain" data-item=${item.id}>${itemName(
+      names,
+      item,
+    )}</button></th>
+    ${momentCell(store, seen, true)}${momentCell(store, inBlock, true)}<td>${depth || '—'}</td>
+    ${momentCell(store, shipped)}${momentCell(store, reversed)}
+    <td class="verdict-words ${lost > 0 ? 'wrong' : ''}">${coloredText(
+      paymentResult(entry, ship),
+    )}</td></tr>`;
+}
+
+/** @param {State} state @param {Store} store @param {Run} run */
+export function ledgerSection(state, store, { index: { ledger } }) {
+  if (!ledger) return null;
+  const entries = ledger.entries(state.t);
+  const sent = entries.filter(({ shipped }) => shipped);
+  const worth = sent.reduce(
+    (sum, { item, shipped }) => sum + (item.versions[shipped?.value ?? 0]?.diff ?? 0),
+    0,
+  );
+  const reversed = entries.filter(({ lost }) => lost > 0).length;
+  const loss = entries.reduce((sum, { lost }) => sum + lost, 0);
+  const result =
+    sent.length === 0
+      ? t('chain-nothing-delivered')
+      : t('chain-delivered', { count: sent.length, worth, reversed, loss });
+  const shown = entries.slice(-ROWS_MAX);
+  return html`<section class="part" data-book><h3>${t('chain-ledger')}</h3>
+    <p class="quiet">${t('chain-merchant', { who: nodeName(state.names, ledger.shop), ship: ledger.ship })}.</p>
+    <p class="verdict ${loss > 0 ? 'wrong' : ''}" data-loss=${loss}>${result}</p>
+    <div class="scroll-x" tabindex="0" role="region" aria-label=${t('chain-ledger')}>
+    <table class="tally"><thead><tr>${LEDGER_COLUMNS.map((key) => html`<th scope="col">${t(`chain-ledger-columns.${key}`)}</th>`)}</tr></thead>
+    <tbody>${shown.map((entry) => line(state, store, entry, ledger.ship))}</tbody></table></div>
+    ${
+      shown.length < entries.length
+        ? html`<p class="quiet">${t('chain-latest', { shown: shown.length, all: entries.length })}</p>`
+        : null
+    }
+    </section>`;
+}
+
+/** @param {State} state @param {Run} run @returns {Cells} */
+function blocks({ t: tick, names }, { index }) {
+  const chain = /** @type {Chain} */ (index.chain);
+  const heads = chain.heads(tick);
+  const name = (/** @type {number} */ item) => {
+    const known = index.items?.item(item);
+    return known ? itemName(names, known) : String(item);
+  };
+  return [
+    ['block', 'parent', 'height', 'miner', 'tick', 'state', 'heads', 'payments'],
+    ...chain.blocks
+      .slice(0, chain.minedBy(tick))
+      .map((block) => [
+        block.id,
+        chain.blocks[block.parent]?.id ?? null,
+        block.height,
+        nodeName(names, block.miner),
+        block.tick,
+        blockStatus(chain, tick, block.place),
+        heads.get(block.place)?.length ?? 0,
+        block.payments
+          .map(({ item, value }) => `${name(item)}:${versionLetter(value)?.toUpperCase() ?? ''}`)
+          .join(' '),
+      ]),
+  ];
+}
+
+/** @param {State} state @param {Run} run @returns {Cells} */
+function ledgerCells({ t: tick, names }, { index }) {
+  const ledger = /** @type {Ledger} */ (index.ledger);
+  const letter = (/** @type {number | null | undefined} */ value) =>
+    versionLetter(value)?.toUpperCase() ?? null;
+  return [
+    [
+      'payment',
+      'seen_tick',
+      'seen_version',
+      'in_block_tick',
+      'depth',
+      'chain_holds',
+      'shipped_tick',
+      'shipped_version',
+      'reversed_tick',
+      'lost',
+    ],
+    ...ledger
+      .entries(tick)
+      .map(({ item, seen, inBlock, depth, holds, shipped, reversed, lost }) => [
+        itemName(names, item),
+        seen?.t ?? null,
+        letter(seen?.value),
+        inBlock?.t ?? null,
+        depth,
+        letter(holds),
+        shipped?.t ?? null,
+        letter(shipped?.value),
+        reversed?.t ?? null,
+        lost,
+      ]),
+  ];
+}
+
+/** @type {Record<string, import('../index.js').ExportTable>} */
+export const tables = {
+  blocks: { has: ({ index }) => index.chain !== null, cells: blocks },
+  book: { has: ({ index }) => index.ledger !== null, cells: ledgerCells },
+};

@@ -81,7 +81,7 @@ const marked = StateField.define({
 
 /** Lines that are out are struck through, and their marks are hidden. @param {EditorState} state */
 function struckLines({ doc }) {
-  const lines = Array.from({ length: doc.lines }, (_, place) => doc.line(place + 1));
+  const lines = Array.from({ length: doc.lines }, (_, position) => doc.line(position + 1));
   return Decoration.set(
     lines.flatMap(({ from, text }) => {
       const mark = markIn(text);

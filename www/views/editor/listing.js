@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from 'lit';
 
-/** @import { createEditor as create, Marks } from './editor.js' */
+/** @import { Marks, createEditor as create } from './editor.js' */
 
 /** What an editor offers around the text. */
 export const tools = () => ({ above: nothing, below: nothing });
@@ -18,11 +18,11 @@ export function createEditor(el, { label }) {
       html`<ol class="program-listing" tabindex="0" aria-label=${label}>${text
         .split('\n')
         .map(
-          (line, place) =>
+          (line, position) =>
             html`<li class=${
-              marks.fault === place + 1
+              marks.fault === position + 1
                 ? 'line-fault'
-                : marks.ran.includes(place + 1)
+                : marks.ran.includes(position + 1)
                   ? 'line-ran'
                   : ''
             }><code>${line}</code></li>`,

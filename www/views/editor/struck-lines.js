@@ -69,7 +69,7 @@ export function statementAt(state, number) {
 export function strikeChanges(state, number) {
   const { doc } = state;
   const lines = (/** @type {{ first: number, last: number }} */ { first, last }) =>
-    Array.from({ length: last - first + 1 }, (_, place) => doc.line(first + place));
+    Array.from({ length: last - first + 1 }, (_, position) => doc.line(first + position));
   if (markIn(doc.line(number).text)) {
     return lines(takenTogether(doc, number)).flatMap(({ from, text }) => {
       const mark = markIn(text);
@@ -78,9 +78,9 @@ export function strikeChanges(state, number) {
   }
   const statement = statementAt(state, number);
   return statement
-    ? lines(statement).map(({ from, text }, place) => ({
+    ? lines(statement).map(({ from, text }, position) => ({
         from: from + text.search(/\S|$/),
-        insert: place > 0 ? MORE : statement.isBranch ? BRANCH : FIRST,
+        insert: position > 0 ? MORE : statement.isBranch ? BRANCH : FIRST,
       }))
     : [];
 }

@@ -1,24 +1,23 @@
-// What stands around the editor: the button that runs the program, the programs to begin with, what
-// can be done with the line at the cursor, and the search for a run that breaks the promise.
+// The tools around the editor: Run, the library, the line at the cursor, the search for a
+// counterexample, the ring of six, and the reference.
 
 import { html, nothing } from 'lit';
-import { algorithmTitle } from '../../i18n/core.js';
-import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
+import { algorithmTitle, errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
 import { strings } from '../../i18n/strings.js';
 import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
+import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
+import { paramsOf, sameRun, withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
-import { help } from './help.js';
-import { ring } from './ring.js';
-import { breakingRun } from './search.js';
 
-/** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
+/** @import { Pair } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Editor, Line } from './editor.js' */
 
-const words = strings.program;
 /** Lines that do nothing in a call: comments, branches, and what stands outside functions. */
 const SILENT = /^(?:\S|\s*(?:#|def |else:|$))/;
 
@@ -40,42 +39,44 @@ function library(store, { openProgramText }, afterGossip) {
     LIBRARY.map(
       ({ name }) => html`<option value=${name + ending}>${algorithmTitle(name)}</option>`,
     );
-  return html`<select class="field" data-action="program-library" aria-label=${words.library}
-    @change=${open}><option value="">${words.library}</option>${options()}${
-      afterGossip ? nothing : html`<optgroup label=${words.failing}>${options(' fails')}</optgroup>`
+  return html`<select class="field" data-action="program-library" aria-label=${t('editor-library')}
+    @change=${open}><option value="">${t('editor-library')}</option>${options()}${
+      afterGossip
+        ? nothing
+        : html`<optgroup label=${t('editor-failing')}>${options(' fails')}</optgroup>`
     }</select>`;
 }
 
 /** The moments at which a line ran, and the ways to them.
  * @param {Line} line @param {Store} store @param {Run} run */
 function moments({ number }, store, run) {
-  const { lineMoments, t, selection } = store.state();
+  const { lineMoments, t: tick, selection } = store.state();
   if (lineMoments?.line !== number) return nothing;
   const all = lineMoments.moments;
   const node = selection?.kind === 'node' ? selection.id : null;
-  const shown = all.findIndex((moment) => moment.t === t && moment.node === node);
-  const before = shown < 0 ? all.findLastIndex((moment) => moment.t < t) : shown - 1;
+  const shown = all.findIndex((moment) => moment.t === tick && moment.node === node);
+  const before = shown < 0 ? all.findLastIndex((moment) => moment.t < tick) : shown - 1;
   const after = (shown < 0 ? before : shown) + 1;
-  /** @param {number} place */
-  const go = (place) => () => {
-    store.dispatch({ type: 'seek', t: all[place].t });
-    store.dispatch({ type: 'select', pick: { kind: 'node', id: all[place].node } });
+  /** @param {number} position */
+  const go = (position) => () => {
+    store.dispatch({ type: 'seek', t: all[position].t });
+    store.dispatch({ type: 'select', pick: { kind: 'node', id: all[position].node } });
   };
   const { name } = nodeNamesOf(run.trace.header);
   return html`<span role="status">${
     all.length === 0
-      ? words.neverRan
+      ? t('editor-never-ran')
       : shown < 0
-        ? words.ran(all.length)
-        : words.moment(shown + 1, all.length, name(all[shown].node))
+        ? t('editor-ran', { times: all.length })
+        : t('editor-moment', { position: shown + 1, all: all.length, who: name(all[shown].node) })
   }</span>
     ${
       all.length === 0
         ? nothing
         : html`<button data-action="moment-before" ?disabled=${before < 0}
-      @click=${go(before)}>${words.momentBefore}</button>
+      @click=${go(before)}>${t('editor-moment-before')}</button>
     <button data-action="moment-after" ?disabled=${after >= all.length}
-      @click=${go(after)}>${words.momentAfter}</button>`
+      @click=${go(after)}>${t('editor-moment-after')}</button>`
     }`;
 }
 
@@ -85,12 +86,12 @@ function lineTools(editor, store, run) {
   const line = editor.line();
   const canRun = !line.isStruck && !SILENT.test(line.text);
   if (!line.text.trim() || /^\s*#(?!~)/.test(line.text)) return nothing;
-  return html`<section class="program-line" aria-label=${words.line(line.number)}>
-    <b>${words.line(line.number)}</b>
+  return html`<section class="program-line" aria-label=${t('editor-line', { line: line.number })}>
+    <b>${t('editor-line', { line: line.number })}</b>
     <button data-action="strike" @click=${() => editor.strike(line.number)}>${
-      line.isStruck ? words.putBack : words.strike
+      line.isStruck ? t('editor-put-back') : t('editor-strike')
     }</button>
-    ${line.isStruck ? html`<span>${words.struck}</span>` : nothing}
+    ${line.isStruck ? html`<span>${t('editor-struck')}</span>` : nothing}
     ${run && canRun ? moments(line, store, run) : nothing}</section>`;
 }
 
@@ -109,8 +110,8 @@ export function tools(store, commands, { editor, run, isRun }) {
   const { isRestored, error } = store.state().program;
   return {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"
-      @click=${() => run()}>${words.run}</button>${library(store, commands, afterGossip)}
-      ${draftsButton(store)}<span class="quiet">${words.keys}</span></p>
+      @click=${() => run()}>${t('editor-run')}</button>${library(store, commands, afterGossip)}
+      ${draftsButton(store)}<span class="quiet">${t('editor-keys')}</span></p>
       ${
         (isRestored || error) && !isRun
           ? html`<p>${strings.drafts.restored}
@@ -122,11 +123,139 @@ export function tools(store, commands, { editor, run, isRun }) {
     below: html`${lineTools(editor, store, shown)}
       ${
         afterGossip
-          ? html`<p class="small">${words.payments}</p>`
-          : [breakingRun(store, commands, isRun), ring(store.state(), shown, commands)]
+          ? html`<p class="small">${t('editor-payments')}</p>`
+          : [counterexampleSearch(store, commands, isRun), ring(store.state(), shown, commands)]
       }
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
-        afterGossip ? words.withoutGossip : words.afterGossip
+        afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
       }</button></p>${help()}`,
   };
 }
+
+/** How many runs are tried. */
+const TRIES = 5000;
+
+/** @param {State} state @returns {string} what came of the last search, if it was about this run */
+function resultOf({ search: { text, report, message }, scenario }) {
+  if (report?.scenario && sameRun(report.scenario, scenario)) return t('editor-search.shown');
+  if (text !== scenario) return '';
+  if (!report) return message;
+  if (report.fault) return `${t('core-search.fault')} ${errorText(report.fault.error)}`;
+  return report.scenario === null
+    ? t('editor-search.none', { tried: report.tried })
+    : t('editor-search.found', { tried: report.tried, lies: report.lies });
+}
+
+/** @param {Store} store @param {Commands} commands
+ * @param {boolean} isRun whether the run has the program that is in the editor */
+export function counterexampleSearch(store, commands, isRun) {
+  async function begin() {
+    if (!isRun) await commands.runProgram();
+    if (isRun || !store.state().program.error) commands.search(TRIES);
+  }
+  const state = store.state();
+  const { search, scenario } = state;
+  const busy = search.phase !== 'idle';
+  const found = isRun && search.text === scenario ? (search.report?.scenario ?? null) : null;
+  return html`<section class="program-search" aria-label=${t('editor-search.begin')}>
+    <button data-action="search" ?disabled=${busy}
+      @click=${begin}>${t('editor-search.begin')}</button>
+    ${
+      busy
+        ? html`<button data-action="search-stop"
+      @click=${() => commands.search.abort()}>${t('editor-search.stop')}</button>`
+        : nothing
+    }
+    ${
+      found && !busy
+        ? html`<button class="primary" data-action="open-found"
+      @click=${() => commands.openRun(found, { play: true })}>${t('editor-search.open')}</button>`
+        : nothing
+    }
+    <span role="status">${busy ? t('editor-search.progress', { tried: search.tried }) : isRun ? resultOf(state) : ''}</span>
+  </section>`;
+}
+
+/** The ring of six has two copies of three peers. In it, every program without signatures violates
+ * a property for two neighbours (Fischer, Lynch and Merritt, 1986). */
+const SETTINGS = 'v=1&n=6&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b';
+
+/** @param {string} scenario @returns {string} the ring with the same program */
+export function ringOf(scenario) {
+  const { alg, promise, rounds, seed, py } = paramsOf(scenario);
+  return withParams(SETTINGS, { alg, promise, rounds, seed, py });
+}
+
+/** @param {Pair} pair @returns {'agreement' | 'validity' | 'termination' | 'kept'} */
+function outcome({ verdict: { agreement, validity, termination } }) {
+  if (termination !== 'reached') return 'termination';
+  if (agreement === 'violated') return 'agreement';
+  return validity === 'violated' ? 'validity' : 'kept';
+}
+
+/** @param {State} state @param {Run | null} run @param {Commands} commands */
+export function ring({ scenario, preview }, run, { openRun }) {
+  const valid = preview?.valid;
+  const pairs = run?.report.output?.pairs;
+  if (run && pairs) {
+    const { name } = nodeNamesOf(run.trace.header);
+    return html`<section class="program-ring" aria-label=${t('editor-ring.title')}><p>${t('editor-ring.explain')}</p>
+      <ol>${pairs.map((pair) => {
+        const [one, other] = pair.nodes.map(name);
+        const what = outcome(pair);
+        return html`<li class=${what === 'kept' ? '' : 'broken'} data-pair=${what}>${t(`editor-ring.${what}`, { one, other })}</li>`;
+      })}</ol></section>`;
+  }
+  const signs = /\.\s*sign\s*\(/.test(decodeURIComponent(valid?.values.py ?? ''));
+  if (valid?.n !== 3 || signs) return nothing;
+  return html`<p><button data-action="ring" @click=${() => openRun(ringOf(scenario))}>${t(
+    'editor-ring.begin',
+  )}</button></p>`;
+}
+
+/** What a program can use. The keys name the sentences that explain it. */
+export const API = {
+  handlers: {
+    start: 'start(me)',
+    receive: 'receive(me, message)',
+    end_round: 'end_round(me, round)',
+    wake: 'wake(me, name)',
+    show: 'show(me)',
+  },
+  actions: {
+    send: "me.send(2, 'a')",
+    send_fields: "me.send(2, kind='ask', term=1)",
+    broadcast: "me.broadcast('a')",
+    decide: "me.decide('a')",
+    toss: 'me.toss()',
+    wake_in: "me.wake_in(50, 'late')",
+    cancel: "me.cancel('late')",
+    silent: 'me.silent(1)',
+    sign: "me.sign('a')",
+  },
+  attributes: {
+    id: 'me.id, me.n, me.f',
+    input: 'me.input, me.values',
+    neighbours: 'me.neighbours',
+    round: 'me.round, me.now',
+    value: 'me.value',
+    votes: 'me.votes',
+  },
+  message: {
+    sender: 'message.sender, message.value',
+    round: 'message.round, message.phase',
+    about: 'message.about',
+  },
+};
+
+const help = () => html`<details class="program-help"><summary>${t('editor-help.title')}</summary>
+  ${Object.entries(API).map(
+    ([group, entries]) => html`<h3>${t(`editor-api-${group}`)}</h3>
+    <dl>${Object.entries(entries).map(
+      ([key, code]) => html`<div><dt><code>${code}</code></dt>
+        <dd>${t(`editor-api-${group}.${key}`)}</dd></div>`,
+    )}</dl>`,
+  )}
+  <p><a href="#lesson=own-rule">${t('editor-help.lesson')}</a></p>
+  <p><a href="./docs/programs.html" target="_blank" rel="noopener">${t('editor-help.guide')}</a></p>
+  </details>`;

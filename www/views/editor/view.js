@@ -4,11 +4,9 @@
 import { html, nothing, render } from 'lit';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { strings } from '../../i18n/strings.js';
 import { programOf } from '../../store/state.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
 import { defineView } from '../../ui/view.js';
-import { uncalled } from './uncalled.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
@@ -17,7 +15,20 @@ import { uncalled } from './uncalled.js';
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
-const words = strings.program;
+/** The functions that peers call. */
+const CALLED = ['start', 'receive', 'end_round', 'wake', 'recover', 'request', 'show'];
+
+/** @param {string} program @returns {string[]} the functions that no peer and no other one calls */
+export function uncalledIn(program) {
+  const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
+  const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));
+  return names.filter((name) => !CALLED.includes(name) && count(name)?.length === 1);
+}
+
+/** A sentence for each of them. @param {string} program */
+export const uncalled = (program) =>
+  uncalledIn(program).map((name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`);
+
 /** How many printed lines are shown. */
 const PRINTED = 20;
 
@@ -28,31 +39,31 @@ const lineOf = (error) => (error && 'line' in error.allowed ? error.allowed.line
 function variables({ programCall }, run) {
   if (!programCall) return nothing;
   const { node, variables: all } = programCall;
-  return html`<h3>${words.variables(nodeNamesOf(run.trace.header).name(node))}</h3>
+  return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
     <table class="program-variables"><tbody>${all.map(
       ({ name, value, changed }) =>
         html`<tr class=${changed ? 'changed' : ''}><th scope="row">me.${name}</th>
         <td><code>${value}</code>${
-          changed ? html` <span class="quiet">${words.changed}</span>` : nothing
+          changed ? html` <span class="quiet">${t('editor-changed')}</span>` : nothing
         }</td></tr>`,
     )}
     </tbody></table>`;
 }
 
 /** @param {State} state @param {Run} run */
-function printed({ t }, run) {
-  const lines = run.report.output?.printed.filter((line) => line.t <= t).slice(-PRINTED) ?? [];
+function printed({ t: tick }, run) {
+  const lines = run.report.output?.printed.filter((line) => line.t <= tick).slice(-PRINTED) ?? [];
   if (lines.length === 0) return nothing;
   const { name } = nodeNamesOf(run.trace.header);
-  return html`<h3>${words.printed}</h3><ol class="program-printed">${lines.map(
+  return html`<h3>${t('editor-printed')}</h3><ol class="program-printed">${lines.map(
     ({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`,
   )}</ol>`;
 }
 
 /** @type {Mount<ViewServices>} */
 export const mount = defineView(({ store, update, signal }, { commands }) => {
-  const place = document.createElement('div');
-  place.className = 'program-editor';
+  const container = document.createElement('div');
+  container.className = 'program-editor';
   let editor = /** @type {Editor | null} */ (null);
   let toolsOf = /** @type {typeof import('./editor.js').tools | null} */ (null);
   /** The text that the editor has. */
@@ -89,11 +100,11 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   import('./editor.js')
     .then(({ createEditor, tools }) => {
       if (signal.aborted) return;
-      editor = createEditor(place, { label: words.editor, run, typed, changed: update });
+      editor = createEditor(container, { label: t('editor-editor'), run, typed, changed: update });
       toolsOf = tools;
       update();
     })
-    .catch(() => render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, place));
+    .catch(() => render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, container));
   const errorOf = (/** @type {State} */ state) =>
     state.program.error ?? store.run()?.report.output?.fault?.error ?? null;
   return {
@@ -108,7 +119,7 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
       const tools = editor && toolsOf?.(store, commands, { editor, run, isRun: text === program });
       return html`<div class="program">${tools?.above}
         ${error ? html`<p class="program-error" role="alert">${errorText(error)}</p>` : nothing}
-        ${place}${uncalled(program)}${tools?.below}
+        ${container}${uncalled(program)}${tools?.below}
         ${result ? [variables(state, result), printed(state, result)] : nothing}</div>`;
     },
     updated(state) {

@@ -1,9 +1,12 @@
-// Places the nodes and arrows of the execution graph. Four generals are drawn without a crossing,
-// with the commander in the middle; others stand on a ring. Arrows between the same two nodes fan
-// out. If there are too many, one thick arrow stands for all messages between two generals in one
-// direction.
+// Lays out the execution graph. Four generals are drawn without a crossing, with the commander in
+// the middle; others stand on a ring. Arrows between the same nodes fan out, or become one thick
+// arrow if there are too many. Labels cover no node and no other label.
+
+import { textWidth } from '../../draw/pen.js';
+import { overlap } from '../../draw/text-layout.js';
 
 /** @import { Size } from '../../draw/pen.js' */
+/** @import { Box } from '../../draw/text-layout.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 
 /** @typedef {{x: number, y: number}} Point */
@@ -37,7 +40,7 @@ export function layOutGraph({ header, messages }, size) {
   const bundled = messages.length > ARROWS_MAX;
   const radius = Math.max(5, Math.min(19, (size.width / header.n) * 0.22 + 4));
   const commander = header.commander ?? 0;
-  const nodes = placeNodes(header.n, commander, size, radius);
+  const nodes = layOutNodes(header.n, commander, size, radius);
   const pairs = messagesByPair(messages, header.n);
   const arcs = [...pairs.values()].flatMap((ids) => {
     const [from, to] = [messages.from[ids[0]], messages.to[ids[0]]];
@@ -81,7 +84,7 @@ function messagesByPair({ from, to, departed, length }, n) {
  * @param {number} radius
  * @returns {Point[]}  by id
  */
-function placeNodes(n, commander, { width, height }, radius) {
+function layOutNodes(n, commander, { width, height }, radius) {
   const margin = radius + 26;
   if (n === 4) return triangle(commander, { width, height }, margin);
   const middle = { x: width / 2, y: (height - FOOT) / 2 };
@@ -169,4 +172,36 @@ function edge(node, towards, distance) {
 export function arcAt({ start, bend, end }, u) {
   const [a, b, c] = [(1 - u) * (1 - u), 2 * u * (1 - u), u * u];
   return { x: a * start.x + b * bend.x + c * end.x, y: a * start.y + b * bend.y + c * end.y };
+}
+
+export const LABEL_SIZE = 12;
+const LABEL_OFFSETS = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72, 0.22, 0.78];
+
+/**
+ * @param {GraphLayout} layout
+ * @param {Arc[]} arcs    that want a label, the most important first
+ * @param {(arc: Arc) => string} textOf
+ * @returns {Map<Arc, Box>}  an arrow without room for its label has none
+ */
+export function layOutLabels({ nodes, radius }, arcs, textOf) {
+  const taken = nodes.map(({ x, y }) => ({
+    x: x - radius,
+    y: y - radius,
+    width: 2 * radius,
+    height: 2 * radius,
+  }));
+  /** @type {Map<Arc, Box>} */
+  const placed = new Map();
+  for (const arc of arcs) {
+    const width = textWidth(textOf(arc), LABEL_SIZE, 700) + 2;
+    const boxes = LABEL_OFFSETS.map((u) => {
+      const { x, y } = arcAt(arc, u);
+      return { x: x - width / 2, y: y - LABEL_SIZE / 2 - 1, width, height: LABEL_SIZE + 2 };
+    });
+    const box = boxes.find((one) => !taken.some((other) => overlap(one, other)));
+    if (!box) continue;
+    taken.push(box);
+    placed.set(arc, box);
+  }
+  return placed;
 }

@@ -1,20 +1,20 @@
-// What the map shows: the state of each cell for the chosen question, and the labels.
+// What the map shows of each cell: in the picture, as a sentence, and as a row of the exported
+// table.
 
+import { capitalize, formatShortPercent, has, t } from '../../i18n/index.js';
+import { boundOf, cellsOf, cellText, lieState, runState, VERDICTS } from '../../store/map.js';
 import { labelOf } from '../../ui/fields.js';
-import { boundOf, lieState, runState, VERDICTS } from './cell.js';
-import { cellsOf } from './plan.js';
-import { strings } from '../../i18n/strings.js';
-import { layOutMap } from './layout.js';
+import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js';
+import { layOutMap } from './diagram.js';
 
-/** @import { RunTraits } from '../../pkg/types.js' */
+/** @import { Distribution, RunTraits, Share } from '../../pkg/types.js' */
 /** @import { MapState } from '../../store/batch-state.js' */
+/** @import { CellState, MapCell, Plan, Property } from '../../store/map.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Asked, CellState } from './cell.js' */
-/** @import { Plan } from './plan.js' */
-/** @import { MapScene } from './draw.js' */
-/** @import { MapLayout } from './layout.js' */
+/** @import { MapLayout, MapScene } from './diagram.js' */
 
-const words = strings.map;
+/** What a map of all lies can show. */
+export const PROPERTIES = ['both', 'agreement', 'validity'];
 
 /** @param {State} state @returns {Plan | null} the plan, if it belongs to the scenario on the
  * page */
@@ -24,7 +24,7 @@ export function planShown({ map: { plan }, preview }) {
 
 /** @param {MapState} map @param {Plan} plan @returns {string} what is shown */
 export function shownOf({ show, cells }, { about }) {
-  const known = about === 'lies' ? Object.keys(words.asked) : [...VERDICTS, ...measuresOf(cells)];
+  const known = about === 'lies' ? PROPERTIES : [...VERDICTS, ...measuresOf(cells)];
   return show !== null && known.includes(show) ? show : about === 'lies' ? 'both' : 'agreed';
 }
 
@@ -37,23 +37,23 @@ export function measuresOf(cells) {
 export function statesOf(map, plan) {
   const show = shownOf(map, plan);
   return map.cells.map((cell) =>
-    plan.about === 'lies' ? lieState(cell, /** @type {Asked} */ (show)) : runState(cell, show),
+    plan.about === 'lies' ? lieState(cell, /** @type {Property} */ (show)) : runState(cell, show),
   );
 }
 
 /** @param {Plan} plan @param {string} show @returns {string} what the sentences call it */
-export function whatOf({ about }, show) {
-  if (about === 'lies') return words.what[/** @type {Asked} */ (show)];
-  return words.verdict[show] ?? strings.capital(measureName(show));
+export function subjectName({ about }, show) {
+  if (about === 'lies') return t(`map-property-inline.${show}`);
+  return VERDICTS.includes(show) ? t(`map-verdict.${show}`) : capitalize(measureName(show));
 }
 
 /** @param {string} name */
-export const measureName = (name) => words.measure[name] ?? name.replaceAll('_', ' ');
+export const measureName = (name) => t(`map-measure.${name}`);
 
 /** @param {RunTraits} traits @param {string} key @returns {string} a setting in a word or two */
 function settingName(traits, key) {
-  const own = traits.commander ? words.axis : words.axisOfPeers;
-  return own[key] ?? labelOf({ traits }, key);
+  const own = traits.commander ? `map-axis.${key}` : `map-axis-of-peers.${key}`;
+  return has(own) ? t(own) : labelOf({ traits }, key);
 }
 
 const SIGNS = /** @type {const} */ ([
@@ -70,12 +70,13 @@ function legendOf(states, { about }, show, { preview }) {
   const there = (/** @type {string} */ kind) => states.some((one) => one.kind === kind);
   const kinds = about === 'lies' ? SIGNS.filter(there) : [];
   const [condition] = preview?.valid?.conditions ?? [];
-  const bound = condition && words.bound[condition.name];
+  const id = `map-bound.${condition?.name.replace(/\W+/g, '-')}`;
+  const bound = has(id) && t(id);
   return [
-    ...kinds.map((kind) => ({ sign: kind, text: words.legend[kind] })),
+    ...kinds.map((kind) => ({ sign: kind, text: t(`map-legend.${kind}`) })),
     ...(bound ? [{ sign: 'bound', text: bound }] : []),
-    ...(there('error') ? [{ sign: 'error', text: words.legend.error }] : []),
-    ...(there('pending') ? [{ sign: 'pending', text: words.legend.pending }] : []),
+    ...(there('error') ? [{ sign: 'error', text: t('map-legend.error') }] : []),
+    ...(there('pending') ? [{ sign: 'pending', text: t('map-legend.pending') }] : []),
   ];
 }
 
@@ -107,7 +108,7 @@ export function sceneOf(state, width, touch) {
       chosen: map.selectedCell,
       across,
       down,
-      figure: words.figure,
+      figure: cellLabel,
       most: Math.max(...states.map(({ mean }) => mean ?? 0)),
     },
   };
@@ -115,10 +116,114 @@ export function sceneOf(state, width, touch) {
 
 /** @param {State} state @param {number} index @returns {string} the cell in words, for screen
  * readers */
-export function spokenOf(state, index) {
+export function cellDescription(state, index) {
   const plan = planShown(state);
   const cell = plan && statesOf(state.map, plan)[index];
   if (!plan || !cell) return '';
-  const what = whatOf(plan, shownOf(state.map, plan));
-  return `${words.name(cellsOf(plan)[index])}. ${words.says(cell, what)}`;
+  const what = subjectName(plan, shownOf(state.map, plan));
+  return `${settingsText(cellsOf(plan)[index])}. ${cellSentence(cell, what)}`;
+}
+
+/** @param {number} value @returns {string} such as 2.5, 12k or 1.3M */
+export function formatCompact(value) {
+  if (value >= 1e6) return t('map-millions', { value: Math.round(value / 1e5) / 10 });
+  if (value >= 1e4) return t('map-thousands', { value: Math.round(value / 1e3) });
+  return formatDecimal(value);
+}
+
+/** @param {CellState} cell @returns {string} the number inside the cell */
+export function cellLabel({ kind, share, mean, tried }) {
+  if (['some', 'most', 'share'].includes(kind)) return share ? formatShortPercent(share.share) : '';
+  if (kind === 'mean') return formatCompact(mean ?? 0);
+  return kind === 'exhausted' ? formatCompact(tried) : '';
+}
+
+/** @param {CellState} cell @param {string} what the property or the measure */
+export function cellSentence({ kind, tried, runs, share, mean, lies }, what) {
+  const violation = share && runs > 0 ? 'sampled' : 'violated';
+  return t(`map-cell.${kind === 'some' || kind === 'most' ? violation : kind}`, {
+    what,
+    runs,
+    lies,
+    tried: kind === 'unbroken' ? tried + runs : tried,
+    mean: formatCompact(mean ?? 0),
+    ...(share && { ...share, ...formatShare(share) }),
+  });
+}
+
+const OF_LIES = [
+  'm',
+  'within_bound',
+  'agreement',
+  'agreement_tried',
+  'agreement_broken_by',
+  'validity',
+  'validity_tried',
+  'validity_broken_by',
+];
+
+/** @param {MapCell} cell */
+function ofLies({ judgement }) {
+  if (!judgement) return OF_LIES.map(() => null);
+  const { m, bound, agreement, validity } = judgement;
+  return [
+    m,
+    String(bound),
+    ...[agreement, validity].flatMap(({ ground, tried, scenario }) => [ground, tried, scenario]),
+  ];
+}
+
+/** @param {Share | undefined} share @param {number} runs */
+const ofShare = (share, runs) =>
+  share
+    ? [share.count, share.of, share.share, share.low, share.high]
+    : [runs > 0 ? 0 : null, null, null, null, null];
+
+/** @param {Distribution | undefined} bars */
+const ofSpread = (bars) => [
+  bars?.n ?? null,
+  bars?.mean ?? null,
+  bars?.p50 ?? null,
+  bars?.p90 ?? null,
+  bars?.max ?? null,
+];
+
+/** @param {MapCell[]} cells @param {'verdicts' | 'distributions'} part @returns {string[]} */
+const namesOf = (cells, part) =>
+  [...new Set(cells.flatMap(({ outcome }) => Object.keys(outcome?.[part] ?? {})))].sort();
+
+/** @param {Plan} plan @param {MapCell[]} cells @returns {(string | number | null)[][]} */
+export function mapCells(plan, cells) {
+  const lies = plan.about === 'lies';
+  const keys = [plan.down.key, plan.across.key];
+  const [verdicts, spreads] = [namesOf(cells, 'verdicts'), namesOf(cells, 'distributions')];
+  const head = [
+    ...keys,
+    ...(lies ? OF_LIES : []),
+    'runs',
+    'refused',
+    'errors',
+    ...verdicts.flatMap((name) =>
+      ['', '_of', '_share', '_low', '_high'].map((part) => name + part),
+    ),
+    ...spreads.flatMap((name) =>
+      ['n', 'mean', 'p50', 'p90', 'max'].map((part) => `${name}_${part}`),
+    ),
+    'scenario',
+  ];
+  const places = cellsOf(plan);
+  const lines = cells.map((cell, index) => {
+    const runs = cell.outcome?.runs ?? 0;
+    return [
+      ...keys.map((key) => places[index][key]),
+      ...(lies ? ofLies(cell) : []),
+      cell.outcome?.runs ?? null,
+      cell.outcome?.refused ?? null,
+      cell.outcome?.errors ?? null,
+      ...verdicts.flatMap((name) => ofShare(cell.outcome?.verdicts[name], runs)),
+      ...spreads.flatMap((name) => ofSpread(cell.outcome?.distributions[name])),
+      cellText(plan, index),
+    ];
+  });
+  return [head, ...lines];
 }

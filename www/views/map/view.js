@@ -1,24 +1,52 @@
-// The map view: for which values of two settings an algorithm keeps its promise. Each cell opens a
-// run that breaks the promise, or a typical one.
+// The map view: for which values of two settings a property holds. A form chooses the settings, a
+// grid over the picture takes clicks and keys, and a card describes the selected cell.
 
-import { html, render } from 'lit';
-import { strings } from '../../i18n/strings.js';
-import { shortened } from '../../trace/scenario.js';
-import { defineView, paint } from '../../ui/view.js';
-import { card, showRun } from './card.js';
-import { drawMap } from './draw.js';
-import { drawGrid } from './grid.js';
-import { planShown, sceneOf, spokenOf, statesOf } from './scene.js';
-import { mapCells } from './table.js';
-import { tools } from './tools.js';
+import { html, nothing, render, svg } from 'lit';
+import { capitalize, has, t } from '../../i18n/index.js';
+import { algorithmIn, behaviourOf } from '../../store/algorithms.js';
+import {
+  cellsOf,
+  readValues,
+  requestFor,
+  seeded,
+  SEEDS_MAX,
+  triesLies,
+  valuesFor,
+  variable,
+  VERDICTS,
+} from '../../store/map.js';
+import { paramsOf, sameRun, shortened } from '../../trace/scenario.js';
+import { labelOf } from '../../ui/fields.js';
+import * as icons from '../../ui/icons.js';
+import { behaviourLine, fewHonest, programFault, settingsText } from '../../ui/many-runs.js';
+import { defineView, inputValue, paint } from '../../ui/view.js';
+import { drawMap } from './diagram.js';
+import {
+  cellDescription,
+  cellSentence,
+  formatCompact,
+  mapCells,
+  measureName,
+  measuresOf,
+  planShown,
+  PROPERTIES,
+  sceneOf,
+  shownOf,
+  statesOf,
+  subjectName,
+} from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
+/** @import { Algorithm, Bin, Outcome } from '../../pkg/types.js' */
+/** @import { MapState } from '../../store/batch-state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
+/** @import { About, CellState, MapRequest, Plan } from '../../store/map.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ExportTable } from '../index.js' */
+/** @import { MapLayout, MapScene } from './diagram.js' */
 
 export const pictureSize = { width: 760, height: 0 };
 
@@ -27,7 +55,7 @@ export const hasPicture = (store) => store.state().map.plan !== null;
 
 /** @param {State} state */
 export const caption = ({ map }) =>
-  strings.exportDialog.mapCaption(shortened(map.plan?.base ?? ''));
+  t('export-map-caption', { scenario: shortened(map.plan?.base ?? '') });
 
 /** @type {Record<string, ExportTable>} */
 export const tables = {
@@ -55,7 +83,7 @@ function handlers(store, commands) {
   const choose = (/** @type {number} */ selectedCell) =>
     store.dispatch({ type: 'map', change: { selectedCell } });
   return {
-    spoken: (/** @type {number} */ index) => spokenOf(store.state(), index),
+    describe: (/** @type {number} */ index) => cellDescription(store.state(), index),
     choose,
     open(/** @type {number} */ index) {
       choose(index);
@@ -76,7 +104,7 @@ export const mount = defineView(({ store, query }, { commands }) => {
     render: (state) => html`<div class="map">
       <div class="map-tools">${tools(state, store, commands)}</div>
       <div class="map-figure"><div class="map-over"></div>
-        <svg class="diagram" role="img" aria-label=${strings.map.title}></svg></div>
+        <svg class="diagram" role="img" aria-label=${t('map-title')}></svg></div>
       <div class="map-side">${card(store, commands)}</div></div>`,
     updated(state) {
       commands.updateMap();
@@ -91,3 +119,323 @@ export const mount = defineView(({ store, query }, { commands }) => {
     },
   };
 });
+
+/** @param {MapRequest} request @returns {string} what is wrong with it, or nothing */
+export function formError({ across, down, seeds }) {
+  if (across.key === down.key) return t('map-same-keys');
+  if (!readValues(across.values) || !readValues(down.values)) return t('map-no-values');
+  const fits = /^\d+$/.test(seeds) && Number(seeds) >= 1 && Number(seeds) <= SEEDS_MAX;
+  return fits ? '' : t('map-no-seeds', { most: SEEDS_MAX });
+}
+
+/** @typedef {(alter: (request: MapRequest) => Partial<MapRequest>, change?: Partial<MapState>) =>
+ * void} EditRequest
+ *   changes the newest request, because two fields may change within one frame */
+
+/** @param {MapRequest} request @param {EditRequest} edit */
+function question(request, edit) {
+  const option = (/** @type {About} */ about) => html`<label><input type="radio" name="map-about"
+    value=${about} .checked=${request.about === about}
+    @change=${() => edit(() => ({ about }), { autoUpdate: true })}>
+    <span>${t(`map-about-name.${about}`)}</span></label>`;
+  return html`<fieldset class="segmented"><legend class="unseen">${t('map-about')}</legend>
+    ${option('lies')}${option('runs')}</fieldset>`;
+}
+
+/** @param {State} state @param {Plan} plan @param {(change: Partial<MapState>) => void} set */
+function shown(state, plan, set) {
+  const show = shownOf(state.map, plan);
+  const one = (/** @type {string} */ value, /** @type {string} */ name) =>
+    html`<option value=${value} .selected=${value === show}>${name}</option>`;
+  const measures = measuresOf(state.map.cells);
+  return html`<label class="map-field">${t('map-show')}<select class="field" data-show
+      @change=${(/** @type {Event} */ event) => set({ show: inputValue(event) })}>
+    ${
+      plan.about === 'lies'
+        ? PROPERTIES.map((key) => one(key, t(`map-property.${key}`)))
+        : html`${VERDICTS.map((name) => one(name, t(`map-verdict.${name}`)))}
+        ${
+          measures.length > 0
+            ? html`<optgroup label=${t('map-measures')}>${measures.map((name) =>
+                one(name, measureName(name)),
+              )}</optgroup>`
+            : nothing
+        }`
+    }</select></label>`;
+}
+
+/** @param {State} state @param {Algorithm} algorithm @param {'across' | 'down'} side
+ * @param {EditRequest} edit */
+function axis({ description, preview, map }, algorithm, side, edit) {
+  const request = requestFor(map.request, algorithm, preview?.valid);
+  const params = description ? variable(description, algorithm.name) : [];
+  const change = (/** @type {Partial<MapRequest['across']>} */ part) =>
+    edit((now) => ({ [side]: { ...now[side], ...part } }));
+  const choose = (/** @type {string} */ key) => {
+    const param = params.find((one) => one.key === key);
+    const now = preview?.valid?.values[key] ?? '';
+    change({ key, values: param ? valuesFor(param, now) : request[side].values });
+  };
+  const name = (/** @type {string} */ key) =>
+    has(`map-setting.${key}`) ? t(`map-setting.${key}`) : `${labelOf(algorithm, key)} (${key})`;
+  return html`<label class="map-field">${t(side === 'across' ? 'map-across' : 'map-down')}<select class="field" data-axis=${side}
+      @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>
+    ${params.map(
+      ({ key }) =>
+        html`<option value=${key} .selected=${key === request[side].key}>${name(key)}</option>`,
+    )}</select></label>
+    <label class="map-field">${t('map-values')}<input class="field" data-values=${side}
+      aria-label=${t('map-values-of', { setting: name(request[side].key) })} .value=${request[side].values}
+      @input=${(/** @type {Event} */ event) => change({ values: inputValue(event) })}></label>`;
+}
+
+/** @param {State} state @returns {string} the rule by which the generals of the map decide */
+const ruleOf = ({ map: { plan }, preview }) =>
+  (plan ? paramsOf(plan.base).rule : preview?.valid?.values.rule) ?? 'recursive';
+
+/** What the faulty did in the runs of a map, and the first error of a program.
+ * @param {State} state @param {Plan} plan */
+function aboutRuns(state, plan) {
+  const {
+    map: { cells },
+    preview,
+  } = state;
+  if (plan.about === 'lies' || !preview?.valid) return nothing;
+  const at = cells.findIndex(({ fault }) => fault);
+  const fault = cells[at]?.fault;
+  const varies = [plan.across.key, plan.down.key].includes('adv');
+  return html`${
+    varies ? nothing : behaviourLine(preview.valid, behaviourOf(state, plan.base).now)
+  }${fault ? programFault(cellsOf(plan)[at], fault) : nothing}`;
+}
+
+/** @param {State} state @param {Store} store @param {Commands} commands */
+export function tools(state, store, { drawMap }) {
+  const { map } = state;
+  const algorithm = algorithmIn(state);
+  if (!algorithm) return nothing;
+  const set = (/** @type {Partial<MapState>} */ change) => store.dispatch({ type: 'map', change });
+  /** @type {EditRequest} */
+  const edit = (how, change) => {
+    const now = requestFor(store.state().map.request, algorithm, state.preview?.valid);
+    set({ ...change, request: { ...now, ...how(now) } });
+  };
+  const request = requestFor(map.request, algorithm, state.preview?.valid);
+  const wrong = formError(request);
+  const plan = planShown(state);
+  const busy = map.phase === 'running';
+  const slow = !plan && algorithm.speed !== 'fast';
+  const status =
+    wrong ||
+    map.message ||
+    (busy
+      ? t('map-progress', { done: map.cells.length - map.left, all: map.cells.length })
+      : plan
+        ? t('map-done', { all: map.cells.length })
+        : slow
+          ? t('map-slow')
+          : '');
+  return html`<h2 class="map-title">${t('map-title')}</h2>
+    <p class="small quiet">${triesLies(algorithm) ? `${t('map-rule', { rule: ruleOf(state) })} ` : ''}${t(
+      `map-intro.${request.about}`,
+    )}</p>
+    <div class="map-row">${triesLies(algorithm) ? question(request, edit) : nothing}${
+      plan ? shown(state, plan, set) : nothing
+    }</div>
+    <details class="more map-settings"><summary>${t('map-settings')}</summary>
+      <div class="map-axes">${axis(state, algorithm, 'across', edit)}${axis(
+        state,
+        algorithm,
+        'down',
+        edit,
+      )}
+        <label class="map-field">${t('map-seeds')}<input class="field" data-seeds inputmode="numeric"
+          .value=${request.seeds} @input=${(/** @type {Event} */ event) =>
+            edit(() => ({ seeds: inputValue(event) }))}></label></div></details>
+    <div class="map-row">
+      ${
+        busy
+          ? html`<button data-action="map-stop"
+          @click=${drawMap.abort}>${t('map-stop')}</button>`
+          : html`<button class=${plan ? '' : 'primary'} data-action="map-draw"
+          ?disabled=${wrong !== ''} @click=${() => drawMap()}>${
+            plan ? t('map-again') : t('map-draw')
+          }</button>`
+      }
+      <span role="status" class="small quiet" data-map=${map.phase}>${status}</span>
+      <span class="map-away">
+        <button class="ghost icon-only map-widen" data-action="map-wide"
+          aria-pressed=${map.fullWidth}
+          aria-label=${map.fullWidth ? t('map-narrow') : t('map-wide')}
+          title=${map.fullWidth ? t('map-narrow') : t('map-wide')}
+          @click=${() => set({ fullWidth: !map.fullWidth })}>${icons.widen}</button></span></div>
+    ${plan ? aboutRuns(state, plan) : nothing}`;
+}
+
+/**
+ * @typedef {object} Handlers
+ * @property {(index: number) => string} describe
+ * @property {(index: number) => void} choose
+ * @property {(index: number) => void} open
+ */
+
+/** @param {string} key @param {number} at @param {MapLayout} layout @returns {number | null} */
+export function cellAfter(key, at, { columns, rows }) {
+  const [row, column] = [Math.floor(at / columns), at % columns];
+  const last = columns * rows - 1;
+  /** @type {Record<string, number>} */
+  const to = {
+    ArrowRight: column + 1 < columns ? at + 1 : at,
+    ArrowLeft: column > 0 ? at - 1 : at,
+    ArrowDown: row + 1 < rows ? at + columns : at,
+    ArrowUp: row > 0 ? at - columns : at,
+    Home: row * columns,
+    End: row * columns + columns - 1,
+    PageUp: column,
+    PageDown: last - (columns - 1 - column),
+  };
+  return to[key] ?? null;
+}
+
+/**
+ * @param {HTMLElement} el
+ * @param {MapScene} scene @param {MapLayout} layout @param {Handlers} handlers
+ */
+export function drawGrid(el, scene, layout, { describe, choose, open }) {
+  const { columns, rows, left, top, cellWidth, cellHeight } = layout;
+  const measures = { left, top, wide: cellWidth, high: cellHeight };
+  for (const [name, value] of Object.entries(measures)) {
+    el.style.setProperty(`--map-${name}`, `${value}px`);
+  }
+  el.style.setProperty('--map-columns', String(columns));
+  const at = Math.min(scene.chosen ?? 0, columns * rows - 1);
+  const onKey = (/** @type {KeyboardEvent} */ event) => {
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    // Keys may come faster than the picture is drawn, so the focused cell counts.
+    const here = Number(/** @type {HTMLElement} */ (event.target).dataset.at ?? at);
+    const to = cellAfter(event.key, here, layout);
+    // The space bar belongs to the page: it plays the run that was opened.
+    const opens = event.key === 'Enter';
+    if (to === null && !opens) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (opens) return open(here);
+    choose(Number(to));
+    /** @type {HTMLElement | null} */ (el.querySelector(`[data-at="${to}"]`))?.focus();
+  };
+  render(
+    html`<div class="map-grid" role="grid" aria-label=${t('map-grid', { across: scene.across, down: scene.down })}
+    @keydown=${onKey}>${Array.from(
+      { length: rows },
+      (_, row) =>
+        html`<div role="row">${Array.from({ length: columns }, (__, column) => {
+          const index = row * columns + column;
+          return html`<div role="gridcell" data-at=${index} data-kind=${scene.states[index].kind}
+          tabindex=${index === at ? 0 : -1} aria-selected=${index === at}
+          aria-label=${describe(index)} @click=${() => open(index)}></div>`;
+        })}</div>`,
+    )}</div>`,
+    el,
+  );
+}
+
+/** Shows a run of the map, beside which the map needs no full width.
+ * @param {Store} store @param {Commands} commands @param {string | null} text */
+export function showRun(store, commands, text) {
+  if (text === null) return;
+  store.dispatch({ type: 'map', change: { fullWidth: false } });
+  commands.openRun(text);
+  // On a narrow page the stage is far above.
+  document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+}
+
+/** @param {CellState} cell @param {Store} store @param {Commands} commands */
+function runButtons({ kind, shows, usual }, store, commands) {
+  const opened = shows !== null && sameRun(shows, store.state().scenario);
+  const button = (
+    /** @type {string} */ name,
+    /** @type {string | null} */ text,
+    /** @type {boolean} */ first,
+  ) =>
+    text === null
+      ? nothing
+      : html`<button class=${first ? 'primary' : ''} data-open=${first ? 'shows' : 'usual'}
+        @click=${() => showRun(store, commands, text)}>${name}</button>`;
+  if (kind === 'some' || kind === 'most') {
+    if (shows === null) return html`<p class="small quiet">${t('map-too-long')}</p>`;
+    return opened
+      ? html`<p class="small" data-opened>${t('map-opened')}</p>`
+      : button(t('map-opens'), shows, true);
+  }
+  if (kind === 'error') return button(t('map-opens'), shows, true);
+  if (kind === 'mean') return button(t('map-opens-mean'), shows, true);
+  if (kind !== 'share') return nothing;
+  return html`${button(t('map-worst'), shows === usual ? null : shows, true)}
+    ${button(t('map-usual'), usual, false)}`;
+}
+
+/** @param {Bin} bar @param {number} most @param {string} name @param {Outcome} outcome
+ * @param {Store} store @param {Commands} commands */
+function barButton(bar, most, name, outcome, store, commands) {
+  const high = most === 0 ? 0 : Math.max((100 * bar.count) / most, bar.count > 0 ? 2 : 0);
+  const label = t('map-bar', { ...bar, what: name, isRange: bar.from !== bar.to });
+  const go = () =>
+    showRun(store, commands, bar.seed === null ? null : seeded(outcome.scenario, bar.seed));
+
+  return html`<li><button class="map-bar" ?disabled=${bar.count === 0} data-bar=${bar.from}
+      aria-label=${label} title=${label} @click=${go}>
+    <span class="map-bar-count">${bar.count || nothing}</span>
+    <svg viewBox="0 0 10 100" preserveAspectRatio="none" aria-hidden="true">${svg`<rect width="10"
+      y=${(100 - high).toFixed(1)} height=${high.toFixed(1)} />`}</svg></button>
+    <span class="map-bar-value" aria-hidden="true">${formatCompact(bar.from)}</span></li>`;
+}
+
+/** @param {Outcome} outcome @param {Store} store @param {Commands} commands */
+function histogram(outcome, store, commands) {
+  const { map } = store.state();
+  const { distributions } = outcome;
+  const names = Object.keys(distributions).filter((name) => distributions[name].n > 0);
+  if (names.length === 0) return nothing;
+  const chosen = names.includes(map.bars) ? map.bars : names[0];
+  const spread = outcome.distributions[chosen];
+  const { p50, p90, max } = spread;
+  const mean = formatCompact(spread.mean ?? 0);
+  const most = Math.max(...spread.bins.map(({ count }) => count));
+  const name = capitalize(measureName(chosen));
+  return html`<div class="map-bars"><label class="map-field">${t('map-bars')}
+      <select class="field" data-bars @change=${(/** @type {Event} */ { target }) =>
+        store.dispatch({
+          type: 'map',
+          change: { bars: /** @type {HTMLSelectElement} */ (target).value },
+        })}>
+        ${names.map(
+          (one) =>
+            html`<option value=${one} .selected=${one === chosen}>${measureName(one)}</option>`,
+        )}</select></label>
+    <ol class="map-histogram">${spread.bins.map((bar) =>
+      barButton(bar, most, name, outcome, store, commands),
+    )}</ol>
+    <p class="small quiet">${t('map-distribution', { mean, p50, p90, max })}</p></div>`;
+}
+
+/** @param {Store} store @param {Commands} commands */
+export function card(store, commands) {
+  const state = store.state();
+  const plan = planShown(state);
+  const cell = plan && statesOf(state.map, plan)[state.map.selectedCell];
+  if (!plan || !cell) return nothing;
+  const { outcome, judgement } = state.map.cells[state.map.selectedCell];
+  const what = subjectName(plan, shownOf(state.map, plan));
+  return html`<section class="map-card" aria-label=${settingsText(
+    cellsOf(plan)[state.map.selectedCell],
+  )}>
+    <h3>${settingsText(cellsOf(plan)[state.map.selectedCell])}${
+      judgement && paramsOf(plan.base).rule !== 'flat'
+        ? html` <span class="quiet">${t('map-depth', { m: judgement.m })}</span>`
+        : nothing
+    }</h3>
+    <p data-cell-says>${cellSentence(cell, what)}</p>
+    ${plan.about === 'runs' ? fewHonest(cellsOf(plan)[state.map.selectedCell]) : nothing}
+    <div class="map-ways">${runButtons(cell, store, commands)}</div>
+    ${outcome && plan.about === 'runs' ? histogram(outcome, store, commands) : nothing}</section>`;
+}

@@ -5,26 +5,26 @@ import { shownOrder } from '../../draw/values.js';
 import { upperBoundBy } from '../../trace/binary-search.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Index } from '../../trace/trace-index.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
+/** @import { Index } from '../../trace/trace-index.js' */
 /** @import { SpacetimeScene } from './draw.js' */
-/** @import { Plan } from './layout.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
 
 const BIN = 7;
 /** If columns would be narrower, several nodes share one. */
 const COLUMN_MIN = 5;
 const LIES_WIDE = 10;
 
-/** @typedef {ReturnType<typeof countHeard>} Counted */
+/** @typedef {ReturnType<typeof countReceived>} Counted */
 /** @typedef {{x: number, y: number, width: number}} Bar */
 
 /**
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
- * @param {Plan} plan
+ * @param {SpacetimeLayout} layout
  */
-export function drawDensity(pen, scene, plan) {
-  const counted = rememberCount(scene, plan);
+export function drawDensity(pen, scene, layout) {
+  const counted = cachedCounts(scene, layout);
   const { values } = scene.trace.header;
   const begun = counted.bins.filter(({ from }) => from <= scene.t).length;
   const bars = barsOf(counted, shownOrder(values));
@@ -37,7 +37,7 @@ export function drawDensity(pen, scene, plan) {
       });
     });
   }
-  drawLies(pen, scene, plan, counted.bins);
+  drawLies(pen, scene, layout, counted.bins);
 }
 
 /**
@@ -69,33 +69,33 @@ function barsOf({ columns, bins, most }, order) {
 const windows = new WeakMap();
 
 /** The counts stay the same while only the playhead moves. @param {SpacetimeScene} scene @param
- * {Plan} plan
+ * {SpacetimeLayout} layout
  * @returns {Counted} */
-function rememberCount(scene, plan) {
-  const { size, from, until, tall } = plan;
+function cachedCounts(scene, layout) {
+  const { size, from, until, tall } = layout;
   const key = [size.width, size.height, from, until, tall, scene.past?.row].join(' ');
   const found = windows.get(scene.index);
   if (found?.key === key) return found.counted;
-  const counted = countHeard(scene, plan);
+  const counted = countReceived(scene, layout);
   windows.set(scene.index, { key, counted });
   return counted;
 }
 
 /**
  * @param {SpacetimeScene} scene
- * @param {Plan} plan
+ * @param {SpacetimeLayout} layout
  */
-function countHeard(scene, plan) {
+function countReceived(scene, layout) {
   const { header } = scene.trace;
-  const heardBy = heardIn(scene);
-  const together = Math.max(1, Math.ceil(COLUMN_MIN / plan.lane));
-  const bins = binsOf(plan);
-  const edges = [...bins.map(({ from }) => from), bins.at(-1)?.until ?? plan.until];
+  const receivedBy = receivedIn(scene);
+  const together = Math.max(1, Math.ceil(COLUMN_MIN / layout.lane));
+  const bins = binsOf(layout);
+  const edges = [...bins.map(({ from }) => from), bins.at(-1)?.until ?? layout.until];
   let most = 1;
   const columns = [];
   for (let first = 0; first < header.n; first += together) {
     const nodes = Array.from({ length: Math.min(together, header.n - first) }, (_, i) => first + i);
-    const running = edges.map((t) => sumOver(nodes, (node) => heardBy(t, node)));
+    const running = edges.map((t) => sumOver(nodes, (node) => receivedBy(t, node)));
     const heard = bins.map((_, i) =>
       running[i + 1].map((count, value) => count - running[i][value]),
     );
@@ -105,8 +105,8 @@ function countHeard(scene, plan) {
         counts.reduce((sum, count) => sum + count, 0),
       );
     }
-    const width = plan.lane * nodes.length;
-    columns.push({ x: plan.x(first) - plan.lane / 2 + width / 2, width, heard });
+    const width = layout.lane * nodes.length;
+    columns.push({ x: layout.x(first) - layout.lane / 2 + width / 2, width, heard });
   }
   return { columns, bins, most };
 }
@@ -119,7 +119,7 @@ const known = new WeakMap();
  * @param {SpacetimeScene} scene
  * @returns {Index['heard']}
  */
-function heardIn({ trace: { header, rows }, index, past }) {
+function receivedIn({ trace: { header, rows }, index, past }) {
   if (!past) return index.heard;
   const found = known.get(past);
   if (found) return found;
@@ -143,7 +143,7 @@ function sumOver(nodes, counts) {
   return sum;
 }
 
-/** @param {Plan} plan @returns {{y: number, from: number, until: number}[]} */
+/** @param {SpacetimeLayout} layout @returns {{y: number, from: number, until: number}[]} */
 function binsOf({ head, foot, size, moment }) {
   const count = Math.max(1, Math.floor((size.height - head - foot) / BIN));
   return Array.from({ length: count }, (_, i) => {
@@ -153,8 +153,8 @@ function binsOf({ head, foot, size, moment }) {
 }
 
 /** Draws a red edge beside periods with lies; its length shows how many. @param {Pen} pen
- * @param {SpacetimeScene} scene @param {Plan} plan @param {ReturnType<typeof binsOf>} bins */
-function drawLies(pen, { trace: { messages }, index, hideTraitors }, plan, bins) {
+ * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {ReturnType<typeof binsOf>} bins */
+function drawLies(pen, { trace: { messages }, index, hideTraitors }, layout, bins) {
   if (hideTraitors) return;
   const before = (/** @type {number} */ t) => upperBoundBy(index.lies, messages.departed, t);
   const counts = bins.map(({ from, until }) => before(until) - before(from));
@@ -162,6 +162,6 @@ function drawLies(pen, { trace: { messages }, index, hideTraitors }, plan, bins)
   counts.forEach((count, i) => {
     if (count === 0) return;
     const wide = Math.max(2, LIES_WIDE * (count / most));
-    pen.rect(plan.size.width - wide, bins[i].y, wide, BIN - 1).paint('lie-bar');
+    pen.rect(layout.size.width - wide, bins[i].y, wide, BIN - 1).paint('lie-bar');
   });
 }

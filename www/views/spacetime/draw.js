@@ -1,20 +1,20 @@
-// Draws the space-time diagram: a lifeline for each node, a band for each round, and the messages
-// between the lifelines.
+// Draws the space-time diagram: a lifeline for each node, a band for each round, and an arrow for
+// each message. Lies are dashed, lost messages are crossed out, and withheld ones are dotted.
 
 import { crown, glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
-import { valueStyle } from '../../draw/values.js';
+import { messageLabel, valueStyle } from '../../draw/values.js';
+import { has, t } from '../../i18n/index.js';
 import { valueName } from '../../trace/votes.js';
 import { drawDensity } from './density.js';
-import { drawMessages, drawSilences, drawSpoken } from './messages.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Pick } from '../../store/state.js' */
-/** @import { Index } from '../../trace/trace-index.js' */
-/** @import { Trace } from '../../trace/decode.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
-/** @import { Plan } from './layout.js' */
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Index } from '../../trace/trace-index.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
 
 /**
  * @typedef {Object} SpacetimeScene
@@ -25,12 +25,7 @@ import { drawMessages, drawSilences, drawSpoken } from './messages.js';
  * @property {Pick | null} hover
  * @property {boolean} hideTraitors
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
- * @property {SpacetimeWords} words
  * @property {boolean} [many]     arrows are so close together that they must be thin
- */
-/**
- * @typedef {import('../../i18n/strings.js').Strings['spacetime']
- *   & {round: (round: number) => string}} SpacetimeWords
  */
 
 /** With more arrows in the window, nobody could tell them apart. */
@@ -43,27 +38,27 @@ const MANY = 150;
 /**
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
- * @param {Plan} plan
+ * @param {SpacetimeLayout} layout
  */
-export function drawSpacetime(pen, scene, plan) {
-  const ids = messagesIn(scene, plan);
-  drawBands(pen, scene, plan);
-  drawLanes(pen, scene, plan);
-  if (plan.lane >= LANE_MIN) drawLifelines(pen, scene, plan);
-  if (ids === null) drawDensity(pen, scene, plan);
+export function drawSpacetime(pen, scene, layout) {
+  const ids = messagesIn(scene, layout);
+  drawBands(pen, scene, layout);
+  drawLanes(pen, scene, layout);
+  if (layout.lane >= LANE_MIN) drawLifelines(pen, scene, layout);
+  if (ids === null) drawDensity(pen, scene, layout);
   const shown = ids ?? focused(scene);
-  drawMessages(pen, { ...scene, many: shown.length > MANY }, plan, shown);
-  if (plan.lane >= LANE_MIN) {
-    drawSilences(pen, scene, plan);
-    drawMarks(pen, scene, plan);
+  drawMessages(pen, { ...scene, many: shown.length > MANY }, layout, shown);
+  if (layout.lane >= LANE_MIN) {
+    drawWithheld(pen, scene, layout);
+    drawMarks(pen, scene, layout);
   }
-  drawPlayhead(pen, scene, plan);
-  drawSpoken(pen, scene, plan, shown);
-  drawHead(pen, scene, plan);
-  drawFoot(pen, scene, plan, ids);
+  drawPlayhead(pen, scene, layout);
+  drawLabels(pen, scene, layout, shown);
+  drawHead(pen, scene, layout);
+  drawFoot(pen, scene, layout, ids);
 }
 
-/** @param {SpacetimeScene} scene @param {Plan} plan @returns {number} about how many messages are
+/** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @returns {number} about how many messages are
  *   under way in the window */
 export function countIn({ index }, { from, until }) {
   return Math.max(0, index.counts(until).departed - index.counts(from).arrived);
@@ -71,89 +66,89 @@ export function countIn({ index }, { from, until }) {
 
 /**
  * @param {SpacetimeScene} scene
- * @param {Plan} plan
+ * @param {SpacetimeLayout} layout
  * @returns {number[] | null}  the messages to draw as arrows; null where they are too many
  */
-export function messagesIn(scene, plan) {
-  if (countIn(scene, plan) > 2 * ARROWS_MAX || plan.lane < LANE_MIN) return null;
-  const ids = scene.index.inFlightDuring(plan.from, plan.until);
+export function messagesIn(scene, layout) {
+  if (countIn(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
+  const ids = scene.index.inFlightDuring(layout.from, layout.until);
   return ids.length > ARROWS_MAX ? null : ids;
 }
 
 /** If there are too many messages, only those of the selection are drawn. @param {SpacetimeScene}
  * scene */
 function focused({ trace, selection, hover }) {
-  return [selection, hover].flatMap((pick) =>
-    pick?.kind === 'message' && pick.id < trace.messages.length ? [pick.id] : [],
+  return [selection, hover].flatMap((target) =>
+    target?.kind === 'message' && target.id < trace.messages.length ? [target.id] : [],
   );
 }
 
 /** Highlights the lanes of the selected nodes. @param {Pen} pen @param {SpacetimeScene} scene
- * @param {Plan} plan */
+ * @param {SpacetimeLayout} layout */
 function drawLanes(pen, { selection, hover, trace: { header } }, { x, lane, head, foot, size }) {
   const wide = Math.min(lane, 26);
-  for (const pick of [selection, hover]) {
-    if (pick?.kind !== 'node' || pick.id >= header.n) continue;
-    pen.rect(x(pick.id) - wide / 2, head, wide, size.height - head - foot).paint('lane-near');
+  for (const target of [selection, hover]) {
+    if (target?.kind !== 'node' || target.id >= header.n) continue;
+    pen.rect(x(target.id) - wide / 2, head, wide, size.height - head - foot).paint('lane-near');
   }
 }
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {Plan} plan */
-function drawBands(pen, { index, words }, plan) {
+/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawBands(pen, { index }, layout) {
   const bands = index.roundBands();
-  const inSight = bands.filter(({ from, to }) => to >= plan.from && from <= plan.until);
-  if (inSight.length > BANDS_MAX) return;
+  const visible = bands.filter(({ from, to }) => to >= layout.from && from <= layout.until);
+  if (visible.length > BANDS_MAX) return;
   let free = -Infinity;
-  for (const { round, from, to } of inSight) {
+  for (const { round, from, to } of visible) {
     const next = bands[bands.findIndex((band) => band.round === round) + 1];
-    const [top, end] = [plan.y(from), plan.y(Math.max(from, next ? next.from : to))];
+    const [top, end] = [layout.y(from), layout.y(Math.max(from, next ? next.from : to))];
     if (round % 2 === 0) {
-      pen.rect(0, top, plan.size.width, Math.max(end - top, 1)).paint('band-even');
+      pen.rect(0, top, layout.size.width, Math.max(end - top, 1)).paint('band-even');
     }
     if (top < free) continue;
-    const label = Math.max(top + 13, plan.head + 13);
+    const label = Math.max(top + 13, layout.head + 13);
     if (label > end + 2) continue;
-    pen.text(words.round(round), 6, label, 'band-text');
+    pen.text(t('spacetime-round', { round }), 6, label, 'band-text');
     free = label + 2;
   }
 }
 
 /**
  * Draws the lifelines, coloured by the value that the node holds.
- * @param {Pen} pen @param {SpacetimeScene} scene @param {Plan} plan
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  */
-function drawLifelines(pen, { trace: { header }, past }, plan) {
+function drawLifelines(pen, { trace: { header }, past }, layout) {
   const [top, bottom] = [
-    Math.max(plan.head, plan.y(0)),
-    Math.min(plan.size.height - plan.foot, plan.y(header.ticks) + 6),
+    Math.max(layout.head, layout.y(0)),
+    Math.min(layout.size.height - layout.foot, layout.y(header.ticks) + 6),
   ];
   for (let node = 0; node < header.n; node++) {
     pen.group({ opacity: past && !past.nodes[node] ? 0.25 : 1 }, () =>
-      pen.move(plan.x(node), top).line(plan.x(node), bottom).paint('lifeline'),
+      pen.move(layout.x(node), top).line(layout.x(node), bottom).paint('lifeline'),
     );
   }
 }
 
 /** Draws decisions, coin tosses and noticed silences on the lifelines. @param {Pen} pen @param
  * {SpacetimeScene} scene
- * @param {Plan} plan */
-function drawMarks(pen, scene, plan) {
+ * @param {SpacetimeLayout} layout */
+function drawMarks(pen, scene, layout) {
   const {
     trace: { header, rows },
     index,
     past,
-    t,
+    t: tick,
   } = scene;
-  const r = Math.min(9, Math.max(4, plan.lane * 0.3));
+  const r = Math.min(9, Math.max(4, layout.lane * 0.3));
   for (let node = 0; node < header.n; node++) {
-    const marks = index.nodeEvents(node, plan.from, plan.until);
+    const marks = index.nodeEvents(node, layout.from, layout.until);
     if (marks.length > ARROWS_MAX) continue;
     for (const row of marks) {
       const kind = header.kinds[rows.kind[row]];
       const value = valueName(header, rows.value[row]);
       if (value === null || kind === 'silence') continue;
-      const faint = (past && !past.rows[row]) || rows.time[row] > t;
-      const at = { x: plan.x(node), y: plan.y(rows.time[row]), opacity: faint ? 0.3 : 1 };
+      const faint = (past && !past.rows[row]) || rows.time[row] > tick;
+      const at = { x: layout.x(node), y: layout.y(rows.time[row]), opacity: faint ? 0.3 : 1 };
       pen.group(at, () => drawMark(pen, kind, value, kind === 'decide' ? r : r * 0.62));
     }
   }
@@ -174,42 +169,52 @@ function drawMark(pen, kind, value, r) {
   pen.paint(`dot.${value}`);
 }
 
-/** @param {Pen} pen @param {SpacetimeScene} scene @param {Plan} plan */
-function drawPlayhead(pen, { t, words }, { size, head, foot, y }) {
-  const at = y(t);
+/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawPlayhead(pen, { t: tick }, { size, head, foot, y }) {
+  const at = y(tick);
   if (at < head - 1 || at > size.height - foot + 1) return;
   pen.move(0, at).line(size.width, at).paint('playhead', { width: 1.6 });
-  pen.text(words.now(t), size.width - 6, at > head + 24 ? at - 5 : at + 14, 'now-text');
+  pen.text(
+    t('spacetime-now', { tick }),
+    size.width - 6,
+    at > head + 24 ? at - 5 : at + 14,
+    'now-text',
+  );
 }
 
 /** Draws the names of the nodes above their lifelines. @param {Pen} pen @param {SpacetimeScene}
- * scene @param {Plan} plan */
-function drawHead(pen, scene, plan) {
+ * scene @param {SpacetimeLayout} layout */
+function drawHead(pen, scene, layout) {
   const {
     trace: { header },
     index,
-    t,
+    t: tick,
     hideTraitors,
     selection,
     hover,
     past,
   } = scene;
-  pen.rect(0, 0, plan.size.width, plan.head).paint('ground-plain');
-  pen.move(0, plan.head).line(plan.size.width, plan.head).paint('ring');
-  const r = Math.min(15, plan.lane * 0.4);
-  const y = plan.head - r - 8;
-  const every = r >= 7 ? 1 : Math.ceil(26 / plan.lane);
+  pen.rect(0, 0, layout.size.width, layout.head).paint('ground-plain');
+  pen.move(0, layout.head).line(layout.size.width, layout.head).paint('ring');
+  const r = Math.min(15, layout.lane * 0.4);
+  const y = layout.head - r - 8;
+  const every = r >= 7 ? 1 : Math.ceil(26 / layout.lane);
   for (let node = 0; node < header.n; node++) {
-    const looked = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
-    if (r < 7 && node % every !== 0 && !looked) continue;
-    const held = index.valueHeld(t, node);
-    const bad = !hideTraitors && index.interventions.traitor(t, node);
-    const at = { x: plan.x(node), y, opacity: past && !past.nodes[node] ? 0.3 : 1, data: { node } };
+    const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
+    if (r < 7 && node % every !== 0 && !isFocused) continue;
+    const held = index.valueHeld(tick, node);
+    const bad = !hideTraitors && index.interventions.traitor(tick, node);
+    const at = {
+      x: layout.x(node),
+      y,
+      opacity: past && !past.nodes[node] ? 0.3 : 1,
+      data: { node },
+    };
     pen.group(at, () =>
       drawNode(pen, {
         name: String(node),
         r,
-        looked,
+        looked: isFocused,
         bad,
         commands: node === header.commander,
         value: held === null ? null : valueName(header, held),
@@ -223,12 +228,12 @@ function drawHead(pen, scene, plan) {
  * @param {{name: string, r: number, looked: boolean, bad: boolean, commands: boolean,
  *   value: string | null}} node
  */
-function drawNode(pen, { name, r, looked, bad, commands, value }) {
+function drawNode(pen, { name, r, looked: isFocused, bad, commands, value }) {
   if (r < 7) {
-    pen.text(name, 0, 6, looked ? 'count-strong' : 'count');
+    pen.text(name, 0, 6, isFocused ? 'count-strong' : 'count');
     return;
   }
-  if (looked) pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
+  if (isFocused) pen.ellipse(0, 0, r + 6).paint('selected', { width: 2 });
   if (bad) pen.ellipse(0, 0, r + 3).paint('traitor-ring');
   pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
   const size = Math.min(13, r);
@@ -237,25 +242,219 @@ function drawNode(pen, { name, r, looked, bad, commands, value }) {
 }
 
 /**
- * @param {Pen} pen @param {SpacetimeScene} scene @param {Plan} plan
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number[] | null} ids
  */
-function drawFoot(pen, scene, plan, ids) {
-  const { width, height } = plan.size;
-  const { words, trace } = scene;
-  pen.rect(0, height - plan.foot, width, plan.foot).paint('ground-plain');
-  const about = countIn(scene, plan);
+function drawFoot(pen, scene, layout, ids) {
+  const { width, height } = layout.size;
+  const { trace } = scene;
+  pen.rect(0, height - layout.foot, width, layout.foot).paint('ground-plain');
+  const about = countIn(scene, layout);
   const text = ids
-    ? words.each(ids.length, trace.messages.length)
-    : plan.lane < LANE_MIN
-      ? words.lanes(about)
-      : words.dense(about);
+    ? t('spacetime-each', { seen: ids.length, all: trace.messages.length })
+    : layout.lane < LANE_MIN
+      ? t('spacetime-lanes', { seen: about })
+      : t('spacetime-dense', { seen: about });
   wrapText(text, width - 16, 12).forEach((line, i, lines) =>
     pen.text(
       line,
       width / 2,
-      height - plan.foot / 2 + 5 + (i - (lines.length - 1) / 2) * 15,
+      height - layout.foot / 2 + 5 + (i - (lines.length - 1) / 2) * 15,
       'graph-caption',
     ),
   );
+}
+
+const WITHHELD_MAX = 200;
+const LABELS_MAX = 24;
+/** The opacity of future messages, and of messages that are not among the causes the reader asked
+ * for. */
+const LATER = 0.22;
+const ASIDE = 0.1;
+
+/** @typedef {{x1: number, y1: number, x2: number, y2: number}} Line */
+
+/**
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number} id
+ * @returns {Line}  of a whole message
+ */
+export function lineOf({ trace: { messages } }, layout, id) {
+  return {
+    x1: layout.x(messages.from[id]),
+    y1: layout.y(messages.departed[id]),
+    x2: layout.x(messages.to[id]),
+    y2: layout.y(messages.arrived[id]),
+  };
+}
+
+/** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether it is drawn as a
+ * lie */
+const isVisibleLie = ({ hideTraitors, index }, id) => !hideTraitors && index.isLie(id);
+
+/** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether the message, its
+ * sender or its receiver is selected */
+function isNear({ trace: { messages }, selection, hover }, id) {
+  return [selection, hover].some(
+    (target) =>
+      target !== null &&
+      (target.kind === 'message'
+        ? target.id === id
+        : target.id === messages.from[id] || target.id === messages.to[id]),
+  );
+}
+
+/** @param {SpacetimeScene} scene @returns {boolean} whether anything is selected */
+const hasFocus = ({ selection, hover }) => selection !== null || hover !== null;
+
+/** @param {SpacetimeScene} scene @param {number} id @returns {number} */
+function opacityOf(scene, id) {
+  if (scene.past && !scene.past.messages[id]) return ASIDE;
+  if (scene.trace.messages.departed[id] > scene.t) return LATER;
+  return hasFocus(scene) && !scene.past && !isNear(scene, id) ? 0.4 : 1;
+}
+
+/**
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {number[]} ids
+ */
+export function drawMessages(pen, scene, layout, ids) {
+  const isEmphasized = (/** @type {number} */ id) => isVisibleLie(scene, id) || isNear(scene, id);
+  const ordered = [...ids.filter((id) => !isEmphasized(id)), ...ids.filter(isEmphasized)];
+  for (const id of ordered) {
+    const opacity = opacityOf(scene, id);
+    pen.group({ opacity, data: { message: id } }, () => drawMessage(pen, scene, layout, id));
+  }
+}
+
+/** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {number} id */
+function drawMessage(pen, scene, layout, id) {
+  const {
+    trace: { header, messages },
+    t: tick,
+  } = scene;
+  const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
+  const value = valueName(header, messages.value[id]) ?? 'u';
+  const selected = isSelected(scene, id);
+  const isHighlighted = selected || (scene.past !== null && scene.past.messages[id] === 1);
+  if (selected) {
+    pen.move(x1, layout.y(messages.queued[id])).line(x1, y1).paint('custody', { width: 5 });
+    pen.move(x1, y1).line(x2, y2).paint('custody', { width: 7 });
+  }
+  pen.move(x1, y1).line(x2, y2);
+  if (isVisibleLie(scene, id)) pen.paint(isHighlighted ? 'lie-strong' : 'lie');
+  else pen.paint(`ride.${value}`, { width: isHighlighted ? 2 : scene.many ? 0.7 : 1.1 });
+  if (failureOf(scene, id) !== null) {
+    drawCross(pen, x2 - (x2 - x1) * 0.1, y2 - (y2 - y1) * 0.1);
+    return;
+  }
+  const r = Math.max(2.4, Math.min(4.6, layout.lane * 0.16));
+  const angle = Math.atan2(y2 - y1, x2 - x1);
+  glyph(pen, valueStyle(value).shape, x2 - Math.cos(angle) * r, y2 - Math.sin(angle) * r, r);
+  pen.paint(`dot.${value}`);
+  if (messages.departed[id] > tick || messages.arrived[id] <= tick) return;
+  const u = (layout.y(tick) - y1) / Math.max(y2 - y1, 0.001);
+  pen.ellipse(x1 + (x2 - x1) * u, layout.y(tick), r + 1.2).paint('halo', { width: 1.4 });
+  glyph(pen, valueStyle(value).shape, x1 + (x2 - x1) * u, layout.y(tick), r);
+  pen.paint(`dot.${value}`);
+}
+
+/** @param {SpacetimeScene} scene @param {number} id @returns {boolean} */
+const isSelected = ({ selection, hover }, id) =>
+  [selection, hover].some((target) => target?.kind === 'message' && target.id === id);
+
+/** @param {Pen} pen @param {number} x @param {number} y */
+function drawCross(pen, x, y) {
+  pen
+    .move(x - 4, y - 4)
+    .line(x + 4, y + 4)
+    .move(x + 4, y - 4)
+    .line(x - 4, y + 4)
+    .paint('cut');
+}
+
+/** Why the receiver did not get it, if so. @param {SpacetimeScene} scene @param {number} id
+ * @returns {string | null} */
+function failureOf({ trace: { header, messages } }, id) {
+  const outcome = header.outcomes[messages.outcome[id]];
+  return ['delivered', 'pending', 'withheld'].includes(outcome) ? null : outcome;
+}
+
+/** Draws a dotted arrow for each message that a traitor did not send. @param {Pen} pen
+ * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+export function drawWithheld(pen, scene, layout) {
+  const {
+    trace: { messages },
+    index,
+    hideTraitors,
+    t: tick,
+  } = scene;
+  if (hideTraitors) return;
+  const ids = index.withheld(layout.until, layout.until - layout.from + 1);
+  for (const id of ids.slice(0, WITHHELD_MAX)) {
+    const [x1, x2, y] = [
+      layout.x(messages.from[id]),
+      layout.x(messages.to[id]),
+      layout.y(messages.queued[id]),
+    ];
+    const reach = x1 + (x2 - x1) * 0.82;
+    const opacity = messages.queued[id] > tick ? LATER : 1;
+    pen.group({ opacity, data: { message: id } }, () => {
+      pen
+        .move(x1, y)
+        .line(reach, y + 10)
+        .paint('silence');
+      pen.ellipse(reach, y + 10, 3).paint('silence');
+    });
+  }
+}
+
+/** Writes the value beside the selected messages. @param {Pen} pen @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout @param {number[]} ids */
+export function drawLabels(pen, scene, layout, ids) {
+  if (!hasFocus(scene)) return;
+  const near = ids.filter((id) => isSelected(scene, id));
+  const others = ids.filter(
+    (id) =>
+      isNear(scene, id) && !isSelected(scene, id) && !(scene.past && !scene.past.messages[id]),
+  );
+  /** @type {{x: number, y: number, width: number}[]} */
+  const taken = [];
+  for (const id of [...near, ...others].slice(0, LABELS_MAX)) {
+    const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
+    const middleY = (y1 + y2) / 2;
+    const visible = middleY > layout.head + 4 && middleY < layout.size.height - layout.foot;
+    if (!visible && !isSelected(scene, id)) continue;
+    const text = labelOf(scene, id, isSelected(scene, id));
+    const width = textWidth(text, 11.5, 600) + 8;
+    const middle = Math.min(
+      Math.max((x1 + x2) / 2, width / 2 + 2),
+      layout.size.width - width / 2 - 2,
+    );
+    const y = Math.min(Math.max(middleY, layout.head + 12), layout.size.height - layout.foot - 8);
+    const clash = taken.some(
+      (one) => Math.abs(one.y - y) < 15 && Math.abs(one.x - middle) < (one.width + width) / 2,
+    );
+    if (clash) continue;
+    taken.push({ x: middle, y, width });
+    pen.rect(middle - width / 2, y - 9, width, 16).paint('label-plate');
+    pen.text(text, middle, y + 3.5, isVisibleLie(scene, id) ? 'label-lie' : 'label-strong');
+  }
+}
+
+/** @param {SpacetimeScene} scene @param {number} id @param {boolean} whole @returns {string} */
+function labelOf(scene, id, whole) {
+  const {
+    trace: { messages },
+    index,
+  } = scene;
+  const letter = (/** @type {number} */ value) => messageLabel(scene.trace, id, value);
+  const value = letter(messages.value[id]);
+  if (!whole) return value;
+  const path = [...index.path(id), messages.to[id]].join(' › ');
+  const failure = failureOf(scene, id);
+  if (failure !== null)
+    return `${path}: ${value}, ${has(`spacetime-failures.${failure}`) ? t(`spacetime-failures.${failure}`) : failure}`;
+  return `${path}: ${isVisibleLie(scene, id) ? t('spacetime-lie', { held: letter(messages.held[id]), value }) : value}`;
 }

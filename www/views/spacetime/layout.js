@@ -4,12 +4,12 @@
 import { timeScaleOf } from '../../trace/time-scale.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Index } from '../../trace/trace-index.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { By } from '../../trace/time-scale.js' */
+/** @import { Index } from '../../trace/trace-index.js' */
 
 /**
- * @typedef {Object} Plan
+ * @typedef {Object} SpacetimeLayout
  * @property {Size} size
  * @property {number} head    the height of the row of nodes
  * @property {number} foot    of the line of words
@@ -31,29 +31,26 @@ import { timeScaleOf } from '../../trace/time-scale.js';
 
 /** The height of a step without zoom. The scale "time" has one step, and the run is twice as high
  * as the panel. @type {Record<By, (room: number) => number>} */
-const STEP = { events: () => 15, rounds: () => 300, time: (room) => 2 * room };
+const STEP = { events: () => 15, rounds: () => 300, time: (available) => 2 * available };
 const HEAD = 54;
 const FOOT = 44;
 const PAD = 18;
 const RIGHT = 12;
 export const ZOOM_MAX = 7;
 
-/** @param {Size} size @returns {number} the height that is left for the lifelines */
-const roomIn = ({ height }) => Math.max(height - HEAD - FOOT, 60);
-
 /**
  * @param {{trace: Trace, index: Index}} run
  * @param {Size} size
  * @param {LayoutRequest} request
- * @returns {Plan}
+ * @returns {SpacetimeLayout}
  */
 export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
   const { n } = run.trace.header;
   const scale = timeScaleOf(run, by);
-  const room = roomIn(size);
-  const tall = Math.max(room, scale.length * STEP[by](room) * 2 ** zoom + 2 * PAD);
+  const available = windowHeight(size);
+  const tall = Math.max(available, scale.length * STEP[by](available) * 2 ** zoom + 2 * PAD);
   const unit = (tall - 2 * PAD) / scale.length;
-  const above = Math.min(Math.max(scrolled, 0), tall - room);
+  const above = Math.min(Math.max(scrolled, 0), tall - available);
   const left = size.width < 420 ? 44 : 60;
   const lane = (size.width - left - RIGHT) / n;
   const moment = (/** @type {number} */ y) =>
@@ -80,14 +77,16 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
  * @returns {number}  the greatest zoom at which the whole run is visible
  */
 export function zoomToFit(run, size, by) {
-  const room = roomIn(size);
+  const available = windowHeight(size);
   return Math.min(
     0,
-    Math.floor(Math.log2((room - 2 * PAD) / (timeScaleOf(run, by).length * STEP[by](room)))),
+    Math.floor(
+      Math.log2((available - 2 * PAD) / (timeScaleOf(run, by).length * STEP[by](available))),
+    ),
   );
 }
 
 /** @param {Size} size @returns {number} the height of the visible part, in px */
 export function windowHeight(size) {
-  return roomIn(size);
+  return Math.max(size.height - HEAD - FOOT, 60);
 }

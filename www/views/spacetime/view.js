@@ -2,42 +2,39 @@
 // that a run of any length scrolls like a page.
 
 import { html } from 'lit';
-import * as icons from '../../ui/icons.js';
-import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
-import { strings } from '../../i18n/strings.js';
+import { t } from '../../i18n/index.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
-import { drawSpacetime } from './draw.js';
-import { nextMessage, whatIsAt } from './hit-test.js';
+import * as icons from '../../ui/icons.js';
+import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
+import { drawSpacetime, lineOf, messagesIn } from './draw.js';
 import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Picture } from '../../ui/picture.js' */
-/** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
+/** @import { Pick, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { SpacetimeScene } from './draw.js' */
-/** @import { Plan } from './layout.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Line, SpacetimeScene } from './draw.js' */
+/** @import { SpacetimeLayout } from './layout.js' */
 
-const words = strings.spacetime;
 export const pictureSize = { width: 900, height: 1200 };
 /** Browsers cannot scroll a much taller box. In a longer run, time moves faster than the scroll
  * bar. */
-const TALL_PX = 8_000_000;
+const SCROLL_HEIGHT_MAX = 8_000_000;
 
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 function sceneOf(store, run) {
-  const { t, selection, hover, hideTraitors, why } = store.state();
-  const round = run.index.votes ? strings.votes.round : strings.round;
+  const { t: tick, selection, hover, hideTraitors, why } = store.state();
+
   return {
     trace: run.trace,
     index: run.index,
-    t,
+    t: tick,
     selection,
     hover,
     hideTraitors,
     past: causalPastOf(run, why),
-    words: { ...words, round },
   };
 }
 
@@ -53,8 +50,8 @@ export function picture(store, size) {
   const { by, zoom } = store.state().viewSettings;
   const whole = layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
   const scrolled = whole.y(store.state().t) - size.height / 2;
-  const plan = layOutSpacetime(run, size, { by, zoom, scrolled });
-  return { size, draw: (pen) => drawSpacetime(pen, sceneOf(store, run), plan) };
+  const layout = layOutSpacetime(run, size, { by, zoom, scrolled });
+  return { size, draw: (pen) => drawSpacetime(pen, sceneOf(store, run), layout) };
 }
 
 /** @param {Store} store @param {Size} size */
@@ -64,19 +61,19 @@ function tools(store, size) {
   const least = run ? zoomToFit(run, size, by) : 0;
   const look = (/** @type {Partial<State['viewSettings']>} */ change) => () =>
     store.dispatch({ type: 'viewSettings', change });
-  return html`<fieldset class="segmented"><legend class="unseen">${words.by}</legend>
+  return html`<fieldset class="segmented"><legend class="unseen">${t('spacetime-by')}</legend>
     ${TIME_SCALES.map(
-      (way) => html`<label><input type="radio" name="spacetime-by" value=${way}
-      .checked=${way === by} @change=${look({ by: way, zoom: 0 })}><span>${
-        words.ways[way]
-      }</span></label>`,
+      (scale) => html`<label><input type="radio" name="spacetime-by" value=${scale}
+      .checked=${scale === by} @change=${look({ by: scale, zoom: 0 })}><span>${t(
+        `spacetime-scale.${scale}`,
+      )}</span></label>`,
     )}</fieldset>
     <span class="zooms">
-      <button class="icon-only" aria-label=${words.further} title=${words.further}
+      <button class="icon-only" aria-label=${t('spacetime-zoom-out')} title=${t('spacetime-zoom-out')}
         ?disabled=${zoom <= least} @click=${look({ zoom: zoom - 1 })}>${icons.minus}</button>
-      <button class="icon-only" aria-label=${words.closer} title=${words.closer}
+      <button class="icon-only" aria-label=${t('spacetime-zoom-in')} title=${t('spacetime-zoom-in')}
         ?disabled=${zoom >= ZOOM_MAX} @click=${look({ zoom: zoom + 1 })}>${icons.plus}</button>
-      <button class="icon-only" aria-label=${words.whole} title=${words.whole}
+      <button class="icon-only" aria-label=${t('spacetime-whole')} title=${t('spacetime-whole')}
         ?disabled=${zoom <= least} @click=${look({ zoom: least })}>${icons.fit}</button></span>`;
 }
 
@@ -89,16 +86,16 @@ function viewportOf(box, run, { viewSettings: { by, zoom } }) {
   const size = sizeOf(box);
   const { tall } = layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
   const visible = windowHeight(size);
-  const scrollable = Math.min(tall, TALL_PX);
+  const scrollable = Math.min(tall, SCROLL_HEIGHT_MAX);
   const stretch = scrollable > visible ? (tall - visible) / (scrollable - visible) : 1;
-  const plan = layOutSpacetime(run, size, { by, zoom, scrolled: box.scrollTop * stretch });
+  const layout = layOutSpacetime(run, size, { by, zoom, scrolled: box.scrollTop * stretch });
   return {
-    plan,
+    layout,
     scrollHeight: scrollable + size.height - visible,
     /** @param {number} tick @param {number} [position] in the box, from 0 to 1. Without it, the box
      * scrolls only if the tick is not visible. */
     scrollTo(tick, position) {
-      const y = plan.y(tick) - plan.head;
+      const y = layout.y(tick) - layout.head;
       if (position === undefined && y > visible * 0.08 && y < visible * 0.85) return;
       box.scrollTop += (y - visible * (position ?? 0.5)) / stretch;
     },
@@ -128,7 +125,7 @@ function onKey(event, store, box) {
 
 /** Scrolls to the event whose causes are shown, or with the playhead. Zooming keeps the middle.
  * @param {Element} box @param {Run} run @param {State} state @param {State | null} previous
- * @param {Plan | null} painted */
+ * @param {SpacetimeLayout | null} painted */
 function follow(box, run, state, previous, painted) {
   const { scrollTo } = viewportOf(box, run, state);
   if (state.why !== null && state.why !== previous?.why) {
@@ -145,7 +142,7 @@ function follow(box, run, state, previous, painted) {
 
 export const mount = defineView((host) => {
   const { store, query, update } = host;
-  /** @type {Plan | null} */
+  /** @type {SpacetimeLayout | null} */
   let painted = null;
   const box = () => query('.canvas-scroll');
 
@@ -172,18 +169,72 @@ export const mount = defineView((host) => {
       <div class="canvas-scroll" tabindex="-1" @scroll=${update}><div class="canvas-tall">
         <canvas class="canvas-view" role="img" tabindex="0" @click=${onClick}
           @keydown=${(/** @type {KeyboardEvent} */ event) => onKey(event, store, box())}
-          aria-label="${words.title}. ${words.keys}"></canvas></div></div></div>`,
+          aria-label="${t('spacetime-title')}. ${t('spacetime-keys')}"></canvas></div></div></div>`,
     updated(state, previous) {
       const run = store.run();
       if (!run || box().clientWidth < 40) return;
       const { scrollHeight } = viewportOf(box(), run, state);
       query('.canvas-tall').style.setProperty('block-size', `${scrollHeight}px`);
       follow(box(), run, state, previous, painted);
-      const { plan } = viewportOf(box(), run, state);
+      const { layout } = viewportOf(box(), run, state);
       const scene = sceneOf(store, run);
-      paint(query('canvas'), { size: plan.size, draw: (pen) => drawSpacetime(pen, scene, plan) });
-      Object.assign(query('canvas').dataset, { from: plan.from, until: plan.until });
-      painted = plan;
+      paint(query('canvas'), {
+        size: layout.size,
+        draw: (pen) => drawSpacetime(pen, scene, layout),
+      });
+      Object.assign(query('canvas').dataset, { from: layout.from, until: layout.until });
+      painted = layout;
     },
   };
 });
+
+const REACH = 7;
+
+/**
+ * @param {SpacetimeScene} scene
+ * @param {SpacetimeLayout} layout
+ * @param {number} x
+ * @param {number} y
+ * @returns {Pick | null}
+ */
+export function whatIsAt(scene, layout, x, y) {
+  const { n } = scene.trace.header;
+  if (y < layout.head) {
+    const node = Math.floor((x - layout.left) / layout.lane);
+    return node >= 0 && node < n ? { kind: 'node', id: node } : null;
+  }
+  let best = REACH;
+  let found = null;
+  for (const id of messagesIn(scene, layout) ?? []) {
+    const distance = distanceTo(lineOf(scene, layout, id), x, y);
+    if (distance < best) [best, found] = [distance, id];
+  }
+  return found === null ? null : { kind: 'message', id: found };
+}
+
+/** @param {Line} line @param {number} x @param {number} y @returns {number} */
+function distanceTo({ x1, y1, x2, y2 }, x, y) {
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const u = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
+  const along = Math.min(Math.max(u, 0), 1);
+  return Math.hypot(x1 + along * dx - x, y1 + along * dy - y);
+}
+
+/**
+ * The message that was sent before or after the selected one, or after the playhead if none is
+ * selected.
+ * @param {SpacetimeScene} scene
+ * @param {number} step  1 or -1
+ * @returns {number | null}
+ */
+export function nextMessage({ trace: { messages }, index, selection, t: tick }, step) {
+  const before = selection?.kind === 'message' ? selection.id : null;
+  if (before === null) {
+    const all = index.inFlightDuring(tick, step > 0 ? Infinity : tick);
+    return all.length === 0 ? null : step > 0 ? all[0] : all[all.length - 1];
+  }
+  const from = messages.departed[before];
+  const near = step > 0 ? index.inFlightDuring(from, Infinity) : index.inFlightDuring(0, from);
+  const position = near.indexOf(before);
+  return (position < 0 ? null : near[position + step]) ?? null;
+}

@@ -4,8 +4,8 @@
 import { VERSION } from '../../trace/items.js';
 import { settlementOf } from '../../trace/settlement.js';
 
-/** @import { Run } from '../../trace/run.js' */
 /** @import { Item } from '../../trace/items.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 /** @typedef {Record<'a' | 'b' | 'tampered' | 'none', number>} Counts  of honest peers */
 /**

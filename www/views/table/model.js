@@ -1,12 +1,13 @@
-// The table of peers and items as plain values: the visible cells and the sums.
+// The table of peers and items as plain values: the visible cells, the sums, and the differences
+// between the stores of two peers.
 
 import { VERSION } from '../../trace/items.js';
 import { settlementOf } from '../../trace/settlement.js';
 import { versionLetter } from '../../ui/item-names.js';
 
-/** @import { Run } from '../../trace/run.js' */
-/** @import { TableSettings } from '../../store/state.js' */
+/** @import { State, TableSettings } from '../../store/state.js' */
 /** @import { Item, Items } from '../../trace/items.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 /** More cells at once would be slow to draw, and nobody could read them. */
 export const COLUMNS_MAX = 60;
@@ -141,13 +142,13 @@ function sumsBefore(items, t, made) {
 function sumsAfter(items, settled, t, made) {
   const [falses, nones] = [new Array(items.peers).fill(0), new Array(items.peers).fill(0)];
   const [columnFalses, columnNones] = [new Array(made).fill(0), new Array(made).fill(0)];
-  for (let place = 0; place < made; place++) {
+  for (let position = 0; position < made; position++) {
     for (let node = 0; node < items.peers; node++) {
-      const truth = truthOf(settled(t, node, place)?.value, items.list[place]);
+      const truth = truthOf(settled(t, node, position)?.value, items.list[position]);
       if (truth === 'true') continue;
       const [rows, columns] = truth === 'none' ? [nones, columnNones] : [falses, columnFalses];
       rows[node]++;
-      columns[place]++;
+      columns[position]++;
     }
   }
   return { falses, nones, columnFalses, columnNones };
@@ -215,10 +216,10 @@ function orderOf({ items, t }, node) {
   const latest = new Map();
   return new Map(
     Array.from(items.arrivals(t, node), (row, i) => {
-      const { place, client, counter } = items.list[items.placeAt(row)];
+      const { place: position, client, counter } = items.list[items.placeAt(row)];
       const before = latest.get(client) ?? -1;
       latest.set(client, Math.max(before, counter));
-      return [place, [i + 1, counter < before]];
+      return [position, [i + 1, counter < before]];
     }),
   );
 }
@@ -232,14 +233,82 @@ function recordOf({ items, shown, made, show, balance }) {
     return now;
   });
   return shown.map((item) => {
-    const reckons = show === 'balances' && item.place < made;
+    const hasBalance = show === 'balances' && item.place < made;
     return {
       truth: item.place < made ? 'true' : 'unmade',
       letter: versionLetter(item.record),
-      number: reckons ? all[item.place] : null,
+      number: hasBalance ? all[item.place] : null,
       heat: 0,
       late: false,
-      short: reckons && all[item.place] < 0,
+      short: hasBalance && all[item.place] < 0,
     };
   });
+}
+
+/** @typedef {{rank: number, item: Item, value: number, since: number}} Entry */
+/** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
+/** @typedef {Entry & {differs: Difference, there: number | null}} Marked  `there` is its rank in
+ *   the other store */
+/**
+ * @typedef {object} Stores
+ * @property {[Marked | null, Marked | null][]} lines  by rank
+ * @property {number} both
+ * @property {number} versions
+ * @property {number} places
+ * @property {number} missing
+ */
+
+/** @param {Items} items @param {number} t @param {number} node @param {ArrayLike<number>} values
+ *  of the rows @param {ArrayLike<number>} times @returns {Entry[]} */
+export function storeOf(items, t, node, values, times) {
+  return Array.from(items.arrivals(t, node), (row, i) => ({
+    rank: i + 1,
+    item: items.list[items.placeAt(row)],
+    value: values[row],
+    since: times[row],
+  }));
+}
+
+/** @param {Entry[]} store @param {Entry[]} other @returns {Marked[]} */
+function marked(store, other) {
+  const there = new Map(other.map((entry) => [entry.item.id, entry]));
+  return store.map((entry) => {
+    const match = there.get(entry.item.id);
+    const differs = !match
+      ? 'missing'
+      : match.value !== entry.value
+        ? 'version'
+        : match.rank !== entry.rank
+          ? 'place'
+          : 'same';
+    return { ...entry, differs, there: match?.rank ?? null };
+  });
+}
+
+/** @param {Entry[]} one @param {Entry[]} other @returns {Stores} */
+export function compareStores(one, other) {
+  const [left, right] = [marked(one, other), marked(other, one)];
+  const both = left.filter(({ differs }) => differs !== 'missing');
+  return {
+    lines: Array.from({ length: Math.max(left.length, right.length) }, (_, i) => [
+      left[i] ?? null,
+      right[i] ?? null,
+    ]),
+    both: both.length,
+    versions: both.filter(({ differs }) => differs === 'version').length,
+    places: both.filter(({ there, rank }) => there !== rank).length,
+    missing: left.length + right.length - 2 * both.length,
+  };
+}
+
+/** The two peers that are compared: at first 3 and 17. @param {State} state @param
+ * {number} peers
+ * @returns {[number, number]} */
+export function storesShown({ table, names }, peers) {
+  if (table.stores) return table.stores;
+  const called = (/** @type {string} */ name, /** @type {number} */ otherwise) => {
+    const position = names.length > 0 ? names.indexOf(name) : Number(name);
+    return position >= 0 && position < peers ? position : otherwise;
+  };
+  return [called('3', 0), called('17', Math.max(0, peers - 1))];
 }

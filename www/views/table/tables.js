@@ -1,17 +1,15 @@
 // The tables of this view for the export: the table as it is shown, two stores, the result for each
 // item, and all items.
 
+import { settlementOf } from '../../trace/settlement.js';
 import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
 import { itemResults } from './item-results.js';
-import { settlementOf } from '../../trace/settlement.js';
-import { storesShown } from './two-stores.js';
-import { storeOf } from './stores.js';
-import { tableModel } from './model.js';
+import { storeOf, storesShown, tableModel } from './model.js';
 
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { Items } from '../../trace/items.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Cell, TableModel } from './model.js' */
 
 const WHOLE = { columns: Infinity, rows: Infinity };

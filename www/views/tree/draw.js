@@ -1,16 +1,89 @@
 // Draws the report tree: one node for each path of a report. The flag shows the reported value, and
-// the disc shows the majority of the node's subtree.
+// the disc the majority of the subtree. A tree with hundreds of nodes is drawn as an icicle plot.
 
 import { flag, glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
-import { drawCells } from './icicle.js';
-import { isLookedAt, isOnTheWay, isSeenLie, resolvedAt, turns } from './scene.js';
+import { t } from '../../i18n/index.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { TreePlan } from './layout.js' */
-/** @import { Spot, TreeScene, TreeWords } from './scene.js' */
+/** @import { ReportTree } from '../../pkg/types.js' */
+/** @import { Pick } from '../../store/state.js' */
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Index } from '../../trace/trace-index.js' */
+/** @import { TreeLayout } from './layout.js' */
+
+/**
+ * @typedef {Object} TreeScene
+ * @property {Trace} trace
+ * @property {Index} index
+ * @property {ReportTree} reportTree
+ * @property {number} folded      the highest level whose majorities are shown; 0 is the root
+ * @property {Pick | null} selection
+ * @property {Pick | null} hover
+ * @property {boolean} hideTraitors
+ * @property {'alone' | 'flat' | null} why  the rule of the decision whose causes are shown
+ * @property {string} rule        the name of the folding rule
+ */
+
+/** @typedef {{depth: number, position: number}} TreeNode */
+
+/** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether its message is
+ * selected */
+export function isFocused({ reportTree, selection, hover }, { depth, position }) {
+  const message = reportTree.levels[depth].message[position];
+  return (
+    message !== null &&
+    [selection, hover].some((target) => target?.kind === 'message' && target.id === message)
+  );
+}
+
+/** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether it is drawn as a lie */
+export function isVisibleLie({ reportTree, index, hideTraitors }, { depth, position }) {
+  const message = reportTree.levels[depth].message[position];
+  return !hideTraitors && message !== null && index.isLie(message);
+}
+
+/** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether this report alone would
+ * change the decision */
+export function isPivotal({ reportTree, why }, { depth, position }) {
+  return why !== null && reportTree.levels[depth][why][position] === '1';
+}
+
+/** Whether a report in this subtree would change the decision. @param {TreeScene} scene
+ * @param {TreeNode} treeNode */
+export function hasPivotalReport(scene, treeNode) {
+  const { reportTree, why } = scene;
+  if (why === null || !anyPivotal(scene)) return true;
+  return (
+    isPivotal(scene, treeNode) ||
+    (why === 'alone' && reportTree.levels[treeNode.depth].pivotal[treeNode.position] === '1')
+  );
+}
+
+/** @param {TreeScene} scene @returns {boolean} whether any single report would change the
+ * decision */
+function anyPivotal({ reportTree, why }) {
+  if (why === null) return false;
+  return reportTree.levels.some(
+    (level, depth) =>
+      level[why].includes('1') || (why === 'alone' && depth > 0 && level.pivotal.includes('1')),
+  );
+}
+
+/**
+ * The majority of a node's subtree, or nothing if its level is not shown yet.
+ * @param {TreeScene} scene @param {TreeNode} treeNode
+ * @returns {{value: string | null, sure: boolean}}
+ */
+export function resolvedAt({ reportTree, folded }, { depth, position }) {
+  const level = reportTree.levels[depth];
+  const leaf = depth === reportTree.levels.length - 1;
+  const answer = level.answer[position];
+  const shown = answer !== '-' && (leaf || depth >= folded);
+  return { value: shown ? answer : null, sure: level.complete[position] === '1' };
+}
 
 /** The width for the two numbers beside a bar, in px. */
 const VOTES_WIDE = 104;
@@ -18,42 +91,42 @@ const VOTES_WIDE = 104;
 /**
  * @param {Pen} pen
  * @param {TreeScene} scene
- * @param {TreePlan} plan
+ * @param {TreeLayout} layout
  */
-export function drawTree(pen, scene, plan) {
-  if (plan.form === 'icicle') drawCells(pen, scene, plan);
+export function drawTree(pen, scene, layout) {
+  if (layout.form === 'icicle') drawCells(pen, scene, layout);
   else {
-    eachNode(plan, (spot) => drawEdge(pen, scene, plan, spot));
-    eachNode(plan, (spot) => drawNode(pen, scene, plan, spot));
-    eachNode(plan, (spot) => drawLie(pen, scene, plan, spot));
+    eachNode(layout, (treeNode) => drawEdge(pen, scene, layout, treeNode));
+    eachNode(layout, (treeNode) => drawNode(pen, scene, layout, treeNode));
+    eachNode(layout, (treeNode) => drawLie(pen, scene, layout, treeNode));
   }
-  drawCounts(pen, scene, plan);
+  drawCounts(pen, scene, layout);
 }
 
-/** @param {TreePlan} plan @param {(spot: Spot) => void} act */
+/** @param {TreeLayout} layout @param {(treeNode: TreeNode) => void} act */
 function eachNode({ counts }, act) {
   counts.forEach((count, depth) => {
-    for (let place = 0; place < count; place++) act({ depth, place });
+    for (let position = 0; position < count; position++) act({ depth, position });
   });
 }
 
-/** @param {TreeScene} scene @param {Spot} spot */
-const opacityOf = (scene, spot) => (isOnTheWay(scene, spot) ? 1 : 0.3);
+/** @param {TreeScene} scene @param {TreeNode} treeNode */
+const opacityOf = (scene, treeNode) => (hasPivotalReport(scene, treeNode) ? 1 : 0.3);
 
-/** @param {Pen} pen @param {TreeScene} scene @param {TreePlan} plan @param {Spot} spot */
-function drawEdge(pen, scene, plan, spot) {
-  if (spot.depth === 0) return;
+/** @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout @param {TreeNode} treeNode */
+function drawEdge(pen, scene, layout, treeNode) {
+  if (treeNode.depth === 0) return;
   const { reportTree } = scene;
-  const parent = Math.floor(spot.place / reportTree.levels[spot.depth - 1].relays);
-  const from = plan.at(spot.depth - 1, parent);
-  const to = plan.at(spot.depth, spot.place);
-  const heard = reportTree.levels[spot.depth].heard[spot.place];
-  const lie = isSeenLie(scene, spot);
+  const parent = Math.floor(treeNode.position / reportTree.levels[treeNode.depth - 1].relays);
+  const from = layout.at(treeNode.depth - 1, parent);
+  const to = layout.at(treeNode.depth, treeNode.position);
+  const heard = reportTree.levels[treeNode.depth].heard[treeNode.position];
+  const lie = isVisibleLie(scene, treeNode);
   const style =
     heard === '-' ? 'branch-empty' : heard === 's' ? 'silence' : lie ? 'lie-strong' : 'branch';
-  pen.group({ opacity: opacityOf(scene, spot) }, () => {
+  pen.group({ opacity: opacityOf(scene, treeNode) }, () => {
     pen.move(from.x, from.y);
-    if (plan.form === 'down') {
+    if (layout.form === 'down') {
       const middle = (from.y + to.y) / 2;
       pen.curve(from.x, middle, to.x, middle, to.x, to.y);
     } else {
@@ -64,44 +137,44 @@ function drawEdge(pen, scene, plan, spot) {
   });
 }
 
-/** @param {Pen} pen @param {TreeScene} scene @param {TreePlan} plan @param {Spot} spot */
-function drawNode(pen, scene, plan, spot) {
-  const { reportTree, words } = scene;
-  const level = reportTree.levels[spot.depth];
-  const { x, y } = plan.at(spot.depth, spot.place);
-  const message = level.message[spot.place];
-  const root = spot.depth === 0;
-  const r = root ? plan.r * 1.35 : plan.r;
+/** @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout @param {TreeNode} treeNode */
+function drawNode(pen, scene, layout, treeNode) {
+  const { reportTree } = scene;
+  const level = reportTree.levels[treeNode.depth];
+  const { x, y } = layout.at(treeNode.depth, treeNode.position);
+  const message = level.message[treeNode.position];
+  const root = treeNode.depth === 0;
+  const r = root ? layout.r * 1.35 : layout.r;
   /** @type {Record<string, number>} */
   const data = message === null ? {} : { message };
-  pen.group({ x, y, opacity: opacityOf(scene, spot), data }, () => {
-    if (isLookedAt(scene, spot)) pen.ellipse(0, 0, r + 5).paint('selected', { width: 2 });
-    if (turns(scene, spot)) pen.rect(-r - 4, -r - 4, 2 * r + 8, 2 * r + 8).paint('pivot');
-    drawDisc(pen, scene, spot, r);
-    const inner = spot.depth < reportTree.levels.length - 1;
-    if (inner && 'ar'.includes(level.heard[spot.place])) {
+  pen.group({ x, y, opacity: opacityOf(scene, treeNode), data }, () => {
+    if (isFocused(scene, treeNode)) pen.ellipse(0, 0, r + 5).paint('selected', { width: 2 });
+    if (isPivotal(scene, treeNode)) pen.rect(-r - 4, -r - 4, 2 * r + 8, 2 * r + 8).paint('pivot');
+    drawDisc(pen, scene, treeNode, r);
+    const inner = treeNode.depth < reportTree.levels.length - 1;
+    if (inner && 'ar'.includes(level.heard[treeNode.position])) {
       pen.group({ x: -r - 1, y: -r - 12, scale: 0.52 }, () => {
         pen.move(0, 0).line(0, 26).paint('pole');
-        flag(pen, level.heard[spot.place]);
+        flag(pen, level.heard[treeNode.position]);
       });
     }
-    const sender = root ? words.commander : String(level.from[spot.place]);
-    drawName(pen, plan, { r, inner, text: sender, votes: votesAt(scene, spot) });
+    const sender = root ? t('tree-commander') : String(level.from[treeNode.position]);
+    drawName(pen, layout, { r, inner, text: sender, votes: votesAt(scene, treeNode) });
   });
 }
 
-/** @param {TreeScene} scene @param {Spot} spot @returns {string} of an inner node that has any */
-function votesAt({ reportTree, folded }, { depth, place }) {
+/** @param {TreeScene} scene @param {TreeNode} treeNode @returns {string} of an inner node that has any */
+function votesAt({ reportTree, folded }, { depth, position }) {
   const { attack, retreat, answer } = reportTree.levels[depth];
   const leaf = depth === reportTree.levels.length - 1;
-  if (leaf || depth < folded || answer[place] === '-') return '';
-  return `${attack[place]}·${retreat[place]}`;
+  if (leaf || depth < folded || answer[position] === '-') return '';
+  return `${attack[position]}·${retreat[position]}`;
 }
 
-/** @param {Pen} pen @param {TreeScene} scene @param {Spot} spot @param {number} r */
-function drawDisc(pen, scene, spot, r) {
-  const heard = scene.reportTree.levels[spot.depth].heard[spot.place];
-  const { value, sure } = resolvedAt(scene, spot);
+/** @param {Pen} pen @param {TreeScene} scene @param {TreeNode} treeNode @param {number} r */
+function drawDisc(pen, scene, treeNode, r) {
+  const heard = scene.reportTree.levels[treeNode.depth].heard[treeNode.position];
+  const { value, sure } = resolvedAt(scene, treeNode);
   if (value === null || heard === '-') {
     pen.ellipse(0, 0, r).paint(heard === 's' ? 'silence-disc' : 'empty-disc');
     if (value === null) return;
@@ -112,10 +185,10 @@ function drawDisc(pen, scene, spot, r) {
   pen.paint(sure ? 'flag-shape' : `dot.${value}`);
 }
 
-/** @param {Pen} pen @param {TreePlan} plan
+/** @param {Pen} pen @param {TreeLayout} layout
  * @param {{r: number, inner: boolean, text: string, votes: string}} node */
-function drawName(pen, plan, { r, inner, text, votes }) {
-  if (plan.form === 'down') {
+function drawName(pen, layout, { r, inner, text, votes }) {
+  if (layout.form === 'down') {
     pen.text(text, inner ? r + 8 : 0, inner ? -2 : r + 13, inner ? 'twig-start' : 'twig');
     if (inner) pen.text(votes, r + 8, 11, 'count-start');
     return;
@@ -128,84 +201,169 @@ function drawName(pen, plan, { r, inner, text, votes }) {
 
 /** Writes the true value beside a lie. If the nodes are close together, only beside the selected
  * one.
- * @param {Pen} pen @param {TreeScene} scene @param {TreePlan} plan @param {Spot} spot */
-function drawLie(pen, scene, plan, spot) {
+ * @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout @param {TreeNode} treeNode */
+function drawLie(pen, scene, layout, treeNode) {
   const {
     reportTree,
     trace: { header, messages },
-    words,
   } = scene;
-  const message = reportTree.levels[spot.depth].message[spot.place];
-  if (message === null || !isSeenLie(scene, spot)) return;
-  if (plan.step < 120 && !isLookedAt(scene, spot)) return;
+  const message = reportTree.levels[treeNode.depth].message[treeNode.position];
+  if (message === null || !isVisibleLie(scene, treeNode)) return;
+  if (layout.step < 120 && !isFocused(scene, treeNode)) return;
   const letter = (/** @type {number} */ value) => valueStyle(header.values[value] ?? '?').letter;
-  const text = words.lie(letter(messages.held[message]), letter(messages.value[message]));
-  const { x, y } = plan.at(spot.depth, spot.place);
+  const text = t('tree-lie', {
+    held: letter(messages.held[message]),
+    value: letter(messages.value[message]),
+  });
+  const { x, y } = layout.at(treeNode.depth, treeNode.position);
   const half = textWidth(text, 11.5, 700) / 2;
-  const middle = Math.min(Math.max(x, half + 4), plan.size.width - half - 4);
-  pen.text(text, middle, plan.form === 'down' ? y + plan.r + 28 : y - plan.r - 4, 'label-lie');
+  const middle = Math.min(Math.max(x, half + 4), layout.size.width - half - 4);
+  pen.text(
+    text,
+    middle,
+    layout.form === 'down' ? y + layout.r + 28 : y - layout.r - 4,
+    'label-lie',
+  );
 }
 
 /** Draws the results of both rules as two bars. @param {Pen} pen @param {TreeScene} scene
- * @param {TreePlan} plan */
-function drawCounts(pen, scene, plan) {
-  const { reportTree, words, folded } = scene;
+ * @param {TreeLayout} layout */
+function drawCounts(pen, scene, layout) {
+  const { reportTree, folded } = scene;
   const root = reportTree.levels[0];
-  pen.rect(0, plan.foot, plan.size.width, plan.size.height - plan.foot).paint('ground-plain');
+  pen
+    .rect(0, layout.foot, layout.size.width, layout.size.height - layout.foot)
+    .paint('ground-plain');
   if (!root) return;
   const fold =
     folded > 0
       ? { attack: 0, retreat: 0, answer: '-' }
       : { attack: root.attack[0], retreat: root.retreat[0], answer: root.answer[0] };
-  const names = [scene.rule, words.flat].map((name) => textWidth(name, 12, 600));
-  const bars = { left: Math.max(92, 16 + Math.max(...names)), right: plan.size.width };
-  drawBar(pen, bars, plan.foot + 16, scene.rule, fold, words);
-  drawBar(pen, bars, plan.foot + 42, words.flat, reportTree.flat, words);
-  const note = noteOf(scene, plan);
-  wrapText(note, plan.size.width - 24, 11)
+  const names = [scene.rule, t('tree-flat')].map((name) => textWidth(name, 12, 600));
+  const bars = { left: Math.max(92, 16 + Math.max(...names)), right: layout.size.width };
+  drawBar(pen, bars, layout.foot + 16, scene.rule, fold);
+  drawBar(pen, bars, layout.foot + 42, t('tree-flat'), reportTree.flat);
+  const note = noteOf(scene, layout);
+  wrapText(note, layout.size.width - 24, 11)
     .slice(0, 2)
-    .forEach((line, i) => pen.text(line, 12, plan.foot + 78 + i * 15, 'note'));
+    .forEach((line, i) => pen.text(line, 12, layout.foot + 78 + i * 15, 'note'));
 }
 
-/** @param {TreeScene} scene @param {TreePlan} plan @returns {string} */
-function noteOf({ reportTree, words, why }, plan) {
-  const reports = plan.counts.reduce((sum, count) => sum + count, 0);
+/** @param {TreeScene} scene @param {TreeLayout} layout @returns {string} */
+function noteOf({ reportTree, why }, layout) {
+  const reports = layout.counts.reduce((sum, count) => sum + count, 0);
   if (why !== null) {
-    const count = reportTree.levels.reduce(
-      (sum, level) => sum + [...level[why]].filter((flagged) => flagged === '1').length,
-      0,
-    );
-    const subtrees =
-      why === 'flat'
-        ? 0
-        : reportTree.levels
-            .slice(1)
-            .reduce(
-              (sum, level) => sum + [...level.pivotal].filter((flagged) => flagged === '1').length,
-              0,
-            );
-    return words.pivotal(count, subtrees);
+    const { levels } = reportTree;
+    const count = levels.flatMap((level) => [...level[why]]).filter((bit) => bit === '1').length;
+    const hasSubtrees =
+      why !== 'flat' && levels.slice(1).some(({ pivotal }) => pivotal.includes('1'));
+    return t(hasSubtrees ? 'tree-pivotal-subtrees' : 'tree-pivotal', { count });
   }
-  return plan.form === 'icicle' ? words.icicle(reports, plan.counts.length) : words.legend;
+  return layout.form === 'icicle'
+    ? t('tree-icicle', { count: reports, levels: layout.counts.length })
+    : t('tree-legend');
 }
 
 /**
  * @param {Pen} pen @param {{left: number, right: number}} bars  from names to answers
  * @param {number} y @param {string} name
- * @param {{attack: number, retreat: number, answer: string}} count @param {TreeWords} words
+ * @param {{attack: number, retreat: number, answer: string}} count
  */
-function drawBar(pen, { left, right: width }, y, name, { attack, retreat, answer }, words) {
-  const text = words.votes(attack, retreat);
-  const room = Math.max(width - left - VOTES_WIDE - 30, 30);
+function drawBar(pen, { left, right: width }, y, name, { attack, retreat, answer }) {
+  const text = t('tree-votes', { a: attack, r: retreat });
+  const available = Math.max(width - left - VOTES_WIDE - 30, 30);
   const all = Math.max(attack + retreat, 1);
   pen.text(name, 12, y + 13, 'note-strong');
-  pen.rect(left, y, room, 16).paint('ground');
-  if (attack > 0) pen.rect(left, y, (room * attack) / all, 16).paint('brick.a');
+  pen.rect(left, y, available, 16).paint('ground');
+  if (attack > 0) pen.rect(left, y, (available * attack) / all, 16).paint('brick.a');
   if (retreat > 0) {
-    pen.rect(left + (room * attack) / all, y, (room * retreat) / all, 16).paint('brick.r');
+    pen
+      .rect(left + (available * attack) / all, y, (available * retreat) / all, 16)
+      .paint('brick.r');
   }
-  pen.text(text, left + room + 8, y + 13, 'note', {
+  pen.text(text, left + available + 8, y + 13, 'note', {
     size: Math.min(11.5, (11.5 * VOTES_WIDE) / textWidth(text, 11.5)),
   });
   if (answer !== '-') pen.text(valueStyle(answer).letter, width - 14, y + 13, `answer.${answer}`);
+}
+
+/** Narrower cells are drawn together. */
+const CELL_MIN = 2;
+const SIDE = 12;
+
+/** @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout */
+export function drawCells(pen, scene, layout) {
+  const available = layout.size.width - 2 * SIDE;
+  layout.counts.forEach((count, depth) => {
+    const wide = available / count;
+    const top = layout.at(depth, 0).y - layout.r;
+    if (wide < CELL_MIN) drawShares(pen, scene, layout, { depth, top, room: available });
+    else
+      for (let position = 0; position < count; position++) {
+        drawCell(pen, scene, layout, { depth, position, top, wide });
+      }
+  });
+}
+
+/**
+ * @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout
+ * @param {{depth: number, position: number, top: number, wide: number}} cell
+ */
+function drawCell(pen, scene, layout, { depth, position, top, wide }) {
+  const level = scene.reportTree.levels[depth];
+  const [x, gap] = [SIDE + position * wide, wide > 6 ? 1 : 0];
+  const barHeight = 2 * layout.r - 2;
+  const { value, sure } = resolvedAt(scene, { depth, position });
+  const framed = isPivotal(scene, { depth, position });
+  const opacity = scene.why !== null && !framed && level.pivotal[position] !== '1' ? 0.3 : 1;
+  const message = level.message[position];
+  /** @type {Record<string, number>} */
+  const data = message === null ? {} : { message };
+  pen.group({ opacity, data }, () => {
+    pen.rect(x, top, wide - gap, barHeight);
+    if (value === null) pen.paint(level.heard[position] === 's' ? 'silence-disc' : 'empty-cell');
+    else pen.paint(sure ? `cell.${value}` : `cell-unsure.${value}`);
+    if (isVisibleLie(scene, { depth, position })) {
+      pen.rect(x, top, wide - gap, 3).paint('lie-bar');
+    }
+    if (framed) pen.rect(x, top + barHeight - 4, wide - gap, 4).paint('pivot-bar');
+    if (isFocused(scene, { depth, position })) {
+      pen.rect(x, top, wide - gap, barHeight).paint('selected', { width: 2 });
+    }
+    if (wide < 17) return;
+    const name = depth === 0 ? t('tree-commander') : String(level.from[position]);
+    const style = value !== null && sure ? 'cell-text' : 'cell-text-faulty';
+    pen.text(name, x + wide / 2, top + barHeight / 2 - (value === null ? -4 : 3), style);
+    if (value === null) return;
+    pen.text(valueStyle(value).letter, x + wide / 2, top + barHeight / 2 + 12, style);
+  });
+}
+
+/**
+ * @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout
+ * @param {{depth: number, top: number, room: number}} row
+ */
+function drawShares(pen, scene, layout, { depth, top, room: available }) {
+  const { answer } = scene.reportTree.levels[depth];
+  const shown = depth === layout.counts.length - 1 || depth >= scene.folded;
+  const columns = Math.floor(available / CELL_MIN);
+  const barHeight = 2 * layout.r - 2;
+  for (let column = 0; column < columns; column++) {
+    const from = Math.floor((column * answer.length) / columns);
+    const to = Math.max(from + 1, Math.floor(((column + 1) * answer.length) / columns));
+    const counts = { a: 0, r: 0, '-': 0 };
+    for (let position = from; position < to; position++) {
+      counts[shown ? /** @type {'a' | 'r' | '-'} */ (answer[position]) : '-']++;
+    }
+    let y = top;
+    for (const [value, style] of /** @type {const} */ ([
+      ['a', 'cell.a'],
+      ['r', 'cell.r'],
+      ['-', 'empty-cell'],
+    ])) {
+      const part = (barHeight * counts[value]) / (to - from);
+      if (part > 0) pen.rect(SIDE + column * CELL_MIN, y, CELL_MIN, part).paint(style);
+      y += part;
+    }
+  }
 }

@@ -6,10 +6,10 @@
 
 /** @typedef {{x: number, y: number}} Point */
 /**
- * @typedef {Object} TreePlan
+ * @typedef {Object} TreeLayout
  * @property {Size} size
  * @property {'down' | 'right' | 'icicle'} form
- * @property {(depth: number, place: number) => Point} at   the middle of a node or a cell
+ * @property {(depth: number, position: number) => Point} at   the middle of a node or a cell
  * @property {number} r         of a node; half the height of a cell
  * @property {number} step      from a leaf to the next
  * @property {number} foot      where the counts begin
@@ -31,27 +31,27 @@ export function countsOf({ levels }) {
 
 /**
  * @param {Pick<ReportTree, 'levels'>} reportTree
- * @param {Size} room  the size of the panel; the tree may be higher
- * @returns {TreePlan}
+ * @param {Size} available  the size of the panel; the tree may be higher
+ * @returns {TreeLayout}
  */
-export function layOutTree(reportTree, room) {
+export function layOutTree(reportTree, available) {
   const counts = countsOf(reportTree);
   const nodes = counts.reduce((sum, count) => sum + count, 0);
   const widest = Math.max(1, ...counts);
   const levels = Math.max(counts.length, 1);
   const shape = { counts, levels, widest };
-  if (nodes > NODES_MAX) return icicle(room, shape);
-  if (widest * LEAF_DOWN <= room.width - 2 * SIDE) return down(room, shape);
-  return right(room, shape);
+  if (nodes > NODES_MAX) return icicle(available, shape);
+  if (widest * LEAF_DOWN <= available.width - 2 * SIDE) return down(available, shape);
+  return right(available, shape);
 }
 
 /** @typedef {{counts: Counts, levels: number, widest: number}} Shape */
 
-/** The place of a node in its level, from 0 to 1. @param {Counts} counts @param {number} depth
- * @param {number} place */
-const share = (counts, depth, place) => (place + 0.5) / Math.max(counts[depth], 1);
+/** The position of a node in its level, from 0 to 1. @param {Counts} counts @param {number} depth
+ * @param {number} position */
+const share = (counts, depth, position) => (position + 0.5) / Math.max(counts[depth], 1);
 
-/** @param {Size} room @param {Shape} shape @returns {TreePlan} */
+/** @param {Size} room @param {Shape} shape @returns {TreeLayout} */
 function down({ width, height }, { counts, levels, widest }) {
   const foot = Math.max(height, HEAD + 90 * levels + FOOT) - FOOT;
   const row = Math.min(250, (foot - HEAD - 30) / levels);
@@ -63,14 +63,14 @@ function down({ width, height }, { counts, levels, widest }) {
     foot,
     step,
     r: Math.min(13, step * 0.36, row * 0.2),
-    at: (depth, place) => ({
-      x: SIDE + share(counts, depth, place) * (width - 2 * SIDE),
+    at: (depth, position) => ({
+      x: SIDE + share(counts, depth, position) * (width - 2 * SIDE),
       y: HEAD + 12 + depth * row,
     }),
   };
 }
 
-/** @param {Size} room @param {Shape} shape @returns {TreePlan} */
+/** @param {Size} room @param {Shape} shape @returns {TreeLayout} */
 function right({ width, height }, { counts, levels, widest }) {
   const step = Math.max(LEAF_RIGHT, (height - HEAD - FOOT) / widest);
   const foot = HEAD + step * widest;
@@ -82,14 +82,14 @@ function right({ width, height }, { counts, levels, widest }) {
     foot,
     step,
     r: Math.min(12, step * 0.4),
-    at: (depth, place) => ({
+    at: (depth, position) => ({
       x: SIDE + depth * column,
-      y: HEAD + share(counts, depth, place) * step * widest,
+      y: HEAD + share(counts, depth, position) * step * widest,
     }),
   };
 }
 
-/** @param {Size} room @param {Shape} shape @returns {TreePlan} */
+/** @param {Size} room @param {Shape} shape @returns {TreeLayout} */
 function icicle({ width, height }, { counts, levels, widest }) {
   const foot = Math.max(height, HEAD + 34 * levels + FOOT) - FOOT;
   const row = Math.min(150, (foot - HEAD - 8) / levels);
@@ -100,8 +100,8 @@ function icicle({ width, height }, { counts, levels, widest }) {
     foot,
     step: (width - 24) / widest,
     r: row / 2,
-    at: (depth, place) => ({
-      x: 12 + share(counts, depth, place) * (width - 24),
+    at: (depth, position) => ({
+      x: 12 + share(counts, depth, position) * (width - 24),
       y: HEAD + (depth + 0.5) * row,
     }),
   };
@@ -109,22 +109,23 @@ function icicle({ width, height }, { counts, levels, widest }) {
 
 /**
  * Finds the node at a point of the picture.
- * @param {TreePlan} plan
+ * @param {TreeLayout} layout
  * @param {number} x
  * @param {number} y
- * @returns {{depth: number, place: number} | null}
+ * @returns {{depth: number, position: number} | null}
  */
 export function nodeAt({ form, counts, at, r, size }, x, y) {
   for (const [depth, count] of counts.entries()) {
     if (form === 'icicle') {
-      const place = Math.floor(((x - 12) / (size.width - 24)) * count);
-      const inside = place >= 0 && place < count && Math.abs(at(depth, 0).y - y) <= r;
-      if (inside) return { depth, place };
+      const position = Math.floor(((x - 12) / (size.width - 24)) * count);
+      const inside = position >= 0 && position < count && Math.abs(at(depth, 0).y - y) <= r;
+      if (inside) return { depth, position };
       continue;
     }
-    for (let place = 0; place < count; place++) {
-      const spot = at(depth, place);
-      if (Math.hypot(spot.x - x, spot.y - y) <= Math.max(r + 3, 8)) return { depth, place };
+    for (let position = 0; position < count; position++) {
+      const treeNode = at(depth, position);
+      if (Math.hypot(treeNode.x - x, treeNode.y - y) <= Math.max(r + 3, 8))
+        return { depth, position };
     }
   }
   return null;

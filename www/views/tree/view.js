@@ -1,26 +1,25 @@
-// The report tree of one lieutenant. The reader chooses the lieutenant in a list, or by selecting a
-// general in any view.
+// The report tree of one lieutenant. The reader chooses the lieutenant in a list or in any view,
+// and moves through the tree with the arrow keys.
 
 import { html } from 'lit';
-import { strings } from '../../i18n/strings.js';
+import { t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
 import { fullName } from '../../ui/node-names.js';
 import { defineView, paint, trackHover } from '../../ui/view.js';
 import { drawTree } from './draw.js';
-import { messageFor } from './keyboard.js';
 import { layOutTree, nodeAt } from './layout.js';
 
 /** @import { Size } from '../../draw/pen.js' */
+/** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Pick } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Mount } from '../../ui/view.js' */
-/** @import { TreePlan } from './layout.js' */
-/** @import { TreeScene } from './scene.js' */
+/** @import { TreeNode, TreeScene } from './draw.js' */
+/** @import { TreeLayout } from './layout.js' */
 
-const words = strings.tree;
 export const pictureSize = { width: 1100, height: 760 };
 
 /** @param {Store} store @param {Run} run @returns {TreeScene | null} */
@@ -38,8 +37,7 @@ function sceneOf(store, run) {
     hideTraitors,
     folded: Math.min(viewSettings.folded ?? 0, reportTree.levels.length - 1),
     why: why === null ? null : flat ? 'flat' : 'alone',
-    rule: strings.ruleName(valid.m ?? 0),
-    words,
+    rule: `OM(${valid.m ?? 0})`,
   };
 }
 
@@ -53,15 +51,16 @@ export function picture(store, size) {
   const run = store.run();
   const scene = run && sceneOf(store, run);
   if (!scene) return null;
-  const plan = layOutTree(scene.reportTree, size);
-  return { size: plan.size, draw: (pen) => drawTree(pen, scene, plan) };
+  const layout = layOutTree(scene.reportTree, size);
+  return { size: layout.size, draw: (pen) => drawTree(pen, scene, layout) };
 }
 
 /** @param {Store} store */
 function tools(store) {
   const state = store.state();
   const { reportTree, viewSettings, n } = state;
-  if (!reportTree) return html`<span class="quiet">${n < 2 ? words.none : words.asking}</span>`;
+  if (!reportTree)
+    return html`<span class="quiet">${n < 2 ? t('tree-none') : t('tree-loading')}</span>`;
   const last = reportTree.levels.length - 1;
   const folded = Math.min(viewSettings.folded ?? 0, Math.max(last, 0));
   const fold = (/** @type {number} */ to) => () =>
@@ -69,39 +68,38 @@ function tools(store) {
   const lieutenants = Array.from({ length: n }, (_, node) => node).filter(
     (node) => node !== store.run()?.trace.header.commander,
   );
-  return html`<label class="whose"><span class="unseen">${words.choose}</span>
+  return html`<label class="whose"><span class="unseen">${t('tree-choose')}</span>
       <select class="field" @change=${(/** @type {Event} */ event) =>
-        store.dispatch({ type: 'select', pick: pickOf(event) })}>${lieutenants.map(
+        store.dispatch({ type: 'select', pick: chosenNode(event) })}>${lieutenants.map(
         (node) => html`
-        <option value=${node} .selected=${node === reportTree.node}>${words.of(
-          fullName(state, node),
-        )}</option>`,
+        <option value=${node} .selected=${node === reportTree.node}>${t('tree-of', { who: fullName(state, node) })}</option>`,
       )}</select></label>
     <span class="zooms"><span class="fold-name" aria-live="polite">${
-      folded >= last && last > 0 ? words.unfolded : words.folded(folded)
+      folded >= last && last > 0 ? t('tree-unfolded') : t('tree-folded', { round: folded + 1 })
     }</span>
-      <button class="icon-only" aria-label=${words.unfold} title=${words.unfold}
+      <button class="icon-only" aria-label=${t('tree-unfold')} title=${t('tree-unfold')}
         ?disabled=${folded >= last} @click=${fold(folded + 1)}>${icons.minus}</button>
-      <button class="icon-only" aria-label=${words.fold} title=${words.fold}
+      <button class="icon-only" aria-label=${t('tree-fold')} title=${t('tree-fold')}
         ?disabled=${folded === 0} @click=${fold(folded - 1)}>${icons.plus}</button></span>`;
 }
 
 /** @param {Event} event @returns {Pick} */
-function pickOf({ target }) {
+function chosenNode({ target }) {
   return { kind: 'node', id: Number(/** @type {HTMLSelectElement} */ (target).value) };
 }
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((host, { commands }) => {
   const { store, query } = host;
-  /** @type {{ scene: TreeScene, plan: TreePlan } | null} */
+  /** @type {{ scene: TreeScene, layout: TreeLayout } | null} */
   let painted = null;
 
   /** @param {MouseEvent} event @returns {Pick | null} */
   function hitTest({ target, offsetX, offsetY }) {
     if (!painted || target !== query('canvas')) return null;
-    const spot = nodeAt(painted.plan, offsetX, offsetY);
-    const id = spot && painted.scene.reportTree.levels[spot.depth].message[spot.place];
+    const treeNode = nodeAt(painted.layout, offsetX, offsetY);
+    const id =
+      treeNode && painted.scene.reportTree.levels[treeNode.depth].message[treeNode.position];
     return id === null ? null : { kind: 'message', id };
   }
   /** @param {MouseEvent} event */
@@ -113,7 +111,7 @@ export const mount = defineView((host, { commands }) => {
   function onKey(event) {
     if (!painted || event.ctrlKey || event.metaKey || event.altKey) return;
     const { selection } = store.state();
-    const id = messageFor(painted.scene.reportTree, selection, painted.plan.form, event.key);
+    const id = messageFor(painted.scene.reportTree, selection, painted.layout.form, event.key);
     if (id === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -125,7 +123,7 @@ export const mount = defineView((host, { commands }) => {
     responsive: true,
     render: () => html`<div class="tree"><div class="canvas-tools">${tools(store)}</div>
       <div class="canvas-scroll" tabindex="-1"><canvas class="canvas-view" role="img" tabindex="0"
-        aria-label="${words.title}. ${words.keys}" @click=${onClick} @keydown=${onKey}></canvas>
+        aria-label="${t('tree-title')}. ${t('tree-keys')}" @click=${onClick} @keydown=${onKey}></canvas>
       </div></div>`,
     updated() {
       commands.loadReportTree();
@@ -135,10 +133,61 @@ export const mount = defineView((host, { commands }) => {
       const scene = run && sceneOf(store, run);
       if (!scene || width < 40) return paint(canvas, null);
       const { reportTree } = scene;
-      const plan = layOutTree(reportTree, { width, height: Math.max(clientHeight - 1, 200) });
-      painted = { scene, plan };
-      paint(canvas, { size: plan.size, draw: (pen) => drawTree(pen, scene, plan) });
-      Object.assign(canvas.dataset, { form: plan.form, t: reportTree.t, node: reportTree.node });
+      const layout = layOutTree(reportTree, { width, height: Math.max(clientHeight - 1, 200) });
+      painted = { scene, layout };
+      paint(canvas, { size: layout.size, draw: (pen) => drawTree(pen, scene, layout) });
+      Object.assign(canvas.dataset, { form: layout.form, t: reportTree.t, node: reportTree.node });
     },
   };
 });
+
+/** The direction of each key, for each form of the tree: along a level, or towards the leaves.
+ * @type {Record<'down' | 'right', Record<string, ['along' | 'deeper', 1 | -1]>>} */
+const STEPS = {
+  down: {
+    ArrowRight: ['along', 1],
+    ArrowLeft: ['along', -1],
+    ArrowDown: ['deeper', 1],
+    ArrowUp: ['deeper', -1],
+  },
+  right: {
+    ArrowDown: ['along', 1],
+    ArrowUp: ['along', -1],
+    ArrowRight: ['deeper', 1],
+    ArrowLeft: ['deeper', -1],
+  },
+};
+
+/** @param {ReportTree} reportTree @param {Pick | null} selection @returns {TreeNode | null} */
+export function selectedNode({ levels }, selection) {
+  if (selection?.kind !== 'message') return null;
+  for (const [depth, { message }] of levels.entries()) {
+    const position = message.indexOf(selection.id);
+    if (position >= 0) return { depth, position };
+  }
+  return null;
+}
+
+/**
+ * @param {ReportTree} reportTree
+ * @param {Pick | null} selection
+ * @param {'down' | 'right' | 'icicle'} form
+ * @param {string} key
+ * @returns {number | null | undefined}  a message, null if that node has none yet, undefined if the
+ *   key has no meaning
+ */
+export function messageFor(reportTree, selection, form, key) {
+  const step = STEPS[form === 'right' ? 'right' : 'down'][key];
+  if (!step || reportTree.levels.length === 0) return undefined;
+  const now = selectedNode(reportTree, selection);
+  if (!now) return reportTree.levels[0].message[0];
+  const [direction, by] = step;
+  const { depth, position } = now;
+  const { levels } = reportTree;
+  if (direction === 'along') return levels[depth].message[position + by] ?? null;
+  if (by < 0) {
+    if (depth === 0) return null;
+    return levels[depth - 1].message[Math.floor(position / levels[depth - 1].relays)];
+  }
+  return levels[depth + 1]?.message[position * levels[depth].relays] ?? null;
+}

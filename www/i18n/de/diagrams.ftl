@@ -1,0 +1,366 @@
+## The execution graph.
+
+graph-commander = B
+graph-title = Ausführungsgraph: ein Pfeil je Nachricht
+graph-caption =
+    .each = { $sent } von { $all } Nachrichten gesendet. Jede Beschriftung zeigt Runde und Wert.
+    .bundled =
+        { $sent } von { $all } Nachrichten gesendet. Jeder Pfeil steht für alle Nachrichten von
+        einem General an einen anderen.
+    .uncounted =
+        { $sent } von { $all } Nachrichten gesendet. Wähle einen General aus, um zu sehen, wie viele
+        er gesendet hat.
+
+## Space-time.
+
+spacetime-title =
+    Raum-Zeit: eine Linie je Knoten, ein Pfeil je Nachricht, die Zeit von oben nach unten
+spacetime-by = Zeit zeigen in
+spacetime-scale =
+    .events = Ereignissen
+    .rounds = Runden
+    .time = Ticks
+spacetime-zoom-in = Vergrößern
+spacetime-zoom-out = Verkleinern
+spacetime-whole = Der ganze Lauf
+spacetime-keys = Auf und ab führen von Nachricht zu Nachricht. Plus und Minus ändern die Größe.
+spacetime-each =
+    { $seen } von { $all } { $all ->
+        [one] Nachricht
+       *[other] Nachrichten
+    } gezeigt
+spacetime-dense =
+    Etwa { $seen } { $seen ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }. Balken zeigen, wie viele Nachrichten jeder Knoten bekommt, rot zeigt Lügen. Vergrößere, um
+    Pfeile zu sehen.
+spacetime-lanes =
+    Etwa { $seen } { $seen ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }, zu viele Knoten für einzelne Linien. Balken zeigen, wie viele Nachrichten ankommen.
+spacetime-failures =
+    .lost = verloren
+    .cut = zu spät
+    .refused = ignoriert
+    .missed = verpasst, Empfänger offline
+    .rejected = nicht gültig
+spacetime-lie = müsste { $held } sagen, sagt { $value }
+spacetime-now = Tick { $tick }
+spacetime-round = Runde { $round }
+
+## The report tree.
+
+tree-title =
+    Wer sagte wem: jeder Pfad, auf dem eine Nachricht kam, und die Mehrheit auf jeder Stufe
+tree-keys = Die Pfeiltasten führen von Nachricht zu Nachricht.
+tree-none = Es gibt keinen General, der eine Nachricht bekommen könnte.
+tree-loading = Die Nachrichten werden geladen…
+tree-of = Was { $who } gehört hat
+tree-choose = Wessen Nachrichten
+tree-fold = Die nächste Mehrheit bilden
+tree-unfold = Zurück zur letzten Stufe
+tree-folded =
+    { $round ->
+        [1] Mehrheiten bis zur Entscheidung
+       *[other] Mehrheiten bis Runde { $round }
+    }
+tree-unfolded = noch keine Mehrheit
+tree-flat = Jede Nachricht
+tree-votes = { $a } A · { $r } R
+tree-lie = hörte { $held }, sagt { $value }
+tree-commander = B
+tree-legend =
+    Fahne: was die Nachricht sagte. Kreis: die Mehrheit der Nachrichten darunter. Zahlen: die
+    Stimmen.
+tree-icicle =
+    { $count } { $count ->
+        [one] Nachricht
+       *[other] Nachrichten
+    } in { $levels } Stufen. Die Farbe eines Feldes ist die Mehrheit der Felder darunter.
+tree-pivotal =
+    { $count ->
+        [0] Wenn sich eine einzige Nachricht änderte, bliebe diese Entscheidung gleich.
+        [one] Mit Rahmen: 1 Nachricht. Wenn sie sich änderte, änderte sich diese Entscheidung.
+       *[other] Mit Rahmen: { $count } Nachrichten. Wenn sich eine davon änderte, änderte sich diese
+            Entscheidung.
+    }
+tree-pivotal-subtrees = { tree-pivotal } Hervorgehoben: die Mehrheiten, die entscheiden.
+
+## The votes.
+
+votes-chart-title =
+    Stimmen: wie viele ehrliche Peers welchen Wert halten, und der Wert jedes Peers nach jeder Runde
+votes-chart-chart =
+    Werte von { $loyal } { $loyal ->
+        [one] ehrlichen Peer
+       *[other] ehrlichen Peers
+    }
+votes-chart-strip = Der Wert jedes Peers nach jeder Runde
+votes-chart-seek = Klicke, um dorthin zu gehen
+votes-chart-start = Anfang
+votes-chart-faulty = umrandet: fehlerhaft
+votes-chart-later = blass: später
+votes-chart-decided = Balken: entschieden
+votes-chart-coin = Kreis: Wert von seiner Münze
+votes-chart-proposal = davor: sein Vorschlag, ? für keinen
+votes-chart-peers-thinned = jeder { $every }. Peer
+votes-chart-rounds-thinned = jede { $every }. Runde
+
+## The chain and the merchant.
+
+chain-title = Alle Blöcke von oben nach unten und der letzte Block jedes Peers
+chain-heading = Die Kette
+chain-none = In diesem Lauf werden keine Blöcke geschürft.
+chain-genesis = Anfang
+chain-by = von { $name }
+chain-height = { $height }
+chain-more = +{ $count }
+chain-heads-at = ×{ $count }
+chain-reorganisation-mark = ↺ { $count }
+chain-summary =
+    Die Kette der meisten Peers hat { $height } { $height ->
+        [one] Block
+       *[other] Blöcke
+    }. { $heads ->
+        [one] Alle { $peers } Peers haben diese Kette.
+       *[other] Die { $peers } Peers haben { $heads } verschiedene Ketten.
+    }
+chain-forks =
+    Es gibt { $forks } { $forks ->
+        [one] Fork
+       *[other] Forks
+    } und { $orphans } { $orphans ->
+        [one] verwaisten Block
+       *[other] verwaiste Blöcke
+    }.
+chain-reorganised =
+    { $count ->
+        [0] Es gab keine Reorganisation.
+       *[other] Es gab { $count } { $count ->
+            [one] Reorganisation
+           *[other] Reorganisationen
+        }. In der größten hat Peer { $who } bei { $time } { $deepest } { $deepest ->
+            [one] Block
+           *[other] Blöcke
+        } ersetzt.
+    }
+chain-double-spends =
+    Diese Kette enthält beide Versionen von { $count } { $count ->
+        [one] Zahlung
+       *[other] Zahlungen
+    }.
+chain-legend =
+    ↺ Peers haben zu einer längeren Kette gewechselt. Zahlen neben einem Block: die Peers, deren
+    letzter Block er ist. Gestrichelt: verwaiste Blöcke.
+chain-block = Block { $height }
+chain-genesis-name = Der erste Block, vor dem Lauf
+chain-miner = Geschürft von Peer
+chain-mined-at = Geschürft bei
+chain-parent = Block davor
+chain-heads = Letzter Block von
+chain-payments = Zahlungen
+chain-nobody = niemandem
+chain-no-payments = Er enthält keine Zahlungen.
+chain-both = die andere Version ist in Block { $height } derselben Kette
+chain-list = Alle Blöcke als Liste
+chain-columns =
+    .height = Block
+    .miner = Peer
+    .time = Geschürft bei
+    .payments = Zahlungen
+    .heads = Letzter Block von
+    .state = Zustand
+chain-block-status =
+    .main = in der Kette
+    .orphan = verwaist
+    .ahead = neu
+chain-merchant =
+    Der Händler ist Peer { $who }. Er liefert die Ware { $ship ->
+        [0] sobald er eine Zahlung bekommt
+       *[other] nach { $ship } { $ship ->
+            [one] Bestätigung
+           *[other] Bestätigungen
+        }
+    }
+chain-ledger = Die Zahlungen des Händlers
+chain-ledger-columns =
+    .item = Zahlung
+    .seen = Bekommen
+    .block = In einem Block
+    .depth = Bestätigungen
+    .shipped = Geliefert
+    .reversed = Rückgängig
+    .word = Ergebnis
+chain-payment-result =
+    .unseen = noch nicht bekommen
+    .seen = noch in keinem Block
+    .waiting =
+        { $depth } von { $ship } { $ship ->
+            [one] Bestätigung
+           *[other] Bestätigungen
+        }
+    .other = die Kette enthält Version { $version }
+    .shipped = geliefert und bezahlt
+    .lost =
+        geliefert für Version { $version }, aber die Kette enthält { $inChain ->
+            [true] Version { $other }
+           *[false] keine Version
+        }: verliert { $lost }
+    .undone = sein Block ist jetzt verwaist
+chain-latest = Die letzten { $shown } von { $all }.
+chain-block-state =
+    .main =
+        Dieser Block ist in der Kette der meisten Peers, mit { $depth } { $depth ->
+            [one] Bestätigung
+           *[other] Bestätigungen
+        }.
+    .orphan = Dieser Block ist verwaist: Die meisten Peers haben eine andere Kette.
+    .ahead = Dieser Block ist neu: Die meisten Peers haben ihn noch nicht.
+chain-nothing-delivered = Der Händler hat noch nichts geliefert.
+chain-delivered =
+    Der Händler hat Ware für { $count } { $count ->
+        [one] Zahlung
+       *[other] Zahlungen
+    } geliefert ({ $worth }). { $reversed ->
+        [0] Alle sind in seiner Kette.
+        [one] 1 Zahlung ist nicht in seiner Kette. Er verliert { $loss }.
+       *[other] { $reversed } Zahlungen sind nicht in seiner Kette. Er verliert { $loss }.
+    }
+
+## The table of payments.
+
+table-title = Welcher Peer hat welche Version?
+table-none = In diesem Lauf gibt es keine Zahlungen.
+table-show-legend = Was die Tabelle zeigt
+table-show =
+    .versions = Versionen
+    .delays = Laufzeiten
+    .balances = Guthaben
+    .order = Reihenfolge
+    .stores = Zwei Peers
+table-stage-legend = Vor oder nach der Entscheidung
+table-stage =
+    .before = Nach dem Gossip
+    .after = Nach der Entscheidung
+table-legend =
+    .versions =
+        Wahr: Der Peer hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version.
+        Leer: Er hat die Zahlung nicht.
+    .delays =
+        Millisekunden, bis die Zahlung den Peer erreichte. Ein dunkleres Feld bedeutet eine längere
+        Zeit.
+    .balances =
+        Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Peers
+        stimmen.
+    .order =
+        Die Reihenfolge, in der die Zahlungen beim Peer ankamen. Mit Zeichen: Sie kam nach einer
+        späteren Zahlung desselben Clients an.
+    .stores = Die Zahlungen zweier Peers in der Reihenfolge, in der sie ankamen.
+table-after = Die Version, für die sich jeder Peer entschieden hat.
+table-caption = Peers und Zahlungen: { $what }
+table-peer = Peer
+table-falses = Falsch
+table-record = Version des Clients
+table-balance = Guthaben
+table-sum-false = Falsch
+table-sum-none = Keine
+table-share = Keine, in Prozent
+table-true = Wahr
+table-false = Falsch
+table-tampered = Falsch, gefälscht
+table-empty = Keine
+table-empty-key = noch keine
+table-faulty = fehlerhaft
+table-late-mark = nicht in der Reihenfolge
+table-overdraft-mark = überzogen
+table-totals =
+    Von { $cells } Feldern { $falses ->
+        [one] ist
+       *[other] sind
+    } { $falses } falsch und { $nones } leer.
+table-page = { $what } { $from } bis { $to } von { $all }
+table-items = Zahlungen
+table-peers = Peers
+table-earlier = Vorige
+table-later = Nächste
+table-item = Zahlung { $name }, gemacht bei { $time }
+table-version =
+    Version { $version } zahlt { $diff }, neues Guthaben { $balance }{ $hasHash ->
+        [true] , Hash { $hash }
+       *[false] { "" }
+    }{ $recorded ->
+        [true] , die Version des Clients.
+       *[false] .
+    }
+table-overdrawn = Überzogen.
+table-one-version = Es gibt nur eine Version.
+table-cell-holds =
+    { $who } hat Version { $version } der Zahlung { $item } { $hasSender ->
+        [true] von { $sender } bei { $since } bekommen.
+       *[false] bei { $since } bekommen.
+    } Das war { $delay }, nachdem der Client sie gemacht hatte.
+table-cell-none = { $who } hat die Zahlung { $item } noch nicht.
+table-cell-settled =
+    { $who } hat sich bei { $since } für Version { $version } der Zahlung { $item } entschieden.
+table-node = Peer { $name }
+table-left = Erster Peer
+table-right = Zweiter Peer
+table-store-of = Peer { $name }
+table-other-version = Version
+table-missing = fehlt
+table-elsewhere = Platz { $rank }
+table-same = gleich
+table-marks = Anderer Peer
+table-version-head = Version
+table-since = Seit
+table-stores-sum =
+    Beide Peers haben { $both } { $both ->
+        [one] Zahlung
+       *[other] Zahlungen
+    }: { $versions } in verschiedenen Versionen, { $places } in anderer Reihenfolge. Nur einer von
+    beiden hat { $missing } { $missing ->
+        [one] Zahlung
+       *[other] Zahlungen
+    }.
+table-balances =
+    Für Peer { $one } hat der Client noch { $left }, für Peer { $other } { $same ->
+        [true] ebenso viel.
+       *[false] noch { $right }.
+    }
+table-empty-stores = Beide Peers haben noch keine Zahlungen.
+table-verdicts = Die Entscheidung über jede Zahlung
+table-verdict-columns =
+    .item = Zahlung
+    .before = Nach dem Gossip
+    .verdict = Entscheidung
+table-verdict-sum =
+    Die Peers sind sich bei { $agreed } von { $all } { $all ->
+        [one] Zahlung
+       *[other] Zahlungen
+    } einig, bei { $good } davon in der Version des Clients.{ $open ->
+        [0] { "" }
+       *[other] { " " }Über { $open } ist noch nicht entschieden.
+    }
+table-agreed =
+    Alle { $count } haben sich für Version { $version } entschieden, { $recorded ->
+        [true] die Version des Clients
+       *[false] nicht die Version des Clients
+    }{ $heldBy ->
+        [nobody] . Kein Peer hatte diese Version vorher.
+        [few] . Weniger Peers hatten diese Version vorher.
+       *[most] .
+    }
+table-split = Keine Übereinstimmung: { $counts }.
+table-open =
+    { $left } { $left ->
+        [one] Peer hat
+       *[other] Peers haben
+    } sich noch nicht entschieden.
+table-end-open =
+    Keine Übereinstimmung: { $left } { $left ->
+        [one] Peer hat
+       *[other] Peers haben
+    } sich nicht entschieden.
+table-no-version = keine

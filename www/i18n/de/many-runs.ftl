@@ -1,0 +1,326 @@
+## The map.
+
+map-title = Welche Einstellungen sind sicher?
+map-open = Welche Werte von n und t sind sicher?
+map-rule =
+    { $rule ->
+        [flat] Jede Nachricht zählt als eine Stimme.
+       *[other] Die Generäle verwenden OM.
+    }
+map-intro =
+    .lies =
+        Jedes Feld zeigt, ob irgendwelche Verräter mit irgendwelchen Lügen Übereinstimmung oder
+        Gültigkeit verletzen können.
+    .runs = Für jedes Feld startet die Seite dieses Szenario viele Male, mit verschiedenen Seeds.
+map-about = Welche Lügen
+map-about-name =
+    .lies = Beliebige Lügen
+    .runs = Lügen dieses Szenarios
+map-show = Zeigen
+map-property =
+    .both = Übereinstimmung und Gültigkeit
+    .agreement = Übereinstimmung
+    .validity = Gültigkeit
+map-verdict =
+    .agreed = Übereinstimmung
+    .valid = Gültigkeit
+    .terminated = Terminierung
+map-measures = Durchschnitt
+map-measure =
+    .rounds = Runden
+    .messages = Nachrichten
+    .heard_attack = Nachrichten „Angriff“
+    .heard_retreat = Nachrichten „Rückzug“
+    .lost_rounds = Runden, in denen die Übereinstimmung verloren ging
+    .stuck_period = Runden, bis sich die Werte wiederholen
+    .stuck_since = erste Runde, die sich wiederholt
+    .wrong_stops = Peers, die zu früh aufgehört haben
+    .tosses = geworfene Münzen
+    .received = empfangene Nachrichten
+    .bytes = Bytes
+    .payments = Zahlungen
+    .overdraft = überzogenes Geld
+    .true_pm = wahre Versionen, Promille
+    .false_pm = falsche Versionen, Promille
+    .none_pm = keine Version, Promille
+    .coverage_pm = bekommene Zahlungen, Promille
+    .full_pm = von allen Peers bekommen, Promille
+    .unanimous_pm = gleiche Version bei allen Peers, Promille
+    .holders_true_pm = Peers mit der wahren Version, Promille
+    .tampered_pm = gefälschte Versionen, Promille
+    .seen_pm = gesehen, Promille
+    .delay = Laufzeit in Ticks
+    .delay_p95 = Laufzeit von 95 %, in Ticks
+    .last_heard = Laufzeit zum letzten Peer, in Ticks
+    .contested = Zahlungen ohne Übereinstimmung
+    .then_messages = Nachrichten für die Entscheidung
+    .blocks = Blöcke
+    .height = Länge der Kette
+    .forks = Forks
+    .stale = verwaiste Blöcke
+    .heads = verschiedene Ketten
+    .faulty_blocks = Blöcke fehlerhafter Peers
+    .contradictions = Double Spends
+    .shipped = gelieferte Ware
+    .shipped_lost = ohne Zahlung gelieferte Ware
+    .decided_about = Zahlungen, über die entschieden wird
+    .settled = Zahlungen mit Übereinstimmung
+    .settled_valid = Zahlungen mit Übereinstimmung und Gültigkeit
+    .missed_interventions = Eingriffe ohne Wirkung
+map-across = Spalten
+map-down = Zeilen
+map-values = Werte
+map-values-of = Werte: { $setting }
+map-seeds = Läufe je Feld
+map-setting =
+    .n = n, Zahl der Teilnehmer
+    .t = t, Zahl der fehlerhaften
+    .m = m, die Tiefe von OM
+    .f = f, fehlerhafte Peers, mit denen er fertig wird
+map-axis =
+    .n = n Generäle
+    .t = t Verräter
+    .m = Tiefe m
+map-axis-of-peers =
+    .n = n Peers
+    .t = t fehlerhaft
+    .f = wird fertig mit f
+map-settings = Einstellungen der Karte
+map-draw = Karte zeichnen
+map-again = Neu zeichnen
+map-stop = Anhalten
+map-wide = Die ganze Seite nutzen
+map-narrow = Die Animation zeigen
+map-done =
+    { $all } { $all ->
+        [one] Feld
+       *[other] Felder
+    }.
+map-fault = Mit { $cell } brach das Programm mit einem Fehler ab.
+map-slow = Diese Läufe dauern einige Zeit. Drücke auf den Knopf, um zu beginnen.
+map-no-values =
+    Schreibe Werte wie 4..16 oder 4, 7, 10. Höchstens 40 verschiedene Werte sind möglich.
+map-same-keys = Wähle zwei verschiedene Einstellungen.
+map-no-seeds = Wähle 1 bis { $most } Läufe je Feld.
+map-grid =
+    Karte mit Zeilen für { $down } und Spalten für { $across }. Die Pfeiltasten wählen ein Feld aus,
+    Enter öffnet seinen Lauf.
+map-legend =
+    .error = das Programm brach ab
+    .theorem = sicher: Ein Satz beweist es
+    .exhausted = sicher: jede Lüge probiert
+    .unbroken = noch keine schädliche Lüge gefunden
+    .some = einige Lügen schaden
+    .most = die meisten Lügen schaden
+    .vacuous = nichts zu beurteilen
+    .none = nicht möglich
+    .pending = noch nicht berechnet
+    .share = Anteil der Läufe
+    .mean = Durchschnitt
+map-bound =
+    .n-3m-1 = die Grenze n = 3m + 1
+    .n-5f-1 = die Grenze n = 5f + 1
+    .n-3f-1 = die Grenze n = 3f + 1
+    .n-2f-1 = die Grenze n = 2f + 1
+    .same_to_all = fehlerhafte Peers sagen allen dasselbe
+    .honest_power-faulty_power = ehrliche Peers haben mehr Leistung
+map-property-inline =
+    .both = Übereinstimmung oder Gültigkeit
+    .agreement = die Übereinstimmung
+    .validity = die Gültigkeit
+map-opens = Diesen Lauf zeigen
+map-worst = Einen misslungenen Lauf zeigen
+map-usual = Einen gelungenen Lauf zeigen
+map-opens-mean = Einen durchschnittlichen Lauf zeigen
+map-too-long = Das sind zu viele Lügen für eine Liste.
+map-opened = Das ist der gezeigte Lauf.
+map-bars = Histogramm
+map-bar =
+    { $what }: { $isRange ->
+        [true] { $from } bis { $to }
+       *[false] { $from }
+    }, in { $count } { $count ->
+        [one] Lauf
+       *[other] Läufen
+    }. Klicke, um den ersten zu zeigen.
+map-depth = OM({ $m })
+map-thousands = { $value } Tsd.
+map-millions = { $value } Mio.
+map-cell =
+    .pending = Noch nicht berechnet.
+    .none = Dieses Szenario ist nicht möglich oder zu groß.
+    .error = Das Programm brach in { map-of-runs } mit einem Fehler ab.
+    .vacuous = Es gibt nichts zu beurteilen: Zu wenige sind loyal, oder kein Lauf kam so weit.
+    .theorem =
+        Sicher: n ist mindestens 3m + 1. Ein Satz beweist, dass keine Lügen { $what } verletzen.
+    .exhausted =
+        Sicher: Die Seite hat alle Lügen probiert, auf die es ankommt ({ map-combinations }). Keine
+        verletzt { $what }.
+    .unbroken =
+        Die Seite hat { map-combinations } von Lügen probiert. Keine verletzt { $what }. Aber das
+        waren nicht alle.
+    .violated =
+        { $lies ->
+            [0] Nicht sicher: Einige Lügen verletzen { $what }.
+            [one] Nicht sicher: Eine Lüge verletzt { $what }.
+           *[other] Nicht sicher: { $lies } Lügen verletzen { $what }.
+        }
+    .sampled =
+        { map-cell.violated } In { map-of-runs } mit zufälligen Lügen gelang es ({ $share },
+        { sweep-interval }).
+    .share = { $what }: in { map-of-runs }, { $share }, { sweep-interval }.
+    .mean =
+        { $what }: im Durchschnitt { $mean } in { $runs } { $runs ->
+            [one] Lauf
+           *[other] Läufen
+        }.
+map-of-runs =
+    { $count } von { $all } { $all ->
+        [one] Lauf
+       *[other] Läufen
+    }
+map-combinations =
+    { $tried } { $tried ->
+        [one] Kombination
+       *[other] Kombinationen
+    }
+map-distribution =
+    Durchschnitt { $mean }, Median { $p50 }, 90 % höchstens { $p90 }, größter Wert { $max }.
+map-progress =
+    { $done } von { $all } { $all ->
+        [one] Feld
+       *[other] Feldern
+    }.
+
+## The sweep.
+
+sweep-methods-intro =
+    Nach dem Gossip haben die Peers verschiedene Versionen einiger Zahlungen. Hier kannst du
+    Algorithmen vergleichen, die entscheiden, welche Version zählt. Alle beginnen mit denselben
+    Versionen.
+sweep-methods-columns =
+    .valid = Übereinstimmung und Gültigkeit
+    .runs = Läufe mit voller Übereinstimmung
+    .rounds = Runden oder Blöcke
+    .messages = Nötige Nachrichten
+sweep-algorithm =
+    .majority = Mehrheit aller Peers
+    .neighbours = Mehrheit der Nachbarn
+    .benor = Ben-Or-Algorithmus
+    .om = Mündliche Nachrichten (OM)
+    .lottery = Blockchain
+    .program = Dein eigener Algorithmus
+sweep-methods-open = Einen Lauf zeigen mit: { $name }
+sweep-methods-of-all = { $count } von { $all }
+sweep-methods-note = In Klammern: In diesem Bereich liegt der wahre Anteil mit 95 % Sicherheit.
+sweep-methods-sure =
+    .neighbours = Es gibt keinen Satz darüber. Das Ergebnis hängt von den Verbindungen ab.
+sweep-intro =
+    Starte dieses Szenario viele Male mit anderen Zahlen. Jeder Fall hat eine Zahl von Teilnehmern
+    und eine Zahl von fehlerhaften. Jeder Lauf hat einen anderen Seed.
+sweep-cases = Fälle: Teilnehmer, fehlerhaft; nächster Fall
+sweep-runs = Läufe je Fall
+sweep-run = Starten
+sweep-stop = Anhalten
+sweep-no-cases = Schreibe Fälle wie 9,3; 4,2. Höchstens { $most } sind möglich.
+sweep-no-runs = Wähle 1 bis { $most } Läufe je Fall.
+sweep-left =
+    Noch { $left } { $left ->
+        [one] Fall
+       *[other] Fälle
+    }.
+sweep-failed = Die Läufe sind fehlgeschlagen. { $message }
+sweep-stopped = Angehalten.
+sweep-caption = Ergebnisse
+sweep-columns =
+    .case = Fall
+    .runs = Läufe
+    .plan = Entscheidung
+    .heard = Gehört A / R
+    .om = Gültig mit OM
+    .flat = Gültig, wenn jede Nachricht zählt
+    .agreed = Übereinstimmung
+    .wrong = Übereinstimmung, aber keine Gültigkeit
+    .undecided = Nicht entschieden
+    .rounds = Runden: Durchschnitt, p90, max.
+sweep-errors = Programmfehler
+sweep-refused = nicht möglich
+sweep-none = keiner
+sweep-judged =
+    von { $of } { $of ->
+        [one] Lauf
+       *[other] Läufen
+    }
+sweep-note = In manchen Läufen verspricht die Gültigkeit nichts. Solche Läufe zählen nicht mit.
+sweep-others = Wenn sie etwas anderes tun, können die Ergebnisse schlechter sein.
+sweep-interval = mit 95 % Sicherheit { $low } bis { $high }
+sweep-share-interval = { $share } ({ $low } bis { $high })
+sweep-honest =
+    { $count ->
+        [0] niemand ist ehrlich
+       *[other] nur einer ist ehrlich
+    }
+sweep-refused-because = nicht möglich: { $reason }
+
+## Two runs.
+
+compare-intro = Vergleiche diesen Lauf mit einem zweiten. Was soll anders sein?
+compare-presets =
+    .rule = Anders zählen
+    .loyal = Niemand ist fehlerhaft
+    .order = Der andere Befehl
+    .seed = Ein anderer Seed
+    .commander = Der Befehlshaber ist der Verräter
+    .updates = Andere Reihenfolge der Stimmen
+compare-gallery = Eines der Szenarien
+compare-choose = Auswählen…
+compare-link = Ein Link oder ein Szenario
+compare-compare = Vergleichen
+compare-running = Der andere Lauf wird berechnet…
+compare-too-large = Der andere Lauf ist zu groß.
+compare-failed = Der andere Lauf ist fehlgeschlagen: { $why }
+compare-other = Der andere Lauf
+compare-close = Vergleich schließen
+compare-open = Den anderen Lauf öffnen
+compare-first = Erster Unterschied
+compare-same = Alle Ereignisse sind in beiden Läufen gleich.
+compare-same-counted =
+    Beide Läufe haben dieselben Nachrichten und dieselben Entscheidungen. Nur die Zählung ist
+    verschieden. In einem Lauf zählt jede Nachricht als eine Stimme. Im anderen verwenden die
+    Generäle OM({ $m }). OM gibt jedem General eine Stimme, egal wie oft eine Nachricht
+    weitergegeben wird.
+compare-at = Tick { $tick }
+compare-this-run = Dieser Lauf
+compare-other-run = Der andere Lauf
+compare-over = nichts geschieht mehr
+compare-observer = Kann er einen Unterschied sehen?
+compare-whose = Wer
+compare-alike =
+    { $count ->
+        [0] { CAPITALIZE($who) } hat in beiden Läufen nichts bekommen.
+       *[other] { CAPITALIZE($who) } hat in beiden Läufen { $count ->
+            [one] dieselbe
+           *[other] dieselben
+        } { $count } { $count ->
+            [one] Nachricht
+           *[other] Nachrichten
+        } bekommen. Er kann also nicht wissen, in welchem Lauf er ist.
+    }
+compare-unlike =
+    { CAPITALIZE($who) } hat { $all } { $all ->
+        [one] Nachricht
+       *[other] Nachrichten
+    } bekommen. { $count } { $count ->
+        [one] ist
+       *[other] sind
+    } im anderen Lauf anders.
+compare-holds = Wert: dieser Lauf · der andere Lauf
+compare-path = Pfad
+compare-round = Runde
+compare-nothing = nichts
+compare-more =
+    und { $count } { $count ->
+        [one] frühere Nachricht
+       *[other] frühere Nachrichten
+    }
+compare-table = Was er in jedem Lauf bekommen hat

@@ -1,0 +1,370 @@
+## The execution graph.
+
+graph-commander = C
+graph-title = Execution graph: one arrow for each message
+graph-caption =
+    .each = { $sent } of { $all } messages sent. Each label shows the round and the value.
+    .bundled =
+        { $sent } of { $all } messages sent. Each arrow stands for all messages from one general to
+        another.
+    .uncounted =
+        { $sent } of { $all } messages sent. Select a general to see how many messages it sent.
+
+## Space-time.
+
+spacetime-title =
+    Space-time: one line for each node, one arrow for each message, time from top to bottom
+spacetime-by = Show time in
+spacetime-scale =
+    .events = events
+    .rounds = rounds
+    .time = ticks
+spacetime-zoom-in = Zoom in
+spacetime-zoom-out = Zoom out
+spacetime-whole = The whole run
+spacetime-keys = Up and down go from message to message. Plus and minus change the size.
+spacetime-each =
+    { $seen } of { $all } { $all ->
+        [one] message
+       *[other] messages
+    } shown
+spacetime-dense =
+    About { $seen } { $seen ->
+        [one] message
+       *[other] messages
+    }. Bars show how many messages each node receives, red shows lies. Zoom in to see arrows.
+spacetime-lanes =
+    About { $seen } { $seen ->
+        [one] message
+       *[other] messages
+    }, too many nodes for single lines. Bars show how many messages are received.
+spacetime-failures =
+    .lost = lost
+    .cut = too late
+    .refused = ignored
+    .missed = missed, its receiver is offline
+    .rejected = not valid
+spacetime-lie = should say { $held }, says { $value }
+spacetime-now = tick { $tick }
+spacetime-round = round { $round }
+
+## The report tree.
+
+tree-title = Who told whom: every path on which a message came, and the majority at each level
+tree-keys = The arrow keys go from message to message.
+tree-none = There is no general who could receive a message.
+tree-loading = Loading the messages…
+tree-of = What { $who } heard
+tree-choose = Whose messages
+tree-fold = Take the next majority
+tree-unfold = Back to the last level
+tree-folded =
+    { $round ->
+        [1] majorities up to the decision
+       *[other] majorities up to round { $round }
+    }
+tree-unfolded = no majority yet
+tree-flat = Every message
+tree-votes = { $a } A · { $r } R
+tree-lie = heard { $held }, says { $value }
+tree-commander = C
+tree-legend =
+    Flag: what the message said. Circle: the majority of the messages below it. Numbers: the votes.
+tree-icicle =
+    { $count } { $count ->
+        [one] message
+       *[other] messages
+    } in { $levels } levels. The colour of a cell is the majority of the cells below it.
+tree-pivotal =
+    { $count ->
+        [0] A change of one message would not change this decision.
+        [one] With a frame: 1 message. A change of it would change this decision.
+       *[other] With a frame: { $count } messages. A change of any one would change this decision.
+    }
+tree-pivotal-subtrees = { tree-pivotal } Highlighted: the majorities that decide.
+
+## The votes.
+
+votes-chart-title =
+    Votes: how many honest peers hold each value, and the value of each peer after each round
+votes-chart-chart =
+    Values of the { $loyal } { $loyal ->
+        [one] honest peer
+       *[other] honest peers
+    }
+votes-chart-strip = The value of each peer after each round
+votes-chart-seek = click to go there
+votes-chart-start = start
+votes-chart-faulty = outlined: faulty
+votes-chart-later = pale: later
+votes-chart-decided = bar: decided
+votes-chart-coin = circle: value from its coin
+votes-chart-proposal = before it: its proposal, ? for none
+votes-chart-peers-thinned = every { $every }th peer
+votes-chart-rounds-thinned = every { $every }th round
+
+## The chain and the merchant.
+
+chain-title = All blocks from top to bottom, and the last block of every peer
+chain-heading = The chain
+chain-none = No blocks are mined in this run.
+chain-genesis = start
+chain-by = by { $name }
+chain-height = { $height }
+chain-more = +{ $count }
+chain-heads-at = ×{ $count }
+chain-reorganisation-mark = ↺ { $count }
+chain-summary =
+    The chain of most peers has { $height } { $height ->
+        [one] block
+       *[other] blocks
+    }. { $heads ->
+        [one] All { $peers } peers have this chain.
+       *[other] The { $peers } peers have { $heads } different chains.
+    }
+chain-forks =
+    There are { $forks } { $forks ->
+        [one] fork
+       *[other] forks
+    } and { $orphans } { $orphans ->
+        [one] stale block
+       *[other] stale blocks
+    }.
+chain-reorganised =
+    { $count ->
+        [0] There was no reorganisation.
+       *[other] There { $count ->
+            [one] was
+           *[other] were
+        } { $count } { $count ->
+            [one] reorganisation
+           *[other] reorganisations
+        }. In the largest one, peer { $who } replaced { $deepest } { $deepest ->
+            [one] block
+           *[other] blocks
+        } at { $time }.
+    }
+chain-double-spends =
+    This chain contains both versions of { $count } { $count ->
+        [one] payment
+       *[other] payments
+    }.
+chain-legend =
+    ↺ Peers changed to a longer chain. Numbers next to a block: the peers whose last block it is.
+    Dashed: stale blocks.
+chain-block = Block { $height }
+chain-genesis-name = The first block, before the run
+chain-miner = Mined by peer
+chain-mined-at = Mined at
+chain-parent = Block before it
+chain-heads = Last block of
+chain-payments = Payments
+chain-nobody = nobody
+chain-no-payments = It contains no payments.
+chain-both = the other version is in block { $height } of the same chain
+chain-list = All blocks as a list
+chain-columns =
+    .height = Block
+    .miner = Peer
+    .time = Mined at
+    .payments = Payments
+    .heads = Last block of
+    .state = State
+chain-block-status =
+    .main = in the chain
+    .orphan = stale
+    .ahead = new
+chain-merchant =
+    The merchant is peer { $who }. It delivers the goods { $ship ->
+        [0] when it receives a payment
+       *[other] after { $ship } { $ship ->
+            [one] confirmation
+           *[other] confirmations
+        }
+    }
+chain-ledger = The merchant’s payments
+chain-ledger-columns =
+    .item = Payment
+    .seen = Received
+    .block = In a block
+    .depth = Confirmations
+    .shipped = Delivered
+    .reversed = Reversed
+    .word = Result
+chain-payment-result =
+    .unseen = not received yet
+    .seen = not in a block yet
+    .waiting =
+        { $depth } of { $ship } { $ship ->
+            [one] confirmation
+           *[other] confirmations
+        }
+    .other = the chain contains version { $version }
+    .shipped = delivered and paid
+    .lost =
+        delivered for version { $version }, but the chain contains { $inChain ->
+            [true] version { $other }
+           *[false] no version
+        }: loses { $lost }
+    .undone = its block is stale now
+chain-latest = The latest { $shown } of { $all }.
+chain-block-state =
+    .main =
+        This block is in the chain of most peers, with { $depth } { $depth ->
+            [one] confirmation
+           *[other] confirmations
+        }.
+    .orphan = This block is stale: most peers have another chain.
+    .ahead = This block is new: most peers do not have it yet.
+chain-nothing-delivered = The merchant has not delivered anything yet.
+chain-delivered =
+    The merchant delivered goods for { $count } { $count ->
+        [one] payment
+       *[other] payments
+    } ({ $worth }). { $reversed ->
+        [0] All of them are in its chain.
+        [one] 1 payment is not in its chain. It loses { $loss }.
+       *[other] { $reversed } payments are not in its chain. It loses { $loss }.
+    }
+
+## The table of payments.
+
+table-title = Which peer has which version?
+table-none = There are no payments in this run.
+table-show-legend = What the table shows
+table-show =
+    .versions = Versions
+    .delays = Delays
+    .balances = Balances
+    .order = Order
+    .stores = Two peers
+table-stage-legend = Before or after the decision
+table-stage =
+    .before = After gossip
+    .after = After the decision
+table-legend =
+    .versions =
+        True: the peer has the same version as the client. False: it has another version. Empty: it
+        does not have the payment.
+    .delays = Milliseconds until the payment reached the peer. A darker cell means a longer time.
+    .balances =
+        How much money the client has left after each payment, if the versions of this peer are
+        true.
+    .order =
+        The order in which the payments arrived at the peer. With a mark: it arrived after a later
+        payment of the same client.
+    .stores = The payments of two peers in the order in which they arrived.
+table-after = The version that each peer decided.
+table-caption = Peers and payments: { $what }
+table-peer = Peer
+table-falses = False
+table-record = Client’s version
+table-balance = Balance
+table-sum-false = False
+table-sum-none = None
+table-share = None, in percent
+table-true = True
+table-false = False
+table-tampered = False, forged
+table-empty = None
+table-empty-key = none yet
+table-faulty = faulty
+table-late-mark = out of order
+table-overdraft-mark = overdraft
+table-totals =
+    Of { $cells } cells, { $falses } { $falses ->
+        [one] is
+       *[other] are
+    } False and { $nones } { $nones ->
+        [one] is
+       *[other] are
+    } empty.
+table-page = { $what } { $from } to { $to } of { $all }
+table-items = Payments
+table-peers = Peers
+table-earlier = Previous
+table-later = Next
+table-item = Payment { $name }, made at { $time }
+table-version =
+    Version { $version } pays { $diff }, new balance { $balance }{ $hasHash ->
+        [true] , hash { $hash }
+       *[false] { "" }
+    }{ $recorded ->
+        [true] , the client’s version.
+       *[false] .
+    }
+table-overdrawn = An overdraft.
+table-one-version = There is only one version.
+table-cell-holds =
+    { $who } received version { $version } of payment { $item } { $hasSender ->
+        [true] from { $sender } at { $since }.
+       *[false] at { $since }.
+    } That was { $delay } after the client made it.
+table-cell-none = { $who } does not have payment { $item } yet.
+table-cell-settled = { $who } decided version { $version } of payment { $item } at { $since }.
+table-node = Peer { $name }
+table-left = First peer
+table-right = Second peer
+table-store-of = Peer { $name }
+table-other-version = version
+table-missing = missing
+table-elsewhere = place { $rank }
+table-same = same
+table-marks = Other peer
+table-version-head = Version
+table-since = Since
+table-stores-sum =
+    Both peers have { $both } { $both ->
+        [one] payment
+       *[other] payments
+    }: { $versions } in different versions, { $places } in a different order. Only one of them has
+    { $missing } { $missing ->
+        [one] payment
+       *[other] payments
+    }.
+table-balances =
+    For peer { $one } the client has { $left } left, for peer { $other } { $same ->
+        [true] the same.
+       *[false] { $right }.
+    }
+table-empty-stores = Both peers have no payments yet.
+table-verdicts = The decision about each payment
+table-verdict-columns =
+    .item = Payment
+    .before = After gossip
+    .verdict = Decision
+table-verdict-sum =
+    The peers agree on { $agreed } of { $all } { $all ->
+        [one] payment
+       *[other] payments
+    }, { $good } of them in the client’s version.{ $open ->
+        [0] { "" }
+       *[other] { " " }{ $open } { $open ->
+            [one] is
+           *[other] are
+        } not decided yet.
+    }
+table-agreed =
+    All { $count } decided version { $version }, { $recorded ->
+        [true] the client’s version
+       *[false] not the client’s version
+    }{ $heldBy ->
+        [nobody] . No peer had this version before.
+        [few] . Fewer peers had this version before.
+       *[most] .
+    }
+table-split = No agreement: { $counts }.
+table-open =
+    { $left } { $left ->
+        [one] peer
+       *[other] peers
+    } { $left ->
+        [one] has
+       *[other] have
+    } not decided yet.
+table-end-open =
+    No agreement: { $left } { $left ->
+        [one] peer
+       *[other] peers
+    } did not decide.
+table-no-version = none

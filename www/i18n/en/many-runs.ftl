@@ -1,0 +1,316 @@
+## The map.
+
+map-title = Which settings are safe?
+map-open = Which values of n and t are safe?
+map-rule =
+    { $rule ->
+        [flat] Every message counts as a vote.
+       *[other] The generals use OM.
+    }
+map-intro =
+    .lies = Each cell shows whether any traitors with any lies can break agreement or validity.
+    .runs = For each cell the page runs this scenario many times, with different seeds.
+map-about = Which lies
+map-about-name =
+    .lies = Any lies
+    .runs = Lies of this scenario
+map-show = Show
+map-property =
+    .both = Agreement and validity
+    .agreement = Agreement
+    .validity = Validity
+map-verdict =
+    .agreed = Agreement
+    .valid = Validity
+    .terminated = Termination
+map-measures = Average of
+map-measure =
+    .rounds = rounds
+    .messages = messages
+    .heard_attack = messages “attack”
+    .heard_retreat = messages “retreat”
+    .lost_rounds = rounds in which agreement was lost
+    .stuck_period = rounds until the values repeat
+    .stuck_since = first round that repeats
+    .wrong_stops = peers that stopped too early
+    .tosses = coins tossed
+    .received = messages received
+    .bytes = bytes
+    .payments = payments
+    .overdraft = overdraft
+    .true_pm = true versions, per mille
+    .false_pm = false versions, per mille
+    .none_pm = no version, per mille
+    .coverage_pm = payments received, per mille
+    .full_pm = received by all peers, per mille
+    .unanimous_pm = same version at all peers, per mille
+    .holders_true_pm = peers with the true version, per mille
+    .tampered_pm = forged versions, per mille
+    .seen_pm = seen, per mille
+    .delay = delay in ticks
+    .delay_p95 = delay of 95 %, in ticks
+    .last_heard = delay of the last peer, in ticks
+    .contested = payments without agreement
+    .then_messages = messages for the decision
+    .blocks = blocks
+    .height = length of the chain
+    .forks = forks
+    .stale = stale blocks
+    .heads = different chains
+    .faulty_blocks = blocks of faulty peers
+    .contradictions = double spends
+    .shipped = goods delivered
+    .shipped_lost = goods delivered without payment
+    .decided_about = payments to decide about
+    .settled = payments with agreement
+    .settled_valid = payments with agreement and validity
+    .missed_interventions = changes without effect
+map-across = Columns
+map-down = Rows
+map-values = Values
+map-values-of = Values of { $setting }
+map-seeds = Runs per cell
+map-setting =
+    .n = n, number of participants
+    .t = t, number of faulty ones
+    .m = m, the depth of OM
+    .f = f, faulty peers to tolerate
+map-axis =
+    .n = n generals
+    .t = t traitors
+    .m = depth m
+map-axis-of-peers =
+    .n = n peers
+    .t = t faulty
+    .f = f to tolerate
+map-settings = Settings of the map
+map-draw = Draw the map
+map-again = Draw again
+map-stop = Stop
+map-wide = Use the whole page
+map-narrow = Show the animation
+map-done =
+    { $all } { $all ->
+        [one] cell
+       *[other] cells
+    }.
+map-fault = With { $cell } the program stopped with an error.
+map-slow = These runs take some time. Press the button to start.
+map-no-values = Write values such as 4..16 or 4, 7, 10. At most 40 different values are possible.
+map-same-keys = Choose two different settings.
+map-no-seeds = Choose 1 to { $most } runs per cell.
+map-grid =
+    Map with rows for { $down } and columns for { $across }. The arrow keys select a cell, Enter
+    opens its run.
+map-legend =
+    .error = the program failed
+    .theorem = safe: a theorem proves it
+    .exhausted = safe: every lie was tried
+    .unbroken = no harmful lie found yet
+    .some = some lies do harm
+    .most = most lies do harm
+    .vacuous = nothing to judge
+    .none = not possible
+    .pending = not computed yet
+    .share = share of runs
+    .mean = average
+map-bound =
+    .n-3m-1 = the bound n = 3m + 1
+    .n-5f-1 = the bound n = 5f + 1
+    .n-3f-1 = the bound n = 3f + 1
+    .n-2f-1 = the bound n = 2f + 1
+    .same_to_all = faulty peers say the same to all
+    .honest_power-faulty_power = honest peers have more power
+map-property-inline =
+    .both = agreement or validity
+    .agreement = agreement
+    .validity = validity
+map-opens = Show this run
+map-worst = Show a run that fails
+map-usual = Show a run that works
+map-opens-mean = Show an average run
+map-too-long = These are too many lies to list.
+map-opened = This is the run shown.
+map-bars = Histogram of
+map-bar =
+    { $what }: { $isRange ->
+        [true] { $from } to { $to }
+       *[false] { $from }
+    }, in { $count } { $count ->
+        [one] run
+       *[other] runs
+    }. Click to show the first one.
+map-depth = OM({ $m })
+map-thousands = { $value }k
+map-millions = { $value }M
+map-cell =
+    .pending = Not computed yet.
+    .none = This scenario is not possible or too large.
+    .error = The program failed in { map-of-runs }.
+    .vacuous = There is nothing to judge: too few are loyal, or no run got so far.
+    .theorem = Safe: n is at least 3m + 1. A theorem proves that no lies break { $what }.
+    .exhausted =
+        Safe: the page tried all lies that could matter ({ map-combinations }). None breaks
+        { $what }.
+    .unbroken =
+        The page tried { map-combinations } of lies. None broke { $what }. But it did not try all of
+        them.
+    .violated =
+        { $lies ->
+            [0] Not safe: some lies break { $what }.
+            [one] Not safe: one lie breaks { $what }.
+           *[other] Not safe: { $lies } lies break { $what }.
+        }
+    .sampled =
+        { map-cell.violated } In { map-of-runs } with random lies they broke it ({ $share },
+        { sweep-interval }).
+    .share = { $what }: in { map-of-runs }, { $share }, { sweep-interval }.
+    .mean =
+        { $what }: { $mean } on average in { $runs } { $runs ->
+            [one] run
+           *[other] runs
+        }.
+map-of-runs =
+    { $count } of { $all } { $all ->
+        [one] run
+       *[other] runs
+    }
+map-combinations =
+    { $tried } { $tried ->
+        [one] combination
+       *[other] combinations
+    }
+map-distribution = Average { $mean }, median { $p50 }, 90 % at most { $p90 }, largest { $max }.
+map-progress =
+    { $done } of { $all } { $all ->
+        [one] cell
+       *[other] cells
+    }.
+
+## The sweep.
+
+sweep-methods-intro =
+    After gossip the peers have different versions of some payments. Here you can compare algorithms
+    that decide which version counts. All of them start with the same versions.
+sweep-methods-columns =
+    .valid = Agreement and validity
+    .runs = Runs with full agreement
+    .rounds = Rounds or blocks
+    .messages = Messages needed
+sweep-algorithm =
+    .majority = Majority of all peers
+    .neighbours = Majority of neighbours
+    .benor = Ben-Or’s algorithm
+    .om = Oral messages (OM)
+    .lottery = Blockchain
+    .program = Your own algorithm
+sweep-methods-open = Show a run with: { $name }
+sweep-methods-of-all = { $count } of { $all }
+sweep-methods-note = In brackets: the true share is in this range with 95 % confidence.
+sweep-methods-sure =
+    .neighbours = There is no theorem. The result depends on the connections.
+sweep-intro =
+    Run this scenario many times with other numbers. Each case has a number of participants and a
+    number of faulty ones. Each run has another seed.
+sweep-cases = Cases: participants, faulty; next case
+sweep-runs = Runs per case
+sweep-run = Start
+sweep-stop = Stop
+sweep-no-cases = Write cases such as 9,3; 4,2. At most { $most } are possible.
+sweep-no-runs = Choose 1 to { $most } runs per case.
+sweep-left =
+    { $left } { $left ->
+        [one] case
+       *[other] cases
+    } left.
+sweep-failed = The runs failed. { $message }
+sweep-stopped = Stopped.
+sweep-caption = Results
+sweep-columns =
+    .case = Case
+    .runs = Runs
+    .plan = Decision
+    .heard = Heard A / R
+    .om = Valid with OM
+    .flat = Valid if every message counts
+    .agreed = Agreement
+    .wrong = Agreement, but not validity
+    .undecided = Not decided
+    .rounds = Rounds: average, p90, max
+sweep-errors = Program errors
+sweep-refused = not possible
+sweep-none = none
+sweep-judged =
+    of { $of } { $of ->
+        [one] run
+       *[other] runs
+    }
+sweep-note = Validity is counted only in the runs where it applies.
+sweep-others = If they do something else, the results can be worse.
+sweep-interval = with 95 % confidence { $low } to { $high }
+sweep-share-interval = { $share } ({ $low } to { $high })
+sweep-honest =
+    { $count ->
+        [0] nobody is honest
+       *[other] only one is honest
+    }
+sweep-refused-because = not possible: { $reason }
+
+## Two runs.
+
+compare-intro = Compare this run with a second one. What should be different?
+compare-presets =
+    .rule = Another way to count
+    .loyal = Nobody is faulty
+    .order = The other order
+    .seed = Another seed
+    .commander = The commander is the traitor
+    .updates = Another order of votes
+compare-gallery = One of the scenarios
+compare-choose = Choose…
+compare-link = A link or a scenario
+compare-compare = Compare
+compare-running = The other run is being computed…
+compare-too-large = The other run is too large.
+compare-failed = The other run failed: { $why }
+compare-other = The other run
+compare-close = Close the comparison
+compare-open = Open the other run
+compare-first = First difference
+compare-same = All events are the same in both runs.
+compare-same-counted =
+    Both runs have the same messages and the same decisions. Only the way to count is different. In
+    one run every message counts as a vote. In the other run the generals use OM({ $m }). OM gives
+    each general one vote, however often a message is passed on.
+compare-at = tick { $tick }
+compare-this-run = This run
+compare-other-run = The other run
+compare-over = nothing more happens
+compare-observer = Can it see a difference?
+compare-whose = Who
+compare-alike =
+    { $count ->
+        [0] { CAPITALIZE($who) } has received nothing in both runs.
+       *[other] { CAPITALIZE($who) } received the same { $count } { $count ->
+            [one] message
+           *[other] messages
+        } in both runs. So it cannot know in which run it is.
+    }
+compare-unlike =
+    { CAPITALIZE($who) } received { $all } { $all ->
+        [one] message
+       *[other] messages
+    }. { $count } { $count ->
+        [one] is
+       *[other] are
+    } different in the other run.
+compare-holds = Value: this run · the other run
+compare-path = Path
+compare-round = Round
+compare-nothing = nothing
+compare-more =
+    and { $count } { $count ->
+        [one] earlier message
+       *[other] earlier messages
+    }
+compare-table = What it received in each run

@@ -1,0 +1,379 @@
+// The map as data. Its plan has the two settings that vary and the scenario of each cell. The state
+// of a cell says whether a property holds there, how that is known, and which run shows it. Only a
+// theorem or a complete search may say that it holds.
+
+import { forManyRuns, LISTED, withParams } from '../trace/scenario.js';
+import { wilsonInterval } from '../ui/wilson-interval.js';
+
+/** @import { Algorithm, Description, Distribution, Finding, InputError, Judgement, Outcome, Param, Valid } from '../pkg/types.js' */
+
+/** @typedef {{ key: string, values: string }} Axis  values as written: 4..16 or 2, 5, 9 */
+/** @typedef {'lies' | 'runs'} About  try all lies of generals, or run the scenario as it is */
+/**
+ * @typedef {object} MapRequest what is asked for, as it was written
+ * @property {string} algorithm
+ * @property {About} about
+ * @property {Axis} across
+ * @property {Axis} down
+ * @property {string} seeds
+ */
+/**
+ * @typedef {object} Plan
+ * @property {string} algorithm
+ * @property {About} about
+ * @property {string} base what all cells share
+ * @property {{ key: string, values: string[] }} across
+ * @property {{ key: string, values: string[] }} down
+ * @property {number} seeds how many runs of a cell are sampled
+ */
+
+/** The most values of an axis, and the most runs of a cell. */
+export const VALUES_MAX = 40;
+export const SEEDS_MAX = 10_000;
+
+/** Parameters that belong to one run or to one reader. */
+const LABELS = ['names', 'title', 'at', 'd', 'c', 'v'];
+/** Parameters that only fit a certain number of nodes or of traitors. */
+const OF_SIZE = [
+  'bad',
+  't',
+  't_pm',
+  'm',
+  'f',
+  'inputs',
+  'edges',
+  'then_m',
+  'then_f',
+  'places',
+  'power',
+  'receipts',
+];
+/** Parameters without effect when all lies, orders and sets of traitors are tried. */
+const OF_LIES = ['adv', 'order', 'pick', 'seed', 'bad', 't', 't_pm'];
+
+/** The values of t and n, and the runs of a cell, in the first map of an algorithm: where all lies
+ * can be tried, and else by how long a run takes. */
+const FIRST = {
+  lies: ['0..5', '3..16', '1000'],
+  fast: ['0..5', '5, 10, 15, 20, 25', '200'],
+  medium: ['0..3', '6, 8, 11, 13, 16', '50'],
+  slow: ['0..4', '6, 8, 10, 15', '10'],
+};
+
+/** @param {Pick<Algorithm, 'analyses'>} algorithm @returns {boolean} whether the core can try all
+ * lies of a scenario */
+export const triesLies = ({ analyses }) => analyses.includes('judge');
+
+/** Adds n to the sizes, unless n is larger than all of them. Such runs could take too long.
+ * @param {string} values @param {number} n */
+function including(values, n) {
+  const sizes = (readValues(values) ?? []).map(Number);
+  if (sizes.includes(n) || n > Math.max(...sizes)) return values;
+  return [...sizes, n].sort((one, other) => one - other).join(', ');
+}
+
+/** The request, or the first map if the request was about another algorithm.
+ * @param {MapRequest | null} request @param {Algorithm} algorithm
+ * @param {Pick<Valid, 'n'> | null} [valid] the scenario on the page @returns {MapRequest} */
+export function requestFor(request, algorithm, valid) {
+  if (request?.algorithm === algorithm.name) return request;
+  const about = triesLies(algorithm) ? 'lies' : 'runs';
+  const [t, n, seeds] = FIRST[about === 'lies' ? about : algorithm.speed];
+  return {
+    algorithm: algorithm.name,
+    about,
+    seeds,
+    across: { key: 't', values: t },
+    down: { key: 'n', values: valid ? including(n, valid.n) : n },
+  };
+}
+
+/**
+ * @param {string} text a range, 4..16, or values split by anything but letters, digits and dashes
+ * @returns {string[] | null} null where it is neither, or too many
+ */
+export function readValues(text) {
+  const range = /^\s*(\d{1,9})\s*(?:\.\.|–|to)\s*(\d{1,9})\s*$/.exec(text);
+  if (range) {
+    const [low, high] = [Number(range[1]), Number(range[2])];
+    if (high < low || high - low >= VALUES_MAX) return null;
+    return Array.from({ length: high - low + 1 }, (_, i) => String(low + i));
+  }
+  const values = text.split(/[\s,;.]+/).filter(Boolean);
+  const isValid = values.every((value) => /^[\w-]{1,24}$/.test(value));
+  const fits = values.length > 0 && values.length <= VALUES_MAX;
+  return isValid && fits && new Set(values).size === values.length ? values : null;
+}
+
+/** The settings that a map can vary: numbers and choices. @param {Description} description
+ * @param {string} algorithm @returns {Param[]} */
+export function variable({ params }, algorithm) {
+  const kinds = ['int', 'int_or', 'choice'];
+  const hidden = ['v', 'alg', 'seed', 'at', 'topo_seed', 'order_seed'];
+  return params.filter(
+    ({ key, kind, algorithms }) =>
+      kinds.includes(kind.type) &&
+      !hidden.includes(key) &&
+      (algorithms.length === 0 || algorithms.includes(algorithm)) &&
+      (kind.type !== 'choice' || kind.values.length > 1),
+  );
+}
+
+/** The first values for a newly chosen setting. @param {Param} param @param {string} now
+ * @returns {string} */
+export function valuesFor({ kind }, now) {
+  if (kind.type === 'choice') return kind.values.filter((value) => value !== LISTED).join(', ');
+  if (kind.type !== 'int' && kind.type !== 'int_or') return now;
+  const [min, max] = [Number(kind.min), Number(kind.max)];
+  const middle = Number(now) || min;
+  const step = Math.max(1, 10 ** (String(Math.round(middle)).length - 1) / (middle > 20 ? 2 : 1));
+  const from = Math.max(min, middle - 2 * step);
+  const values = Array.from({ length: 6 }, (_, i) => Math.round(from + i * step));
+  return values.filter((value) => value <= max).join(', ');
+}
+
+/**
+ * What all cells share of a scenario.
+ * @param {string} scenario @param {MapRequest} request @param {Pick<Valid, 'bad' | 'n'>} valid
+ */
+export function baseOf(scenario, { about, across, down }, { bad }) {
+  const keys = [across.key, down.key];
+  const sized = keys.includes('n') || keys.includes('t') || about === 'lies';
+  const retained = (/** @type {string} */ key) =>
+    sized && key === 'm' && !keys.includes('n') && !keys.includes('t');
+  const removed = [
+    ...LABELS,
+    ...keys,
+    ...(about === 'lies' ? OF_LIES : []),
+    ...(sized ? OF_SIZE.filter((key) => !retained(key)) : []),
+  ];
+  /** @type {Record<string, string | null>} */
+  const changes = Object.fromEntries(removed.map((key) => [key, null]));
+  if (sized && !keys.includes('t') && bad.length > 0) changes.t = String(bad.length);
+  return `v=1&${withParams(forManyRuns(scenario), changes)}`;
+}
+
+/**
+ * @param {MapRequest} request @param {string} scenario @param {Pick<Valid, 'bad' | 'n'>} valid
+ * @returns {Plan | null} null if the request is not valid
+ */
+export function planOf(request, scenario, valid) {
+  const [across, down] = [readValues(request.across.values), readValues(request.down.values)];
+  const seeds = Number(request.seeds);
+  const fits = /^\d+$/.test(request.seeds) && seeds >= 1 && seeds <= SEEDS_MAX;
+  if (!across || !down || !fits || request.across.key === request.down.key) return null;
+  return {
+    algorithm: request.algorithm,
+    about: request.about,
+    seeds,
+    base: baseOf(scenario, request, valid),
+    across: { key: request.across.key, values: across },
+    down: { key: request.down.key, values: down },
+  };
+}
+
+/** Whether two plans are equal but for the seed. A run that is opened from the map has another
+ * seed, and the map need not be drawn again.
+ * @param {Plan} one @param {Plan | null} other @returns {boolean} */
+export function samePlan(one, other) {
+  const text = (/** @type {Plan} */ plan) =>
+    JSON.stringify({ ...plan, base: withParams(plan.base, { seed: null }) });
+  return other !== null && text(one) === text(other);
+}
+
+/** @param {Plan} plan @returns {{ [key: string]: string }[]} the values of each cell, row by row */
+export function cellsOf({ across, down }) {
+  return down.values.flatMap((low) =>
+    across.values.map((side) => ({ [down.key]: low, [across.key]: side })),
+  );
+}
+
+/** @param {Plan} plan @param {number} index @returns {string} the scenario of a cell */
+export function cellText(plan, index) {
+  return withParams(plan.base, cellsOf(plan)[index]);
+}
+
+/** @param {string} scenario the scenario of a cell of lies @returns {string} with random traitors,
+ * lies and orders */
+export const withRandomLies = (scenario) =>
+  withParams(scenario, { adv: 'random', pick: 'random', order: 'random' });
+
+/** @param {string} text @param {string} seed @returns {string} */
+export const seeded = (text, seed) => withParams(text, { seed });
+
+/**
+ * @typedef {object} MapCell what is known of it so far
+ * @property {Judgement | null} judgement  among generals, whatever they say
+ * @property {Outcome | null} outcome  what was sampled
+ * @property {InputError | null} [fault]  the error with which the reader's program ended
+ * @property {boolean} refused  the settings of this cell are not a valid scenario
+ */
+/** @typedef {{ count: number, all: number, share: number, low: number, high: number }} Sampled */
+/**
+ * @typedef {object} CellState
+ * @property {'pending' | 'none' | 'vacuous' | 'theorem' | 'exhausted' | 'unbroken' | 'some'
+ *   | 'most' | 'share' | 'mean' | 'error'} kind
+ * @property {number} tried tables of lies
+ * @property {number} runs sampled
+ * @property {Sampled | null} share of the runs in which it held, or in which lies broke it
+ * @property {number | null} mean
+ * @property {string | null} shows the scenario that a click opens: the worst, if there is one
+ * @property {string | null} usual one in which it held
+ * @property {number} lies how many lies it writes out
+ */
+/** @typedef {'both' | 'agreement' | 'validity'} Property */
+
+/** @type {MapCell} */
+export const EMPTY = Object.freeze({ judgement: null, outcome: null, refused: false });
+
+/** @type {CellState} */
+const PLAIN = {
+  kind: 'pending',
+  tried: 0,
+  runs: 0,
+  share: null,
+  mean: null,
+  shows: null,
+  usual: null,
+  lies: 0,
+};
+
+/** The verdicts of a sweep, each with its opposites. @type {Record<string, string[]>} */
+const OPPOSITES = {
+  agreed: ['disagreed', 'undecided'],
+  valid: ['invalid'],
+  terminated: ['capped'],
+  recursive_agreed: ['recursive_disagreed'],
+  recursive_valid: ['recursive_invalid'],
+  flat_agreed: ['flat_disagreed', 'flat_undecided'],
+  flat_valid: ['flat_invalid'],
+};
+/** Those of runs that anybody can ask for, and those of generals. */
+export const VERDICTS = ['agreed', 'valid', 'terminated'];
+
+/** @param {Outcome} outcome @param {string} name */
+const countOf = ({ verdicts }, name) => verdicts[name]?.count ?? 0;
+
+/** @param {Outcome} outcome @param {string[]} names the first that came up @returns {string | null}
+ * a run that came to one of them */
+function runOf(outcome, names) {
+  const seed = names.map((name) => outcome.seeds[name]).find((one) => one !== undefined);
+  return seed === undefined ? null : seeded(outcome.scenario, seed);
+}
+
+/** @param {number} count @param {number} all @returns {Sampled | null} */
+const sampled = (count, all) => (all === 0 ? null : { ...wilsonInterval(count, all), all });
+
+/** The verdicts that break each condition.
+ * @type {Record<Property, string[]>} */
+const BREAKS = {
+  agreement: ['disagreed'],
+  validity: ['invalid'],
+  both: ['disagreed', 'agreed_but_wrong'],
+};
+
+/** @param {Judgement} judgement @param {Property} asked @returns {Finding[]} */
+function findings({ agreement, validity }, asked) {
+  if (asked === 'agreement') return [agreement];
+  return asked === 'validity' ? [validity] : [validity, agreement];
+}
+
+/** How a condition was decided, the weakest first. */
+const WEAKEST = /** @type {const} */ (['violated', 'unbroken', 'exhausted', 'theorem', 'vacuous']);
+
+/**
+ * The state of a cell of generals, whatever the traitors say.
+ * @param {MapCell} cell @param {Property} asked @returns {CellState}
+ */
+export function lieState({ judgement, outcome, refused }, asked) {
+  if (refused) return { ...PLAIN, kind: 'none' };
+  if (!judgement) return PLAIN;
+  const found = findings(judgement, asked);
+  const ground =
+    WEAKEST.find((one) => found.some((finding) => finding.ground === one)) ?? 'unbroken';
+  const tried = found.reduce((sum, one) => sum + one.tried, 0);
+  const names = BREAKS[asked];
+  const applicable =
+    outcome && asked === 'validity'
+      ? countOf(outcome, 'valid') + countOf(outcome, 'invalid')
+      : (outcome?.runs ?? 0);
+  const broke = outcome ? names.reduce((sum, name) => sum + countOf(outcome, name), 0) : 0;
+  const share = sampled(broke, applicable);
+  const known = { ...PLAIN, tried, runs: outcome?.runs ?? 0, share };
+  if (ground !== 'violated' && broke === 0) return { ...known, kind: ground };
+  const worst = found.find((one) => one.ground === 'violated');
+  const shows = worst?.scenario ?? (outcome && runOf(outcome, names));
+  return {
+    ...known,
+    kind: share && share.share > 0.5 ? 'most' : 'some',
+    shows,
+    lies: worst?.scenario ? worst.lies : 0,
+  };
+}
+
+/** @param {Distribution} bars @returns {string | null} the seed of a run in the middle */
+function middle({ bins, p50 }) {
+  return bins.find(({ from, to }) => p50 !== null && from <= p50 && p50 <= to)?.seed ?? null;
+}
+
+/**
+ * The state of a cell whose scenario ran many times: the share of a verdict, or the mean of a
+ * measure.
+ * @param {MapCell} cell @param {string} show @returns {CellState}
+ */
+export function runState({ outcome, refused }, show) {
+  if (refused) return { ...PLAIN, kind: 'none' };
+  if (!outcome) return PLAIN;
+  if (outcome.runs === 0) return { ...PLAIN, kind: 'none' };
+  if (outcome.errors > 0) {
+    return {
+      ...PLAIN,
+      kind: 'error',
+      runs: outcome.runs,
+      shows: runOf(outcome, ['error']),
+      share: sampled(outcome.errors, outcome.runs),
+    };
+  }
+  const opposites = OPPOSITES[show];
+  if (opposites) {
+    const held = countOf(outcome, show);
+    const all = show.endsWith('valid') ? held + countOf(outcome, opposites[0]) : outcome.runs;
+    const share = sampled(held, all);
+    const usual = runOf(outcome, [show]);
+    return {
+      ...PLAIN,
+      kind: share ? 'share' : 'vacuous',
+      runs: outcome.runs,
+      share,
+      usual,
+      shows: runOf(outcome, opposites) ?? usual,
+    };
+  }
+  const bars = outcome.distributions[show];
+  if (bars?.mean == null) return { ...PLAIN, kind: 'vacuous', runs: outcome.runs };
+  const last = bars.bins.at(-1)?.seed ?? null;
+  const [most, usual] = [last, middle(bars)].map((seed) =>
+    seed === null ? null : seeded(outcome.scenario, seed),
+  );
+  return {
+    ...PLAIN,
+    kind: 'mean',
+    runs: outcome.runs,
+    mean: bars.mean,
+    shows: usual ?? most,
+    usual,
+  };
+}
+
+/** Whether the conditions of the algorithm's theorem hold.
+ * @param {MapCell} cell @returns {boolean | null} null where nothing is known */
+export function boundOf({ judgement, outcome }) {
+  return judgement?.bound ?? outcome?.bound ?? null;
+}
+
+/** Whether a cell of generals has to be sampled, to say how many lies break it.
+ * @param {Judgement | null} judgement */
+export function wantsSample(judgement) {
+  const grounds = judgement ? [judgement.agreement.ground, judgement.validity.ground] : [];
+  return grounds.includes('violated') || grounds.includes('unbroken');
+}

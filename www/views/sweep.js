@@ -1,0 +1,270 @@
+// The sweep: a list of cases, each run with many seeds, and a table of the results. The name of a
+// case opens one of its runs.
+
+import { html } from 'lit';
+import { formatPercent, t } from '../i18n/index.js';
+import { behaviourOf } from '../store/algorithms.js';
+import {
+  CASES_MAX,
+  casesOf,
+  hasResults,
+  methodsOf,
+  readCases,
+  RUNS_MAX,
+  settledOf,
+  sweepText,
+} from '../store/commands/sweep.js';
+import { conditionList, refusalOf } from '../ui/cost.js';
+import { labelOf, optionName } from '../ui/fields.js';
+import {
+  behaviourLine,
+  fewHonest,
+  formatDecimal,
+  formatShare,
+  programFault,
+  settingsText,
+} from '../ui/many-runs.js';
+import { defineView, inputValue } from '../ui/view.js';
+import { wilsonInterval } from '../ui/wilson-interval.js';
+
+/** @import { Distribution, Outcome, Valid } from '../pkg/types.js' */
+/** @import { Sweep, SweepRow } from '../store/batch-state.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Cells } from '../trace/csv.js' */
+/** @import { Mount } from '../ui/view.js' */
+/** @import { ExportTable } from './index.js' */
+
+/** @typedef {[heading: string, cell: (outcome: Outcome) => unknown]} Column */
+
+/** The share of a verdict among the runs to which it applies.
+ * @param {string} name @returns {Column[1]} */
+const verdictShare =
+  (name) =>
+  ({ verdicts, runs, errors }) => {
+    const verdict = verdicts[name];
+    const rule = /^(.*)(valid|agreed_but_wrong)$/.exec(name)?.[1];
+    const of =
+      rule === undefined
+        ? runs - errors
+        : ((verdicts[`${rule}valid`] ?? verdicts[`${rule}invalid`])?.of ?? 0);
+    if (of === 0) return '—';
+    const title = verdict ? t('sweep-interval', formatShare(verdict)) : '';
+    const base = of < runs ? ` ${t('sweep-judged', { of })}` : '';
+    return html`<span title=${title}>${formatPercent(verdict?.share ?? 0)}${base}</span>`;
+  };
+
+/** @param {number} count @param {number} all */
+function countWithInterval(count, all) {
+  if (all === 0) return '—';
+  const interval = t('sweep-share-interval', formatShare(wilsonInterval(count, all)));
+  return html`${t('sweep-methods-of-all', { count, all })}<br>
+    <span class="quiet">${interval}</span>`;
+}
+
+/** @param {Distribution | undefined} measure */
+const mean = (measure) => (measure?.mean == null ? '—' : formatDecimal(measure.mean));
+
+/** How often the generals agreed on which plan. @param {Outcome} outcome */
+function decisions({ verdicts }) {
+  const names = {
+    plan_attack: t('value-a'),
+    plan_retreat: t('value-r'),
+    plan_none: t('sweep-none'),
+  };
+  const reached = Object.entries(names).filter(([key]) => verdicts[key]?.count);
+  if (reached.length === 1) return reached[0][1];
+  return reached.map(([key, name]) => `${name} ${verdicts[key].count}`).join(', ') || '—';
+}
+
+/** @type {Record<'generals' | 'votes' | 'methods', Column[]>} */
+const COLUMNS = {
+  generals: [
+    [t('sweep-columns.runs'), ({ runs }) => runs],
+    [t('sweep-columns.plan'), decisions],
+    [
+      t('sweep-columns.heard'),
+      ({ distributions }) =>
+        `${mean(distributions.heard_attack)} / ${mean(distributions.heard_retreat)}`,
+    ],
+    [t('sweep-columns.agreed'), verdictShare('agreed')],
+    [t('sweep-columns.om'), verdictShare('recursive_valid')],
+    [t('sweep-columns.flat'), verdictShare('flat_valid')],
+  ],
+  votes: [
+    [t('sweep-columns.runs'), ({ runs }) => runs],
+    [t('sweep-columns.agreed'), verdictShare('agreed')],
+    [t('sweep-columns.wrong'), verdictShare('agreed_but_wrong')],
+    [t('sweep-columns.undecided'), verdictShare('undecided')],
+    [
+      t('sweep-columns.rounds'),
+      ({ distributions: { rounds } }) =>
+        `${mean(rounds)}, ${rounds?.p90 ?? '—'}, ${rounds?.max ?? '—'}`,
+    ],
+  ],
+  methods: [
+    [
+      t('sweep-columns.agreed'),
+      (outcome) => countWithInterval(settledOf(outcome).settled, settledOf(outcome).about),
+    ],
+    [
+      t('sweep-methods-columns.valid'),
+      (outcome) => countWithInterval(settledOf(outcome).valid, settledOf(outcome).settled),
+    ],
+    [
+      t('sweep-methods-columns.runs'),
+      ({ verdicts, runs, errors }) => countWithInterval(verdicts.agreed?.count ?? 0, runs - errors),
+    ],
+    [t('sweep-methods-columns.rounds'), ({ distributions }) => mean(distributions.rounds)],
+    [t('sweep-methods-columns.messages'), ({ distributions }) => mean(distributions.then_messages)],
+  ],
+};
+
+/** @param {SweepRow} row @param {Column[]} columns */
+function resultCells({ outcome, preview }, columns) {
+  if (outcome && outcome.runs > 0) {
+    return columns.map(
+      ([name, cell]) => html`<td data-label=${name}><div>${cell(outcome)}</div></td>`,
+    );
+  }
+  if (!outcome && preview?.ok !== false) return html`<td colspan=${columns.length}>…</td>`;
+  const refusal = preview
+    ? t('sweep-refused-because', { reason: refusalOf(preview) })
+    : t('sweep-refused');
+  return html`<td colspan=${columns.length}>${refusal}</td>`;
+}
+
+/** @param {SweepRow} row @param {Column[]} columns @param {Commands} commands */
+function resultRow(row, columns, { openRun }) {
+  const { cell, scenario, preview } = row;
+  const name = cell.then ? t(`sweep-algorithm.${cell.then}`) : settingsText(cell);
+  const label = t('sweep-methods-open', { name });
+  const note = cell.then === 'neighbours' ? t('sweep-methods-sure.neighbours') : null;
+  const conditions =
+    preview?.valid &&
+    html`<tr class="method-conditions">
+      <td colspan=${columns.length + 1}>${conditionList(preview.valid)}${note}</td></tr>`;
+  return html`<tr data-case=${Object.values(cell).join()}><th scope="row">
+      <button class="plain link" aria-label=${label}
+        @click=${() => openRun(scenario)}>${name}</button>${fewHonest(cell)}</th>
+    ${resultCells(row, columns)}</tr>${conditions}`;
+}
+
+/** @param {SweepRow[]} rows @param {keyof typeof COLUMNS} kind @param {Commands} commands */
+function results(rows, kind, commands) {
+  const columns = [...COLUMNS[kind]];
+  const failed = rows.find(({ fault }) => fault);
+  if (failed) columns.unshift([t('sweep-errors'), ({ errors }) => errors]);
+  const note = { generals: null, votes: t('sweep-note'), methods: t('sweep-methods-note') }[kind];
+  return html`<div class="scroll-x" tabindex="0" role="region" aria-label=${t('sweep-caption')}>
+    <table class="tally stack" data-runs>
+      <thead><tr><th scope="col">${t('sweep-columns.case')}</th>
+        ${columns.map(([name]) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <tbody>${rows.map((row) => resultRow(row, columns, commands))}</tbody></table></div>
+    ${failed?.fault ? programFault(failed.cell, failed.fault) : null}
+    <p class="small quiet">${note}</p>`;
+}
+
+/** @param {Store} store @param {Valid} valid @param {boolean} hasCases whether the reader writes
+ * the cases */
+function fields(store, valid, hasCases) {
+  const state = store.state();
+  const { choices, now } = behaviourOf(state, sweepText(state));
+  const edit = (/** @type {keyof Sweep} */ key) => (/** @type {Event} */ event) =>
+    store.dispatch({ type: 'sweep', change: { [key]: inputValue(event) } });
+  const cases = html`<label class="sweep-cases">${t('sweep-cases')}
+    <input class="field" name="cases" .value=${casesOf(state)} @input=${edit('cases')}></label>`;
+  const runs = html`<label>${t('sweep-runs')}<input class="field number" name="runs"
+    inputmode="numeric" .value=${state.sweep.runs} @input=${edit('runs')}></label>`;
+  const behaviour = html`<label>${labelOf(valid, 'adv')}<select class="field" name="adv"
+    ?disabled=${state.sweep.phase === 'running'} @change=${edit('adv')}>
+    ${choices.map(
+      (adv) => html`<option value=${adv}
+        .selected=${adv === now}>${optionName(valid, 'adv', adv)}</option>`,
+    )}</select></label>`;
+  return [hasCases ? cases : null, runs, choices.length > 0 ? behaviour : null];
+}
+
+/** @param {State} state @param {boolean} hasCases @returns {string} empty if the form is valid */
+function formError(state, hasCases) {
+  if (hasCases && !readCases(casesOf(state))) return t('sweep-no-cases', { most: CASES_MAX });
+  const { runs } = state.sweep;
+  const fits = /^\d+$/.test(runs) && Number(runs) >= 1 && Number(runs) <= RUNS_MAX;
+  return fits ? '' : t('sweep-no-runs', { most: RUNS_MAX });
+}
+
+/** @param {Store} store @param {Commands} commands */
+export function sweepView(store, commands) {
+  const state = store.state();
+  const { phase, rows, message, text } = state.sweep;
+  const valid = state.preview?.valid;
+  if (!valid) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
+  const hasCases = methodsOf(state.description, valid).length === 0;
+  const kind = !hasCases ? 'methods' : valid.traits.commander ? 'generals' : 'votes';
+  const error = formError(state, hasCases);
+  const busy = phase === 'running';
+  const left = rows.filter(({ outcome, preview }) => !outcome && preview?.ok !== false).length;
+  const status = error || message || (busy ? t('sweep-left', { left }) : '');
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    if (busy) commands.sweep.abort();
+    else if (!error) commands.sweep();
+  };
+  return html`<div class="sweep">
+    <p class="quiet">${hasCases ? t('sweep-intro') : t('sweep-methods-intro')}</p>
+    <form class="sweep-form" @submit=${submit}>${fields(store, valid, hasCases)}
+      <button class="primary" data-action="run-sweep">
+        ${busy ? t('sweep-stop') : t('sweep-run')}</button></form>
+    <p role="status" data-sweep=${phase}>${status}</p>
+    ${hasResults(state) ? [behaviourLine(valid, behaviourOf(state, text).now), results(rows, kind, commands)] : null}</div>`;
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store }, { commands }) => ({
+  reads: ['sweep', 'preview', 'description'],
+  render: () => sweepView(store, commands),
+}));
+
+/**
+ * One line for each setting: how many runs came to each verdict, and how far measures spread.
+ * @param {{ cell: Record<string, string>, outcome: Outcome | null }[]} all
+ * @returns {Cells}
+ */
+export function sweepCells(all) {
+  const rows = all.flatMap(({ cell, outcome }) => (outcome ? [{ ...outcome, cell }] : []));
+  const keys = (/** @type {'cell' | 'verdicts' | 'distributions'} */ part) => [
+    ...new Set(rows.flatMap((row) => Object.keys(row[part]))),
+  ];
+  const [cell, verdicts] = [keys('cell'), keys('verdicts')];
+  const measures = keys('distributions').filter((key) => !['rounds', 'messages'].includes(key));
+  return [
+    [
+      ...cell,
+      'runs',
+      'refused',
+      'errors',
+      ...verdicts,
+      'rounds_mean',
+      'rounds_p90',
+      'rounds_max',
+      ...measures.map((key) => `${key}_mean`),
+    ],
+    ...rows.map((row) => [
+      ...cell.map((key) => row.cell[key] ?? null),
+      row.runs,
+      row.refused,
+      row.errors,
+      ...verdicts.map((key) => row.verdicts[key]?.count ?? null),
+      row.distributions.rounds?.mean ?? null,
+      row.distributions.rounds?.p90 ?? null,
+      row.distributions.rounds?.max ?? null,
+      ...measures.map((key) => row.distributions[key]?.mean ?? null),
+    ]),
+  ];
+}
+
+/** @type {Record<string, ExportTable>} */
+export const tables = {
+  sweep: { has: (_, state) => hasResults(state), cells: ({ sweep }) => sweepCells(sweep.rows) },
+};
