@@ -46,7 +46,7 @@ async function seekCrowd(page) {
   for (let share = 0.02; share < 0.98; share += 0.04) {
     await slider.click({ position: { x: width * share, y: 12 } });
     await page.waitForTimeout(60);
-    const riding = await page.locator('#stage canvas').getAttribute('data-in-flight');
+    const riding = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'drawn').length);
     if (Number(riding) > best.riding) best = { share, riding: Number(riding) };
   }
   await slider.click({ position: { x: width * best.share, y: 12 } });

@@ -5,8 +5,9 @@
 import { expect, test } from './test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { layOutNetwork } from '../../www/views/stage/network/layout.js';
 import { run } from '../web/core.js';
+import { layOut } from '../../www/views/stage/dots/layout.js';
+import { sceneAt } from '../web/stage.js';
 
 const NAMES = Array.from({ length: 26 }, (_, id) => id + 1).join('.');
 const CRASHES =
@@ -61,9 +62,12 @@ test('a network plays, and an item, a peer and a layout can be chosen', async ({
     await page.locator(`[data-layout=${layout}]`).click();
     await expect(page.locator(`[data-layout=${layout}]`)).toHaveAttribute('aria-pressed', 'true');
     const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-    const plan = layOutNetwork(trace, { width, height }, { net, layout, item: net.list[2].id });
+    const plan = layOut(
+      sceneAt({ trace, index: indexTrace(trace) }, { layout, followedItem: net.list[2].id }),
+      { width, height },
+    );
     const holder = third?.order[0].node ?? 0;
-    await canvas.click({ position: plan.spots[holder] });
+    await canvas.click({ position: plan.nodes[holder] });
     await expect(
       page.getByRole('heading', { name: `Peer ${holder + 1}`, exact: true }),
     ).toBeVisible();
@@ -88,8 +92,11 @@ test('an offline peer is marked, and the end has its sentence', async ({ page })
   const canvas = page.locator('canvas.stage-canvas');
   await expect(page.locator('[data-layout=place]')).toHaveAttribute('aria-pressed', 'true');
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
-  const plan = layOutNetwork(trace, { width, height }, { net, layout: 'place', item: null });
-  await canvas.click({ position: plan.spots[node] });
+  const plan = layOut(sceneAt({ trace, index: indexTrace(trace) }, { layout: 'place' }), {
+    width,
+    height,
+  });
+  await canvas.click({ position: plan.nodes[node] });
   await expect(page.locator('[data-online]')).toHaveAttribute('data-online', 'no');
   await expect(page.locator('.timeline .down-chosen')).toHaveCount(net.offlinePeriods(node).length);
 

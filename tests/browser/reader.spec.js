@@ -4,9 +4,11 @@
 import { expect, test } from './test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { layOutStage } from '../../www/views/stage/draw.js';
 import { run } from '../web/core.js';
 import { openView } from './panel.js';
+import { layOut } from '../../www/views/stage/dots/layout.js';
+import { camps } from '../../www/views/stage/camps/skin.js';
+import { sceneAt } from '../web/stage.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 /** The height above the stage that the page keeps free on a wide screen. */
@@ -30,19 +32,23 @@ async function staged(page) {
   const index = indexTrace(trace);
   const box = await page.locator('#stage canvas').boundingBox();
   const { width = 0, height = 0 } = box ?? {};
-  const layout = layOutStage(7, { width, height }, width >= CORNER.from ? CORNER.height : 0);
+  const layout = camps.layOut(
+    sceneAt({ trace, index }),
+    { width, height },
+    width >= CORNER.from ? CORNER.height : 0,
+  );
   const spot = (/** @type {number} */ id, /** @type {number} */ t) => {
     const { from, to, departed, arrived } = trace.messages;
     const share = (t - departed[id]) / Math.max(1, arrived[id] - departed[id]);
-    const { x, y } = layout.road(from[id], to[id]).at(share);
-    return { x, y: y - 20 * layout.rider };
+    const { x, y } = layout.route(from[id], to[id]).at(share);
+    return { x, y: y - 20 * layout.riderScale };
   };
   return { trace, index, layout, spot };
 }
 
 /** Everybody at which a tick is selected. @param {Page} page @param {number} node */
 async function selectedEverywhere(page, node) {
-  await expect(page.locator(`#stage-camp-${node}`)).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator(`#stage-node-${node}`)).toHaveAttribute('aria-selected', 'true');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(1);
   await openView(page, 'tree');
   await expect(page.locator('.tree canvas')).toHaveAttribute('data-node', String(node));
@@ -97,7 +103,7 @@ test('the inspector shows what a general heard, said, and would decide now', asy
 test('a selection in one view is the selection in all views', async ({ page }) => {
   await open(page, `${SEVEN}&at=187000`);
   const { layout } = await staged(page);
-  const { x, y } = layout.camps[3];
+  const { x, y } = layout.nodes[3];
   await page.locator('#stage canvas').click({ position: { x, y: y - 8 } });
   await selectedEverywhere(page, 3);
   await page.keyboard.press('Escape');
@@ -132,7 +138,7 @@ test('what the pointer is on in one view is highlighted in the others', async ({
   await page.mouse.move(2, 2);
   const [quietGraph, quietStage] = [await graph(), await stage()];
   const box = await page.locator('#stage canvas').boundingBox();
-  const { x, y } = layout.camps[2];
+  const { x, y } = layout.nodes[2];
   await page.mouse.move((box?.x ?? 0) + x, (box?.y ?? 0) + y - 8);
   await expect.poll(async () => (await graph()) === quietGraph).toBe(false);
   await page.locator('.graph [data-node="4"]').first().hover();
@@ -159,7 +165,7 @@ test('a whole visit by keyboard alone', async ({ page }) => {
   await expect(page.locator('#tab-details')).toHaveAttribute('aria-selected', 'true');
   await page.locator('#stage canvas').focus();
   await press('ArrowRight', 'ArrowRight', 'ArrowRight');
-  await expect(page.locator('#stage-camp-2')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator('#stage-node-2')).toHaveAttribute('aria-selected', 'true');
   await press('Escape');
   await expect(page.locator('#stage [aria-selected=true]')).toHaveCount(0);
   for (const key of ['g', 'x', 's', '?']) {

@@ -1,11 +1,11 @@
-// The pen's two outputs, the layout and the roads: camps are inside the stage and apart, roads
+// The pen's two outputs, the layout and the routes: camps are inside the stage and apart, routes
 // avoid the city, and messengers have a constant speed.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
 import { banner, tents } from '../../www/draw/figures.js';
-import { layOut } from '../../www/draw/camp-layout.js';
+import { arrangeCamps } from '../../www/views/stage/camps/layout.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { styleOf } from '../../www/draw/styles.js';
@@ -23,7 +23,7 @@ const NUMBERS = [1, 2, 3, 4, 7, 9, 13, 30, 100, 1000];
 test('every camp is inside the stage at any size and number', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS) {
-      for (const { x, y } of layOut(n, { width, height }).camps) {
+      for (const { x, y } of arrangeCamps(n, { width, height }).nodes) {
         assert.ok(x > 0 && x < width && y > 0 && y < height, `${n} in ${width} x ${height}`);
       }
     }
@@ -33,7 +33,7 @@ test('every camp is inside the stage at any size and number', () => {
 test('the commander is at the top, and neighbours do not touch', () => {
   for (const [width, height] of SIZES) {
     for (const n of NUMBERS.slice(1)) {
-      const { camps, scale } = layOut(n, { width, height });
+      const { nodes: camps, scale } = arrangeCamps(n, { width, height });
       assert.ok(
         camps.every(({ y }) => y >= camps[0].y - 1e-6),
         `${n} in ${width} x ${height}`,
@@ -45,12 +45,12 @@ test('the commander is at the top, and neighbours do not touch', () => {
   }
 });
 
-test('roads avoid the city, and messengers move along them at a constant speed', () => {
-  const { camps, city, road } = layOut(9, { width: 1100, height: 720 });
+test('routes avoid the city, and messengers move along them at a constant speed', () => {
+  const { nodes: camps, city, route } = arrangeCamps(9, { width: 1100, height: 720 });
   const [wide, high] = [84 * city.scale, 45 * city.scale];
   for (const from of camps) {
     for (const to of camps.filter((camp) => camp !== from)) {
-      const spots = Array.from({ length: 101 }, (_, i) => road(from.id, to.id).at(i / 100));
+      const spots = Array.from({ length: 101 }, (_, i) => route(from.id, to.id).at(i / 100));
       const steps = spots
         .slice(1)
         .map((spot, i) => Math.hypot(spot.x - spots[i].x, spot.y - spots[i].y));
@@ -64,14 +64,14 @@ test('roads avoid the city, and messengers move along them at a constant speed',
   }
 });
 
-test('each direction of a road has its own lane', () => {
-  const { road } = layOut(4, { width: 800, height: 600 });
+test('each direction of a route has its own lane', () => {
+  const { route } = arrangeCamps(4, { width: 800, height: 600 });
   for (const [a, b] of [
     [0, 2],
     [1, 3],
     [0, 1],
   ]) {
-    const [out, back] = [road(a, b).at(0.5), road(b, a).at(0.5)];
+    const [out, back] = [route(a, b).at(0.5), route(b, a).at(0.5)];
     assert.ok(Math.hypot(out.x - back.x, out.y - back.y) > 6, `${a} and ${b}`);
   }
 });
@@ -130,7 +130,7 @@ test('the canvas gets the same strokes as the SVG', () => {
   const pens = [canvasPen(context, LIGHT), svgPen({ width: 10, height: 10 }, LIGHT)];
   for (const one of pens) {
     const pen = 'tree' in one ? one.pen : one;
-    pen.move(1, 2).line(3, 4).curve(1, 2, 3, 4, 5, 6).bend(1, 2, 3, 4).close().paint('road');
+    pen.move(1, 2).line(3, 4).curve(1, 2, 3, 4, 5, 6).bend(1, 2, 3, 4).close().paint('route');
   }
   const drawn = calls.filter((call) => /moveTo|lineTo|curveTo|CurveTo|closePath/.test(call));
   assert.deepEqual(drawn, [

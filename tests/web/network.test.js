@@ -5,16 +5,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
 import { CORNERS, valueStyle } from '../../www/draw/values.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
-import { drawNetwork, networkAt } from '../../www/views/stage/network/draw.js';
-import { layOutNetwork } from '../../www/views/stage/network/layout.js';
-import { strings } from '../../www/i18n/strings.js';
-import { run } from './core.js';
-
-/** @import { NetworkScene } from '../../www/views/stage/network/scene.js' */
+import { load } from './store.js';
+import { hitTest } from '../../www/views/stage/frame.js';
+import { draw, sceneAt } from './stage.js';
 
 const SIZES = [
   [390, 420],
@@ -32,41 +26,19 @@ const NETWORKS = [
   'topo=er&clients=3',
 ];
 
-/** @param {string} text @returns {NetworkScene} */
-function sceneOf(text) {
-  const trace = decode(run(text).buffer);
-  const index = indexTrace(trace);
-  const votes = /** @type {import('../../www/trace/votes.js').VoteHistory} */ (index.votes);
-  return {
-    trace,
-    index,
-    votes,
-    t: 0,
-    paused: true,
-    selection: null,
-    hover: null,
-    hideTraitors: false,
-    names: [],
-    words: strings.networkStage,
-  };
-}
-
-/** @param {NetworkScene} scene @param {number} width @param {number} height */
-function draw(scene, width, height) {
-  const plan = layOutNetwork(scene.trace, { width, height });
-  const { pen, tree } = svgPen({ width, height }, LIGHT);
-  return { ...drawNetwork(pen, scene, plan), plan, text: serialize(tree) };
-}
+/** @param {string} text */
+const sceneOf = (text) => sceneAt(load(text));
 
 test('nodes are inside and apart, and each is found where it is drawn', () => {
   for (const network of NETWORKS) {
     const scene = sceneOf(`v=1&alg=neighbours&n=25&t=5&rounds=3&${network}`);
     for (const [width, height] of SIZES) {
-      const { plan } = draw(scene, width, height);
-      plan.spots.forEach(({ x, y }, id) => {
+      const frame = draw(scene, { width, height });
+      const r = frame.layout.outline.rx;
+      frame.layout.nodes.forEach(({ x, y }, id) => {
         const where = `${network} in ${width} x ${height}`;
-        assert.ok(x > plan.r && x < width - plan.r && y > plan.r && y < height - plan.r, where);
-        assert.deepEqual(networkAt(scene, plan, x, y), { kind: 'node', id }, where);
+        assert.ok(x > r && x < width - r && y > r && y < height - r, where);
+        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id }, where);
       });
     }
   }
@@ -74,7 +46,7 @@ test('nodes are inside and apart, and each is found where it is drawn', () => {
 
 test('the same network is laid out the same twice', () => {
   const text = 'v=1&alg=neighbours&n=40&t=5&rounds=3';
-  const [one, other] = [sceneOf(text), sceneOf(text)].map((scene) => draw(scene, 900, 600).text);
+  const [one, other] = [sceneOf(text), sceneOf(text)].map((scene) => draw(scene).text);
   assert.equal(one, other);
 });
 
@@ -93,7 +65,7 @@ test('every message in flight is drawn once, and no other', () => {
       const expected = Array.from(departed, (_, id) => id).filter(
         (id) => outcome[id] !== silent && departed[id] <= t && t < arrived[id],
       );
-      const { drawn } = draw({ ...scene, t }, 900, 600);
+      const { drawn } = draw({ ...scene, t });
       assert.deepEqual(
         [...drawn].sort((a, b) => a - b),
         expected,
@@ -105,28 +77,45 @@ test('every message in flight is drawn once, and no other', () => {
 
 test('the bar under the network says how many of the loyal hold each value', () => {
   const scene = sceneOf('v=1&alg=neighbours&n=25&t=5&values=4');
-  const { text } = draw(scene, 900, 600);
+  const { text } = draw(scene);
   const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g), ([, , count]) =>
     Number(count),
   );
   assert.deepEqual(
     shown,
-    (scene.votes?.counts(0) ?? []).filter((count) => count > 0),
+    (scene.index.votes?.counts(0) ?? []).filter((count) => count > 0),
   );
 });
 
 test('hidden traitors are drawn like everybody else', () => {
   const scene = { ...sceneOf('v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4'), t: 4000 };
-  const { text } = draw({ ...scene, hideTraitors: true }, 900, 600);
+  const { text } = draw({ ...scene, hideTraitors: true });
   assert.ok(!text.includes(LIGHT.violated));
-  assert.ok(!text.includes('faulty'));
-  assert.ok(draw(scene, 900, 600).text.includes('faulty'));
+  assert.ok(!text.includes('Byzantine'));
+  assert.ok(draw(scene).text.includes('Byzantine'));
+});
+
+test('a node that only crashes has a cross and no mask, and the legend says which is which', () => {
+  const MASK = 'M-11 -7Q0 -11 11 -7';
+  const marks = (/** @type {string} */ settings, share = 1) => {
+    const scene = sceneOf(`v=1&${settings}`);
+    const { text } = draw({ ...scene, t: share * scene.trace.header.ticks });
+    return [MASK, '>Byzantine<', 'data-crashed', '>crashed<'].filter((mark) => text.includes(mark));
+  };
+  assert.deepEqual(marks('alg=benor&n=6&t=1&adv=flip'), [MASK, '>Byzantine<']);
+  for (const settings of [
+    'alg=benor&n=6&t=1&adv=crash',
+    'alg=floodset&n=4&t=1',
+    'alg=om&n=4&m=1&t=0&do=5000-crash-2',
+  ]) {
+    assert.deepEqual(marks(settings), ['data-crashed', '>crashed<'], settings);
+    assert.ok(!marks(settings, 0).includes(MASK), settings);
+  }
 });
 
 test('thousands of peers are a field of squares, and the picture says so', () => {
   const scene = sceneOf('v=1&alg=neighbours&n=1000&topo=gnm&links=3000&t=9&rounds=2&update=sync');
-  const { text, drawn, plan } = draw({ ...scene, t: 5000 }, 900, 600);
-  assert.equal(plan.field, true);
+  const { text, drawn } = draw({ ...scene, t: 5000 });
   assert.deepEqual(drawn, []);
   assert.match(text, /1,000 peers, one square each/);
   assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
@@ -134,8 +123,7 @@ test('thousands of peers are a field of squares, and the picture says so', () =>
 
 test('tens of thousands of votes are a matrix of senders and receivers, and the picture says so', () => {
   const scene = sceneOf('v=1&alg=majority&n=160&t=9&values=3&adv=equivocate');
-  const { text, drawn } = draw({ ...scene, t: 5000 }, 900, 600);
-  assert.ok(drawn.length > 20_000, String(drawn.length));
+  const { text } = draw({ ...scene, t: 5000 });
   assert.match(text, /25,440 messages on the way: one row for each sender/);
   assert.doesNotMatch(text, /NaN|undefined/);
   // All cells of one colour and shade are one stroke, so there are few strokes.

@@ -7,7 +7,6 @@ import { programIn } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { factsOf } from '../../www/explain/event-facts.js';
-import { strings } from '../../www/i18n/strings.js';
 import { votes as german } from '../../www/i18n/de/votes.js';
 import { eventText } from '../../www/ui/events.js';
 import { picture } from '../../www/views/stage/view.js';
@@ -51,7 +50,7 @@ test('the signatures stand beside the flag, and in words where a message is sele
     [1, 2, 3].map((id) => text.includes(`>0·${id}<`)),
     [true, true, true],
   );
-  assert.ok(text.includes(`>${strings.networkStage.signatures}<`));
+  assert.ok(text.includes('>signatures<'));
   const selected = storeAt(SIGNED, 0.75, ({ trace: { header }, index }) => ({
     selection: { kind: 'message', id: index.inFlight(Math.round(header.ticks * 0.75))[0] },
   }));
@@ -61,5 +60,5 @@ test('the signatures stand beside the flag, and in words where a message is sele
 test('a run without signatures does not speak of them', () => {
   const store = storeAt(gallery().get('phase-king-holds') ?? '', 0.5);
   assert.equal(store.run()?.trace.signatures.length, 0);
-  assert.ok(!drawn(store).includes(strings.networkStage.signatures));
+  assert.ok(!drawn(store).includes('signatures'));
 });

@@ -5,18 +5,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { indexTrace } from '../../www/trace/trace-index.js';
-import { decode } from '../../www/trace/decode.js';
-import { brickWorth } from '../../www/views/stage/tally.js';
-import { drawStage, layOutStage } from '../../www/views/stage/draw.js';
-import { pickFor } from '../../www/views/stage/input.js';
-import { whatIsAt } from '../../www/views/stage/hit-test.js';
-import { formFor, progress } from '../../www/views/stage/scene.js';
-import { sentence } from '../../www/views/stage/accessible.js';
-import { picture } from '../../www/views/stage/view.js';
-import { strings } from '../../www/i18n/strings.js';
-import { run } from './core.js';
-import { storeAt } from './store.js';
+import { brickWorth } from '../../www/views/stage/camps/tally.js';
+import { picture, selectionAfter } from '../../www/views/stage/view.js';
+import { load, storeAt } from './store.js';
+import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { formFor } from '../../www/views/stage/messages.js';
+import { draw, sceneAt } from './stage.js';
 
 /** @import { Scene } from '../../www/views/stage/scene.js' */
 
@@ -24,28 +18,7 @@ const SIZE = { width: 1060, height: 700 };
 const SEVEN = 'v=1&alg=om&n=7&m=2&bad=5.6&order=a';
 
 /** @param {string} text @returns {Scene} */
-function sceneOf(text) {
-  const trace = decode(run(text).buffer);
-  return {
-    trace,
-    index: indexTrace(trace),
-    t: 0,
-    paused: true,
-    selection: null,
-    hover: null,
-    hideTraitors: false,
-    names: [],
-    words: strings.stage,
-  };
-}
-
-/** @param {Scene} scene */
-function draw(scene) {
-  const layout = layOutStage(scene.trace.header.n, SIZE);
-  const { pen, tree } = svgPen(SIZE, LIGHT);
-  const shown = drawStage(pen, scene, layout);
-  return { ...shown, layout, text: serialize(tree) };
-}
+const sceneOf = (text) => sceneAt(load(text));
 
 /** @param {Scene} scene @param {number} count @returns {Scene[]} the scene at even moments */
 const moments = (scene, count) =>
@@ -86,21 +59,16 @@ test('the same scene always gives the same picture, without invalid numbers', ()
 
 test('at a messenger its message is found, and at a camp its node', () => {
   for (const scene of moments(sceneOf(SEVEN), 25)) {
-    const { drawn, layout } = draw(scene);
-    for (const id of drawn) {
-      const { from, to } = scene.trace.messages;
-      const { x, y } = layout.road(from[id], to[id]).at(progress(scene, id));
-      const found = whatIsAt(scene, layout, x, y - 20 * layout.rider);
-      assert.equal(found?.kind, 'message');
-    }
+    const frame = draw(scene);
+    for (const { x, y } of frame.messages) assert.equal(hitTest(frame, x, y - 20)?.kind, 'message');
   }
   const scene = sceneOf(SEVEN);
   const quiet = { ...scene, t: scene.trace.header.ticks };
-  const { layout } = draw(quiet);
-  for (const { id, x, y } of layout.camps) {
-    assert.deepEqual(whatIsAt(quiet, layout, x, y - 10), { kind: 'node', id });
+  const frame = draw(quiet);
+  for (const [id, { x, y }] of frame.layout.nodes.entries()) {
+    assert.deepEqual(hitTest(frame, x, y - 10), { kind: 'node', id });
   }
-  assert.equal(whatIsAt(quiet, layout, 3, 3), null);
+  assert.equal(hitTest(frame, 3, 3), null);
 });
 
 test('with hidden roles neither traitors nor lies nor silence are marked', () => {
@@ -110,8 +78,8 @@ test('with hidden roles neither traitors nor lies nor silence are marked', () =>
   const concealed = draw({ ...lying, hideTraitors: true });
   assert.ok(!concealed.text.includes(LIGHT.violated));
   assert.ok(concealed.drawn.includes(scene.index.lies[0]));
-  assert.ok(!sentence({ ...lying, hideTraitors: true }, 5).includes('traitor'));
-  assert.ok(sentence(lying, 5).includes('traitor'));
+  assert.ok(!describeNode({ ...lying, hideTraitors: true }, 5).includes('traitor'));
+  assert.ok(describeNode(lying, 5).includes('traitor'));
 });
 
 // Seed row 8.
@@ -137,9 +105,10 @@ test('given names are shortened to the available room, or replaced by numbers', 
 });
 
 test('the legend explains shared messengers, but not those for one message', () => {
-  const { queued, home } = strings.stage;
   const says = (/** @type {string} */ text) =>
-    [queued, home].map((words) => draw(sceneOf(text)).text.includes(words));
+    ['waits for the messenger', 'rides back'].map((words) =>
+      draw(sceneOf(text)).text.includes(words),
+    );
   assert.deepEqual(says(SEVEN), [true, true]);
   assert.deepEqual(says(`${SEVEN}&messengers=each`), [false, false]);
 });
@@ -154,15 +123,15 @@ test('silence is shown where a message should be', () => {
 
 test('the number of messages in transit decides how they are drawn, and the stage says so', () => {
   const form = (/** @type {number} */ inFlight, /** @type {number} */ n, size = SIZE) =>
-    formFor(inFlight, layOutStage(n, size));
-  assert.equal(form(40, 7), 'riders');
+    formFor(inFlight, draw(sceneOf(`v=1&alg=om&n=${n}&m=0&t=0`), size).layout);
+  assert.equal(form(40, 7), 'figures');
   assert.equal(form(40, 7, { width: 320, height: 340 }), 'dots');
   assert.equal(form(20_000, 7), 'dots');
   assert.equal(form(20_001, 13), 'ribbons');
   assert.equal(form(20_001, 100), 'matrix');
   const scene = sceneOf('v=1&alg=om&n=10&m=3&bad=9&order=a&messengers=each');
   const busiest = moments(scene, 60)
-    .map(draw)
+    .map((moment) => draw(moment))
     .reduce((a, b) => (a.drawn.length > b.drawn.length ? a : b));
   assert.equal(busiest.form, 'dots');
   assert.match(busiest.text, /on the way, one dot each/);
@@ -190,10 +159,13 @@ test('a block stands for one, two or five times a power of ten', () => {
 });
 
 test('arrow keys select the next camp, and Escape selects nothing', () => {
-  assert.deepEqual(pickFor('ArrowRight', 4, null), { kind: 'node', id: 0 });
-  assert.deepEqual(pickFor('ArrowLeft', 4, null), { kind: 'node', id: 3 });
-  assert.deepEqual(pickFor('ArrowDown', 4, { kind: 'node', id: 3 }), { kind: 'node', id: 0 });
-  assert.equal(pickFor('Escape', 4, { kind: 'node', id: 3 }), null);
-  assert.equal(pickFor('Escape', 4, null), undefined);
-  assert.equal(pickFor('x', 4, null), undefined);
+  assert.deepEqual(selectionAfter('ArrowRight', 4, null), { kind: 'node', id: 0 });
+  assert.deepEqual(selectionAfter('ArrowLeft', 4, null), { kind: 'node', id: 3 });
+  assert.deepEqual(selectionAfter('ArrowDown', 4, { kind: 'node', id: 3 }), {
+    kind: 'node',
+    id: 0,
+  });
+  assert.equal(selectionAfter('Escape', 4, { kind: 'node', id: 3 }), null);
+  assert.equal(selectionAfter('Escape', 4, null), undefined);
+  assert.equal(selectionAfter('x', 4, null), undefined);
 });

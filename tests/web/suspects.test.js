@@ -5,19 +5,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
-import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
 import { accuseText, checkAccusation, liesText, textOfDay } from '../../www/lessons/games.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { parseLesson } from '../../www/lessons/parse.js';
-import { strings } from '../../www/i18n/strings.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { sentence } from '../../www/views/stage/accessible.js';
-import { drawStage, layOutStage } from '../../www/views/stage/draw.js';
 import { ask, parse, run as compute } from './core.js';
+import { describeNode } from '../../www/views/stage/frame.js';
+import { draw, sceneAt } from './stage.js';
 
 const SIZE = { width: 900, height: 600 };
 
@@ -45,21 +42,10 @@ function shown(text) {
   };
   return Array.from({ length: 9 }, (_, part) => {
     const t = Math.floor((ticks * part) / 8);
-    const scene = {
-      ...run,
-      t,
-      paused: true,
-      selection: null,
-      hover: null,
-      hideTraitors: true,
-      names: [],
-      words: strings.stage,
-    };
-    const { pen, tree } = svgPen(SIZE, LIGHT);
-    drawStage(pen, scene, layOutStage(n, SIZE));
-    const spoken = Array.from({ length: n }, (__, id) => sentence(scene, id));
+    const scene = sceneAt(run, { t, hideTraitors: true });
+    const spoken = Array.from({ length: n }, (__, id) => describeNode(scene, id));
     const { kicker, sentence: told } = narrationOf({ ...state, t }, run, null);
-    return [serialize(tree), ...spoken, kicker, plainText(told)].join('\n');
+    return [draw(scene, SIZE).text, ...spoken, kicker, plainText(told)].join('\n');
   });
 }
 

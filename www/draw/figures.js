@@ -2,9 +2,12 @@
 // with its feet at the origin; a group moves it to its position.
 
 import { CORNERS, valueStyle } from './values.js';
+import { settingOf } from '../programs/index.js';
+import { oncePer } from '../trace/memoize.js';
 
 /** @import { Pen } from './pen.js' */
 /** @import { ValueStyle } from './values.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /** The outline of a tent, its opening, and its shaded half. */
 const TENT = 'M -25 0 Q -8 -14 0 -42 Q 8 -14 25 0 Z';
@@ -78,6 +81,20 @@ export function crown(pen) {
   pen.shape(CROWN).paint('crown');
 }
 
+/** The nodes that lie although faulty nodes are set to crash; null if they are set otherwise. */
+const liarsAmongCrashes = oncePer((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
+  settingOf(trace.header.scenario, 'adv') === 'crash'
+    ? new Set(Array.from(index.lies, (id) => trace.messages.from[id]))
+    : null,
+);
+
+/**
+ * The mask is for Byzantine nodes. A faulty node that only crashes has none.
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} node
+ */
+export const wearsMask = (run, t, node) =>
+  run.index.interventions.traitor(t, node) && (liarsAmongCrashes(run)?.has(node) ?? true);
+
 /** @param {Pen} pen */
 export function mask(pen) {
   pen.shape(MASK).paint('mask');
@@ -105,8 +122,11 @@ export function glyph(pen, shape, x, y, r) {
   const corners = CORNERS[shape];
   pen.move(x + r * corners[0][0], y + r * corners[0][1]);
   for (let i = 1; i < corners.length; i++) pen.line(x + r * corners[i][0], y + r * corners[i][1]);
-  pen.close();
+  return pen.close();
 }
+
+/** Adds a diagonal cross to the pen's path. @param {Pen} pen @param {number} r */
+export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r);
 
 const DOME = 'M -15 -52 C -15 -74 -6 -76 0 -80 C 6 -76 15 -74 15 -52 Z';
 const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';

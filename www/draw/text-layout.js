@@ -4,6 +4,11 @@ import { textWidth } from './pen.js';
 
 /** @typedef {import('./pen.js').Box} Box */
 
+/** @param {import('./pen.js').Point} center @param {number} rx @returns {Box} */
+export function boxAround({ x, y }, rx, ry = rx) {
+  return { x: x - rx, y: y - ry, width: 2 * rx, height: 2 * ry };
+}
+
 /** @param {Box} a @param {Box} b @returns {boolean} whether the boxes overlap */
 export function overlap(a, b) {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;

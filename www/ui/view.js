@@ -108,24 +108,27 @@ export function paint(target, picture) {
   const isEmpty = !picture || picture.size.width <= 0;
   target.toggleAttribute('hidden', isEmpty);
   if (isEmpty) return;
-  const { size, draw } = picture;
-  const palette = readPalette(getComputedStyle(target));
-  if (!(target instanceof HTMLCanvasElement)) {
-    const { pen, tree } = svgPen(size, palette);
-    draw(pen);
-    show(target, tree);
+  if (target instanceof HTMLCanvasElement) {
+    target.style.setProperty('block-size', `${picture.size.height}px`);
+    paintCanvas(target, picture);
     return;
   }
-  const context = target.getContext('2d');
+  const { pen, tree } = svgPen(picture.size, readPalette(getComputedStyle(target)));
+  picture.draw(pen);
+  show(target, tree);
+}
+
+/** Fills a canvas with a picture. @param {HTMLCanvasElement} canvas @param {Picture} picture */
+export function paintCanvas(canvas, { size, draw }, zoom = 1) {
+  const context = canvas.getContext('2d');
   if (!context) return;
   const [width, height] = [size.width, size.height].map((side) =>
-    Math.max(1, Math.round(side * pixelRatio(window))),
+    Math.max(1, Math.round(side * zoom * pixelRatio(window))),
   );
-  if (target.width !== width || target.height !== height) Object.assign(target, { width, height });
-  target.style.setProperty('block-size', `${size.height}px`);
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   context.setTransform(width / size.width, 0, 0, height / size.height, 0, 0);
   context.clearRect(0, 0, size.width, size.height);
-  draw(canvasPen(context, palette));
+  draw(canvasPen(context, readPalette(getComputedStyle(canvas))));
 }
 
 /** Reads `data-node`, `data-message`, `data-item` or `data-block` under the pointer.

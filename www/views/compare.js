@@ -264,7 +264,7 @@ export const mount = defineView(({ store }, services) => {
     },
     updated() {
       if (stageBox.isConnected) {
-        unmountStage ??= stage.mount(stageBox, otherStore(store), { prefix: 'other-camp' });
+        unmountStage ??= stage.mount(stageBox, otherStore(store), { prefix: 'other-node' });
       } else removeStage();
     },
     dispose: removeStage,

@@ -10,7 +10,7 @@ import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
 import { CARDS } from '../../../www/programs/index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
-import { thumbnail } from '../../../www/views/stage/view.js';
+import { picture } from '../../../www/views/stage/view.js';
 
 /** @import { Valid } from '../../../www/pkg/types.js' */
 
@@ -90,7 +90,7 @@ function draw({ scenario: text, names }, share) {
   const state = { ...START, names, t: Math.round(Math.min(t, trace.header.ticks)) };
   const { pen, tree } = svgPen(SIZE, NAMED);
   pen.rect(0, 0, SIZE.width, SIZE.height).paint('paper');
-  thumbnail({ run: () => run, state: () => state }, SIZE)?.draw(pen);
+  picture({ run: () => run, state: () => state }, SIZE, { isThumbnail: true })?.draw(pen);
   return themed(serialize(tree));
 }
 

@@ -9,13 +9,11 @@ import { embedDialog } from './embed-dialog.js';
 import { errors } from './errors.js';
 import { events, named, said } from './events.js';
 import { OM } from './glossary.js';
-import { gossipStage, networkStage } from './network-stage.js';
 import { network } from './network.js';
 import { pathMessages } from './path-messages.js';
 import { program } from './program.js';
 import { search } from './search.js';
 import { shareDialog } from './share.js';
-import { stage } from './stage.js';
 import { generalsHelp } from './verdicts.js';
 import { votes } from './votes.js';
 import { networkSettings } from './network-settings.js';
@@ -42,13 +40,10 @@ export const en = Object.freeze({
   embedFrame,
   embedDialog,
   pathMessages,
-  gossipStage,
   network,
   networkSettings,
-  networkStage,
   search,
   shareDialog,
-  stage,
   votes,
   program,
   votesSettings,

@@ -339,8 +339,8 @@ function drawMessage(pen, scene, layout, id) {
   const selected = isSelected(scene, id);
   const isHighlighted = selected || (scene.past !== null && scene.past.messages[id] === 1);
   if (selected) {
-    pen.move(x1, layout.y(messages.queued[id])).line(x1, y1).paint('custody', { width: 5 });
-    pen.move(x1, y1).line(x2, y2).paint('custody', { width: 7 });
+    pen.move(x1, layout.y(messages.queued[id])).line(x1, y1).paint('relay-path', { width: 5 });
+    pen.move(x1, y1).line(x2, y2).paint('relay-path', { width: 7 });
   }
   pen.move(x1, y1).line(x2, y2);
   if (isVisibleLie(scene, id)) pen.paint(isHighlighted ? 'lie-strong' : 'lie');

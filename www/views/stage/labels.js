@@ -1,141 +1,113 @@
-// Places the labels of the messages in transit beside their messengers, so that they cover nothing.
-// A label without a free place near its messenger is left out. While the run plays, only selected
-// messages have labels.
+// Writes beside messages what is wrong with them and where they go. A label that would cover
+// something is shortened or left out. While the run plays, only highlighted messages have labels.
 
 import { textWidth } from '../../draw/pen.js';
-import { overlap } from '../../draw/text-layout.js';
-import { placedNames } from './camps.js';
-import { ghostsOf, labelOf, roadOf } from './messages.js';
-import { attention, progress } from './scene.js';
+import { boxAround, overlap } from '../../draw/text-layout.js';
+import { messageLabel } from '../../draw/values.js';
+import { has, t } from '../../i18n/index.js';
+import { nodeName } from '../../ui/item-names.js';
 
-/** @import { Layout } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
-/** @import { Box } from '../../draw/text-layout.js' */
-/** @import { Scene } from './scene.js' */
-
-/** @typedef {{text: string, short?: string, style: string, rider: Box}} Label  and the messenger
- * that it is for */
+/** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Frame } from './scene.js' */
 
 const SIZE = 11.5;
 const LABELS_MAX = 40;
-/** How far from its messenger a label may stand, the nearest places first, in px. */
-const AWAY = [1, 8];
+/** How far from its message a label may be, in px. */
+const GAPS = [1, 8];
 
-/**
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Layout} layout
- * @param {number[]} ids  in flight
- */
-export function drawLabels(pen, scene, layout, ids) {
-  const labels = labelsOf(scene, layout, ids).slice(0, LABELS_MAX);
+/** @param {Pen} pen @param {Frame} frame */
+export function drawLabels(pen, frame) {
+  const { layout, skin, messages } = frame;
+  const labels = labelsOf(frame);
   if (labels.length === 0) return;
-  const taken = [
-    ...placeBoxes(layout),
-    ...nameBoxes(scene, layout),
-    ...ids.map((id) => riderBox(layout, roadOf(scene, layout, id).at(progress(scene, id)))),
-  ];
-  for (const { text, short = text, style, rider } of labels) {
-    for (const words of [text, short]) {
-      const spot = place(layout, rider, textWidth(words, SIZE, 700), taken);
-      if (!spot) continue;
-      taken.push(spot);
-      pen.text(words, spot.x + spot.width / 2, spot.y + SIZE, style);
-      break;
-    }
+  const taken = [...skin.obstacles(layout), ...messages.flatMap(({ box }) => box ?? [])];
+  for (const { texts, style, anchor, required } of labels) {
+    const options = texts.flatMap((text) =>
+      boxesBeside(anchor, textWidth(text, SIZE, 700), layout.size).map((box) => ({ text, box })),
+    );
+    const free = options.find(({ box }) => !taken.some((other) => overlap(box, other)));
+    const chosen = required && free?.text !== texts[0] ? options[0] : free;
+    if (!chosen) continue;
+    const { text, box } = chosen;
+    taken.push(box);
+    pen.text(text, box.x + box.width / 2, box.y + SIZE, style);
   }
 }
 
-/** @param {Scene} scene @param {Layout} layout @param {number[]} ids @returns {Label[]} */
-function labelsOf(scene, layout, ids) {
-  const told = scene.paused ? ids : ids.filter((id) => attention(scene, 'message', id) !== null);
-  const silent = scene.paused ? ghostsOf(scene, layout) : [];
-  return [
-    ...told.flatMap((id) => {
-      const label = labelOf(scene, id);
-      const spot = roadOf(scene, layout, id).at(progress(scene, id));
-      return label ? [{ ...label, rider: riderBox(layout, spot) }] : [];
-    }),
-    ...silent.map((spot) => ({
-      text: scene.words.silence,
-      style: 'label-lie',
-      rider: riderBox(layout, spot),
-    })),
-  ];
+/** The labels, the most important first, each with its texts from long to short. @param {Frame} frame */
+function labelsOf(frame) {
+  const { messages, paused, skin, layout } = frame;
+  const detailed = skin.detailed && frame.form === 'figures';
+  const others = (paused ? messages : []).filter(
+    (one) => !one.isHighlighted && one.opacity === 1 && (one.box || (one.isRelated && one.isLie)),
+  );
+  const labels = [];
+  for (const message of [...messages.filter((one) => one.isHighlighted), ...others]) {
+    const { id, box, isHighlighted, isRelated, isLie } = message;
+    const path = isHighlighted || (detailed && isRelated) ? pathText(frame, id) : '';
+    const [fault, ...shorter] = faultTexts(frame, id, isLie && (detailed || isRelated));
+    if (!path && !fault) continue;
+    labels.push({
+      texts: [path && fault ? `${path}: ${fault}` : path || fault, ...shorter],
+      style: fault ? 'label-lie' : 'label',
+      anchor: box ?? boxAround(message, 5),
+      required: isHighlighted,
+    });
+    if (labels.length === LABELS_MAX) break;
+  }
+  for (const message of paused && detailed ? frame.withheld : []) {
+    const anchor = skin.messageBox(frame, layout, message);
+    labels.push({ texts: [t('stage-missing.short')], style: 'label-lie', anchor, required: false });
+  }
+  return labels.slice(0, LABELS_MAX);
 }
 
-/** The city, and of each camp its tents, flag, tally and queue.
- * @param {Layout} layout @returns {Box[]} */
-function placeBoxes({ camps, city, scale }) {
-  return [
-    boxAt(city, city.scale, 0, 150, 60),
-    ...camps.flatMap((camp) => [
-      boxAt(camp, scale, 0, 100, 48),
-      boxAt(camp, scale, 0, 68, 84),
-      boxAt(camp, scale, 80 * camp.side, 40, 84),
-      boxAt(camp, scale, -66 * camp.side, 18, 34),
-    ]),
-  ];
+/** Who relayed a message and who signed it. @param {Frame} frame @param {number} id */
+function pathText({ trace, index, names }, id) {
+  const name = (/** @type {number} */ node) => nodeName(names, node);
+  const path = [...index.path(id), trace.messages.to[id]].map(name).join(' › ');
+  return index
+    .signers(id)
+    .map(name)
+    .reduce(
+      (before, signer, i) => t(i === 0 ? 'stage-signed' : 'stage-signed.next', { before, signer }),
+      path,
+    );
 }
 
-/** @param {{x: number, y: number}} foot @param {number} scale @param {number} aside
- * @param {number} width @param {number} height @returns {Box} of a part, measured at scale 1 */
-function boxAt({ x, y }, scale, aside, width, height) {
-  return {
-    x: x + (aside - width / 2) * scale,
-    y: y - height * scale,
-    width: width * scale,
-    height: (height + 12) * scale,
-  };
-}
-
-/** @param {Scene} scene @param {Layout} layout @returns {Box[]} */
-function nameBoxes(scene, layout) {
-  return placedNames(scene, layout).map(({ name, x, y, size }) => {
-    const width = textWidth(name, size, 600);
-    return { x: x - width / 2, y: y - size, width, height: size + 2 };
-  });
-}
-
-/** @param {Layout} layout @param {{x: number, y: number}} spot @returns {Box} of a messenger */
-function riderBox({ rider: size }, { x, y }) {
-  return { x: x - 20 * size, y: y - 46 * size, width: 46 * size, height: 52 * size };
+/** @param {Frame} frame @param {number} id @param {boolean} isLie @returns {string[]} long to short */
+function faultTexts({ trace, index, generals }, id, isLie) {
+  const applied = index.interventions
+    .to(id)
+    .map(({ kind }) => `stage-fault.${kind}`)
+    .filter(has);
+  if (applied.length > 0) return [Array.from(new Set(applied), (key) => t(key)).join(', ')];
+  if (!isLie) return [];
+  const { held, round } = trace.messages;
+  const values = { held: messageLabel(trace, id, held[id]), value: messageLabel(trace, id) };
+  const source = !generals ? 'peer' : round[id] === 1 ? 'commander' : 'lieutenant';
+  return [t(`stage-lie-${source}`, values), t(`stage-lie-${source}.short`, values)];
 }
 
 /**
- * Finds the nearest free place below, above or beside the messenger.
- * @param {Layout} layout
- * @param {Box} rider
- * @param {number} width
- * @param {Box[]} taken
- * @returns {Box | undefined}
+ * The boxes below, above and beside an anchor that are inside the picture, the best first.
+ * @param {Box} anchor @param {number} width @param {Size} size @returns {Box[]}
  */
-function place({ size }, rider, width, taken) {
+function boxesBeside(anchor, width, size) {
   const height = SIZE + 4;
-  const middle = rider.x + rider.width / 2 - width / 2;
-  const foot = rider.y + rider.height;
-  const spots = AWAY.flatMap((away) => {
-    const [left, right] = [rider.x - width - away - 2, rider.x + rider.width + away + 2];
-    const [above, below] = [rider.y - height - away, foot + away];
+  const center = Math.max(
+    3,
+    Math.min(anchor.x + (anchor.width - width) / 2, size.width - width - 3),
+  );
+  const bottom = anchor.y + anchor.height;
+  return GAPS.flatMap((gap) => {
+    const sides = [anchor.x + anchor.width + gap + 2, anchor.x - width - gap - 2];
+    const rows = [bottom + gap, anchor.y - height - gap];
     return [
-      [middle, below],
-      [middle, above],
-      [right, foot - height],
-      [left, foot - height],
-      [right, below],
-      [left, below],
-      [right, above],
-      [left, above],
+      ...rows.map((y) => ({ x: center, y, width, height })),
+      ...[bottom - height, ...rows].flatMap((y) => sides.map((x) => ({ x, y, width, height }))),
     ];
-  });
-  return spots
-    .map(([x, y]) => ({ x, y, width, height }))
-    .find(
-      (box) =>
-        box.x > 2 &&
-        box.x + width < size.width - 2 &&
-        box.y > 2 &&
-        box.y + height < size.height - 2 &&
-        !taken.some((other) => overlap(box, other)),
-    );
+  }).filter(
+    ({ x, y }) => x > 2 && x + width < size.width - 2 && y > 2 && y + height < size.height - 2,
+  );
 }

@@ -1,147 +1,129 @@
-// The legend along the lower edge of the stage.
+// The legend along the lower edge of the stage, and a caption that says what is not drawn one by
+// one. Both explain only what occurs in the run.
 
-import { glyph, rider } from '../../draw/figures.js';
+import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
-import { valueStyle, shownOrder } from '../../draw/values.js';
-import { paramsOf } from '../../trace/scenario.js';
-import { brickWorth, drawScrolls, isDeep } from './tally.js';
+import { has, t } from '../../i18n/index.js';
+import { oncePer } from '../../trace/memoize.js';
+import { LINKS_MAX } from './links.js';
+import { crossbar } from './route.js';
+import { sum } from './scene.js';
 
-/** @import { Layout } from '../../draw/camp-layout.js' */
-/** @import { Size, Pen } from '../../draw/pen.js' */
-/** @import { Form, Scene } from './scene.js' */
+/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Frame } from './scene.js' */
 
-/** @typedef {{text: string, width: number,
- *   draw: (pen: Pen, x: number, y: number) => void}} Entry */
+/**
+ * @typedef {object} Entry
+ * @property {string} text
+ * @property {(pen: Pen) => void} draw its symbol, around the origin
+ * @property {string} [short] replaces the text where space is short
+ * @property {number} [width] of the symbol
+ * @property {boolean} [isFault] the text is red
+ * @property {boolean} [optional] it is left out before any text is shortened
+ */
 
-const NARROW = 640;
-/** On a lower stage there is no legend: the flags also have letters. */
-const LOW = 170;
+/** A stage is narrow below this width. */
+export const NARROW = 640;
+export const LEGEND_HEIGHT = 30;
+export const MARGIN = 18;
 const GAP = 18;
+const SYMBOL = 20;
 
-/**
- * @param {Size} size
- * @returns {number}  the height that the legend takes
- */
-export function legendHeight({ width, height }) {
-  return height < LOW ? 0 : width < NARROW ? 44 : 30;
-}
-
-/**
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Layout} layout
- * @param {{form: Form, count: number}} shown
- */
-export function drawLegend(pen, scene, layout, { form, count }) {
-  const { width, height } = layout.size;
-  if (legendHeight(layout.size) === 0) return;
-  const narrow = width < NARROW;
-  const [caption] = wrapText(captionOf(scene, layout, form, count), width - 24, 12, ' · ');
-  const isFree = (/** @type {Entry[]} */ some) =>
-    !narrow && widthOf(some) + 60 + textWidth(caption, 12) < width;
-  const inFull = [...valueEntries(scene), ...faultEntries(scene, false)];
-  const needed = isFree(inFull) ? inFull : [...valueEntries(scene), ...faultEntries(scene, true)];
-  const roomy = form === 'riders' && layout.form === 'tents';
-  const others = roomy ? messengerEntries(scene) : [];
-  const all = [...others, ...needed];
-  const entries = isFree(all) ? all : needed;
-  const total = widthOf(entries);
-  const left = narrow ? (width - total) / 2 : width - total - 18;
-  const box = { x: left - 4, y: height - 28, width: width - left, height: 26 };
-  pen.cached(`legend ${entries.map(({ text }) => text).join(' ')}`, box, (still) => {
-    let x = left;
-    for (const entry of entries) {
-      entry.draw(still, x, height - 12);
-      x += entry.width + GAP;
-    }
-  });
-  pen.text(caption, narrow ? 12 : 18, height - (narrow ? 32 : 12), 'caption');
-}
+/** @param {string} text @param {Entry['draw']} draw @param {Partial<Entry>} [more] @returns {Entry} */
+export const entry = (text, draw, more) => ({ text, draw, ...more });
 
 /** @param {Entry[]} entries */
-const widthOf = (entries) => entries.reduce((sum, entry) => sum + entry.width + GAP, -GAP);
+const widthOf = (entries) =>
+  sum(entries.map(({ text, width = SYMBOL }) => width + 6 + textWidth(text, 12) + GAP)) - GAP;
 
-/** @param {Scene} scene @param {Layout} layout @param {Form} form @param {number} count */
-function captionOf(scene, layout, form, count) {
-  const hasBlocks = layout.form !== 'mark';
-  return [
-    ...(form === 'riders' ? [] : [scene.words[form](count)]),
-    ...(hasBlocks && isDeep(scene.trace.header)
-      ? [scene.words.blocks]
-      : hasBlocks && brickWorth(scene) > 1
-        ? [scene.words.brick(brickWorth(scene))]
-        : []),
-  ].join(' · ');
+/** @param {Pen} pen @param {Frame} frame */
+export function drawLegend(pen, frame) {
+  const { size, legend } = frame.layout;
+  if (!legend) return;
+  const own = frame.skin.legend(frame);
+  const available = size.width - 2 * MARGIN;
+  const captions = [...captionsOf(frame), ...own.captions].filter(Boolean);
+  const [caption] = wrapText(captions.join(' · '), available + 12, 12, ' · ');
+  const beside = available - (caption ? 0.9 * textWidth(caption, 12) + 24 : 0);
+  const all = [...own.entries, ...faultEntries(frame)].filter((one) => one !== false);
+  const needed = all.filter(({ optional }) => !optional);
+  const entries =
+    [all, needed].find((some) => widthOf(some) <= beside) ?? shorten(needed, available);
+  const width = widthOf(entries);
+  const left =
+    size.width < NARROW && width > beside ? (size.width - width) / 2 : size.width - MARGIN - width;
+  const baseline = size.height - 10;
+  const box = { x: left - 4, y: baseline - 18, width: width + 2 * MARGIN, height: 28 };
+  pen.cached(`legend ${entries.map(({ text }) => text).join(' ')}`, box, (pen) => {
+    entries.forEach(({ text, draw, width = SYMBOL, isFault }, i) => {
+      const x = left + widthOf(entries.slice(0, i)) + GAP;
+      pen.group({ x: x + width / 2, y: baseline - 4 }, () => draw(pen));
+      pen.text(text, x + width + 6, baseline, isFault ? 'legend-lie' : 'legend');
+    });
+  });
+  if (caption) pen.text(caption, MARGIN, width <= beside ? baseline : legend.captionY, 'caption');
 }
 
-/** Entries for runs in which each general has a single messenger.
- * @param {Scene} scene @returns {Entry[]} */
-function messengerEntries({ trace: { header }, words }) {
-  if (paramsOf(header.scenario).messengers === 'each' || header.n < 3) return [];
-  /** @type {(text: string, wide: number, sign: (pen: Pen) => void) => Entry} */
-  const entry = (text, wide, sign) => ({
-    text,
-    width: wide + 6 + textWidth(text, 12),
-    draw: (pen, x, y) => {
-      pen.group({ x: x + wide / 2, y }, () => sign(pen));
-      pen.text(text, x + wide + 6, y, 'legend');
-    },
-  });
+/**
+ * Takes the short texts, and leaves out what still does not fit. Faults stay longest.
+ * @param {Entry[]} entries @param {number} width @returns {Entry[]}
+ */
+function shorten(entries, width) {
+  const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
+  while (short.length > 0 && widthOf(short) > width) {
+    short.splice(
+      short.findLastIndex(({ isFault }, i) => i > 1 && !isFault),
+      1,
+    );
+  }
+  return short;
+}
+
+/** @param {Frame} frame */
+function captionsOf({ trace: { header }, form, inFlight }) {
+  const [links, count] = [header.edges.length, inFlight.length];
+  if (form !== 'hidden') {
+    return [
+      links > LINKS_MAX && t('stage-many-links', { links }),
+      form !== 'figures' && t(`stage-many.${form}`, { count }),
+    ];
+  }
+  const hidden = links === 0 ? 'messages' : count === 0 ? 'links' : 'both';
   return [
-    entry(words.queued, 16, (pen) => pen.group({ y: 3 }, () => drawScrolls(pen, 2))),
-    entry(words.home, 30, (pen) =>
-      pen.group({ y: 2, scale: 0.34 }, () => rider(pen, 'rider-home')),
-    ),
+    t('stage-squares', { count: header.n - header.clients }),
+    links + count > 0 && t(`stage-hidden.${hidden}`, { links, count }),
   ];
 }
 
-/**
- * @param {Scene} scene
- * @returns {Entry[]}
- */
-function valueEntries({ trace, words }) {
-  const { values } = trace.header;
-  return shownOrder(values).map((number) => {
-    const value = values[number];
-    const { letter, shape } = valueStyle(value);
-    const name = words.values[value] ?? value;
-    return {
-      text: name,
-      width: 28 + textWidth(name, 12),
-      draw: (pen, x, y) => {
-        glyph(pen, shape, x + 5, y - 4.4, 5);
-        pen.paint(`dot.${value}`);
-        pen.text(letter, x + 14, y, `legend-value.${value}`);
-        pen.text(name, x + 27, y, 'legend');
-      },
-    };
-  });
-}
+/** Which faults occur at any time of a run. */
+const faultsIn = oncePer((/** @type {Run} */ { trace: { header }, index }) => ({
+  crashes: index.interventions.all.some(({ t, node }) => index.interventions.crashed(t, node)),
+  lies: index.lies.length > 0,
+  withheld: !index.network && index.withheld(header.ticks, Infinity).length > 0,
+  undelivered: Boolean(index.network?.undelivered(header.ticks, Infinity).length),
+}));
 
-/**
- * @param {Scene} scene
- * @param {boolean} narrow
- * @returns {Entry[]}
- */
-function faultEntries({ trace, index, hideTraitors, words }, narrow) {
-  /** @type {(style: string, text: string) => Entry} */
-  const entry = (style, text) => ({
-    text,
-    width: 32 + textWidth(text, 12) * 0.95,
-    draw: (pen, x, y) => {
-      pen
-        .move(x, y - 4)
-        .line(x + 25, y - 4)
-        .paint(style);
-      pen.text(text, x + 31, y, 'legend-lie');
-    },
-  });
-  if (hideTraitors) return [];
-  const { ticks } = trace.header;
-  const silences = index.withheld(ticks, ticks + 1).length;
+/** @param {Frame} frame @returns {(Entry | false)[]} */
+function faultEntries({ run, index, generals, hideTraitors, t: now }) {
+  const { crashes, lies, withheld, undelivered } = faultsIn(run);
+  /** @param {string} id @param {Entry['draw']} draw */
+  const fault = (id, draw, width = 26) => {
+    const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
+    return entry(t(id, { generals }), draw, { short, width, isFault: true });
+  };
+  const line = (/** @type {Pen} */ pen) => pen.move(-12, 0).line(12, 0);
+  const cut = (/** @type {Pen} */ pen) => {
+    line(pen).paint('link-cut');
+    crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
+  };
   return [
-    ...(index.lies.length > 0 ? [entry('lie', narrow ? words.lieShort : words.lie)] : []),
-    ...(silences > 0 ? [entry('silence', narrow ? words.silence : words.silenceLegend)] : []),
+    crashes && fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
+    Boolean(index.network?.parted(now)) && fault('stage-partition', cut),
+    index.interventions.partitioned(now) && fault('stage-cut', cut),
+    lies && !hideTraitors && fault('stage-lie', (pen) => line(pen).paint('lie')),
+    withheld && !hideTraitors && fault('stage-missing', (pen) => line(pen).paint('silence')),
+    undelivered && fault('stage-undelivered', (pen) => cross(pen, 4).paint('undelivered'), 10),
   ];
 }

@@ -1,262 +1,286 @@
-// Draws the messages in transit as messengers with flags on their routes, and a grey messenger
-// where a traitor sends nothing. Lies stand out, honest messages do not.
+// The messages in flight: where they are, and in which form they are drawn. A few are figures of the
+// skin, thousands are dots, and still more are summed up as ribbons or as a matrix.
 
-import { flag, rider } from '../../draw/figures.js';
+import { glyph } from '../../draw/figures.js';
+import { boxAround, overlap } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
-import { drawCross } from './camps.js';
-import { attention, litMessage, progress, seenLie } from './scene.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { carriedBy, itemsIn, messageClassOf, messageTypeOf } from '../../trace/message-types.js';
+import { valueName } from '../../trace/votes.js';
+import { along } from './route.js';
+import { highlightOf, sum } from './scene.js';
 
-/** @import { Layout } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
-/** @import { Road } from '../../draw/road.js' */
-/** @import { Scene } from './scene.js' */
-
-const GHOSTS_MAX = 60;
-const HORSE = 0.5;
-/** The box around a messenger, at scale 1. */
-const HORSE_BOX = Object.freeze({ x: -46, y: -62, width: 94, height: 66 });
+/** @import { Box, Pen } from '../../draw/pen.js' */
+/** @import { Route } from './route.js' */
+/** @import { Frame, Layout, Scene, Skin } from './scene.js' */
 
 /**
- * @param {Pen} pen
- * @param {Road} road
- * @returns {Pen}
+ * @typedef {object} Message
+ * @property {number} id
+ * @property {Route} route
+ * @property {number} x
+ * @property {number} y
+ * @property {number} angle
+ * @property {'value' | 'items' | 'block' | 'other'} content others, such as pings, are drawn faintly
+ * @property {string} value
+ * @property {boolean} isLie and the reader may know it
+ * @property {boolean} isHighlighted it is selected or hovered
+ * @property {boolean} isRelated it, its sender or its receiver is highlighted
+ * @property {number} opacity
+ * @property {Box | null} box around its figure; null for a dot
  */
-export function along(pen, { from, bend, to }) {
-  return pen.move(from.x, from.y).bend(bend.x, bend.y, to.x, to.y);
+/**
+ * @typedef {object} Messages
+ * @property {number[]} inFlight ids
+ * @property {'figures' | 'dots' | 'ribbons' | 'matrix' | 'hidden'} form
+ * @property {Message[]} messages those in flight, if they are drawn one by one
+ * @property {Message[]} withheld those that a faulty node has just not sent
+ */
+
+const DOTS_MAX = 20_000;
+const RIBBON_NODES_MAX = 24;
+const WITHHELD_MAX = 120;
+/** With more messages in flight, the faint ones are specks without a route. */
+export const FAINT_MAX = 600;
+/** The opacity of a message that is not among the causes the reader asked for. */
+const DIMMED = 0.16;
+/** How many messages travel side by side at most, and how far apart, in px. */
+const LANES = { count: 3, x: 24, y: 14 };
+/** With more nodes, a cell of the matrix stands for a group of nodes. */
+const CELLS_MAX = 150;
+const SHADES = 5;
+
+/** @param {number} count of messages @param {Layout} layout @returns {Messages['form']} */
+export function formFor(count, { nodes, nodesOnly, figuresMax }) {
+  if (nodesOnly) return 'hidden';
+  if (count <= DOTS_MAX) return count <= figuresMax ? 'figures' : 'dots';
+  return nodes.length <= RIBBON_NODES_MAX ? 'ribbons' : 'matrix';
 }
 
-/**
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Layout} layout
- * @param {number[]} ids  in flight
- */
-export function drawRoads(pen, scene, layout, ids) {
-  const quiet = ids.filter((id) => !seenLie(scene, id));
-  for (const id of quiet) {
-    const road = roadOf(scene, layout, id);
-    pen.group({ opacity: litMessage(scene, id) }, () => {
-      along(pen, road).paint(roadStyle(scene, id));
-      if (scene.paused) arrow(pen, road, 'arrow');
-    });
+/** @param {Scene} scene @param {Layout} layout @param {Skin} skin @returns {Messages} */
+export function locateMessages(scene, layout, skin) {
+  const inFlight = scene.index.inFlight(scene.t);
+  if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
+    return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
-  for (const id of ids.filter((one) => seenLie(scene, one))) {
-    const road = roadOf(scene, layout, id);
-    pen.group({ opacity: litMessage(scene, id) }, () => {
-      along(pen, road).paint(isNear(scene, id) ? 'lie-strong' : 'lie');
-      if (scene.paused) arrow(pen, road, 'arrow-lie');
-    });
-  }
+  const messages = inFlight.map((id) => locate(scene, layout, id, progress(scene, id)));
+  const prominent = messages.filter(({ content }) => content !== 'other');
+  const form = formFor(prominent.length, layout);
+  if (form === 'figures') assignBoxes(scene, layout, skin, prominent);
+  const withheld = Array.from(justWithheld(scene), (id) => locate(scene, layout, id, 0.35));
+  return { inFlight, form, messages, withheld };
+}
+
+/** @param {Scene} scene @param {number} id @returns {number} 0 at departure, 1 at arrival */
+export function progress({ trace, t }, id) {
+  const { departed, arrived } = trace.messages;
+  return (t - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+}
+
+/** @param {Scene} scene */
+function justWithheld({ trace, index, t, hideTraitors }) {
+  if (hideTraitors || index.network) return [];
+  const span = index.votes ? index.votes.endOf(1) / 4 : trace.header.ticks / 40;
+  return index.withheld(t, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
 }
 
 /**
- * @param {Scene} scene
- * @param {Pick<Layout, 'road'>} layout
- * @param {number} id
- * @returns {Road}
+ * @param {Scene} scene @param {Layout} layout @param {number} id
+ * @param {number} share of its route @returns {Message}
  */
-export function roadOf({ trace: { messages } }, layout, id) {
-  return layout.road(messages.from[id], messages.to[id]);
-}
-
-/**
- * @param {Scene} scene
- * @param {number} id
- * @returns {boolean}  whether the message, its sender or its receiver is selected
- */
-function isNear(scene, id) {
+function locate(scene, layout, id, share) {
   const { from, to } = scene.trace.messages;
-  return (
-    attention(scene, 'message', id) !== null ||
-    attention(scene, 'node', from[id]) !== null ||
-    attention(scene, 'node', to[id]) !== null
-  );
-}
-
-/** @param {Scene} scene @param {number} id @returns {string} */
-function roadStyle(scene, id) {
-  return isNear(scene, id) ? 'road-strong' : 'road';
-}
-
-/**
- * @param {Pen} pen
- * @param {Road} road
- * @param {string} style
- */
-export function arrow(pen, road, style) {
-  const { x, y, angle } = road.at(1);
-  const wing = (/** @type {number} */ turn) => [
-    x - 9 * Math.cos(angle + turn),
-    y - 9 * Math.sin(angle + turn),
-  ];
-  const [[ax, ay], [bx, by]] = [wing(0.36), wing(-0.36)];
-  pen.move(x, y).line(ax, ay).line(bx, by).close().paint(style);
-}
-
-/**
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Layout} layout
- * @param {number[]} ids  in flight
- */
-export function drawRiders(pen, scene, layout, ids) {
-  const size = HORSE * layout.rider;
-  for (const id of scene.index.returning(scene.t)) {
-    const home = layout.road(scene.trace.messages.to[id], scene.trace.messages.from[id]);
-    const { x, y, angle } = home.at(progress(scene, id) - 1);
-    pen.group({ x, y: y + 8 * size, scale: size * 0.86, flip: Math.cos(angle) < 0 }, () =>
-      pen.cached('home', HORSE_BOX, (still) => rider(still, 'rider-home')),
-    );
-  }
-  for (const id of ids) drawRider(pen, scene, roadOf(scene, layout, id), id, size);
-}
-
-/**
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Road} road
- * @param {number} id
- * @param {number} size
- */
-function drawRider(pen, scene, road, id, size) {
-  const {
-    trace: { header, messages },
-  } = scene;
-  const { x, y, angle } = road.at(progress(scene, id));
-  const flip = Math.cos(angle) < 0;
-  const foot = y + 10 * size;
-  const value = header.values[messages.value[id]];
-  const lie = seenLie(scene, id);
-  pen.group({ opacity: litMessage(scene, id), data: { message: id } }, () => {
-    if (attention(scene, 'message', id)) pen.ellipse(x, y - 20 * size, 44 * size).paint('halo');
-    pen.cached(`rider ${value} ${flip} ${lie} ${size}`, riderBox(x, foot, size), (still) =>
-      drawHorse(still, { x, foot, size, flip, value, style: lie ? 'rider-lie' : 'rider' }),
-    );
-  });
-}
-
-/** The scale of the flag beside its messenger. @param {number} size */
-const flagScale = (size) => Math.max(0.62, 1.5 * size);
-
-/** The box around a messenger. @param {number} x @param {number} foot @param {number} size */
-function riderBox(x, foot, size) {
-  const before = Math.max(52 * size, 3 * size + 35 * flagScale(size));
-  return { x: x - 52 * size, y: foot - 104 * size, width: 52 * size + before, height: 112 * size };
-}
-
-/** @param {Pen} pen @param {{x: number, foot: number, size: number, flip: boolean, value: string,
- *   style: string}} what */
-function drawHorse(pen, { x, foot, size, flip, value, style }) {
-  const pole = x + (flip ? 3 : -3) * size;
-  const top = foot - 100 * size;
-  pen
-    .move(pole, foot - 34 * size)
-    .line(pole, top)
-    .paint('lance');
-  pen.group({ x, y: foot, scale: size, flip }, () => rider(pen, 'rider-rim'));
-  pen.group({ x, y: foot, scale: size, flip }, () => rider(pen, style));
-  pen.group({ x: pole, y: top, scale: flagScale(size) }, () => flag(pen, value));
-}
-
-/**
- * The messages that a traitor has just not sent, and where their grey messengers stand.
- * @param {Scene} scene
- * @param {Layout} layout
- * @returns {{id: number, x: number, y: number, angle: number}[]}
- */
-export function ghostsOf(scene, layout) {
-  if (scene.hideTraitors) return [];
-  const span = Math.max(1, Math.round(scene.trace.header.ticks / 40));
-  return Array.from(scene.index.withheld(scene.t, span).slice(-GHOSTS_MAX), (id) => ({
+  const route = layout.route(from[id], to[id]);
+  const { x, y, angle } = route.at(share);
+  const isHighlighted = highlightOf(scene, 'message', id) !== null;
+  const end = highlightOf(scene, 'node', from[id]) ?? highlightOf(scene, 'node', to[id]);
+  return {
     id,
-    ...roadOf(scene, layout, id).at(0.35),
-  }));
+    route,
+    x,
+    y,
+    angle,
+    content: contentOf(scene, id),
+    value: valueOf(scene, id),
+    isLie: !scene.hideTraitors && scene.index.isLie(id),
+    isHighlighted,
+    isRelated: isHighlighted || end !== null,
+    opacity: scene.past && !scene.past.messages[id] ? DIMMED : 1,
+    box: null,
+  };
 }
 
 /**
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Layout} layout
+ * While an item is followed, only messages with this item count as having content.
+ * @param {Scene} scene @param {number} id @returns {Message['content']}
  */
-export function drawGhosts(pen, scene, layout) {
-  const size = HORSE * layout.rider;
-  for (const { id, x, y, angle } of ghostsOf(scene, layout)) {
-    along(pen, roadOf(scene, layout, id)).paint('silence');
-    pen.group({ x, y: y + 8 * size, scale: size, flip: Math.cos(angle) < 0 }, () =>
-      rider(pen, 'rider-ghost'),
-    );
-  }
+function contentOf({ trace, followed }, id) {
+  if (!trace.header.network) return 'value';
+  const type = messageTypeOf(trace, id);
+  if (messageClassOf(trace, type) !== 'carry') return 'other';
+  if (followed) return itemsIn(trace, id).includes(followed.id) ? 'value' : 'other';
+  if (type === 'block') return 'block';
+  return type === 'vote' || carriedBy(trace, id).length === 1 ? 'value' : 'items';
 }
 
-/** Links that are cut. @param {Pen} pen @param {Scene} scene
- * @param {Pick<Layout, 'road' | 'scale'>} layout */
-export function drawCutLinks(pen, { index, t }, layout) {
-  for (const [one, two] of index.interventions.cutLinks(t)) {
-    const road = layout.road(one, two);
-    along(pen, road).paint('severed');
-    drawCross(pen, road.at(0.5), 7);
-  }
-}
-
-/** Draws the messages that led to the decision the reader asked about. @param {Pen} pen @param
- * {Scene} scene
- * @param {Pick<Layout, 'road'>} layout */
-export function drawTold(pen, { past, trace: { messages }, t }, layout) {
-  if (!past) return;
-  const senders = new Set();
-  for (let id = 0; id < messages.length; id++) {
-    const told = past.messages[id] && messages.to[id] === past.node && messages.departed[id] <= t;
-    if (told) senders.add(messages.from[id]);
-  }
-  for (const from of senders) {
-    const road = layout.road(from, past.node);
-    along(pen, road).paint('told');
-    arrow(pen, road, 'arrow-custody');
-  }
+/** Of several items, the followed one gives the value. @param {Scene} scene @param {number} id */
+function valueOf({ trace, followed }, id) {
+  const carried = trace.header.network && carriedBy(trace, id);
+  const version = carried?.find(({ item }) => item === followed?.id) ?? carried?.[0];
+  return valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
 }
 
 /**
- * Draws the path of the selected message: every hop from the commander on.
- * @param {Pen} pen
- * @param {Scene} scene
- * @param {Layout} layout
+ * Gives a box to each message that has space for its figure.
+ * @param {Scene} scene @param {Layout} layout @param {Skin} skin @param {Message[]} messages
  */
-export function drawCustody(pen, scene, layout) {
-  const pick = scene.hover?.kind === 'message' ? scene.hover : scene.selection;
-  if (pick?.kind !== 'message' || pick.id >= scene.trace.messages.length) return;
-  const stops = [...scene.index.path(pick.id), scene.trace.messages.to[pick.id]];
-  for (let i = 1; i < stops.length; i++) {
-    const road = layout.road(stops[i - 1], stops[i]);
-    along(pen, road).paint('custody');
-    arrow(pen, road, 'arrow-custody');
+function assignBoxes(scene, layout, skin, messages) {
+  const half = 0.8 * layout.outline.rx;
+  const taken = layout.nodes.map((node) => boxAround(node, half, 0.8 * layout.outline.ry));
+  const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
+  for (const message of order) {
+    moveToLane(scene, message);
+    const box = skin.messageBox(scene, layout, message);
+    const mayCover = skin.detailed || message.isHighlighted;
+    if (!mayCover && taken.some((other) => overlap(box, other))) continue;
+    taken.push(box);
+    message.box = box;
   }
 }
 
 /**
- * The label of a message: the lie, and for a selected message also its path. Where there is little
- * room, `short` leaves the second half of a lie to the flag.
- * @param {Scene} scene
- * @param {number} id
- * @returns {{text: string, short?: string, style: string} | null}
+ * Messages that leave for the same receiver at the same time travel side by side.
+ * @param {Scene} scene @param {Message} message
  */
-export function labelOf(scene, id) {
-  const {
-    trace: { header, messages },
-    index,
-    words,
-    names,
-  } = scene;
-  const letter = (/** @type {number} */ value) => valueStyle(header.values[value] ?? '?').letter;
-  const [held, value] = [letter(messages.held[id]), letter(messages.value[id])];
-  const way = isNear(scene, id)
-    ? [...index.path(id), messages.to[id]].map((node) => names[node] || node).join(' › ')
-    : '';
-  const applied = [
-    ...new Set(index.interventions.to(id).map(({ kind }) => words.applied[kind])),
-  ].join(', ');
-  if (applied) return { text: way ? `${way}: ${applied}` : applied, style: 'label-lie' };
-  if (!seenLie(scene, id)) return way ? { text: way, style: 'label' } : null;
-  const short = messages.round[id] === 1 ? words.plans(held) : words.heard(held);
-  const lie = words.says(short, value);
-  return { text: way ? `${way}: ${lie}` : lie, short, style: 'label-lie' };
+function moveToLane({ trace }, message) {
+  const { from, to, departed } = trace.messages;
+  const { id, angle } = message;
+  let before = 0;
+  for (let i = id - 1; from[i] === from[id] && departed[i] === departed[id]; i--) {
+    if (to[i] === to[id]) before++;
+  }
+  const [right, down] = [-Math.sin(angle), Math.cos(angle)];
+  const offset = (before % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);
+  message.x += right * offset;
+  message.y += down * offset;
+}
+
+/** Draws the messages that have no figure. @param {Pen} pen @param {Frame} frame */
+export function drawDots(pen, { messages, form }) {
+  const many = messages.length > FAINT_MAX;
+  const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
+  const dots = messages.filter(({ box }) => !box);
+  for (const { x, y } of dots.filter((dot) => dot.isHighlighted))
+    pen.ellipse(x, y, 11).paint('halo');
+  if (form === 'figures' && !many) {
+    for (const dot of dots) {
+      const options = { opacity: dot.opacity, data: { message: dot.id } };
+      pen.group(options, () => paintDots(pen, [dot], dotStyle(dot, many), r));
+    }
+    return;
+  }
+  // Dots that look alike are one path. The order of styles is fixed, so that they do not flicker.
+  for (const [opacity, group] of groupBy(dots, (dot) => dot.opacity)) {
+    const styles = groupBy(group, (dot) => dotStyle(dot, many));
+    for (const style of DOT_STYLES) {
+      const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
+      for (const [, alike] of values.sort(([a], [b]) => (a < b ? 1 : -1))) {
+        pen.group({ opacity }, () => paintDots(pen, alike, style, r));
+      }
+    }
+  }
+}
+
+/** From the bottom to the top. */
+const DOT_STYLES = ['speck', 'dot-faint', 'dot-related', 'items', 'block', 'dot', 'dot-lie'];
+
+/** @param {Message} message @param {boolean} many @returns {string} */
+function dotStyle({ content, isLie, isRelated }, many) {
+  if (content === 'value') return isLie ? 'dot-lie' : 'dot';
+  if (content === 'other') return many ? 'speck' : isRelated ? 'dot-related' : 'dot-faint';
+  return content;
+}
+
+/** @param {Pen} pen @param {Message[]} alike @param {string} style @param {number} r */
+function paintDots(pen, alike, style, r) {
+  const [{ content, value, isLie, isRelated }] = alike;
+  const { shape } = valueStyle(value);
+  for (const { x, y } of alike) {
+    if (content === 'value') glyph(pen, shape, x, y, isLie ? r + 0.8 : r);
+    else if (content !== 'other') pen.rect(x - 2.4, y - 2.4, 4.8, 4.8);
+    else if (style === 'speck') pen.rect(x - 0.7, y - 0.7, 1.4, 1.4);
+    else pen.ellipse(x, y, isRelated ? 3.4 : 2.3);
+  }
+  pen.paint(`${style}.${value}`, isLie ? { width: r * 0.32 } : undefined);
+}
+
+/** Draws ribbons or the matrix, if the messages have this form. @param {Pen} pen @param {Frame} frame */
+export function drawAggregate(pen, frame) {
+  if (frame.form === 'ribbons') drawRibbons(pen, frame);
+  if (frame.form === 'matrix') drawMatrix(pen, frame);
+}
+
+/**
+ * Counts the messages by value, for each pair of nodes or of groups of nodes. The last count is of
+ * messages without a value.
+ * @param {Frame} frame
+ */
+function countByPair({ trace: { header, messages }, inFlight, past }) {
+  const groupSize = Math.ceil(header.n / CELLS_MAX);
+  const groups = Math.ceil(header.n / groupSize);
+  const { length } = header.values;
+  /** @type {Map<number, {from: number, to: number, counts: number[], total: number}>} */
+  const pairs = new Map();
+  let most = 1;
+  for (const id of inFlight) {
+    if (past && !past.messages[id]) continue;
+    const from = Math.floor(messages.from[id] / groupSize);
+    const to = Math.floor(messages.to[id] / groupSize);
+    const key = from * groups + to;
+    let pair = pairs.get(key);
+    if (!pair) pairs.set(key, (pair = { from, to, counts: Array(length + 1).fill(0), total: 0 }));
+    pair.counts[Math.min(messages.value[id], length)]++;
+    most = Math.max(most, ++pair.total);
+  }
+  return { pairs: pairs.values(), groups, most };
+}
+
+/** On each route, the values lie side by side. @param {Pen} pen @param {Frame} frame */
+function drawRibbons(pen, frame) {
+  const { layout, trace } = frame;
+  const { pairs, most } = countByPair(frame);
+  const widest = Math.min(6, Math.max(3.3, layout.outline.rx / 9));
+  for (const { from, to, counts } of pairs) {
+    const route = layout.route(from, to);
+    const { angle } = route.at(0.5);
+    const widths = counts.map((count) => count && 0.5 + (widest * count) / most);
+    widths.forEach((width, value) => {
+      if (width === 0) return;
+      const offset = sum(widths.slice(0, value)) + (width - sum(widths)) / 2;
+      pen.group({ x: -Math.sin(angle) * offset, y: Math.cos(angle) * offset }, () =>
+        along(pen, route).paint(`ribbon.${trace.header.values[value] ?? 'u'}`, { width }),
+      );
+    });
+  }
+}
+
+/**
+ * A row for each sender and a column for each receiver. The colour is the most frequent value; more
+ * messages make it darker.
+ * @param {Pen} pen @param {Frame} frame
+ */
+function drawMatrix(pen, frame) {
+  const { x, y, side } = frame.layout.matrix;
+  const { pairs, groups, most } = countByPair(frame);
+  const [left, top, cell] = [x - side / 2, y - side / 2, side / groups];
+  for (const [shade, row] of groupBy(pairs, ({ total }) => Math.ceil((SHADES * total) / most))) {
+    const byValue = groupBy(row, ({ counts }) => counts.indexOf(Math.max(...counts)));
+    pen.group({ opacity: 0.25 + (0.75 * shade) / SHADES }, () => {
+      for (const [value, alike] of byValue) {
+        for (const { from, to } of alike) pen.rect(left + to * cell, top + from * cell, cell, cell);
+        pen.paint(`cell.${frame.trace.header.values[value] ?? 'u'}`);
+      }
+    });
+  }
+  pen.rect(left, top, side, side).paint('grid');
 }

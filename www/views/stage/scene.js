@@ -1,88 +1,108 @@
-// The data for a picture of the stage: the run, the moment, the selection and the texts.
+// What the stage draws: nodes, links and messages of a run at one moment. The scene decides what is
+// shown. A skin (camps/, dots/) decides where the nodes are, and what a node and a message look like.
 
-/** @import { Layout } from '../../draw/camp-layout.js' */
-/** @import { Trace } from '../../trace/decode.js' */
-/** @import { Index } from '../../trace/trace-index.js' */
-/** @import { CausalPast } from '../../trace/causal-past.js' */
-/** @import { Pick } from '../../store/state.js' */
-/** @typedef {import('../../i18n/strings.js').Strings['stage']} StageWords */
+import { wearsMask } from '../../draw/figures.js';
+import { causalPastOf } from '../../trace/causal-past.js';
 
+/** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Entry } from './legend.js' */
+/** @import { Message, Messages } from './messages.js' */
+/** @import { Route } from './route.js' */
+
+/** @typedef {ReturnType<typeof sceneOf>} Scene */
 /**
- * @typedef {Object} Scene
- * @property {Trace} trace
- * @property {Index} index
- * @property {number} t
- * @property {boolean} paused   whether the run is paused: then more labels are shown
- * @property {Pick | null} selection
- * @property {Pick | null} hover
- * @property {boolean} hideTraitors  neither traitors nor their lies are marked
- * @property {CausalPast | null} [past]  the causes of an event, if the reader asked for them
- * @property {string[]} names   by node, may be short
- * @property {number[][]} [lastVotes]  by general, how many votes each value had in the majority
- *   that decided, where that is not a count of messages
- * @property {boolean} [bare]   without legend and charts
- * @property {StageWords} words
+ * Where things are. It never depends on the moment. A skin may add properties of its own.
+ * @typedef {object} Layout
+ * @property {Size} size
+ * @property {Point[]} nodes by id
+ * @property {Ellipse} outline of a node, relative to its position
+ * @property {(from: number, to: number) => Route} route
+ * @property {boolean} nodesOnly there is no space for links and messages
+ * @property {number} figuresMax more messages than this are drawn as dots
+ * @property {Point & {side: number}} matrix a free square, by its centre
+ * @property {{captionY: number} | null} legend null if there is no space for one. The caption moves
+ *   to `captionY` if it does not fit beside the entries.
+ */
+/**
+ * All that one picture is drawn from.
+ * @template {Layout} [L=Layout]
+ * @typedef {Scene & Messages & {layout: L, skin: Skin<any>}} Frame
+ */
+/**
+ * @template {Layout} [L=Layout]
+ * @typedef {object} Skin
+ * @property {boolean} detailed Every figure is drawn, with its route, and every lie has a label.
+ *   Otherwise a figure that would cover something becomes a dot, and only selected routes are drawn.
+ * @property {(scene: Scene, size: Size, top: number) => L} layOut text covers the upper corners
+ *   down to `top`
+ * @property {(layout: L) => Box[]} obstacles what labels must not cover
+ * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
+ * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
+ * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
+ * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
+ * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
+ * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}} legend
+ *   explains what only this skin draws
  */
 
-/** @typedef {'riders' | 'dots' | 'ribbons' | 'matrix'} Form */
-
-/** The part of the stage that each messenger needs at scale 1, in square pixels. */
-const RIDER_ROOM = 16_000;
-export const DOTS_MAX = 20_000;
-const RIBBON_NODES_MAX = 24;
-
-/**
- * How messages are drawn depends on how many are in transit, and on the room for messengers.
- * @param {number} inFlight
- * @param {Layout} layout
- * @returns {Form}
- */
-export function formFor(inFlight, { camps, size: { width, height }, rider }) {
-  if (inFlight * RIDER_ROOM * rider * rider <= width * height) return 'riders';
-  if (inFlight <= DOTS_MAX) return 'dots';
-  return camps.length <= RIBBON_NODES_MAX ? 'ribbons' : 'matrix';
+/** @param {Run} run @param {State} state */
+export function sceneOf(run, state) {
+  const { t, selection, hover, hideTraitors, names, followedItem } = state;
+  return {
+    run,
+    trace: run.trace,
+    index: run.index,
+    t,
+    selection,
+    hover,
+    hideTraitors,
+    names,
+    paused: !state.playing,
+    arrangement: state.layout,
+    /** The item that the reader follows, and how it spreads. */
+    followed: followedItem === null ? null : (run.index.items?.wave(followedItem) ?? null),
+    /** The causes of an event, if the reader asked for them. Everything else is dimmed. */
+    past: causalPastOf(run, state.why),
+    /** Whether sentences speak of generals or of peers. */
+    generals: run.trace.header.commander !== null,
+    /** A thumbnail has neither legend nor charts. */
+    isThumbnail: false,
+  };
 }
 
 /**
- * @param {Scene} scene
- * @param {'node' | 'message'} kind
- * @param {number} id
- * @returns {'selected' | 'hovered' | null}
+ * @param {Scene} scene @param {'node' | 'message'} kind @param {number} id
+ * @returns {'selected' | 'hovered' | null} also the name of a style
  */
-export function attention({ selection, hover }, kind, id) {
+export function highlightOf({ selection, hover }, kind, id) {
   if (selection?.kind === kind && selection.id === id) return 'selected';
   return hover?.kind === kind && hover.id === id ? 'hovered' : null;
 }
 
-/** The opacity of everything that is not among the causes the reader asked for. */
-export const ASIDE = 0.16;
-
-/** @param {{past?: CausalPast | null}} scene @param {number} id a message @returns {number}
- * opacity */
-export function litMessage({ past }, id) {
-  return past && !past.messages[id] ? ASIDE : 1;
-}
-
-/** @param {{past?: CausalPast | null}} scene @param {number} id a node @returns {number} opacity */
-export function litNode({ past }, id) {
-  return past && !past.nodes[id] ? 0.3 : 1;
-}
-
 /**
- * @param {Scene} scene
- * @param {number} id  a message
- * @returns {boolean}
+ * @param {Scene} scene @param {number} id
+ * @returns {'byzantine' | 'crash' | null} how a node is faulty, if the reader may know
  */
-export function seenLie({ index, hideTraitors }, id) {
-  return !hideTraitors && index.isLie(id);
+export function faultOf(scene, id) {
+  if (scene.hideTraitors || !scene.index.interventions.traitor(scene.t, id)) return null;
+  return wearsMask(scene.run, scene.t, id) ? 'byzantine' : 'crash';
 }
 
-/**
- * @param {Scene} scene
- * @param {number} id  a message
- * @returns {number}  how far it has come, from 0 to 1
- */
-export function progress({ trace: { messages }, t }, id) {
-  const { departed, arrived } = messages;
-  return (t - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+/** @param {Scene} scene @param {number} id */
+export const isCrashed = ({ index, t }, id) => index.interventions.crashed(t, id);
+
+/** @param {Scene} scene @param {number} id */
+export const nodeOpacity = (scene, id) =>
+  (scene.past && !scene.past.nodes[id] ? 0.3 : 1) * (isCrashed(scene, id) ? 0.4 : 1);
+
+/** @param {number} least @returns {number} the first of 1, 2, 5, 10, 20, ... that is not smaller */
+export function niceStep(least) {
+  let step = 1;
+  for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;
+  return step;
 }
+
+/** @param {number[]} numbers */
+export const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);

@@ -1,72 +1,69 @@
-// The toolbar over a network: buttons for its layout, and the item to follow.
+// The toolbar over a network: buttons for its arrangement, and the item to follow.
 
 import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/item-names.js';
-import { defineView } from '../../ui/view.js';
-import { strings } from '../../i18n/strings.js';
-import { layoutShown, layoutsOf } from './network/layout.js';
+import { defineView, inputValue } from '../../ui/view.js';
+import { arrangementsOf } from './dots/layout.js';
 
 /** @import { Store } from '../../store/store.js' */
-/** @import { State } from '../../store/state.js' */
-/** @import { Network } from '../../trace/network.js' */
-/** @import { Trace } from '../../trace/decode.js' */
-
-const words = strings.network;
-
-/** @param {State} state @param {Store} store @param {Trace} trace @param {Network} net */
-function layouts({ layout }, store, { header }, net) {
-  const shown = layoutShown(header, net, layout);
-  const layouts = layoutsOf(header, net);
-  if (layouts.length < 2) return nothing;
-  return html`<div class="layouts" role="group" aria-label=${words.layouts}>
-    ${layouts.map(
-      (one) => html`<button class="layout-choice" data-layout=${one}
-      aria-pressed=${one === shown ? 'true' : 'false'} title=${words.layoutHelp[one]}
-      @click=${() => store.dispatch({ type: 'layout', layout: one })}>${
-        words.layout[one]
-      }</button>`,
-    )}</div>`;
-}
-
-/** @param {Store} store @param {number | null} item */
-function choose(store, item) {
-  if (item === null) {
-    store.dispatch({ type: 'followItem', item });
-    if (store.state().selection?.kind === 'item') store.dispatch({ type: 'select', pick: null });
-  } else store.dispatch({ type: 'select', pick: { kind: 'item', id: item } });
-}
-
-/** @param {State} state @param {Store} store @param {Network} net */
-function items({ followedItem, names }, store, { list }) {
-  if (list.length === 0) return nothing;
-  const at = list.findIndex(({ id }) => id === followedItem);
-  const step = (/** @type {number} */ to) => choose(store, list[to]?.id ?? null);
-  return html`<div class="follow"><label><span>${words.follow}</span>
-    <select data-follow @change=${(/** @type {Event} */ event) => {
-      const { value } = /** @type {HTMLSelectElement} */ (event.target);
-      choose(store, value === '' ? null : Number(value));
-    }}><option value="" .selected=${at < 0}>${words.everyItem}</option>
-    ${list.map(
-      (item) =>
-        html`<option value=${item.id} .selected=${item.id === followedItem}>${itemName(
-          names,
-          item,
-        )}</option>`,
-    )}</select></label>
-    <button class="tool" aria-label=${words.itemBefore} title=${words.itemBefore}
-      ?disabled=${at <= 0} @click=${() => step(at - 1)}>${icons.stepBack}</button>
-    <button class="tool" aria-label=${words.itemAfter} title=${words.itemAfter}
-      ?disabled=${at >= list.length - 1} @click=${() => step(at + 1)}>${icons.stepOn}</button>
-  </div>`;
-}
+/** @import { Item } from '../../trace/items.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 export const mount = defineView(({ store }) => ({
   reads: ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection'],
-  render: (state) => {
+  render(state) {
     const run = store.run();
-    const net = run?.index.network;
-    if (!run || !net || state.phase !== 'ready') return nothing;
-    return html`${layouts(state, store, run.trace, net)}${items(state, store, net)}`;
+    if (!run?.index.items || state.phase !== 'ready') return nothing;
+    return html`${arrangementButtons(store, run)}${itemMenu(store, run.index.items.list)}`;
   },
 }));
+
+/** @param {Store} store @param {Run} run */
+function arrangementButtons(store, run) {
+  const { offered, shown } = arrangementsOf(run, store.state().layout);
+  if (offered.length < 2) return nothing;
+  const buttons = offered.map(
+    (layout) => html`<button class="layout-choice" data-layout=${layout}
+      aria-pressed=${layout === shown} title=${t(`stage-arrange-${layout}.title`)}
+      @click=${() => store.dispatch({ type: 'layout', layout })}
+      >${t(`stage-arrange-${layout}`)}</button>`,
+  );
+  return html`<div class="layouts" role="group" aria-label=${t('stage-arrange')}>${buttons}</div>`;
+}
+
+/** @param {Store} store @param {Item | undefined} item */
+function follow(store, item) {
+  if (item) return store.dispatch({ type: 'select', pick: { kind: 'item', id: item.id } });
+  store.dispatch({ type: 'followItem', item: null });
+  if (store.state().selection?.kind === 'item') store.dispatch({ type: 'select', pick: null });
+}
+
+/** @param {Store} store @param {Item[]} items */
+function itemMenu(store, items) {
+  if (items.length === 0) return nothing;
+  const { followedItem, names } = store.state();
+  const current = items.findIndex(({ id }) => id === followedItem);
+  const options = items.map(
+    (item, i) =>
+      html`<option value=${item.id} .selected=${i === current}>${itemName(names, item)}</option>`,
+  );
+  /** @param {Event} event */
+  const onChange = (event) =>
+    follow(
+      store,
+      items.find(({ id }) => String(id) === inputValue(event)),
+    );
+  /** @param {string} label @param {unknown} icon @param {Item | undefined} item */
+  const button = (label, icon, item) => html`<button class="tool" aria-label=${label} title=${label}
+    ?disabled=${!item} @click=${() => follow(store, item)}>${icon}</button>`;
+  return html`<div class="follow">
+    <label><span>${t('stage-follow')}</span>
+      <select data-follow @change=${onChange}>
+        <option value="" .selected=${current < 0}>${t('stage-follow.all')}</option>${options}
+      </select></label>
+    ${button(t('stage-follow.previous'), icons.stepBack, items[current - 1])}
+    ${button(t('stage-follow.next'), icons.stepOn, items[current + 1])}
+  </div>`;
+}

@@ -2,23 +2,24 @@
 // and the buttons to play and step.
 
 import { html, svg } from 'lit';
-import { defineView } from '../../ui/view.js';
+import { defineView, inputValue } from '../../ui/view.js';
 import * as icons from '../../ui/icons.js';
 import { branchesOf } from '../../store/history.js';
 import { SPEEDS } from '../../store/state.js';
 import { placeLabels } from '../../draw/text-layout.js';
-import { strings } from '../../i18n/strings.js';
+import { t } from '../../i18n/index.js';
+import { MS } from '../../trace/network.js';
 import { stepFrom } from '../narration/step.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
 
-const LEAP = 0.1;
+const PAGE_STEP = 0.1;
 /** Each round has a lane above the slider. */
 const LANES = { top: 2, height: 14 };
 /** While the traitors are hidden, no mark tells how the run goes on. */
-const HARMLESS = ['fork', 'first-difference', 'part', 'join'];
+const NO_SPOILERS = ['fork', 'first-difference', 'part', 'join'];
 /** The labels of long rounds are placed before those of short ones. */
 const ROUND_RANK = 30;
 /** The order in which the labels of marks are placed. */
@@ -53,74 +54,55 @@ const percent = (state, t) => `${(100 * share(state, t)).toFixed(3)}%`;
 
 /** Merges rounds until their bands are wide enough to see.
  * @param {import('../../trace/timeline.js').Band[]} bands */
-function thinned(bands) {
+function mergeBands(bands) {
   const every = Math.ceil(bands.length / ROUNDS_MAX);
   if (every === 1) return bands;
   return bands
-    .filter((_, place) => place % every === 0)
-    .map((band, place) => ({
+    .filter((_, i) => i % every === 0)
+    .map((band, i) => ({
       ...band,
-      to: bands[Math.min((place + 1) * every, bands.length) - 1].to,
+      to: bands[Math.min((i + 1) * every, bands.length) - 1].to,
     }));
 }
 
-/** Draws when each node was offline, one lane for each node. The selected node is highlighted.
- * @param {State} state @param {import('../../trace/network.js').Network} net */
-function downShapes(state, net) {
-  const lane = LANES.height / state.n;
-  const chosen = state.selection?.kind === 'node' ? state.selection.id : null;
-  const shapes = Array.from({ length: state.n }, (_, node) =>
-    net.offlinePeriods(node).map(
-      ({ from, to }) => svg`<rect class="down ${node === chosen ? 'down-chosen' : ''}"
-      x=${percent(state, from)}
-      width="${(100 * share(state, Math.min(to, state.ticks) - from)).toFixed(3)}%"
-      y=${node === chosen ? LANES.top : LANES.top + lane * node}
-      height=${node === chosen ? LANES.height : Math.max(lane, 0.6)} />`,
-    ),
-  );
-  return chosen === null
-    ? shapes
-    : [...shapes.slice(0, chosen), ...shapes.slice(chosen + 1), shapes[chosen]];
+/** @param {State} state @param {string} classes @param {number} tick */
+const verticalLine = (state, classes, tick) => svg`<line class=${classes}
+  x1=${percent(state, tick)} x2=${percent(state, tick)} y1="1" y2="29" />`;
+
+/**
+ * A period in one of several lanes.
+ * @param {State} state @param {string} classes @param {{from: number, to: number}} period
+ */
+function bar(state, classes, { from, to }, lane = 0, lanes = 1) {
+  const height = LANES.height / lanes;
+  const length = Math.max(Math.min(to, state.ticks) - from, state.ticks / 500);
+  return svg`<rect class=${classes} rx="1" x=${percent(state, from)} y=${LANES.top + height * lane}
+    width=${percent(state, length)} height=${Math.max(height - 0.7, 0.8)} />`;
 }
 
-/** @param {State} state @param {Run} run */
-function bandShapes(state, run) {
-  const { network } = run.index;
-  if (network) return [phaseShapes(state, run), downShapes(state, network)];
-  const bands = thinned(run.index.roundBands());
-  const lane = LANES.height / Math.max(run.index.votes ? 2 : bands.length, 1);
-  const width = (/** @type {number} */ from, /** @type {number} */ to) =>
-    `${Math.max(100 * share(state, to - from), 0.2).toFixed(3)}%`;
-  return bands.map(
-    ({ from, to, earliest }, place) => svg`
-    <rect class="band ${from <= state.t && state.t < to ? 'band-now' : ''}" rx="1"
-      x=${percent(state, earliest)} width=${width(earliest, to)}
-      y=${LANES.top + lane * (run.index.votes ? place % 2 : place)}
-      height=${Math.max(lane - 0.7, 1)} />
-    ${
-      place > 0 && bands.length <= EDGES_MAX
-        ? svg`<line class="band-edge"
-      x1=${percent(state, from)}
-      x2=${percent(state, from)} y1="1" y2="29" />`
-        : null
-    }`,
+/** When each node was offline. The selected node fills all lanes. @param {State} state @param {Run} run */
+function offlineShapes(state, { trace, index: { network } }) {
+  if (!network) return null;
+  const { n } = trace.header;
+  const selected =
+    state.selection?.kind === 'node' ? network.offlinePeriods(state.selection.id) : [];
+  const lanes = Array.from({ length: n }, (_, node) =>
+    network.offlinePeriods(node).map((period) => bar(state, 'down', period, node, n)),
   );
+  return [lanes, selected.map((period) => bar(state, 'down down-chosen', period))];
 }
 
-/** Draws the phases of a network. @param {State} state @param {Run} run */
-function phaseShapes(state, run) {
-  return run.index.roundBands().map(
-    ({ from, to }, place) => svg`
-    <rect class="band band-phase" rx="1" x=${percent(state, from)}
-      width="${(100 * share(state, to - from)).toFixed(3)}%" y=${LANES.top}
-      height=${LANES.height} />
-    ${
-      place > 0
-        ? svg`<line class="band-edge" x1=${percent(state, from)}
-      x2=${percent(state, from)} y1="1" y2="29" />`
-        : null
-    }`,
-  );
+/** The rounds, or the phases of a network. @param {State} state @param {Run} run */
+function bandShapes(state, { index }) {
+  const bands = mergeBands(index.roundBands());
+  const lanes = index.network ? 1 : index.votes ? 2 : bands.length;
+  return bands.map(({ from, to, earliest }, i) => {
+    const kind = index.network ? 'band-phase' : from <= state.t && state.t < to ? 'band-now' : '';
+    return [
+      bar(state, `band ${kind}`, { from: earliest, to }, i % lanes, lanes),
+      i > 0 && bands.length <= EDGES_MAX ? verticalLine(state, 'band-edge', from) : null,
+    ];
+  });
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
@@ -132,71 +114,64 @@ export function marks({ hideTraitors, compare, history }, { index }) {
   const forks = new Set(branchesOf(history).flatMap(({ step }) => step.intervention?.t ?? []));
   const forked = Array.from(forks, (t) => ({ kind: /** @type {const} */ ('fork'), t }));
   return [...index.milestones(), ...parts, ...forked]
-    .filter(({ kind }) => kind in RANK && (!hideTraitors || HARMLESS.includes(kind)))
+    .filter(({ kind }) => kind in RANK && (!hideTraitors || NO_SPOILERS.includes(kind)))
     .filter(({ kind }) => index.votes || kind !== 'last-decision')
     .filter(({ kind }) => !(index.network && kind === 'first-decision'));
 }
 
 /** @param {State} state @param {Run} run */
-function markShapes(state, run) {
-  return marks(state, run).map(
-    ({ kind, t }) => svg`
-    <line class="mark mark-${kind}" x1=${percent(state, t)} x2=${percent(state, t)}
-      y1="1" y2="29" />`,
-  );
-}
+const markShapes = (state, run) =>
+  marks(state, run).map((mark) => verticalLine(state, `mark mark-${mark.kind}`, mark.t));
 
-/** @param {Run} run @returns {(phase: number) => string} */
-function phaseNames({ trace: { header }, index }) {
-  const first = index.network?.blocksOnly ? strings.network.lottery : strings.network.gossip;
-  return (phase) => (phase === 1 ? first : strings.network.then(header.network?.then ?? ''));
+/** @param {Run} run @param {number} round */
+function bandName({ index: { network } }, round) {
+  if (!network) return t('timeline-round', { round });
+  const first = network.blocksOnly ? 'lottery' : 'gossip';
+  return t(`timeline-phase.${round === 1 ? first : network.info.then}`);
 }
 
 /** @param {State} state @param {Run} run */
 function labelsOf(state, run) {
-  const nameRound = run.index.network
-    ? phaseNames(run)
-    : run.index.votes
-      ? strings.votes.round
-      : strings.round;
-  const rounds = thinned(run.index.roundBands()).map(({ round, from, to }) => {
-    const rank = ROUND_RANK * (1 - share(state, to - from));
-    return { text: nameRound(round), t: from, rank, kind: 'round' };
-  });
-  const named = marks(state, run).map(({ kind, t }) => ({
-    text: strings.mark[kind],
-    t,
-    rank: RANK[kind],
-    kind,
-  }));
-  return [...rounds, ...named].map(
-    ({ text, t, rank, kind }) => html`
-    <span class="label label-${kind}" data-share=${share(state, t)} data-rank=${rank}>${
-      text
-    }</span>`,
-  );
+  /** @param {string} kind @param {number} tick @param {number} rank @param {string} text */
+  const label = (kind, tick, rank, text) => html`<span class="label label-${kind}"
+    data-share=${share(state, tick)} data-rank=${rank}>${text}</span>`;
+  return [
+    mergeBands(run.index.roundBands()).map(({ round, from, to }) =>
+      label('round', from, ROUND_RANK * (1 - share(state, to - from)), bandName(run, round)),
+    ),
+    marks(state, run).map(({ kind, t: tick }) =>
+      label(kind, tick, RANK[kind], t(`timeline-mark.${kind}`)),
+    ),
+  ];
 }
 
-/** Places the labels so that they do not touch, and hides those without room.
+/** Only in a network does a tick have a duration. @param {State} state @param {Run | null} run */
+function timeText({ t: now, ticks: end }, run) {
+  if (!run?.index.network) return t('timeline-slider.ticks', { now, end });
+  const inMs = (/** @type {number} */ tick) => Number((tick / MS).toFixed(tick < 100 * MS ? 1 : 0));
+  return t('timeline-slider.duration', { now: inMs(now), end: inMs(end) });
+}
+
+/** Places the labels so that they do not touch, and hides those without space.
  * @param {HTMLElement} el */
-function settleLabels(el) {
+function positionLabels(el) {
   const line = el.querySelector('.labels');
   if (!line) return;
   const spans = /** @type {HTMLElement[]} */ ([...line.querySelectorAll('.label')]);
   if (spans.length === 0) return;
-  const room = line.clientWidth;
-  const places = placeLabels(
+  const width = line.clientWidth;
+  const starts = placeLabels(
     spans.map((span) => ({
-      x: Number(span.dataset.share) * room,
+      x: Number(span.dataset.share) * width,
       width: span.offsetWidth,
       rank: Number(span.dataset.rank),
     })),
-    room,
+    width,
   );
   spans.forEach((span, index) => {
-    const place = places[index];
-    span.classList.toggle('label-off', place === null);
-    span.style.setProperty('inset-inline-start', `${place ?? 0}px`);
+    const start = starts[index];
+    span.classList.toggle('label-off', start === null);
+    span.style.setProperty('inset-inline-start', `${start ?? 0}px`);
   });
 }
 
@@ -213,16 +188,13 @@ function seekTo(store, event) {
 function slider(state, store) {
   const run = store.run();
   const ready = state.phase === 'ready' && run;
-  const leap = (/** @type {number} */ sign) =>
-    store.dispatch({ type: 'seek', t: state.t + sign * LEAP * state.ticks });
+  const page = (/** @type {number} */ sign) =>
+    store.dispatch({ type: 'seek', t: state.t + sign * PAGE_STEP * state.ticks });
   const x = percent(state, state.t);
   return html`<div class="line">
-    <div class="track" role="slider" tabindex="0" aria-label=${strings.timeline}
+    <div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.t}
-      aria-valuetext=${(run?.index.network ? strings.network.tick : strings.tick)(
-        state.t,
-        state.ticks,
-      )} aria-disabled=${ready ? 'false' : 'true'}
+      aria-valuetext=${timeText(state, run)} aria-disabled=${ready ? 'false' : 'true'}
       @pointerdown=${(/** @type {PointerEvent} */ event) => {
         /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
         seekTo(store, event);
@@ -231,12 +203,13 @@ function slider(state, store) {
         if (event.buttons & 1) seekTo(store, event);
       }}
       @keydown=${(/** @type {KeyboardEvent} */ event) => {
-        if (event.key === 'PageUp') leap(1);
-        if (event.key === 'PageDown') leap(-1);
+        if (event.key === 'PageUp') page(1);
+        if (event.key === 'PageDown') page(-1);
       }}>
       <svg class="bands" aria-hidden="true">
         <rect class="rail" x="0" y="20" width="100%" height="5" rx="2.5" />
         ${ready ? bandShapes(state, run) : null}
+        ${ready ? offlineShapes(state, run) : null}
         ${ready ? markShapes(state, run) : null}
         <rect class="played" x="0" y="20" width=${x} height="5" rx="2.5" />
         <line class="hair" x1=${x} x2=${x} y1="1" y2="22" />
@@ -247,10 +220,10 @@ function slider(state, store) {
   </div>`;
 }
 
-/** @param {string} label @param {unknown} icon @param {() => void} act @param {boolean} off */
-function button(label, icon, act, off, extra = '') {
+/** @param {string} label @param {unknown} icon @param {() => void} onClick @param {boolean} off */
+function button(label, icon, onClick, off, extra = '') {
   return html`<button class="tool ${extra}" aria-label=${label} title=${label} ?disabled=${off}
-    @click=${act}>${icon}</button>`;
+    @click=${onClick}>${icon}</button>`;
 }
 
 /** @param {State} state @param {Store} store */
@@ -259,43 +232,40 @@ function controls(state, store) {
   const seek = (/** @type {number} */ t) => () => store.dispatch({ type: 'seek', t });
   const { playing, ticks, speed } = state;
   return html`<div class="tools">
-    ${button(strings.toStart, icons.toStart, seek(0), off)}
-    ${button(strings.stepBack, icons.stepBack, () => seek(stepFrom(store, -1))(), off)}
+    ${button(t('timeline-start'), icons.toStart, seek(0), off)}
+    ${button(t('timeline-previous'), icons.stepBack, () => seek(stepFrom(store, -1))(), off)}
     ${button(
-      playing ? strings.pause : strings.play,
+      playing ? t('timeline-pause') : t('timeline-play'),
       playing ? icons.pause : icons.play,
       () => store.dispatch({ type: 'play', on: !playing }),
       off,
       'tool-play',
     )}
-    ${button(strings.stepOn, icons.stepOn, () => seek(stepFrom(store, 1))(), off)}
-    ${button(strings.toEnd, icons.toEnd, seek(ticks), off)}
-    <label class="speed"><span class="unseen">${strings.speed}</span>
+    ${button(t('timeline-next'), icons.stepOn, () => seek(stepFrom(store, 1))(), off)}
+    ${button(t('timeline-end'), icons.toEnd, seek(ticks), off)}
+    <label class="speed"><span class="unseen">${t('timeline-speed')}</span>
       <select @change=${(/** @type {Event} */ event) =>
-        store.dispatch({
-          type: 'speed',
-          speed: Number(/** @type {HTMLSelectElement} */ (event.target).value),
-        })}>${SPEEDS.map(
+        store.dispatch({ type: 'speed', speed: Number(inputValue(event)) })}>${SPEEDS.map(
         (one) =>
-          html`<option value=${one} .selected=${one === speed}>${strings.times(one)}</option>`,
+          html`<option value=${one} .selected=${one === speed}>${t('timeline-speed.option', { speed: one })}</option>`,
       )}</select></label>
   </div>`;
 }
 
 export const mount = defineView(({ el, store }) => {
-  let settled = '';
-  const watch = new ResizeObserver(() => settleLabels(el));
-  const settle = (/** @type {State} */ state) => {
+  let positionedFor = '';
+  const observer = new ResizeObserver(() => positionLabels(el));
+  const onUpdate = (/** @type {State} */ state) => {
     const { scenario, phase, hideTraitors, history, compare } = state;
     const key = [scenario, phase, hideTraitors, history.made, compare.phase, compare.first].join(
       ' ',
     );
-    if (key === settled) return;
-    settled = key;
+    if (key === positionedFor) return;
+    positionedFor = key;
     // Called after the page has laid out the timeline. Reading widths here would force an extra
     // layout.
-    watch.unobserve(el);
-    watch.observe(el);
+    observer.unobserve(el);
+    observer.observe(el);
   };
   return {
     reads: [
@@ -311,7 +281,7 @@ export const mount = defineView(({ el, store }) => {
       'history',
     ],
     render: (state) => html`${controls(state, store)}${slider(state, store)}`,
-    updated: settle,
-    dispose: () => watch.disconnect(),
+    updated: onUpdate,
+    dispose: () => observer.disconnect(),
   };
 });

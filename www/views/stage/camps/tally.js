@@ -1,17 +1,17 @@
 // Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
 // that wait for its messenger.
 
-import { paramsOf } from '../../trace/scenario.js';
-import { glyph } from '../../draw/figures.js';
-import { CAMP } from '../../draw/camp-layout.js';
-import { textWidth } from '../../draw/pen.js';
-import { valueStyle, shownOrder } from '../../draw/values.js';
-import { attention } from './scene.js';
+import { paramsOf } from '../../../trace/scenario.js';
+import { glyph } from '../../../draw/figures.js';
+import { CAMP } from './layout.js';
+import { textWidth } from '../../../draw/pen.js';
+import { valueStyle, shownOrder } from '../../../draw/values.js';
+import { highlightOf, niceStep } from '../scene.js';
 
-/** @import { Camp, Layout } from '../../draw/camp-layout.js' */
-/** @import { Pen } from '../../draw/pen.js' */
-/** @import { Scene } from './scene.js' */
-/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Camp, Ring } from './layout.js' */
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Scene } from '../scene.js' */
+/** @import { Trace } from '../../../trace/decode.js' */
 
 const BRICKS = 16;
 /** From this scale on, all camps show their numbers. */
@@ -28,15 +28,7 @@ const BRICK = { width: 14, height: 4.4, gap: 1.3 };
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
 export function brickWorth({ index }) {
-  return worthOf(index.mostHeard);
-}
-
-/** @param {number} most  the largest count @returns {number} */
-function worthOf(most) {
-  const least = most / BRICKS;
-  let worth = 1;
-  for (let i = 0; worth < least; i++) worth *= i % 3 === 1 ? 2.5 : 2;
-  return worth;
+  return niceStep(index.mostHeard / BRICKS);
 }
 
 /**
@@ -55,16 +47,16 @@ export const isDeep = ({ rounds, scenario }) => rounds > 2 && paramsOf(scenario)
  */
 function countsOf(scene, id) {
   const decided = scene.index.decision(scene.t, id) !== null;
-  const counts = decided ? scene.lastVotes?.[id] : undefined;
+  const counts = decided && isDeep(scene.trace.header) && scene.run.report.votes?.[id];
   return counts
-    ? { counts, decided, worth: worthOf(scene.trace.header.n) }
+    ? { counts, decided, worth: niceStep(scene.trace.header.n / BRICKS) }
     : { counts: scene.index.heard(scene.t, id), decided, worth: brickWorth(scene) };
 }
 
 /**
  * @param {Pen} pen
  * @param {Scene} scene
- * @param {Layout} layout
+ * @param {Ring} layout
  * @param {Camp} camp
  */
 export function drawTally(pen, scene, layout, { id, x, y, side }) {
@@ -91,25 +83,25 @@ export function drawTally(pen, scene, layout, { id, x, y, side }) {
     pen.paint(`dot.${values[value]}`);
   });
   const [first, second] = order.map((value) => counts[value]);
-  const room = 2 * (layout.gap - (CAMP.half + CAMP.score) * layout.scale);
+  const width = 2 * (layout.gap - (CAMP.half + CAMP.score) * layout.scale);
   const { mostHeard } = scene.index;
-  if (!hasNumbers(scene, layout, id, `${mostHeard} < ${mostHeard}`, room)) return;
+  if (!hasNumbers(scene, layout, id, `${mostHeard} < ${mostHeard}`, width)) return;
   drawScore(pen, { x: middle, y: foot + 20 }, [first, second], decided);
 }
 
 /**
  * Whether a camp shows its numbers. If they would touch its neighbour, only the selected camp does.
  * @param {Scene} scene
- * @param {Layout} layout
+ * @param {Ring} layout
  * @param {number} id
  * @param {string} text  the longest that a camp may show
- * @param {number} room  for the text, in px
+ * @param {number} width  for the text, in px
  * @returns {boolean}
  */
-function hasNumbers(scene, { scale }, id, text, room) {
+function hasNumbers(scene, { scale }, id, text, width) {
   return (
-    (scale >= NUMBERS_FROM && textWidth(text, 11, 700) <= room) ||
-    attention(scene, 'node', id) !== null
+    (scale >= NUMBERS_FROM && textWidth(text, 11, 700) <= width) ||
+    highlightOf(scene, 'node', id) !== null
   );
 }
 
@@ -117,10 +109,10 @@ function hasNumbers(scene, { scale }, id, text, room) {
  * The width for the name under a camp, between the numbers beside it, or where there are none,
  * between the names of its neighbours.
  * @param {Scene} scene
- * @param {Layout} layout
+ * @param {Ring} layout
  * @returns {number}
  */
-export function roomForName({ index }, { scale, gap }) {
+export function nameWidth({ index }, { scale, gap }) {
   if (scale < NUMBERS_FROM) return Math.max(128 * scale, 0.7 * gap);
   const half = 11 + textWidth(String(index.mostHeard), 11, 700);
   return Math.min(128 * scale, 2 * (CAMP.score * scale - half));
@@ -161,7 +153,7 @@ function drawScore(pen, { x, y }, [first, second], decided) {
  * Draws the waiting messages on the other side of the camp.
  * @param {Pen} pen
  * @param {Scene} scene
- * @param {Layout} layout
+ * @param {Ring} layout
  * @param {Camp} camp
  */
 export function drawQueue(pen, scene, layout, { id, x, y, side }) {
@@ -170,10 +162,10 @@ export function drawQueue(pen, scene, layout, { id, x, y, side }) {
   const at = x - side * QUEUE_AT * layout.scale;
   const shown = Math.min(count, 5);
   pen.group({ x: at, y: y + 2, scale: Math.max(0.5, layout.scale) }, () =>
-    pen.cached(`queue ${shown}`, QUEUE_BOX, (still) => drawScrolls(still, shown)),
+    pen.cached(`queue ${shown}`, QUEUE_BOX, (pen) => drawScrolls(pen, shown)),
   );
-  const room = layout.gap - 2 * QUEUE_AT * layout.scale - 8;
-  if (hasNumbers(scene, layout, id, String(scene.index.mostHeard), room)) {
+  const width = layout.gap - 2 * QUEUE_AT * layout.scale - 8;
+  if (hasNumbers(scene, layout, id, String(scene.index.mostHeard), width)) {
     pen.text(String(count), at, y + 16, 'count', { size: 11 });
   }
 }

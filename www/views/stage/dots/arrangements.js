@@ -1,16 +1,12 @@
-// More layouts of a network, each for one question: by place (how far apart are the peers?), by
-// hops (how many messages does it take?), as a race (who got it first?). None of them is random.
+// Arranges the nodes of a network, each way for one question: by links (who is connected?), by place
+// (how far apart are they?), by hops (how many messages does it take?), as a race (who got it
+// first?). None of them is random.
 
-/** @import { Edges } from './camp-layout.js' */
-/** @import { Size } from './pen.js' */
-/** @import { Point } from './node-layout.js' */
+import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 
-/** @typedef {Point & {rx: number, ry: number}} Oval */
-/** @typedef {Oval & {name: Point}} Ring  with the place of its name */
-/**
- * What is drawn behind the nodes.
- * @typedef {{regions?: Oval[], rings?: Ring[], race?: Race}} Marks
- */
+/** @import { Box, Ellipse, Point } from '../../../draw/pen.js' */
+
+/** @typedef {Ellipse & {name: Point}} Ring  with the position of its name */
 /**
  * @typedef {Object} Race
  * @property {number} left
@@ -19,8 +15,10 @@
  * @property {number} never  the left edge of the column of nodes that it never reached
  * @property {(t: number) => number} x
  */
-/** @typedef {{spots: Point[], r: number, marks: Marks}} Placing */
-/** @typedef {{x: number, y: number, width: number, height: number}} Room */
+/**
+ * The positions and the radius of the nodes, and what is drawn behind them.
+ * @typedef {{nodes: Point[], r: number, regions?: Ellipse[], rings?: Ring[], race?: Race}} Arrangement
+ */
 
 const RADIUS = { least: 4, most: 22 };
 /** The smallest radius at which a node shows its name below it. */
@@ -34,47 +32,124 @@ const FLAT = 34;
 /** The golden angle, by which the seeds of a sunflower follow each other without overlapping. */
 const GOLDEN = Math.PI * (3 - Math.sqrt(5));
 
-/** @param {Size} size @param {Edges} edges @returns {Room} */
-export function roomOf(size, { top, right, bottom, left }) {
-  return {
-    x: left,
-    y: top,
-    width: Math.max(40, size.width - left - right),
-    height: Math.max(40, size.height - top - bottom),
-  };
-}
+const FORCE_STEPS = 240;
+
+/** @param {Box} box @returns {Point} */
+export const centerOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
 
 /**
- * @param {Point[]} spots
+ * @param {Point[]} nodes
  * @param {number} most
  * @returns {number} a radius at which no two nodes touch
  */
-function radiusFor(spots, most) {
+function radiusFor(nodes, most, share = 0.38) {
   let near = Infinity;
-  for (let i = 0; i < spots.length; i++) {
+  for (let i = 0; i < nodes.length; i++) {
     for (let j = 0; j < i; j++) {
-      near = Math.min(near, Math.hypot(spots[i].x - spots[j].x, spots[i].y - spots[j].y));
+      near = Math.min(near, Math.hypot(nodes[i].x - nodes[j].x, nodes[i].y - nodes[j].y));
     }
   }
-  return Math.min(most, Math.max(RADIUS.least, near * 0.38));
+  return Math.min(most, Math.max(RADIUS.least, near * share));
 }
 
-/** @param {Room} room @returns {number} */
+/** @param {Box} area @returns {number} */
 const largest = ({ width, height }) => Math.min(RADIUS.most, width / 20, height / 14);
+
+/**
+ * On a circle, on a lattice or by forces. The forces are computed once, for areas of any size.
+ * @param {number} n @param {[number, number][]} edges @param {string} topology
+ * @returns {(area: Box) => Arrangement}
+ */
+export function byLinks(n, edges, topology) {
+  const isCircle = ['ring', 'ws', 'complete'].includes(topology);
+  const unit = topology === 'grid' ? lattice(n, edges) : byForces(n, isCircle ? [] : edges);
+  const [widest, tallest] = isCircle ? [1.5, 1.2] : [1.9, 1.4];
+  return (area) => {
+    const most = Math.min(25, area.width / 20, area.height / 15);
+    const margin = most * 1.45 + 8;
+    const wide = Math.max(20, area.width / 2 - margin - 10);
+    const high = Math.max(20, area.height / 2 - margin);
+    const [rx, ry] = [Math.min(wide, high * widest), Math.min(high, wide * tallest)];
+    const center = centerOf(area);
+    const nodes = unit.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y }));
+    return { nodes, r: radiusFor(nodes, most, 0.36) };
+  };
+}
+
+/** @param {number} n @param {[number, number][]} edges @returns {Point[]} from -1 to 1 */
+function byForces(n, edges) {
+  const circle = Array.from({ length: n }, (_, id) => {
+    const angle = (2 * Math.PI * id) / n;
+    return { x: Math.sin(angle), y: -Math.cos(angle) };
+  });
+  if (edges.length === 0) return circle;
+  const nodes = circle.map(({ x, y }) => ({ x: 200 * x, y: 200 * y }));
+  const links = edges.map(([source, target]) => ({ source, target }));
+  forceSimulation(nodes)
+    .stop()
+    .force('link', forceLink(links).distance(60))
+    .force('charge', forceManyBody().strength(-260))
+    .force('collide', forceCollide(26))
+    .force('x', forceX(0).strength(0.07))
+    .force('y', forceY(0).strength(0.09))
+    .tick(FORCE_STEPS);
+  return normalize(nodes);
+}
+
+/** @param {number} n @param {[number, number][]} edges @returns {Point[]} row by row */
+function lattice(n, edges) {
+  const below = edges.find(([one, two]) => one === 0 && two > 1);
+  const width = below ? below[1] : n;
+  return normalize(
+    Array.from({ length: n }, (_, id) => ({ x: id % width, y: Math.floor(id / width) })),
+  );
+}
+
+/** @param {Point[]} points @returns {Point[]} scaled to the whole range */
+function normalize(points) {
+  const fit = (/** @type {number[]} */ all) => {
+    const [low, high] = [Math.min(...all), Math.max(...all)];
+    return (/** @type {number} */ at) => (high > low ? (2 * (at - low)) / (high - low) - 1 : 0);
+  };
+  const [x, y] = [fit(points.map((point) => point.x)), fit(points.map((point) => point.y))];
+  return points.map((point) => ({ x: x(point.x), y: y(point.y) }));
+}
+
+/**
+ * Places the nodes row by row in the order of their ids, as large as possible.
+ * @param {number} n
+ * @param {Box} area
+ * @returns {Arrangement}
+ */
+export function asSquares(n, area) {
+  const [{ width, height }, middle] = [area, centerOf(area)];
+  const columns = Math.ceil(Math.sqrt((n * width) / height));
+  const rows = Math.ceil(n / columns);
+  const side = Math.min(width / columns, height / rows);
+  const left = middle.x - (side * (columns - 1)) / 2;
+  const top = middle.y - (side * (rows - 1)) / 2;
+  return {
+    r: side / 2,
+    nodes: Array.from({ length: n }, (_, id) => ({
+      x: left + side * (id % columns),
+      y: top + side * Math.floor(id / columns),
+    })),
+  };
+}
 
 /**
  * One region for each place, on a ring. The nodes inside are arranged like the seeds of a
  * sunflower.
  * @param {number[]} place  by node
  * @param {number} places   the number of places
- * @param {Room} room
- * @returns {Placing}
+ * @param {Box} area
+ * @returns {Arrangement}
  */
-export function byPlace(place, places, room) {
-  const regions = regionsIn(places, room);
+export function byPlace(place, places, area) {
+  const regions = regionsIn(places, area);
   const seen = new Array(places).fill(0);
   const counts = regions.map((_, region) => place.filter((one) => one === region).length);
-  const spots = place.map((region) => {
+  const nodes = place.map((region) => {
     const { x, y, rx, ry } = regions[region];
     const at = seen[region]++;
     if (counts[region] === 1) return { x, y };
@@ -82,17 +157,17 @@ export function byPlace(place, places, room) {
     const angle = at * GOLDEN;
     return { x: x + rx * away * Math.cos(angle), y: y + ry * away * Math.sin(angle) };
   });
-  return { spots, r: radiusFor(spots, largest(room)), marks: { regions } };
+  return { nodes, r: radiusFor(nodes, largest(area)), regions };
 }
 
 /**
  * Places equal regions on a ring that fills the space, each with space for its name above. If they
  * would become too flat, they stand in a row.
- * @param {number} count @param {Room} room @returns {Oval[]}
+ * @param {number} count @param {Box} area @returns {Ellipse[]}
  */
-function regionsIn(count, room) {
-  const ring = ringIn(count, room);
-  const { x, y, width, height } = room;
+function regionsIn(count, area) {
+  const ring = ringIn(count, area);
+  const { x, y, width, height } = area;
   const [half, ry] = [width / (2 * count), (height - NAME) / 2];
   if (ring[0].ry >= FLAT || half < ry) return ring;
   return ring.map((_, i) => ({
@@ -103,7 +178,7 @@ function regionsIn(count, room) {
   }));
 }
 
-/** @param {number} count @param {Room} room @returns {Oval[]} */
+/** @param {number} count @param {Box} area @returns {Ellipse[]} */
 function ringIn(count, { x, y, width, height }) {
   const radius = count === 1 ? 1 : Math.sin(Math.PI / count) * 0.9;
   const discs = Array.from({ length: count }, (_, i) => {
@@ -157,7 +232,7 @@ const angleOf = (i, count, hop) =>
 
 /**
  * The name of a ring stands between its last node and its first.
- * @param {Oval} ring
+ * @param {Ellipse} ring
  * @param {number} hop
  * @param {number[]} hops
  * @returns {Ring}
@@ -174,16 +249,16 @@ function named(ring, hop, hops) {
  * The sources are in the middle, and there is one ring for each hop. Nodes without a path are on
  * one more ring.
  * @param {number[]} hops  by node
- * @param {Room} room
- * @returns {Placing}
+ * @param {Box} area
+ * @returns {Arrangement}
  */
-export function byHops(hops, room) {
+export function byHops(hops, area) {
   const reached = hops.filter((hop) => hop !== Infinity);
   const far = Math.max(1, ...reached);
   const count = far + (reached.length < hops.length ? 1 : 0);
-  const most = largest(room);
-  const middle = { x: room.x + room.width / 2, y: room.y + room.height / 2 };
-  const [rx, ry] = [room.width / 2 - most * 1.6 - NAME, room.height / 2 - most * 1.6].map((half) =>
+  const most = largest(area);
+  const middle = centerOf(area);
+  const [rx, ry] = [area.width / 2 - most * 1.6 - NAME, area.height / 2 - most * 1.6].map((half) =>
     Math.max(LEAST, half),
   );
   const rings = Array.from({ length: count }, (_, i) => ({
@@ -192,23 +267,23 @@ export function byHops(hops, room) {
     ry: (ry * (i + 1)) / count,
   }));
   /** @type {Point[]} */
-  const spots = new Array(hops.length);
+  const nodes = new Array(hops.length);
   for (let hop = 0; hop <= count; hop++) {
     const ids = [...hops.keys()].filter((id) => (hops[id] === Infinity ? count : hops[id]) === hop);
     const ring = hop === 0 ? { ...middle, rx: most * 1.6, ry: most * 1.6 } : rings[hop - 1];
     ids.forEach((id, i) => {
       const angle = angleOf(i, ids.length, hop);
       const away = hop === 0 && ids.length === 1 ? 0 : 1;
-      spots[id] = {
+      nodes[id] = {
         x: ring.x + away * ring.rx * Math.cos(angle),
         y: ring.y + away * ring.ry * Math.sin(angle),
       };
     });
   }
   return {
-    spots,
-    r: radiusFor(spots, most),
-    marks: { rings: rings.slice(0, far).map((ring, i) => named(ring, i + 1, hops)) },
+    nodes,
+    r: radiusFor(nodes, most),
+    rings: rings.slice(0, far).map((ring, i) => named(ring, i + 1, hops)),
   };
 }
 
@@ -216,24 +291,24 @@ export function byHops(hops, room) {
  * Places the nodes from left to right by the tick at which each got the item, and those that never
  * got it in a column at the right. Nodes of about the same tick stand above each other.
  * @param {(number | null)[]} ticks  by node
- * @param {Room} room
- * @returns {Placing}
+ * @param {Box} area
+ * @returns {Arrangement}
  */
-export function byRace(ticks, room) {
+export function byRace(ticks, area) {
   const got = ticks.filter((tick) => tick !== null);
   const [first, last] = [Math.min(...got), Math.max(...got)];
   const missing = ticks.length - got.length;
-  let r = largest(room);
+  let r = largest(area);
   for (;;) {
-    const columns = missing === 0 ? 0 : Math.ceil(missing / Math.max(1, lanesIn(room, r)));
-    const never = room.x + room.width - columns * 2.6 * r;
-    const [left, right] = [room.x + 2 * r, never - (columns > 0 ? 2.6 : 1.6) * r];
+    const columns = missing === 0 ? 0 : Math.ceil(missing / Math.max(1, lanesIn(area, r)));
+    const never = area.x + area.width - columns * 2.6 * r;
+    const [left, right] = [area.x + 2 * r, never - (columns > 0 ? 2.6 : 1.6) * r];
     const x = (/** @type {number} */ t) =>
       left + ((right - left) * (t - first)) / Math.max(1, last - first);
-    const race = { left, right, never, x, foot: room.y + room.height - 20 };
-    const spots = swarm(ticks, race, room, r);
-    if (spots || r <= RADIUS.least) {
-      return { spots: spots ?? ticks.map(() => ({ x: left, y: room.y })), r, marks: { race } };
+    const race = { left, right, never, x, foot: area.y + area.height - 20 };
+    const nodes = swarm(ticks, race, area, r);
+    if (nodes || r <= RADIUS.least) {
+      return { nodes: nodes ?? ticks.map(() => ({ x: left, y: area.y })), r, race };
     }
     r = Math.max(RADIUS.least, r * 0.9);
   }
@@ -242,19 +317,19 @@ export function byRace(ticks, room) {
 /** The distance between two lanes, with space for the names if they are shown. @param {number} r */
 const laneHeight = (r) => Math.max(2.6 * r, r >= NAMED ? 2 * r + 14 : 0);
 
-/** @param {Room} room @param {number} r @returns {number} */
-const lanesIn = (room, r) => Math.floor((room.height - 46) / laneHeight(r));
+/** @param {Box} area @param {number} r @returns {number} */
+const lanesIn = (area, r) => Math.floor((area.height - 46) / laneHeight(r));
 
 /**
- * @param {(number | null)[]} ticks @param {Race} race @param {Room} room @param {number} r
+ * @param {(number | null)[]} ticks @param {Race} race @param {Box} area @param {number} r
  * @returns {Point[] | null}  null if there is not enough space for all
  */
-function swarm(ticks, race, room, r) {
+function swarm(ticks, race, area, r) {
   const apart = 2.6 * r;
-  const lanes = lanesIn(room, r);
-  const middle = room.y + (room.height - 30) / 2;
+  const lanes = lanesIn(area, r);
+  const middle = area.y + (area.height - 30) / 2;
   /** @type {Point[]} */
-  const spots = new Array(ticks.length);
+  const nodes = new Array(ticks.length);
   /** @type {number[]} */
   const ends = new Array(Math.max(1, lanes)).fill(-Infinity);
   const ids = [...ticks.keys()].sort((a, b) => (ticks[a] ?? 0) - (ticks[b] ?? 0) || a - b);
@@ -272,7 +347,7 @@ function swarm(ticks, race, room, r) {
     const tick = ticks[id];
     if (tick === null) {
       const rows = Math.max(1, lanes);
-      spots[id] = {
+      nodes[id] = {
         x: race.never + apart * (Math.floor(missing / rows) + 0.5),
         y: middle + off(missing % rows),
       };
@@ -283,7 +358,7 @@ function swarm(ticks, race, room, r) {
     const lane = free(x, turn++);
     if (lane < 0 && r > RADIUS.least) return null;
     ends[Math.max(0, lane)] = x;
-    spots[id] = { x, y: middle + off(Math.max(0, lane)) };
+    nodes[id] = { x, y: middle + off(Math.max(0, lane)) };
   }
-  return spots;
+  return nodes;
 }

@@ -1,0 +1,181 @@
+## For screen readers. $generals is false where the nodes are peers.
+
+stage-label = Animation
+    .keys =
+        { $generals ->
+            [true] Animation: Die Pfeiltasten wählen einen General aus, Escape verlässt sie
+           *[false] Animation: Die Pfeiltasten wählen einen Peer aus, Escape verlässt sie
+        }
+stage-node =
+    { $generals ->
+        [true] General { $name }
+       *[false] Peer { $name }
+    }
+    .decided = entschieden: { $value }
+    .holds =
+        { $generals ->
+            [true] hörte { $value }
+           *[false] hält { $value }
+        }
+    .empty =
+        { $generals ->
+            [true] hat noch nichts gehört
+           *[false] hält noch keinen Wert
+        }
+    .queued =
+        { $count ->
+            [one] { $count } wartet auf seinen Boten
+           *[other] { $count } warten auf seinen Boten
+        }
+
+## Names in the picture and entries of the legend. A narrow stage takes .short.
+
+stage-city = die feindliche Stadt
+stage-commander = Befehlshaber
+stage-byzantine =
+    { $generals ->
+        [true] Verräter
+       *[false] byzantinisch
+    }
+stage-crashed = ausgefallen
+stage-may-crash = kann ausfallen
+stage-offline = offline
+stage-merchant = Händler
+    .loss = verliert { $amount }
+stage-client =
+    { $votes ->
+        [true] Client, stimmt nicht ab
+       *[false] Client
+    }
+stage-decided =
+    { $chain ->
+        [true] endgültig
+       *[false] entschieden
+    }
+stage-lie =
+    { $generals ->
+        [true] eine Lüge: nicht das, was der General gehört hat
+       *[false] eine Lüge: nicht das, was der Peer sagen müsste
+    }
+    .short = eine Lüge
+stage-missing = eine fehlende Nachricht
+    .short = fehlt
+stage-undelivered = verloren, ignoriert oder verpasst
+    .short = verloren, verpasst
+stage-partition = Netz geteilt
+stage-cut = Verbindung getrennt
+stage-queued = wartet auf den Boten
+stage-returning = reitet zurück
+stage-signatures = Signaturen
+stage-forged = gefälscht
+stage-request = verbindet sich oder fragt
+stage-block = Block
+stage-behind = andere Kette als die meisten
+stage-pie = wie viele Zahlungen er hat
+stage-height = Länge seiner Kette
+
+## Labels of messages. $held is what an honest node would say, $before the label so far.
+
+stage-lie-commander = plant { $held }, sagt { $value }
+    .short = plant { $held }
+stage-lie-lieutenant = hörte { $held }, sagt { $value }
+    .short = hörte { $held }
+stage-lie-peer = müsste { $held } sagen, sagt { $value }
+    .short = müsste { $held } sagen
+stage-signed = { $before }, signiert von { $signer }
+    .next = { $before }, dann von { $signer }
+stage-fault =
+    .drop = geht verloren
+    .delay = verzögert
+    .alter = geändert
+    .duplicate = eine Kopie
+    .inject = eingeschleust
+
+## Captions
+
+stage-messages =
+    { $count ->
+        [one] { $count } Nachricht
+       *[other] { $count } Nachrichten
+    }
+stage-links =
+    { $links ->
+        [one] { $links } Verbindung
+       *[other] { $links } Verbindungen
+    }
+stage-bricks = 1 Block = { stage-messages }
+    .deep = Blöcke: Nachrichten, dann Stimmen
+stage-many =
+    .dots = { stage-messages } unterwegs, jede ist ein Punkt
+    .ribbons = { stage-messages } unterwegs: Ein breiteres Band bedeutet mehr Nachrichten
+    .matrix = { stage-messages } unterwegs: eine Zeile je Absender, eine Spalte je Empfänger
+stage-many-links = { stage-links }: Wähle einen Peer aus, um seine zu sehen
+stage-squares = { $count } Peers, jeder ist ein Quadrat
+stage-hidden =
+    .links = nicht gezeichnet: { stage-links }
+    .messages = nicht gezeichnet: { stage-messages }
+    .both = nicht gezeichnet: { stage-links }, { stage-messages }
+stage-complete = alle Peers sind mit allen verbunden
+
+## Behind the nodes
+
+stage-hops =
+    { $count ->
+        [one] { $count } Hop
+       *[other] { $count } Hops
+    }
+stage-ms = { $ms } ms
+stage-region = Ort { $name }
+    .latency = { $name } · innen { $ms } ms
+stage-race = Zeit, bis Zahlung { $item } jeden Peer erreichte
+    .never = nie
+
+## Charts
+
+stage-peers =
+    { $count ->
+        [one] { $count } Peer
+       *[other] { $count } Peers
+    }
+stage-honest-peers =
+    { $count ->
+        [one] { $count } ehrlichen Peer
+       *[other] { $count } ehrlichen Peers
+    }
+stage-tally =
+    .honest = Werte von { stage-honest-peers }
+    .all = Werte von { stage-peers }
+    .item = { $item } bei { stage-honest-peers }
+    .items = alle Zahlungen bei { stage-honest-peers }
+    .chains =
+        { $count ->
+            [one] letzter Block von { $count } Kette
+           *[other] letzter Block von { $count } Ketten
+        }
+    .head = Block { $height }: { stage-peers }
+    .none = keine { $count }
+stage-chart =
+    .item = { $item } im Lauf der Zeit
+    .items = alle Zahlungen im Lauf der Zeit
+    .chains = Ketten mit gleichem letzten Block
+    .chains-short = gleiche Ketten
+stage-traffic = { stage-messages }/s · { $size }/s
+    .carry = Daten
+    .ask = Anfragen
+    .upkeep = Verbindungen
+
+## The toolbar
+
+stage-arrange = Die Peers anordnen
+stage-arrange-place = Orte
+    .title = Nach Orten: Wie weit sind die Peers voneinander entfernt?
+stage-arrange-force = Verbindungen
+    .title = Nach Verbindungen: Welche Peers sind verbunden?
+stage-arrange-hops = Hops
+    .title = Nach Hops: Wie viele Hops ist jeder Peer vom Client entfernt?
+stage-arrange-race = Ankunft
+    .title = Nach Ankunft: Welcher Peer hat die Zahlung zuerst bekommen?
+stage-follow = Zeigen
+    .all = alle Zahlungen
+    .previous = Vorige Zahlung
+    .next = Nächste Zahlung

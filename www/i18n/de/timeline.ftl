@@ -1,0 +1,44 @@
+## The slider and its buttons
+
+timeline-slider = Zeit
+    .ticks = Tick { $now } von { $end }
+    .duration = { $now } ms von { $end } ms
+timeline-start = Zum Anfang
+timeline-previous = Voriges Ereignis
+timeline-play = Abspielen
+timeline-pause = Pause
+timeline-next = Nächstes Ereignis
+timeline-end = Zum Ende
+timeline-speed = Tempo
+    .option = { $speed }×
+
+## Labels under the slider
+
+timeline-round = Runde { $round }
+timeline-phase =
+    .gossip = Gossip
+    .lottery = Blockchain
+    .program = Eigener Algorithmus
+    .majority = Mehrheit aller Peers
+    .neighbours = Mehrheit der Nachbarn
+    .benor = Ben-Or-Algorithmus
+    .om = Mündliche Nachrichten
+timeline-mark =
+    .first-lie = erste Lüge
+    .first-silence = erste fehlende Nachricht
+    .first-decision = erste Entscheidung
+    .first-wrong-decision = erste falsche Entscheidung
+    .last-decision = letzte Entscheidung
+    .first-unanimous = alle halten denselben Wert
+    .first-difference = erster Unterschied
+    .fork = dein Eingriff
+    .first-item = erste Zahlung
+    .first-tampered = erste gefälschte Zahlung
+    .first-crash = erster Peer offline
+    .part = Netz geteilt
+    .join = Netz verbunden
+    .first-block = erster Block
+    .first-reorganise = erste Reorganisation
+    .first-confirm = erste endgültige Zahlung
+    .ship = Ware geliefert
+    .first-reverse = erste Zahlung rückgängig

@@ -1,0 +1,177 @@
+## For screen readers. $generals is false where the nodes are peers.
+
+stage-label = Animation
+    .keys =
+        { $generals ->
+            [true] Animation: the arrow keys select a general, Escape leaves it
+           *[false] Animation: the arrow keys select a peer, Escape leaves it
+        }
+stage-node =
+    { $generals ->
+        [true] General { $name }
+       *[false] Peer { $name }
+    }
+    .decided = decided: { $value }
+    .holds =
+        { $generals ->
+            [true] heard { $value }
+           *[false] holds { $value }
+        }
+    .empty =
+        { $generals ->
+            [true] has heard nothing yet
+           *[false] holds no value yet
+        }
+    .queued = { $count } waiting for its messenger
+
+## Names in the picture and entries of the legend. A narrow stage takes .short.
+
+stage-city = the enemy city
+stage-commander = Commander
+stage-byzantine =
+    { $generals ->
+        [true] traitor
+       *[false] Byzantine
+    }
+stage-crashed = crashed
+stage-may-crash = may crash
+stage-offline = offline
+stage-merchant = merchant
+    .loss = loses { $amount }
+stage-client =
+    { $votes ->
+        [true] client, does not vote
+       *[false] client
+    }
+stage-decided =
+    { $chain ->
+        [true] final
+       *[false] decided
+    }
+stage-lie =
+    { $generals ->
+        [true] a lie: not what the general heard
+       *[false] a lie: not what the peer should say
+    }
+    .short = a lie
+stage-missing = a missing message
+    .short = missing
+stage-undelivered = lost, ignored or missed
+    .short = lost, missed
+stage-partition = network split
+stage-cut = connection cut
+stage-queued = waits for the messenger
+stage-returning = rides back
+stage-signatures = signatures
+stage-forged = forged
+stage-request = connects or asks
+stage-block = block
+stage-behind = another chain than most
+stage-pie = how many payments it has
+stage-height = length of its chain
+
+## Labels of messages. $held is what an honest node would say, $before the label so far.
+
+stage-lie-commander = plans { $held }, says { $value }
+    .short = plans { $held }
+stage-lie-lieutenant = heard { $held }, says { $value }
+    .short = heard { $held }
+stage-lie-peer = should say { $held }, says { $value }
+    .short = should say { $held }
+stage-signed = { $before }, signed by { $signer }
+    .next = { $before }, then by { $signer }
+stage-fault =
+    .drop = will be lost
+    .delay = delayed
+    .alter = changed
+    .duplicate = a copy
+    .inject = injected
+
+## Captions
+
+stage-messages =
+    { $count ->
+        [one] { $count } message
+       *[other] { $count } messages
+    }
+stage-links =
+    { $links ->
+        [one] { $links } connection
+       *[other] { $links } connections
+    }
+stage-bricks = 1 block = { stage-messages }
+    .deep = blocks: messages heard, then votes
+stage-many =
+    .dots = { stage-messages } on the way, one dot each
+    .ribbons = { stage-messages } on the way: a wider band means more messages
+    .matrix = { stage-messages } on the way: one row for each sender, one column for each receiver
+stage-many-links = { stage-links }: select a peer to see its own
+stage-squares = { $count } peers, one square each
+stage-hidden =
+    .links = not drawn: { stage-links }
+    .messages = not drawn: { stage-messages }
+    .both = not drawn: { stage-links }, { stage-messages }
+stage-complete = all peers are connected to all
+
+## Behind the nodes
+
+stage-hops =
+    { $count ->
+        [one] { $count } hop
+       *[other] { $count } hops
+    }
+stage-ms = { $ms } ms
+stage-region = place { $name }
+    .latency = { $name } · { $ms } ms inside
+stage-race = time until payment { $item } reached each peer
+    .never = never
+
+## Charts
+
+stage-peers =
+    { $count ->
+        [one] { $count } peer
+       *[other] { $count } peers
+    }
+stage-honest-peers =
+    { $count ->
+        [one] { $count } honest peer
+       *[other] { $count } honest peers
+    }
+stage-tally =
+    .honest = values of the { stage-honest-peers }
+    .all = values of the { stage-peers }
+    .item = { $item } at { stage-honest-peers }
+    .items = all payments at { stage-honest-peers }
+    .chains =
+        { $count ->
+            [one] last block of { $count } chain
+           *[other] last block of { $count } chains
+        }
+    .head = block { $height }: { stage-peers }
+    .none = none { $count }
+stage-chart =
+    .item = { $item } over time
+    .items = all payments over time
+    .chains = chains with the same last block, over time
+    .chains-short = equal chains
+stage-traffic = { stage-messages }/s · { $size }/s
+    .carry = data
+    .ask = requests
+    .upkeep = connections
+
+## The toolbar
+
+stage-arrange = Arrange the peers
+stage-arrange-place = Places
+    .title = By place: how far are the peers from each other?
+stage-arrange-force = Connections
+    .title = By connection: which peers are connected?
+stage-arrange-hops = Hops
+    .title = By hops: how many hops is each peer from the client?
+stage-arrange-race = Arrival
+    .title = By arrival: which peer received the payment first?
+stage-follow = Show
+    .all = all payments
+    .previous = Previous payment
+    .next = Next payment

@@ -1,0 +1,172 @@
+// The layout of the dots: chooses an arrangement of the nodes, leaves space for the charts, and
+// finds a free position for each name.
+
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { settingOf } from '../../../programs/index.js';
+import { oncePer } from '../../../trace/memoize.js';
+import { nodeName } from '../../../ui/item-names.js';
+import { cacheRoutes, straightRoute } from '../route.js';
+import {
+  asSquares,
+  byHops,
+  byLinks,
+  byPlace,
+  byRace,
+  centerOf,
+  hopsFrom,
+  NAMED,
+} from './arrangements.js';
+import { linesBetween } from './background.js';
+import { layOutCharts } from './charts.js';
+
+/** @import { Box, Point, Size } from '../../../draw/pen.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Frame, Scene } from '../scene.js' */
+/** @import { Arrangement } from './arrangements.js' */
+
+/** @typedef {ReturnType<typeof layOut>} DotLayout */
+/** @typedef {Frame<DotLayout>} DotFrame */
+
+/** With more nodes, each is a small square. */
+const DISCS_MAX = 300;
+const FLAGS_MAX = 100;
+/** The area that each flag needs, in square pixels. */
+const FLAG_AREA = 3300;
+const CAPTION_HEIGHT = 20;
+/** The widths of a latency, of the name of a region, and of the merchant's loss. */
+const WIDTHS = { latency: 46, region: 170, loss: 60 };
+/** Where a name may be: turns from the outer side in sixteenths, and distances in radii. */
+const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
+const DISTANCES = [1.5, 1.15];
+/** How many times as far from a name all other nodes should be, and must be. */
+const CLEARANCES = [1.35, 1.15];
+
+/**
+ * The arrangements that answer a question about a run, and the one to show.
+ * @param {Pick<Run, 'trace'>} run @param {Scene['arrangement']} requested
+ */
+export function arrangementsOf({ trace: { header, items } }, requested) {
+  /** @type {Scene['arrangement'][]} */
+  const offered = ['force'];
+  if (header.network && header.n <= DISCS_MAX) {
+    if (header.network.places.length > 0) offered.unshift('place');
+    offered.push('hops');
+    if (items.length > 0) offered.push('race');
+  }
+  return { offered, shown: offered.includes(requested) ? requested : offered[0] };
+}
+
+/** @param {Scene} scene @param {Size} size */
+export function layOut(scene, size) {
+  const nodesOnly = scene.trace.header.n > DISCS_MAX;
+  const charts = layOutCharts(scene, size);
+  const margin = nodesOnly ? 18 : 0;
+  const area = {
+    x: margin,
+    y: CAPTION_HEIGHT + margin / 2,
+    width: Math.max(40, size.width - 2 * margin),
+    height: Math.max(40, charts.top - CAPTION_HEIGHT - margin),
+  };
+  const arranged = nodesOnly ? asSquares(scene.trace.header.n, area) : arrange(scene, area);
+  const { nodes, r } = arranged;
+  const center = centerOf(area);
+  const free = Math.min(...nodes.map(({ x, y }) => Math.hypot(x - center.x, y - center.y)));
+  return {
+    ...arranged,
+    size,
+    charts,
+    nodesOnly,
+    names: nodesOnly ? [] : layOutNames(scene, arranged, area),
+    outline: { x: 0, y: 0, rx: r, ry: r },
+    route: cacheRoutes(nodes, (from, to) => straightRoute(from, to, r, center)),
+    figuresMax: Math.min(FLAGS_MAX, (area.width * area.height) / FLAG_AREA),
+    matrix: { ...center, side: Math.max(120, (free - r - 12) * Math.SQRT2) },
+    legend: charts.hasLegend ? { captionY: 14 } : null,
+  };
+}
+
+const byLinksOf = oncePer((/** @type {Run['trace']} */ { header: { n, edges, scenario } }) =>
+  byLinks(n, edges, settingOf(scenario, 'topo') ?? (edges.length === 0 ? 'complete' : 'er')),
+);
+
+/** @param {Scene} scene @param {Box} area @returns {Arrangement} */
+function arrange({ trace, index, followed, arrangement }, area) {
+  const { n, edges, clients, network } = trace.header;
+  const { shown } = arrangementsOf({ trace }, arrangement);
+  if (!network || shown === 'force') return byLinksOf(trace)(area);
+  const inner = { x: area.x + 12, y: area.y + 6, width: area.width - 24, height: area.height - 22 };
+  if (shown === 'place') return byPlace(network.place, network.places.length, inner);
+  const wave = followed ?? index.items?.wave(trace.items.id[0]);
+  if (shown === 'race' && wave)
+    return byRace(
+      wave.by.map((receipt) => receipt?.t ?? null),
+      inner,
+    );
+  const sources = followed ? [followed.client] : [...Array(n).keys()].slice(n - clients);
+  return byHops(hopsFrom(n, edges, sources.length > 0 ? sources : [0]), inner);
+}
+
+/** @param {Point} baseline its middle @param {number} width @returns {Box} of a line of text */
+const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
+
+/**
+ * A name without a free position is shown only while its node is highlighted.
+ * @param {Scene} scene @param {Arrangement} arranged @param {Box} area
+ */
+function layOutNames({ names, index }, arranged, area) {
+  const { nodes, r, regions = [], race } = arranged;
+  const size = Math.max(10, Math.min(12, r * 0.62));
+  const inbox = (/** @type {Point} */ { x, y }) =>
+    boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5);
+  const taken = [
+    { x: 0, y: 0, width: area.width, height: 18 },
+    ...nodes.map((node) => boxAround(node, r)),
+    ...linesBetween(regions).map((line) => textBox(line, WIDTHS.latency)),
+    ...regions.map(({ x, y, rx, ry }) =>
+      textBox({ x, y: y - ry - 5 }, Math.min(WIDTHS.region, 2 * rx)),
+    ),
+    ...(regions.length > 0 ? nodes.map(inbox) : []),
+  ];
+  return nodes.map((node, id) => {
+    const name = nodeName(names, id);
+    const below = { x: node.x, y: node.y + r + 12 };
+    const isMerchant = index.ledger?.shop === id;
+    if (isMerchant) taken.push(textBox({ x: node.x, y: below.y + 2 }, WIDTHS.loss));
+    for (const text of isMerchant ? [`${name} · ${t('stage-merchant')}`, name] : [name]) {
+      const width = textWidth(text, size);
+      const at = race ? below : freePosition(node, width, arranged, area, taken);
+      if (!at) continue;
+      const isShown = r >= NAMED && (isMerchant || width <= Math.max(2.4 * r, 30));
+      taken.push(textBox(at, width));
+      return { ...at, text, size, box: isShown ? textBox(at, width) : null };
+    }
+    return { ...below, text: name, size, box: null };
+  });
+}
+
+/**
+ * Prefers the outer side, where there are no links. The name must not seem to be another node's.
+ * @param {Point} node @param {number} width of its name @param {Arrangement} arranged
+ * @param {Box} area @param {Box[]} taken @returns {Point | undefined}
+ */
+function freePosition(node, width, { nodes, r }, area, taken) {
+  const center = centerOf(area);
+  const outwards = Math.atan2(node.y - center.y, node.x - center.x);
+  const free = DISTANCES.flatMap((distance) =>
+    TURNS.map((turn) => outwards + (turn * Math.PI) / 8).map((angle) => ({
+      x: node.x + (r * distance + 4 + width / 2) * Math.cos(angle),
+      y: node.y + (r * distance + 9) * Math.sin(angle) + 4,
+    })),
+  ).filter((at) => {
+    const box = textBox(at, width);
+    return box.x >= 0 && box.x + width <= area.width && !taken.some((other) => overlap(box, other));
+  });
+  /** @param {Point} at @param {Point} other */
+  const gap = (at, { x, y }) =>
+    Math.hypot(Math.max(0, Math.abs(x - at.x) - width / 2), y - at.y + 4);
+  return CLEARANCES.map((times) =>
+    free.find((at) => nodes.every((one) => one === node || gap(at, one) > times * gap(at, node))),
+  ).find(Boolean);
+}

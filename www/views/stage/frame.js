@@ -1,0 +1,128 @@
+// One picture of the stage, in any skin: computes it, draws it, finds what is at a point of it, and
+// describes its nodes in words.
+
+import { cross } from '../../draw/figures.js';
+import { t } from '../../i18n/index.js';
+import { nodeName } from '../../ui/item-names.js';
+import { camps } from './camps/skin.js';
+import { dots } from './dots/skin.js';
+import { drawLabels } from './labels.js';
+import { drawLegend } from './legend.js';
+import { drawLinks, drawUndelivered } from './links.js';
+import { drawAggregate, drawDots, locateMessages } from './messages.js';
+import { faultOf, isCrashed } from './scene.js';
+
+/** @import { Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Frame, Layout, Scene, Skin } from './scene.js' */
+
+/** How far beside a small message or node the pointer may be, in px. */
+const REACH = { message: 9, node: 20 };
+
+/** @param {Scene} scene @returns {Skin<any>} */
+const skinOf = (scene) => (scene.generals ? camps : dots);
+
+/** @param {Scene} scene @param {Size} size @returns {Layout} */
+export const layOut = (scene, size, top = 0) => skinOf(scene).layOut(scene, size, top);
+
+/** @template {Layout} L @param {Scene} scene @param {L} layout @returns {Frame<L>} */
+export function frameOf(scene, layout) {
+  const skin = skinOf(scene);
+  return { ...scene, layout, skin, ...locateMessages(scene, layout, skin) };
+}
+
+/** @param {Pen} pen @param {Frame} frame */
+export function drawFrame(pen, frame) {
+  const { skin, layout } = frame;
+  skin.drawBackground(pen, frame);
+  if (!layout.nodesOnly) drawLinks(pen, frame);
+  drawAggregate(pen, frame);
+  // Dots would hide small nodes, and large nodes would hide dots.
+  if (!skin.detailed) drawDots(pen, frame);
+  skin.drawNodes(pen, frame);
+  drawCrashes(pen, frame);
+  if (skin.detailed) drawDots(pen, frame);
+  for (const message of frame.messages) {
+    const { id, box, opacity } = message;
+    if (!box) continue;
+    pen.group({ opacity, data: { message: id } }, () => skin.drawMessage(pen, frame, message, box));
+  }
+  if (!layout.nodesOnly) drawUndelivered(pen, frame);
+  skin.drawForeground(pen, frame);
+  drawLabels(pen, frame);
+  drawLegend(pen, frame);
+}
+
+/** @param {Pen} pen @param {Frame} frame */
+function drawCrashes(pen, frame) {
+  const { nodes, outline } = frame.layout;
+  const size = Math.min(0.9 * outline.rx, 30);
+  nodes.forEach(({ x, y }, id) => {
+    if (!isCrashed(frame, id)) return;
+    pen.group({ x: x + outline.x, y: y + outline.y, data: { crashed: id } }, () =>
+      cross(pen, size).paint('crashed', { width: Math.min(3, size / 2) }),
+    );
+  });
+}
+
+/**
+ * Finds the figure of a message at a point, else the node there, else something within reach.
+ * @param {Frame} frame @param {number} x @param {number} y @returns {State['selection']}
+ */
+export function hitTest({ messages, layout: { nodes, outline } }, x, y) {
+  const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
+    Math.hypot((at.x - x) / rx, (at.y - y) / ry);
+  const figure = nearest(messages, ({ box }) => {
+    if (!box) return Infinity;
+    const [rx, ry] = [box.width / 2, box.height / 2];
+    return Math.max(Math.abs(box.x + rx - x) / rx, Math.abs(box.y + ry - y) / ry);
+  });
+  if (figure) return { kind: 'message', id: figure.id };
+  const centers = nodes.map((at, id) => ({ id, x: at.x + outline.x, y: at.y + outline.y }));
+  const inside = nearest(centers, (at) => distance(at, outline.rx + 3, outline.ry + 3));
+  const message = !inside && nearest(messages, (at) => distance(at, REACH.message));
+  if (message) return { kind: 'message', id: message.id };
+  const node = inside ?? nearest(centers, (at) => distance(at, REACH.node));
+  return node && { kind: 'node', id: node.id };
+}
+
+/**
+ * @template T @param {T[]} items @param {(item: T) => number} distanceOf
+ * @returns {T | null} null if all are further away than 1
+ */
+function nearest(items, distanceOf) {
+  let least = 1;
+  let found = null;
+  for (const item of items) {
+    const distance = distanceOf(item);
+    if (distance <= least) [least, found] = [distance, item];
+  }
+  return found;
+}
+
+/** @param {Scene} scene @param {number} id @returns {string} for screen readers */
+export function describeNode(scene, id) {
+  const { index, names, generals } = scene;
+  const { values, commander } = scene.trace.header;
+  const words = values.map((value) => (generals ? t(`value-${value}.inline`) : value));
+  const [decision, held] = [index.decision(scene.t, id), index.valueHeld(scene.t, id)];
+  const heard = id === commander ? [] : index.heard(scene.t, id);
+  const { count } = index.waiting(scene.t, id);
+  const fault = faultOf(scene, id);
+  return [
+    (generals && names[id]) || t('stage-node', { generals, name: nodeName(names, id) }),
+    id === commander && t('stage-commander'),
+    fault === 'byzantine' && t('stage-byzantine', { generals }),
+    index.ledger?.shop === id && t('stage-merchant'),
+    isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
+    decision !== null
+      ? t('stage-node.decided', { value: words[decision] ?? '?' })
+      : held !== null
+        ? t('stage-node.holds', { generals, value: words[held] ?? '?' })
+        : t('stage-node.empty', { generals }),
+    ...heard.map((times, value) => `${times} × ${words[value]}`).reverse(),
+    count > 0 && t('stage-node.queued', { count }),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
