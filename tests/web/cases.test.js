@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { NO_SWEEP } from '../../www/store/batch-state.js';
+import { NO_SWEEP } from '../../www/store/state.js';
 import {
   casesOf,
   caseText,

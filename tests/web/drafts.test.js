@@ -26,12 +26,7 @@ const engine = /** @type {any} */ ({
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
   const store = createStore(reduce, START, queueMicrotask);
-  const { openRun } = createOpenRun(
-    store,
-    engine,
-    async () => {},
-    () => {},
-  );
+  const { openRun } = createOpenRun(store, engine, () => {});
   const commands = createEditProgram(store, engine, openRun, createDocuments(tab).python);
   await openRun(link, { from: 'link' });
   return { ...commands, openRun, state: store.state, text: () => store.state().program.text };

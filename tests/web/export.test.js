@@ -10,7 +10,7 @@ import { csvOf, csvOfCells } from '../../www/trace/csv.js';
 import { absent } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
 import { asPng, asSvg } from '../../www/ui/picture.js';
-import { fileName } from '../../www/ui/save-file.js';
+import { fileName } from '../../www/platform/browser.js';
 import { VIEWS, viewsOf } from '../../www/views/index.js';
 import * as log from '../../www/views/log/picture.js';
 import * as spacetime from '../../www/views/spacetime/view.js';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { latest } from '../../www/store/commands/latest.js';
+import { latest } from '../../www/store/commands/task.js';
 
 const settle = () =>
   new Promise((resolve) => {

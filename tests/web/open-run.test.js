@@ -24,12 +24,7 @@ function page() {
   const store = createStore(reduce, START, () => {});
   return {
     store,
-    ...createOpenRun(
-      store,
-      engine,
-      async () => {},
-      () => {},
-    ),
+    ...createOpenRun(store, engine, () => {}),
   };
 }
 

@@ -38,10 +38,10 @@ const log = (run) =>
     plainText(eventText(factsOf(run, row), run)),
   );
 
-test('how many faulty peers a program copes with is an aim, not a fact', () => {
+test('how many faulty peers a program tolerates is an aim, not a fact', () => {
   const store = storeAt('v=1&alg=program&n=4&t=2', 1);
   const text = markupOf(how(store.state(), store, SERVICES));
-  assert.match(text, /should cope with 2 faulty peers \(f\)\. In this run 2 peers are faulty\./);
+  assert.match(text, /should tolerate 2 faulty peers \(f\)\. In this run 2 peers are faulty\./);
   assert.match(text, /What it should guarantee/);
   assert.doesNotMatch(text, /condition-holds|<h3>Questions/);
 });

@@ -8,7 +8,6 @@ import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { searchText } from '../../www/i18n/core.js';
-import { strings } from '../../www/i18n/strings.js';
 import { call } from './core.js';
 
 /** @import { SearchReport } from '../../www/pkg/types.js' */
@@ -59,6 +58,7 @@ test('a stopped search says how many tables it tried, a refused one says why', a
   asked[0]?.onProgress({ tried: 1200, harm: 0 });
   search.abort();
   assert.equal(asked[0]?.signal.aborted, true);
+  asked[0]?.onProgress({ tried: 1300, harm: 0 });
   asked[0]?.reject({ code: 'STOPPED' });
   await settle();
   assert.equal(store.state().search.message, 'Stopped after 1,200 combinations.');
@@ -66,7 +66,7 @@ test('a stopped search says how many tables it tried, a refused one says why', a
   await settle();
   asked[1]?.reject({ code: 'E_VALUE', message: 'x' });
   await settle();
-  assert.equal(store.state().search.message, strings.search.refused);
+  assert.match(store.state().search.message, /^The page cannot search this run/);
 });
 
 test('the page says what the search found, and for which cases that holds', () => {

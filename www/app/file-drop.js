@@ -15,10 +15,9 @@ const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].incl
 /**
  * @param {HTMLElement} el shows that a file can be dropped
  * @param {Store} store
- * @param {{ commands: Commands, page: Document, say: (text: string) => void }} services
- * @returns {() => void} unmount
+ * @param {{ commands: Commands, say: (text: string) => void }} services
  */
-export function mount(el, store, { commands, page, say }) {
+export function mount(el, store, { commands, say }) {
   const show = (/** @type {boolean} */ over) => {
     render(over ? html`<p class="file-drop-text">${t('file-drop')}</p>` : nothing, el);
     el.classList.toggle('file-drop-over', over);
@@ -46,13 +45,7 @@ export function mount(el, store, { commands, page, say }) {
     if (relatedTarget === null) show(false);
   };
 
-  const stop = new AbortController();
-  const { signal } = stop;
-  page.addEventListener('dragover', over, { signal });
-  page.addEventListener('dragleave', leave, { signal });
-  page.addEventListener('drop', drop, { signal });
-  return () => {
-    stop.abort();
-    render(null, el);
-  };
+  document.addEventListener('dragover', over);
+  document.addEventListener('dragleave', leave);
+  document.addEventListener('drop', drop);
 }

@@ -18,9 +18,8 @@ import { createCommands } from '../store/commands/index.js';
 import { sameRun } from '../trace/scenario.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/node-names.js';
-import { copier } from '../ui/clipboard.js';
 import { mountWarning } from '../ui/drafts.js';
-import { saver } from '../ui/save-file.js';
+import { setTimer, sleep } from '../platform/browser.js';
 import { createSpeaker } from '../ui/speaker.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
@@ -30,7 +29,6 @@ import { hasPart, START, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
-import { setTimer, sleep } from '../platform/browser.js';
 import { t } from '../i18n/index.js';
 import * as branches from '../views/branches/view.js';
 import * as verdicts from '../views/verdicts/view.js';
@@ -64,7 +62,7 @@ import * as timeline from '../views/timeline/view.js';
 const FIRST_RUN_MS = 100;
 
 /** @param {string} id */
-const place = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /** Finds what to look for in a run of the gallery. It is asked at every tick, so it remembers the
  * answer for the last scenario. */
@@ -85,7 +83,7 @@ function createHintFinder() {
 const isSandboxed = (scope) => scope.parent !== scope && scope.origin === 'null';
 
 /** Shows the title of the run as the title of the window. @param {Store} store */
-function keepWindowTitle(store) {
+function syncWindowTitle(store) {
   const plain = document.title;
   store.subscribe((state, before) => {
     if (state.preview === before.preview && state.hideTraitors === before.hideTraitors) return;
@@ -100,50 +98,44 @@ function keepWindowTitle(store) {
  * @param {Pick<PageOptions, 'href' | 'thumbnails' | 'languageMenu'>} options
  * @returns {Record<string, () => void>} */
 function parts(store, commands, lessons, frame, documents, { href, thumbnails, languageMenu }) {
-  const copyText = copier(navigator);
-  const say = createSpeaker(place('live-region'), setTimer);
-  const save = saver(document, setTimer);
+  const say = createSpeaker(byId('live-region'), setTimer);
   return {
     unsaved: () =>
-      mountWarning(place('unsaved'), { documents, save, unsavedAnswers: lessons.unsavedAnswers }),
+      mountWarning(byId('unsaved'), { documents, unsavedAnswers: lessons.unsavedAnswers }),
     keyboard: () => keys.listen(store, commands),
-    header: () => header.mount(place('header'), store, { commands, languageMenu, href, lessons }),
-    stage: () => stage.mount(place('stage'), store, { soon: frame.paint }),
-    toolbar: () => stageToolbar.mount(place('stage-toolbar'), store),
-    placeholder: () => placeholder.mount(place('placeholder'), store),
+    header: () => header.mount(byId('header'), store, { commands, languageMenu, href, lessons }),
+    stage: () => stage.mount(byId('stage'), store, { soon: frame.paint }),
+    toolbar: () => stageToolbar.mount(byId('stage-toolbar'), store),
+    placeholder: () => placeholder.mount(byId('placeholder'), store),
     narration: () =>
-      narration.mount(place('narration'), store, {
+      narration.mount(byId('narration'), store, {
         commands,
         say,
         hintFor: createHintFinder(),
-        copyText,
       }),
-    selectionLink: () => selectionLink.mount(place('selection-link'), store),
-    drop: () => drop.mount(place('file-drop'), store, { commands, page: document, say }),
-    verdicts: () => verdicts.mount(place('verdicts'), store),
-    timeline: () => timeline.mount(place('timeline'), store),
-    print: () => print.mount(place('print'), store),
-    branches: () => branches.mount(place('branches'), store, { commands }),
-    panel: () => panel.mount(place('panel'), store, { commands, galleryEntries: GALLERY }),
-    settings: () => settingsPanel.mount(place('settings-panel'), store, commands),
+    selectionLink: () => selectionLink.mount(byId('selection-link'), store),
+    drop: () => drop.mount(byId('file-drop'), store, { commands, say }),
+    verdicts: () => verdicts.mount(byId('verdicts'), store),
+    timeline: () => timeline.mount(byId('timeline'), store),
+    print: () => print.mount(byId('print'), store),
+    branches: () => branches.mount(byId('branches'), store, { commands }),
+    panel: () => panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY }),
+    settings: () => settingsPanel.mount(byId('settings-panel'), store, commands),
     dialog: () =>
-      dialogs.mount(/** @type {HTMLDialogElement} */ (place('dialog')), store, {
+      dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
         commands,
         galleryEntries: GALLERY,
         thumbnails,
         href,
-        copyText,
         document,
         lessonList: lessons.list,
         keyboardHelp: () => keys.help(store),
         documents,
-        save,
         openDraft: (draft) =>
           draft.kind === 'lesson'
             ? lessons.edit(draft)
             : commands.openProgramDraft(draft).then(panel.scrollToPanel),
         saved: isSandboxed(window) ? t('file-sandboxed') : '',
-        pause: () => sleep(0),
       }),
   };
 }
@@ -154,12 +146,9 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
 export function start(options) {
-  const {
-    engine: { client, environment },
-    first,
-  } = options;
+  const { client, environment } = options.engine;
   const frame = createFrame(options.request ?? ((callback) => requestAnimationFrame(callback)));
-  const store = createStore(options.reduce ?? reduce, { ...START, ...first }, frame.paint);
+  const store = createStore(options.reduce ?? reduce, { ...START, ...options.first }, frame.paint);
   client.onStall = (stalled) => store.dispatch({ type: 'stalled', stalled });
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   applyTheme(store, window);
@@ -184,8 +173,8 @@ export function start(options) {
     openLesson: (text) => lessons.openText(text),
   });
   startPlayer(store, frame, () => reducedMotion.matches);
-  keepWindowTitle(store);
-  const lessons = createLessons(place('lesson'), store, {
+  syncWindowTitle(store);
+  const lessons = createLessons(byId('lesson'), store, {
     commands,
     documents,
     href: options.href,
@@ -204,6 +193,6 @@ export function start(options) {
 /** Whether this browser can compute runs; if not, the page says what it needs. */
 export function isSupported() {
   const can = typeof WebAssembly === 'object' && typeof Worker === 'function';
-  if (!can) place('needs').hidden = false;
+  if (!can) byId('needs').hidden = false;
   return can;
 }

@@ -29,7 +29,6 @@ export function sheetsOf({ size: { width, height }, draw }) {
 /**
  * @param {HTMLElement} el holds the sheets while the page is printed
  * @param {Store} store
- * @returns {() => void} unmount
  */
 export function mount(el, store) {
   const page = /** @type {Window} */ (el.ownerDocument.defaultView);
@@ -62,22 +61,11 @@ export function mount(el, store) {
     return true;
   }
 
-  const life = new AbortController();
-  const { signal } = life;
-  page.addEventListener(
-    'beforeprint',
-    () => {
-      el.replaceChildren();
-      draw(STAGE);
-      el.classList.toggle('print-view', draw(activeView(store.state()).name));
-    },
-    { signal },
-  );
-  page.addEventListener('afterprint', () => el.replaceChildren(), { signal });
-  const stop = store.subscribe((state) => [STAGE, activeView(state).name].forEach(load));
-  return () => {
-    stop();
-    life.abort();
+  page.addEventListener('beforeprint', () => {
     el.replaceChildren();
-  };
+    draw(STAGE);
+    el.classList.toggle('print-view', draw(activeView(store.state()).name));
+  });
+  page.addEventListener('afterprint', () => el.replaceChildren());
+  store.subscribe((state) => [STAGE, activeView(state).name].forEach(load));
 }

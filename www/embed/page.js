@@ -17,6 +17,7 @@ import { hiddenParts, readPresentation, WHOLE_PAGE, withSeedLocked } from './par
 import { commandsFor } from './commands.js';
 import { followHeight, emitEvents } from './events.js';
 import { openPort } from './port.js';
+import { setTimer } from '../platform/browser.js';
 
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Presentation, Problem } from '../pkg/messages.js' */
@@ -30,7 +31,6 @@ import { openPort } from './port.js';
 /** @import { FrameRequest } from './request.js' */
 /** @import { Emit } from './events.js' */
 
-const setTimer = (/** @type {() => void} */ task, /** @type {number} */ ms) => setTimeout(task, ms);
 const href = () => window.location.href;
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
 import { LessonError, parseLesson } from './parse.js';
-import { isWithinReach, settingsIn, withSettings } from './tasks.js';
+import { isWithinReach, withSettings } from './tasks.js';
 
 /** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -97,7 +97,7 @@ export const fewestLies = (against) => `fewest lies against ${against}`;
  * @param {Goal} goal @param {string} scenario @param {Pick<Core, 'ask'>} core
  * @returns {Promise<Record<string, string>>} */
 export async function solutionOf({ against, solution }, scenario, { ask }) {
-  if (!against) return settingsIn(solution);
+  if (!against) return paramsOf(solution);
   const found = await ask(fewestLies(against), scenario);
   return { say: paramsOf(found.scenario ?? '').say ?? '' };
 }

@@ -5,16 +5,16 @@ import { html, nothing, render } from 'lit';
 import { t } from '../i18n/index.js';
 import { addressOf, lessonAddress } from '../store/link.js';
 import { pack } from '../platform/packed-text.js';
-import { latest } from '../store/commands/latest.js';
+import { latest } from '../store/commands/task.js';
 import { snippet } from '../ui/embed-snippet.js';
-import { copier } from '../ui/clipboard.js';
 import { draftsButton } from '../ui/drafts.js';
-import { fileName, saver } from '../ui/save-file.js';
+import { fileName, copyText, download } from '../platform/browser.js';
 import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
 import { problemList } from './templates.js';
 import { lessonPackage } from './scorm.js';
 import { withoutNotes } from './source.js';
+import { atTick } from '../trace/scenario.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -145,8 +145,6 @@ function insert(field, part) {
  */
 function createExports(store, href, page) {
   const scope = /** @type {Window} */ (page.defaultView);
-  const copyText = copier(scope.navigator);
-  const save = saver(page, (task, ms) => scope.setTimeout(task, ms));
 
   /** @param {string | null} text @returns {Promise<string>} */
   const copy = async (text) =>
@@ -161,7 +159,7 @@ function createExports(store, href, page) {
   const forms = {
     /** @param {string} text @param {Outline} lesson */
     async file(text, { title }) {
-      save(`${fileName(title)}.md`, new Blob([text], { type: 'text/markdown' }));
+      download(`${fileName(title)}.md`, new Blob([text], { type: 'text/markdown' }));
       return '';
     },
     /** @param {string} text */
@@ -173,7 +171,7 @@ function createExports(store, href, page) {
       if (addressOf(href(), address) === null) return t('lesson-editor-too-long');
       const zip = await lessonPackage(new URL('bivouac-scorm.zip', href()), address, title);
       if (!zip) return t('lesson-editor-no-package');
-      save(`${fileName(title)}-scorm.zip`, zip);
+      download(`${fileName(title)}-scorm.zip`, zip);
       return '';
     },
     /** @param {string} text @param {Outline} lesson */
@@ -273,7 +271,7 @@ export function createEditor(el, store, services) {
    * @param {Draft} [draft] */
   function open(draft) {
     const { lesson, scenario, t: tick } = store.state();
-    if (!lesson && scenario) view.run = tick > 0 ? `${scenario}&at=${tick}` : scenario;
+    if (!lesson && scenario) view.run = atTick(scenario, tick);
     if (!draft && lesson?.editing) return field().focus();
     if (draft || !lesson?.packed) return load(draft ?? drafts.find(() => true));
     const own = draftOf(drafts, control.text(), lesson.packed, preview.isShown());

@@ -7,7 +7,7 @@ import { pendingMessages } from '../store/fault-schedule.js';
 import { about } from '../ui/fault-menus.js';
 import { valueNumber, valueWord } from '../ui/value.js';
 import { answerButton, drawText, outcome } from './templates.js';
-import { listOf } from '../trace/scenario.js';
+import { listOf, withParams } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
@@ -39,14 +39,14 @@ ${t(`game-${game}.reached`)}
 :::
 `;
 
+const GENERALS = 'v=1&alg=om&messengers=each';
+
 /** Find the traitor. @param {number} number @returns {string} */
 export function accuseText(number) {
   const n = 4 + (number % 3);
   const traitor = Math.floor(number / 3) % n;
   const order = number % 2 === 0 ? 'a' : 'r';
-  const run =
-    `v=1&alg=om&n=${n}&m=1&bad=${traitor}&adv=random&order=${order}&seed=${number}` +
-    '&messengers=each';
+  const run = withParams(GENERALS, { n, m: 1, bad: [traitor], adv: 'random', order, seed: number });
   return gameText('accuse', run);
 }
 
@@ -55,8 +55,8 @@ export function accuseText(number) {
 export function liesText(number) {
   const n = 4 + (number % 4);
   const helper = Math.floor(number / 4) % n;
-  const traitors = helper === 0 ? 'm=0&bad=0' : `m=1&bad=0.${helper}`;
-  const run = `v=1&alg=om&n=${n}&${traitors}&adv=honest&messengers=each`;
+  const traitors = helper === 0 ? { m: 0, bad: [0] } : { m: 1, bad: [0, helper] };
+  const run = withParams(GENERALS, { n, ...traitors, adv: 'honest' });
   return gameText('lies', run, '{against="agreement"}');
 }
 

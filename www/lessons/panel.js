@@ -7,7 +7,6 @@ import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
 import { hasPart } from '../store/state.js';
-import { copier } from '../ui/clipboard.js';
 import { fullName } from '../ui/node-names.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, MISSING_LINE } from './tasks.js';
@@ -15,6 +14,7 @@ import { accusePart, createLies } from './games.js';
 import { homeworkCode } from './homework.js';
 import { answerButton, drawText, outcome, problemList } from './templates.js';
 import { LESSONS } from './list.js';
+import { copyText } from '../platform/browser.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
@@ -200,9 +200,8 @@ function goalPart(goal, store, lesson, control, program) {
 }
 
 /** The code that a student sends to the lecturer. The page never writes into these fields.
- * @param {LessonState} lesson @param {(() => void) | null} startAgain
- * @param {(text: string) => Promise<boolean>} copyText */
-function homeworkPart({ name, tasks, results }, startAgain, copyText) {
+ * @param {LessonState} lesson @param {(() => void) | null} startAgain */
+function homeworkPart({ name, tasks, results }, startAgain) {
   const write = async (/** @type {Event} */ { currentTarget }) => {
     const form = /** @type {HTMLElement} */ (currentTarget).closest('.homework');
     const [who, code] = /** @type {NodeListOf<HTMLInputElement>} */ (
@@ -253,7 +252,6 @@ function foot({ step, phase }, steps, control, store) {
 /** @type {Mount<LessonControl & { edit: () => void }>} */
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
-  const copyText = copier(navigator);
   const lies = createLies(store, control);
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
@@ -282,7 +280,7 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
       ${accusation ? accusePart(accusation, store) : nothing}
       ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
-      ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null, copyText) : nothing}
+      ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase', 'hideTraitors']);

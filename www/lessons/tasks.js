@@ -1,6 +1,6 @@
 // The tasks of a lesson: which there are, and whether an answer is right.
 
-import { runKey, withoutMoment, withParams } from '../trace/scenario.js';
+import { runKey, withoutMoment, withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../programs/index.js';
 import { fnv1a } from '../store/share-link.js';
 
@@ -16,19 +16,7 @@ export const MISSING_LINE = 'line';
 const GAP = /^( *)pass$/m;
 
 /** @param {Record<string, string>} settings @returns {string} */
-export const settingsText = (settings) =>
-  Object.entries(settings)
-    .map(([key, value]) => `${key}=${key === MISSING_LINE ? encodeURIComponent(value) : value}`)
-    .join('&');
-
-/** @param {string} solution such as `n=7&m=2` @returns {Record<string, string>} */
-export const settingsIn = (solution) =>
-  Object.fromEntries(
-    solution.split('&').map((pair) => {
-      const [key, value = ''] = pair.split(/=(.*)/s);
-      return [key, key === MISSING_LINE ? decodeURIComponent(value) : value];
-    }),
-  );
+export const settingsText = (settings) => withParams('', settings);
 
 /** @param {string} program @returns {[string, string, string]} what stands before the missing line,
  *   its indentation, and what stands after it */
@@ -49,8 +37,8 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
 /** Whether the reader can set every value of the solution.
  * @param {Pick<Goal, 'solution' | 'settings' | 'against'>} goal */
 export function isWithinReach({ solution, settings, against }) {
-  if (against) return Object.keys(settingsIn(solution)).join() === 'say';
-  return Object.entries(settingsIn(solution)).every(([key, value]) => {
+  if (against) return Object.keys(paramsOf(solution)).join() === 'say';
+  return Object.entries(paramsOf(solution)).every(([key, value]) => {
     const setting = settings.find((one) => one.key === key);
     if (!setting) return false;
     const { range, choices } = setting;
@@ -102,7 +90,7 @@ export async function isRight({ question, goal, scenario: text }, given, core) {
   try {
     if (question) return (await core.ask(question.ask, scenario)).answer === given;
     if (!goal || !isWithinReach({ ...goal, solution: given })) return false;
-    return (await core.ask(goal.want, withSettings(scenario, settingsIn(given)))).answer === 'yes';
+    return (await core.ask(goal.want, withSettings(scenario, paramsOf(given)))).answer === 'yes';
   } catch {
     return null;
   }

@@ -1,4 +1,4 @@
-// Small services of the browser. Each also works where a sandbox or the reader forbids it.
+// Small services of the browser: timers, Trusted Types, the service worker, clipboard, downloads.
 
 /** @type {(task: () => void, ms: number) => unknown} for modules whose tests bring another clock */
 export const setTimer = (task, ms) => setTimeout(task, ms);
@@ -44,4 +44,38 @@ export function registerServiceWorker(scope, policy) {
     // If the browser refuses, the page works, but only with a network.
     serviceWorker.register(address).catch(() => {});
   }, SERVICE_WORKER_DELAY_MS);
+}
+
+/** @param {string} text @returns {Promise<boolean>} whether it is in the clipboard now */
+export async function copyText(text) {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** A download must have started after this time. */
+const REVOKE_MS = 60_000;
+
+/** Saves a file on the reader's device. @param {string} name @param {Blob} blob */
+export function download(name, blob) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(blob);
+  link.download = name;
+  link.hidden = true;
+  document.body.append(link);
+  link.click();
+  link.remove();
+  setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_MS);
+}
+
+/** @param {string} title @returns {string} the title as the first part of a file's name */
+export function fileName(title) {
+  const plain = title
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-');
+  return plain.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
 }

@@ -71,7 +71,7 @@ export function withLesson({ lesson, hiddenParts, hideTraitors }, change) {
 }
 
 /** Actions that show more of a run than its start. */
-const TELLING = ['play', 'seek', 'tick', 'select'];
+const REVEALING = ['play', 'seek', 'tick', 'select'];
 
 /**
  * Whether an action is not allowed yet, because it would show the answer before the reader has
@@ -79,5 +79,5 @@ const TELLING = ['play', 'seek', 'tick', 'select'];
  * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
  */
 export const isWithheld = ({ lesson }, { type }) =>
-  (lesson?.phase === 'asking' && TELLING.includes(type)) ||
+  (lesson?.phase === 'asking' && REVEALING.includes(type)) ||
   (lesson?.phase === 'accusing' && type === 'hideTraitors');

@@ -32,7 +32,7 @@ export const VALUES_MAX = 40;
 export const SEEDS_MAX = 10_000;
 
 /** Parameters that belong to one run or to one reader. */
-const LABELS = ['names', 'title', 'at', 'd', 'c', 'v'];
+const LABELS = ['names', 'title', 'at', 'd', 'c'];
 /** Parameters that only fit a certain number of nodes or of traitors. */
 const OF_SIZE = [
   'bad',
@@ -150,7 +150,7 @@ export function baseOf(scenario, { about, across, down }, { bad }) {
   /** @type {Record<string, string | null>} */
   const changes = Object.fromEntries(removed.map((key) => [key, null]));
   if (sized && !keys.includes('t') && bad.length > 0) changes.t = String(bad.length);
-  return `v=1&${withParams(forManyRuns(scenario), changes)}`;
+  return withParams(forManyRuns(scenario), changes);
 }
 
 /**

@@ -9,7 +9,7 @@ import { isWithheld, withLesson } from './lesson-state.js';
 
 /** What stays selected when a run changes. Only a branch has the same messages.
  * @param {State} state */
-function keptSelection({ opened, selection }) {
+function selectionAfterEdit({ opened, selection }) {
   if (opened?.from === 'settings') return selection?.kind === 'node' ? selection : null;
   return ['intervention', 'history'].includes(opened?.from ?? '') ? selection : null;
 }
@@ -32,9 +32,9 @@ function followingItem(pick) {
 }
 
 /** @param {Pick | null} pick @param {number} n @param {number} messages */
-function keptPick(pick, n, messages) {
-  const most = { node: n, message: messages, item: 0, block: 0 };
-  return pick !== null && pick.id < most[pick.kind] ? pick : null;
+function ifInRun(pick, n, messages) {
+  const counts = { node: n, message: messages, item: 0, block: 0 };
+  return pick !== null && pick.id < counts[pick.kind] ? pick : null;
 }
 
 /**
@@ -70,7 +70,7 @@ const CHANGES = {
     scenario,
     notices,
     matchesLink,
-    selection: keptSelection(state),
+    selection: selectionAfterEdit(state),
     history: historyWith(state, scenario),
     table: { ...DEFAULT_TABLE, show: state.table.show },
     sweep: { ...state.sweep, adv: null },
@@ -91,7 +91,7 @@ const CHANGES = {
       n,
       bad,
       progress: null,
-      selection: keptPick(state.selection, n, messages),
+      selection: ifInRun(state.selection, n, messages),
       t: Math.min(at, ticks),
       notStarted: at === 0 && !play,
       playing: play,

@@ -5,7 +5,7 @@
 // run come from its answers, `preview.valid` and `trace.header`, and never from here.
 
 /** New values by key. Null, undefined and an empty list remove the key.
- * @typedef {Record<string, string | number | (string | number)[] | null>} Changes */
+ * @typedef {Record<string, string | number | (string | number)[] | null | undefined>} Changes */
 
 /** Keys that do not change a run: version, checksum, playhead, digest and labels. */
 const COSMETIC = ['v', 'c', 'at', 'd', 'title', 'names'];

@@ -2,15 +2,14 @@
 // not store. Both offer each document as a file.
 
 import { html, nothing, render } from 'lit';
-import { fileName } from './save-file.js';
+import { fileName, download } from '../platform/browser.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
-/** @import { Save } from './save-file.js' */
 
 /** @typedef {{ kind: keyof typeof ENDINGS, text: string }} Content */
-/** @typedef {{ documents: Documents, save: Save,
+/** @typedef {{ documents: Documents,
  *   openDraft: (draft: Draft) => void }} DraftServices */
 
 const ENDINGS = { python: 'py', lesson: 'md', answers: 'json' };
@@ -24,8 +23,8 @@ const titleOf = ({ kind, text }) =>
 /** @param {Content} content */
 const nameOf = (content) => `${fileName(titleOf(content))}.${ENDINGS[content.kind]}`;
 
-/** @param {Save} save @param {Content} content */
-const saveFile = (save, content) => save(nameOf(content), new Blob([content.text]));
+/** @param {Content} content */
+const saveFile = (content) => download(nameOf(content), new Blob([content.text]));
 
 /** The button that opens the list. @param {Store} store */
 export const draftsButton = (store) => html`<button class="ghost" data-action="show-drafts"
@@ -33,7 +32,7 @@ export const draftsButton = (store) => html`<button class="ghost" data-action="s
 
 /** @param {Store} store @param {DraftServices} services @param {() => void} redraw
  * @returns {() => unknown} the body of the dialog */
-export function draftsDialog(store, { documents, save, openDraft }, redraw) {
+export function draftsDialog(store, { documents, openDraft }, redraw) {
   /** The deleted drafts, the last one first. @type {Draft[]} */
   const removed = [];
   /** @param {Draft} draft */
@@ -62,7 +61,7 @@ export function draftsDialog(store, { documents, save, openDraft }, redraw) {
       })}</span></button>
     <button class="ghost" data-action="save-draft"
       aria-label="${t('drafts-save-file')}: ${titleOf(draft)}"
-      @click=${() => saveFile(save, draft)}>${t('drafts-save-file')}</button>
+      @click=${() => saveFile(draft)}>${t('drafts-save-file')}</button>
     <button class="ghost" data-action="delete-draft"
       aria-label="${t('drafts-remove')}: ${titleOf(draft)}"
       @click=${() => remove(draft)}>${t('drafts-remove')}</button></li>`;
@@ -86,15 +85,15 @@ export function draftsDialog(store, { documents, save, openDraft }, redraw) {
 /** Offers what is not stored as files. Until the reader has them, the browser asks before it leaves
  * the page.
  * @param {HTMLElement} el
- * @param {{ documents: Documents, save: Save, unsavedAnswers: () => string | null }} services */
-export function mountWarning(el, { documents, save, unsavedAnswers }) {
+ * @param {{ documents: Documents, unsavedAnswers: () => string | null }} services */
+export function mountWarning(el, { documents, unsavedAnswers }) {
   /** @type {Content[]} */
   let unsaved = [];
   const textsInFiles = new Set();
   /** @param {Content} content */
   const button = (content) =>
     html`<button @click=${() => {
-      saveFile(save, content);
+      saveFile(content);
       textsInFiles.add(content.text);
     }}>${nameOf(content)}</button>`;
 

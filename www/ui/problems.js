@@ -5,6 +5,7 @@ import { html } from 'lit';
 import { shortened } from '../trace/scenario.js';
 import * as icons from './icons.js';
 import { t } from '../i18n/index.js';
+import { copyText } from '../platform/browser.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
@@ -34,9 +35,8 @@ const action = (name, text, act) =>
   html`<button class="plain link" data-action=${name} @click=${act}>${text}</button>`;
 
 /** The report of a notice about the engine, to read and to copy.
- * @param {State} state @param {Store} store @param {Notice} notice
- * @param {(text: string) => Promise<boolean>} copyText */
-export function errorReport(state, store, notice, copyText) {
+ * @param {State} state @param {Store} store @param {Notice} notice */
+export function errorReport(state, store, notice) {
   if (!FAILURES.includes(notice.code)) return null;
   const text = reportOf(state, notice, navigator.userAgent);
   const copy = async () => {

@@ -7,7 +7,7 @@ import { capitalize, t } from '../i18n/index.js';
 import { linkText, readLink } from '../store/link.js';
 import { firstDifference, inboxes } from '../trace/compare.js';
 import { keepLast } from '../trace/memoize.js';
-import { shortened, withParams } from '../trace/scenario.js';
+import { shortened, withParams, changedKeys, paramsOf } from '../trace/scenario.js';
 import { valueName } from '../trace/votes.js';
 import { eventSentence } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
@@ -274,11 +274,11 @@ export const mount = defineView(({ store }, services) => {
 /** The parameters that differ in the second scenario. @param {Store} store @returns {string} */
 function changesOf(store) {
   const { scenario, compare } = store.state();
-  const own = new Set(scenario.split('&'));
-  const other = (compare.preview?.valid?.scenario ?? '').split('&');
-  return other
-    .filter((pair) => !own.has(pair) && !/^(at|title)=/.test(pair))
-    .map(shortened)
+  const other = compare.preview?.valid?.scenario ?? '';
+  const params = paramsOf(other);
+  return changedKeys(scenario, other)
+    .filter((key) => key in params && key !== 'at' && key !== 'title')
+    .map((key) => shortened(withParams('', { [key]: params[key] })))
     .join(' ');
 }
 

@@ -28,9 +28,8 @@ import { defineView, inputValue } from '../ui/view.js';
 import { wilsonInterval } from '../ui/wilson-interval.js';
 
 /** @import { Distribution, Outcome, Valid } from '../pkg/types.js' */
-/** @import { Sweep, SweepRow } from '../store/batch-state.js' */
+/** @import { Sweep, SweepRow, State } from '../store/state.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Cells } from '../trace/csv.js' */
 /** @import { Mount } from '../ui/view.js' */

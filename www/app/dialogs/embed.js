@@ -8,11 +8,12 @@ import { titleOf } from '../../ui/node-names.js';
 import { frameAddress, snippet } from '../../ui/embed-snippet.js';
 import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
+import { copyText } from '../../platform/browser.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { EmbedSettings } from '../../store/state.js' */
 
-/** @typedef {{ href: () => string, copyText: (text: string) => Promise<boolean> }} ShareServices */
+/** @typedef {{ href: () => string }} ShareServices */
 
 /** The smallest useful size of a frame, and the largest that the preview shows. */
 const SIZES = { width: [320, 1600], height: [240, 1200] };
@@ -114,7 +115,7 @@ const preview = ({ width, height }, address, title) =>
  * @param {ShareServices} services
  * @param {() => void} redraw
  */
-export function embedDialog(store, { href, copyText }, redraw) {
+export function embedDialog(store, { href }, redraw) {
   /** The last text that the reader wanted to copy.
    * @type {{ code: string, copied: boolean } | null} */
   let last = null;

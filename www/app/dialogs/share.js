@@ -4,22 +4,19 @@
 import { html } from 'lit';
 import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
 import { programOf, hasPart } from '../../store/state.js';
-import { withParams } from '../../trace/scenario.js';
+import { atTick } from '../../trace/scenario.js';
 import { titleOf } from '../../ui/node-names.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
-import { fileName } from '../../ui/save-file.js';
+import { fileName, copyText, download } from '../../platform/browser.js';
 import { shareText } from '../../store/share-link.js';
 import { t } from '../../i18n/index.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Save } from '../../ui/save-file.js' */
 
 /**
  * @typedef {object} ShareServices
  * @property {() => string} href
- * @property {(text: string) => Promise<boolean>} copyText
- * @property {Save} save
  */
 
 /** Some mail and chat programs cut longer links. */
@@ -41,17 +38,15 @@ export function shareDialog(store, services, redraw) {
 
   async function copy() {
     const shown = link();
-    copied = shown !== null && (await services.copyText(shown));
+    copied = shown !== null && (await copyText(shown));
     redraw();
   }
 
   /** Saves the scenario as plain text, unless that would name hidden traitors. */
   function saveFile() {
     const state = store.state();
-    const whole = state.hideTraitors
-      ? text
-      : withParams(state.scenario, { at: state.t > 0 ? String(state.t) : null });
-    services.save(
+    const whole = state.hideTraitors ? text : atTick(state.scenario, state.t);
+    download(
       `${fileName(titleOf(state))}.bivouac`,
       new Blob([`${whole}\n`], { type: 'text/plain' }),
     );

@@ -3,10 +3,9 @@
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { firstDifference } from '../../trace/compare.js';
-import { decode } from '../../trace/decode.js';
-import { withParams } from '../../trace/scenario.js';
-import { indexInSlices } from '../../trace/trace-index.js';
-import { latest } from './latest.js';
+import { latest } from './task.js';
+import { computeRun } from './open-run.js';
+import { atTick } from '../../trace/scenario.js';
 
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Comparison } from '../state.js' */
@@ -17,32 +16,23 @@ const failed = (message) => ({ phase: 'failed', message });
 
 /**
  * @param {Store} store
- * @param {Client} engine not the one that answers for the first run
- * @param {(ms: number) => Promise<void>} sleep
+ * @param {Client} client not the one that answers for the first run
  */
-export function createCompare(store, engine, sleep) {
+export function createCompare(store, client) {
   const set = (/** @type {Partial<Comparison>} */ change, ticks = store.state().ticks) =>
     store.dispatch({ type: 'compare', change, ticks });
 
   /** @param {AbortSignal} signal @param {string} text */
   async function compute(signal, text) {
-    const preview = await engine.parse(text);
-    const {
-      ok,
-      valid,
-      errors: [error],
-    } = preview;
-    if (!ok || !valid)
-      return set(failed(t('compare-failed', { why: error ? errorText(error) : '' })));
+    const preview = await client.parse(text);
+    const { valid, errors } = preview;
+    if (!preview.ok || !valid) throw new Error(errors.map(errorText)[0]);
     if (['refuse', 'ask'].includes(valid.cost.band)) return set(failed(t('compare-too-large')));
-    const scenario = withParams(valid.scenario, { at: null });
-    const { buffer, report } = await engine.run(scenario, { signal });
-    const trace = decode(buffer);
-    const index = await indexInSlices(trace, () => sleep(0));
-    signal.throwIfAborted();
+    const other = await computeRun(client, atTick(valid.scenario, 0), { signal });
+    const { trace } = other;
     const here = store.run()?.trace;
     if (!here) return set(failed(t('panel-no-run')));
-    store.attachOther({ trace, index, report });
+    store.attachOther(other);
     set(
       { phase: 'ready', preview, first: firstDifference(here, trace)?.t ?? null },
       Math.max(here.header.ticks, trace.header.ticks),

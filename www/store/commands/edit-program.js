@@ -66,16 +66,16 @@ function followRuns(store, drafts, openRun) {
   };
 }
 
-/** @param {Store} store @param {Client} engine @param {OpenRun} openRun
+/** @param {Store} store @param {Client} client @param {OpenRun} openRun
  * @param {DraftEditor} drafts */
-export function createEditProgram(store, engine, openRun, drafts) {
+export function createEditProgram(store, client, openRun, drafts) {
   const runs = followRuns(store, drafts, openRun);
   /** @param {Partial<EditedProgram>} change */
   const update = (change) => store.dispatch({ type: 'editProgram', change });
   /** @param {string} scenario @returns {Promise<InputError | null>} of its program */
   async function errorIn(scenario) {
-    // If the engine is broken, the run says so.
-    const preview = await engine.parse(scenario, true).catch(() => null);
+    // If the worker is broken, the run says so.
+    const preview = await client.parse(scenario, true).catch(() => null);
     return preview?.errors.find(({ key }) => key === 'py') ?? null;
   }
 

@@ -1,4 +1,4 @@
-// The commands of the page: asynchronous work, mostly of the engine. A command dispatches its
+// The commands of the page: asynchronous work, mostly of the worker. A command dispatches its
 // results to the store.
 
 import { createCompare } from './compare.js';
@@ -31,18 +31,11 @@ import { sleep } from '../../platform/browser.js';
  * @param {(file: OpenedFile) => unknown} parts.openAnswers
  * @param {DraftEditor} parts.programDrafts
  */
-export function createCommands({
-  store,
-  client,
-  otherClient,
-  pool,
-  openLesson,
-  openAnswers,
-  programDrafts,
-}) {
-  const comparison = createCompare(store, otherClient, sleep);
+export function createCommands(parts) {
+  const { store, client, otherClient, pool, openLesson, openAnswers, programDrafts } = parts;
+  const comparison = createCompare(store, otherClient);
   const search = createSearch(store, client);
-  const { openRun, stopRun } = createOpenRun(store, client, sleep, () => {
+  const { openRun, stopRun } = createOpenRun(store, client, () => {
     comparison.endComparison();
     search.abort();
   });
@@ -72,7 +65,7 @@ export function createCommands({
     ask: (question, text) => client.request({ question: { question, text } }),
     /** @param {string} text */
     preview: (text) => client.parse(text),
-    /** Gives an engine more time that has not answered for a while. */
+    /** Gives a worker more time that has not answered for a while. */
     waitForEngine: () => client.resetWatchdog(),
     stopEngine: () => client.stop(),
   };

@@ -13,14 +13,14 @@ import {
   wantsSample,
   withRandomLies,
 } from '../map.js';
-import { latest } from './latest.js';
+import { createTask } from './task.js';
 import { failureText } from './sweep.js';
 
 /** @import { Pool } from '../../worker/pool.js' */
-/** @import { MapState } from '../batch-state.js' */
+/** @import { MapState, State } from '../state.js' */
 /** @import { MapCell, MapRequest, Plan } from '../map.js' */
-/** @import { State } from '../state.js' */
 /** @import { Store } from '../store.js' */
+/** @import { TaskContext } from './task.js' */
 
 /** How many tables of lies are tried for each choice of traitors. */
 const TRIES = 50_000;
@@ -44,21 +44,19 @@ function largestSize(plan) {
 /**
  * Draws one map: judges or samples every cell, and shows each result at once.
  * @param {Pool} pool @param {Plan} plan @param {number} chunk how many runs a task has at most
- * @param {AbortSignal} signal
- * @param {(change: Partial<MapState>) => void} set
+ * @param {TaskContext<MapState>} context
  */
-async function draw(pool, plan, chunk, signal, set) {
+async function draw(pool, plan, chunk, { signal, update }) {
   const texts = cellsOf(plan).map((_, index) => cellText(plan, index));
   /** @type {MapCell[]} */
   let cells = texts.map(() => EMPTY);
   let left = texts.length;
-  set({ cells, left });
+  update({ cells, left });
 
   /** @param {number} index @param {Partial<MapCell>} change */
   function put(index, change) {
-    if (signal.aborted) return;
     cells = cells.map((cell, at) => (at === index ? { ...cell, ...change } : cell));
-    set({ cells, left });
+    update({ cells, left });
   }
 
   /** @param {number[]} indexes @param {'sample' | 'verdicts'} request */
@@ -95,13 +93,7 @@ async function draw(pool, plan, chunk, signal, set) {
     );
   }
 
-  await (plan.about === 'runs'
-    ? sample(
-        texts.map((_, index) => index),
-        'sample',
-      )
-    : tryAllLies());
-  set({ phase: 'idle', left: 0 });
+  await (plan.about === 'runs' ? sample([...texts.keys()], 'sample') : tryAllLies());
 }
 
 /** Whether the map must be drawn again without a click: it shows another scenario, or its runs are
@@ -116,20 +108,21 @@ function isOutdated(state) {
 
 /** @param {Store} store @param {Pool} pool */
 export function createDrawMap(store, pool) {
-  const set = (/** @type {Partial<MapState>} */ change) => store.dispatch({ type: 'map', change });
-
-  const drawMap = latest(async (signal) => {
+  /** @param {TaskContext<MapState>} context */
+  async function drawPlan(context) {
     const state = store.state();
     const found = planFor(state);
     if (!found) return;
     const { plan } = found;
     const chunk = chunkFor(algorithmIn(state)?.speed, largestSize(plan));
     // The first request stays, so that a run that is opened from the map does not change the map.
-    set({ ...found, phase: 'running', autoUpdate: true, cells: [], message: '', selectedCell: 0 });
-    await draw(pool, plan, chunk, signal, set).catch((error) =>
-      set({ phase: 'idle', autoUpdate: false, message: failureText(error) }),
-    );
-  });
+    context.update({ ...found, autoUpdate: true, selectedCell: 0 });
+    await draw(pool, plan, chunk, context);
+  }
+  const drawMap = createTask(store, 'map', drawPlan, (failure) => ({
+    autoUpdate: false,
+    message: failureText(failure),
+  }));
   return {
     drawMap,
     /** The view of the map calls this after every change of the state. */

@@ -6,19 +6,21 @@ import { withoutMoment, withParams } from '../../trace/scenario.js';
 import { errorText, missedText, noticeText } from '../../i18n/core.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { decode } from '../../trace/decode.js';
-import { latest } from './latest.js';
+import { latest } from './task.js';
 import { has, t } from '../../i18n/index.js';
+import { sleep } from '../../platform/browser.js';
 
 /** @import { Store } from '../store.js' */
 /** @import { Action, Notice, Opened } from '../state.js' */
-/** @import { Preview } from '../../pkg/types.js' */
-/** @import { Client } from '../../worker/client.js' */
+/** @import { Preview, Progress } from '../../pkg/types.js' */
+/** @import { Client, WorkOptions } from '../../worker/client.js' */
 /** @import { RunAnswer } from '../../pkg/bivouac_wasm.js' */
+/** @import { Run } from '../../trace/run.js' */
 
 /**
  * @typedef {object} Options
  * @property {boolean} [confirmed] the reader has seen the cost
- * @property {Notice | null} [notice] what was wrong with the text before the engine read it
+ * @property {Notice | null} [notice] what was wrong with the text before the worker read it
  * @property {string | null} [moment] the name of the moment to show
  * @property {number} [at] the tick to show, whatever the text names
  * @property {number} [defaultAt] the tick to show if the text names no moment
@@ -71,19 +73,13 @@ function noticesOf({ errors, notices, valid }) {
  * @param {Request} request */
 const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed;
 
-/** Whether the run changes the one on the page and is quickly computed.
- * @param {Request} request @param {Preview} preview */
-function isBranch({ from }, { ok, valid }) {
-  return (
-    ok &&
-    (from === 'intervention' || from === 'history') &&
-    ['draw', 'run'].includes(valid?.cost.band ?? '')
-  );
-}
+/** Whether a scenario is computed so quickly that the reader need not be asked or see progress.
+ * @param {Preview} preview */
+export const isQuick = ({ ok, valid }) => ok && ['draw', 'run'].includes(valid?.cost.band ?? '');
 
 /** @param {Request} request @param {Preview} preview
  * @returns {Extract<Action, { type: 'read' }>} */
-function reading(request, preview) {
+function readAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
   const isIntact = notices.every(({ code }) => HARMLESS.includes(code));
   const matchesLink = isIntact || (!EXTERNAL.includes(request.from) && !request.notice);
@@ -135,27 +131,39 @@ function firstTick(store, preview, { moment, at, defaultAt = 0 }) {
   return 0;
 }
 
+/** Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
+ * @param {Client} client @param {string} scenario
+ * @param {WorkOptions<Progress> & { signal: AbortSignal }} options @returns {Promise<Run>} */
+export async function computeRun(client, scenario, options) {
+  const { buffer, report } = await client.run(scenario, options);
+  const yieldToMain = () => sleep(0).then(() => options.signal.throwIfAborted());
+  const trace = decode(buffer);
+  const index = await indexInSlices(trace, yieldToMain);
+  await yieldToMain();
+  return { trace, index, report };
+}
+
 /**
  * @param {Store} store
- * @param {Client} engine
- * @param {(ms: number) => Promise<void>} sleep
+ * @param {Client} client
  * @param {() => void} endOthers ends the work that is about the run on the page
  */
-export function createOpenRun(store, engine, sleep, endOthers) {
+export function createOpenRun(store, client, endOthers) {
   const { dispatch } = store;
 
-  /** The settings need the table of parameters. If the engine is broken, the run says so. */
+  /** The settings need the table of parameters. If the worker is broken, the run says so. */
   async function describe() {
     if (store.state().description) return;
-    const description = await engine.describe().catch(() => null);
+    const description = await client.describe().catch(() => null);
     if (description) dispatch({ type: 'described', description });
   }
 
   /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
   async function run(request, preview, signal) {
-    const read = reading(request, preview);
+    const read = readAction(request, preview);
     // A branch takes the place of the run on the page at once, without an empty stage between them.
-    const replaces = isBranch(request, preview) && store.state().phase === 'ready';
+    const isBranch = ['intervention', 'history'].includes(request.from);
+    const replaces = isBranch && isQuick(preview) && store.state().phase === 'ready';
     if (!replaces) {
       store.attach(null);
       dispatch(read);
@@ -164,19 +172,12 @@ export function createOpenRun(store, engine, sleep, endOthers) {
       if (band === 'ask' && !request.confirmed) return dispatch({ type: 'asking' });
       dispatch({ type: 'running' });
     }
-    const { buffer, report } = await engine.run(read.scenario, {
+    const result = await computeRun(client, read.scenario, {
       signal,
       onProgress: (progress) => dispatch({ type: 'progress', progress }),
     });
-    const trace = decode(buffer);
-    /** The page can draw and listen between two pieces of this work. */
-    const yieldToMain = async () => {
-      await sleep(0);
-      signal.throwIfAborted();
-    };
-    const index = await indexInSlices(trace, yieldToMain);
-    await yieldToMain();
-    store.attach({ trace, index, report });
+    const { trace, report } = result;
+    store.attach(result);
     if (replaces) dispatch(read);
     for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
     const { n, bad, ticks } = trace.header;
@@ -193,7 +194,7 @@ export function createOpenRun(store, engine, sleep, endOthers) {
   const open = latest(async (signal, /** @type {Request} */ request) => {
     try {
       const { plain, moment } = withoutMoment(request.text);
-      const preview = await engine.parse(plain, request.from !== 'link');
+      const preview = await client.parse(plain, request.from !== 'link');
       if (!signal.aborted) await run({ ...request, moment }, preview, signal);
     } catch (cause) {
       if (signal.aborted) return;

@@ -2,7 +2,7 @@
 // drawn. The core is asked only if the request or the run is new.
 
 import { lieutenantOf } from '../lieutenant.js';
-import { latest } from './latest.js';
+import { latest } from './task.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
 /** @import { Client } from '../../worker/client.js' */

@@ -1,42 +1,34 @@
 // Searches for the worst lies that the traitors of the run on the page can tell.
 
-import { strings } from '../../i18n/strings.js';
-import { latest } from './latest.js';
+import { t } from '../../i18n/index.js';
+import { createTask } from './task.js';
 
-/** @import { Store } from '../store.js' */
-/** @import { Search } from '../state.js' */
 /** @import { Goal } from '../../pkg/types.js' */
 /** @import { Client } from '../../worker/client.js' */
+/** @import { Search } from '../state.js' */
+/** @import { Store } from '../store.js' */
+/** @import { Failure, TaskContext } from './task.js' */
 
-const words = strings.search;
-
-/** @param {{ code?: string, message?: string }} error @param {number} tried
- * @returns {Partial<Search>} */
-function failure({ code = '', message = '' }, tried) {
-  if (code === 'STOPPED') return { phase: 'idle', message: words.stopped(tried) };
-  const refused = code.startsWith('E_');
-  return { phase: 'idle', message: refused ? words.refused : words.failed + message };
+/** @param {Failure} failure @param {number} tried */
+function failureText({ code = '', message }, tried) {
+  if (code === 'STOPPED') return t('notice-search.stopped', { tried });
+  return t(code.startsWith('E_') ? 'notice-search.refused' : 'notice-search.failed', { message });
 }
 
-/** @param {Store} store @param {Client} engine */
-export function createSearch(store, engine) {
-  const set = (/** @type {Partial<Search>} */ change) => store.dispatch({ type: 'search', change });
-
-  /** @param {AbortSignal} signal @param {number} budget how many tables are tried at most
+/** @param {Store} store @param {Client} client */
+export function createSearch(store, client) {
+  /** @param {TaskContext<Search>} context @param {number} budget how many tables are tried at most
    * @param {Goal} [goal] */
-  async function search(signal, budget, goal = 'most') {
+  async function search({ signal, update }, budget, goal = 'most') {
     const { scenario: text } = store.state();
-    set({ phase: 'running', message: '', report: null, tried: 0, harm: 0, text, budget });
-    try {
-      const report = await engine.search(text, goal, budget, {
-        signal,
-        onProgress: ({ tried, harm }) => set({ tried, harm }),
-      });
-      set({ phase: 'idle', report });
-    } catch (error) {
-      const cause = /** @type {{ code?: string, message?: string }} */ (error);
-      set(failure(cause, store.state().search.tried));
-    }
+    update({ report: null, tried: 0, harm: 0, text, budget });
+    const report = await client.search(text, goal, budget, {
+      signal,
+      onProgress: ({ tried, harm }) => update({ tried, harm }),
+    });
+    update({ report });
   }
-  return latest(search);
+  return createTask(store, 'search', search, (failure) => ({
+    message: failureText(failure, store.state().search.tried),
+  }));
 }

@@ -2,17 +2,17 @@
 // wrote, or after gossip an algorithm that decides between the versions of payments.
 
 import { t } from '../../i18n/index.js';
-import { forManyRuns, paramsOf, sameRun, withParams } from '../../trace/scenario.js';
+import { forManyRuns, paramsOf, sameRun, withParams, withoutParams } from '../../trace/scenario.js';
 import { chunkFor, sampleAll } from '../../worker/sampler.js';
 import { algorithmIn, unusedWith } from '../algorithms.js';
-import { latest } from './latest.js';
+import { createTask } from './task.js';
 
 /** @import { Description, Outcome, Valid } from '../../pkg/types.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Pool } from '../../worker/pool.js' */
-/** @import { Sweep, SweepRow } from '../batch-state.js' */
-/** @import { State } from '../state.js' */
+/** @import { Sweep, SweepRow, State } from '../state.js' */
 /** @import { Store } from '../store.js' */
+/** @import { Failure, TaskContext } from './task.js' */
 
 /** @typedef {{ n: string, t: string }} Case */
 
@@ -20,23 +20,9 @@ import { latest } from './latest.js';
 export const CASES_MAX = 100;
 export const RUNS_MAX = 10_000;
 
-/** Keys that only make sense for one run, or for one number of participants. */
-const NOT_SHARED = [
-  'n',
-  't',
-  'bad',
-  't_pm',
-  'm',
-  'f',
-  'inputs',
-  'names',
-  'title',
-  'at',
-  'd',
-  'c',
-  'edges',
-  'v',
-];
+/** Keys that only make sense for one run, and for one number of participants. */
+const OF_ONE_RUN = ['title', 'at', 'd', 'c'];
+const OF_ONE_SIZE = ['n', 't', 'bad', 't_pm', 'm', 'f', 'inputs', 'names', 'edges'];
 
 /**
  * @param {string} text pairs of whole numbers, split by anything else
@@ -69,8 +55,7 @@ export function casesOf({ sweep: { cases }, preview }) {
 
 /** @param {string} scenario @returns {string} the part of it that all cases share */
 export function sharedBy(scenario) {
-  const removed = Object.fromEntries(NOT_SHARED.map((key) => [key, null]));
-  return `v=1&${withParams(forManyRuns(scenario), removed)}`;
+  return withoutParams(forManyRuns(scenario), [...OF_ONE_RUN, ...OF_ONE_SIZE]);
 }
 
 /** What all cases share, with the behaviour that the reader chose.
@@ -109,7 +94,7 @@ export function methodsOf(description, valid) {
 
 /** @param {string} scenario @returns {string} the part of it that all algorithms share */
 export function withoutMethod(scenario) {
-  return withParams(forManyRuns(scenario), { then: null, title: null, at: null, d: null, c: null });
+  return withoutParams(forManyRuns(scenario), [...OF_ONE_RUN, 'then']);
 }
 
 /** @param {string} scenario @param {string} method @param {Description | null} description
@@ -131,8 +116,8 @@ export function settledOf({ distributions }) {
   };
 }
 
-/** Why many runs ended early. @param {{ code?: string, message?: string }} error */
-export const failureText = ({ code, message = '' }) =>
+/** Why many runs ended early. @param {Failure} failure */
+export const failureText = ({ code, message }) =>
   code === 'STOPPED' ? t('sweep-stopped') : t('sweep-failed', { message });
 
 /** @param {State} state @param {Client} client @returns {Promise<SweepRow[]>} without results */
@@ -158,14 +143,12 @@ async function rowsOf(state, client) {
 
 /** @param {Store} store @param {Client} client reads the scenarios @param {Pool} pool runs them */
 export function createSweep(store, client, pool) {
-  const set = (/** @type {Partial<Sweep>} */ change) => store.dispatch({ type: 'sweep', change });
-
-  /** @param {AbortSignal} signal */
-  async function sweep(signal) {
+  /** @param {TaskContext<Sweep>} context */
+  async function sweep({ signal, update }) {
     const state = store.state();
-    set({ phase: 'running', message: '', rows: [], text: sweepText(state) });
+    update({ rows: [], text: sweepText(state) });
     let rows = await rowsOf(state, client);
-    set({ rows });
+    update({ rows });
     const runnable = rows.filter(({ preview }) => preview?.ok !== false);
     const scenarios = runnable.map(({ scenario }) => scenario);
     const largest = Math.max(...rows.map(({ cell }) => Number(cell.n ?? 1)));
@@ -175,12 +158,9 @@ export function createSweep(store, client, pool) {
       signal,
       onOutcome: (index, outcome, fault) => {
         rows = rows.map((row) => (row === runnable[index] ? { ...row, outcome, fault } : row));
-        set({ rows });
+        update({ rows });
       },
     });
-    set({ phase: 'idle' });
   }
-  return latest((signal) =>
-    sweep(signal).catch((error) => set({ phase: 'idle', message: failureText(error) })),
-  );
+  return createTask(store, 'sweep', sweep, (failure) => ({ message: failureText(failure) }));
 }

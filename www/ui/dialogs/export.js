@@ -11,21 +11,17 @@ import { shortened } from '../../trace/scenario.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { titleOf } from '../node-names.js';
 import { asPng, asSvg } from '../picture.js';
-import { fileName } from '../save-file.js';
+import { fileName, copyText, download, sleep } from '../../platform/browser.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { ExportTable, ViewModule } from '../../views/index.js' */
-/** @import { Save } from '../save-file.js' */
 
 /**
  * @typedef {object} ExportServices
  * @property {() => string} href the page's address
- * @property {(text: string) => Promise<boolean>} copyText
- * @property {Save} save
  * @property {string} saved a note for pages whose downloads may be blocked
  * @property {Document} document
- * @property {() => Promise<void>} pause lets the page react between two parts of a long file
  */
 /** @typedef {Record<string, ViewModule>} Modules the loaded views of the run, by name */
 /** @typedef {{ store: Store, run: Run, views: Modules, services: ExportServices }} Source */
@@ -56,7 +52,7 @@ function captionOf({ store, run }, view) {
 /** @param {Source} source @param {string} ending @param {Blob} blob @returns {string} a message */
 function saveFile({ store, services }, ending, blob) {
   const file = `${fileName(titleOf(store.state()))}${ending}`;
-  services.save(file, blob);
+  download(file, blob);
   return t('export-done', { file }) + services.saved;
 }
 
@@ -87,7 +83,7 @@ async function saveText(source, ending, parts, type) {
   const blobs = [];
   for (const part of parts) {
     blobs.push(new Blob([part]));
-    if (blobs.length % PARTS_PER_PAUSE === 0) await source.services.pause();
+    if (blobs.length % PARTS_PER_PAUSE === 0) await sleep(0);
   }
   return saveFile(source, ending, new Blob(blobs, { type }));
 }
@@ -241,7 +237,7 @@ export function exportDialog(store, services, redraw) {
   };
   /** @param {string} text */
   const copying = (text) => async () => {
-    const copied = await services.copyText(text);
+    const copied = await copyText(text);
     report(copied ? t('export-copied') : t('export-not-copied'), copied ? '' : text);
   };
 

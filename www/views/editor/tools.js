@@ -106,7 +106,7 @@ export function tools(store, commands, { editor, run, isRun }) {
   if (shown && !isStruck && !SILENT.test(text)) commands.loadLineMoments(number);
   const { n, bad = [], traits } = store.state().preview?.valid ?? {};
   const afterGossip = traits?.payments ?? false;
-  const other = afterGossip ? `${PROGRAM}&n=${n}&t=${bad.length}` : PROGRAM_AFTER_GOSSIP;
+  const other = afterGossip ? withParams(PROGRAM, { n, t: bad.length }) : PROGRAM_AFTER_GOSSIP;
   const { isRestored, error } = store.state().program;
   return {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"

@@ -8,9 +8,8 @@ import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js'
 import { layOutMap } from './diagram.js';
 
 /** @import { Distribution, RunTraits, Share } from '../../pkg/types.js' */
-/** @import { MapState } from '../../store/batch-state.js' */
+/** @import { MapState, State } from '../../store/state.js' */
 /** @import { CellState, MapCell, Plan, Property } from '../../store/map.js' */
-/** @import { State } from '../../store/state.js' */
 /** @import { MapLayout, MapScene } from './diagram.js' */
 
 /** What a map of all lies can show. */

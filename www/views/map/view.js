@@ -38,10 +38,9 @@ import {
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Algorithm, Bin, Outcome } from '../../pkg/types.js' */
-/** @import { MapState } from '../../store/batch-state.js' */
+/** @import { MapState, State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { About, CellState, MapRequest, Plan } from '../../store/map.js' */
-/** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Mount } from '../../ui/view.js' */

@@ -33,7 +33,6 @@ import { STAND_MS } from '../../ui/speaker.js';
  * @property {Commands} commands
  * @property {(text: string) => void} say reads a sentence aloud
  * @property {(scenario: string) => string | null} hintFor what to look for in a known run
- * @property {(text: string) => Promise<boolean>} copyText
  */
 
 /** @typedef {{ kicker: string, sentence: string }} Narration */
@@ -224,14 +223,14 @@ function offer(state, store, commands) {
 const NOTICES_MAX = 4;
 
 /** @param {State} state @param {Store} store
- * @param {Pick<Services, 'commands' | 'copyText'>} services */
-function notices(state, store, { commands, copyText }) {
+ * @param {Pick<Services, 'commands'>} services */
+function notices(state, store, { commands }) {
   const others = [stallNotice(state, commands), unsavedDraftNotice(state, store, commands)];
   if (state.notices.length === 0 && others.every((one) => one === null)) return null;
   const said = state.notices.map(
     (notice) => html`<li class="notice"
     data-code=${notice.code}><span>${keyed(notice.message, notice.key)}
-      ${errorReport(state, store, notice, copyText)}</span>
+      ${errorReport(state, store, notice)}</span>
     <button class="plain" aria-label=${strings.dismiss}
       @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button></li>`,
   );
