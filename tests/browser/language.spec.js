@@ -1,5 +1,5 @@
-// The page in another language: the address, the switch and the browser choose it, only its own
-// sentences are fetched, and the run and the moment stay.
+// The page in another language: the address, the switch and the browser choose it, its sentences
+// are fetched only then, and the run and the moment stay.
 
 import { expect, test } from './test.js';
 
@@ -19,13 +19,14 @@ async function open(page, address) {
   return fetched;
 }
 
-test('an address for German does not load the English sentences', async ({ page }) => {
+test('the German sentences are loaded only for German', async ({ page }) => {
+  const isGerman = (/** @type {string} */ file) => /^de-.*\.js$/.test(file);
+  expect((await open(page, `./#${FOUR}`)).some(isGerman)).toBe(false);
   const fetched = await open(page, `./?lang=de#${FOUR}`);
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(page.getByRole('button', { name: 'Abspielen', exact: true })).toBeVisible();
   await expect(page.locator('a.skip')).toHaveText('Zur Steuerung springen');
-  expect(fetched.some((file) => /^de-.*\.js$/.test(file))).toBe(true);
-  expect(fetched.some((file) => /^en-.*\.js$/.test(file))).toBe(false);
+  expect(fetched.some(isGerman)).toBe(true);
 });
 
 test('a change of language keeps run and moment, and is remembered', async ({ page }) => {

@@ -311,8 +311,8 @@ test('the language comes from the address, else from the last visit, else from t
   const { searchParams } = new URL('http://x/?lang=de#v=1');
   assert.equal(languageOf(scope('en', ['en']), searchParams), 'de');
   assert.equal(languageOf(scope('de', ['en']), new URLSearchParams('lang=xx')), 'de');
-  assert.equal(languageOf(scope(null, ['fr', 'de-CH', 'en']), new URLSearchParams()), 'de');
-  assert.equal(languageOf(scope(null, ['fr']), new URLSearchParams()), 'en');
+  assert.equal(languageOf(scope(null, ['xx', 'de-CH', 'en']), new URLSearchParams()), 'de');
+  assert.equal(languageOf(scope(null, ['xx']), new URLSearchParams()), 'en');
 });
 
 test('the page names its language, and is mirrored if that is written from the right', () => {

@@ -6,7 +6,6 @@ import { readPalette } from '../draw/palette.js';
 import { failureText } from '../ui/program-failure.js';
 import { titleOf } from '../ui/node-names.js';
 import { asSvg } from '../ui/picture.js';
-import { strings } from '../i18n/strings.js';
 import { csvOf } from '../trace/csv.js';
 import { stepFrom } from '../views/narration/step.js';
 import { problemOf } from './port.js';
@@ -112,8 +111,8 @@ async function svgSnapshot({ store, document, picture }, run) {
   const caption = t('export-caption', {
     title: titleOf(store.state()),
     digest: run.report.digest,
-    tick: strings.number(tick),
-    ticks: strings.number(ticks),
+    tick,
+    ticks,
   });
   return asSvg(made, caption, readPalette(getComputedStyle(document.documentElement))).text();
 }

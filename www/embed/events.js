@@ -19,7 +19,7 @@ const WARNINGS = [...HARMLESS, 'E_CUT', 'E_DIGEST', 'PARAMETER'];
 /** Codes of notices that are not sent. */
 const PRIVATE = ['COPIED'];
 
-/** @typedef {(news: EventBody) => void} Emit */
+/** @typedef {(event: EventBody) => void} Emit */
 
 /** Sends at most one state every 100 ms, and always the last one. @param {Store} store
  * @param {Emit} emit

@@ -2,7 +2,9 @@
 // Python. Python sends the text of embed.html once, because a notebook has no address to load it
 // from.
 
-import { BivouacScene } from './element.js';
+import './element.js';
+
+/** @import { BivouacScene } from './element.js' */
 
 /** @typedef {{ get: (name: string) => any, set: (name: string, value: unknown) => void,
  *   save_changes: () => void, send: (content: unknown) => void,

@@ -113,8 +113,8 @@ const languageMenuOf = (scope, store) => ({
 });
 
 /** Accepts commands from the page around the frame, as soon as the engine has named its version.
- * @param {Store} store @param {Presentation} options @param {ReturnType<typeof createLoader>} loader
- * @returns {Emit} */
+ * @param {Store} store @param {Presentation} options
+ * @param {ReturnType<typeof createLoader>} loader @returns {Emit} */
 function connectParent(store, options, loader) {
   const commands = commandsFor({
     store,
@@ -212,7 +212,8 @@ function sectionById(id) {
  * so that the frame still answers commands. */
 const OUT_OF_SIGHT_MS = 400;
 
-/** The style sheet reads these attributes. @param {HTMLElement} root @param {Presentation} options */
+/** The style sheet reads these attributes.
+ * @param {HTMLElement} root @param {Presentation} options */
 function applyAppearance(root, options) {
   const { controls, mode, view, narration, resize, seedlock } = options;
   Object.assign(root.dataset, { embed: '', controls, mode, view, narration, resize, seedlock });

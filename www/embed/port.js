@@ -77,7 +77,7 @@ function idOf(data) {
 
 /**
  * Checks the messages on the port before it executes them.
- * @param {MessagePort} port @param {PortOptions} options @param {(news: EventBody) => void} emit
+ * @param {MessagePort} port @param {PortOptions} options @param {(event: EventBody) => void} emit
  */
 function listen(port, { execute }, emit) {
   const count = rateCounter(() => performance.now());
@@ -111,9 +111,9 @@ function listen(port, { execute }, emit) {
 /**
  * @param {Window} scope the frame's own
  * @param {PortOptions} options
- * @returns {{ emit: (news: EventBody) => void, announce: (engine: number | null, features: string[]) =>
- * void }} `emit` sends an event; `announce` says that the frame is ready, with the major version of
- * Bivouac and the names of its commands
+ * @returns {{ emit: (event: EventBody) => void,
+ *   announce: (engine: number | null, features: string[]) => void }} `announce` says that the
+ *   frame is ready, with the major version of Bivouac and the names of its commands
  */
 export function openPort(scope, options) {
   const { parent } = scope;

@@ -111,9 +111,11 @@ function notes(store, control, openedAt) {
   if (!lesson || !step) return html`<p>${t('lesson-no-lesson')}</p>`;
   const minutes = Math.floor((Date.now() - openedAt.getTime()) / 60_000);
   const next = steps[lesson.step + 1];
-  return html`<p class="kicker">${title} · ${t('lesson-step', { step: lesson.step + 1, steps: steps.length })}</p>
+  const noNotes = html`<p class="quiet">${t('presenter-no-notes')}</p>`;
+  return html`<p class="kicker">${title} ·
+      ${t('lesson-step', { step: lesson.step + 1, steps: steps.length })}</p>
     <h1>${step.heading}</h1>
-    ${step.notes.length > 0 ? drawText(step.notes) : html`<p class="quiet">${t('presenter-no-notes')}</p>`}
+    ${step.notes.length > 0 ? drawText(step.notes) : noNotes}
     <p>${next ? t('presenter-next-step', { heading: next.heading }) : t('presenter-last-step')}</p>
     <p class="quiet">${t('presenter-minutes', { minutes })}</p>
     <p class="quiet small">${t('presenter-keys')}</p>`;
@@ -155,13 +157,14 @@ function roleCard(state, node) {
   const task = node === 0 ? t('paper-commander', { order }) : t('paper-general');
   return html`<section class="paper-card"><h2>${fullName(state, node)}</h2>
     <p><b>${isTraitor ? t('paper-traitor') : t('paper-loyal')}</b></p>
-    <p>${isTraitor ? (node === 0 ? t('paper-lying-commander') : t('paper-lying-general')) : task}</p>
+    <p>${isTraitor ? t(node === 0 ? 'paper-lying-commander' : 'paper-lying-general') : task}</p>
     <p>${node === 0 ? t('paper-commander-end') : t('paper-count')}</p></section>`;
 }
 
 /** @param {State} state @param {number} from @param {number} to */
 const slip = (state, from, to) => html`<section class="paper-card paper-slip">
-  <p>${t('paper-from', { name: fullName(state, from) })}<br>${t('paper-to', { name: fullName(state, to) })}</p>
+  <p>${t('paper-from', { name: fullName(state, from) })}<br>
+    ${t('paper-to', { name: fullName(state, to) })}</p>
   <p>${from === 0 ? t('paper-order') : t('paper-heard')}</p>
   <p>☐ ${t('value-a')} &nbsp; ☐ ${t('value-r')}</p></section>`;
 

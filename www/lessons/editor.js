@@ -25,6 +25,7 @@ import { atTick } from '../trace/scenario.js';
 /** @import { Lesson } from './parse.js' */
 
 /** @typedef {Pick<Lesson, 'title' | 'steps'>} Outline */
+/** @typedef {'file' | 'link' | 'frame' | 'scorm'} ExportForm */
 /** @typedef {{ control: LessonControl, commands: Commands, drafts: DraftEditor,
  *   href: () => string }} Services */
 
@@ -181,7 +182,7 @@ function createExports(store, href, page) {
 
   /** Reads the text again, because the preview may still show an older one. A file is saved even if
    * the text has mistakes. Its name then comes from the title in the preview.
-   * @param {keyof typeof forms} form @param {string} text @param {string} title */
+   * @param {ExportForm} form @param {string} text @param {string} title */
   return async (form, text, title) => {
     const { lesson, problems } = tryLesson(text);
     if (!lesson && form !== 'file') return { problems };
@@ -237,7 +238,7 @@ export function createEditor(el, store, services) {
     schedulePreview();
   }
 
-  /** @param {Parameters<typeof exports>[0]} form */
+  /** @param {ExportForm} form */
   async function exportAs(form) {
     Object.assign(view, await exports(form, field().value, control.lesson()?.title ?? ''));
     draw();
@@ -298,11 +299,11 @@ const homeworkTable = (rows, tasks) =>
 
 /**
  * The template does not set the text, so drawing it again does not change what was typed.
- * @param {{ problems: readonly Problem[], status: string, run: string, homework: Row[] | null, tasks:
- * string[] }} view
+ * @param {{ problems: readonly Problem[], status: string, run: string, homework: Row[] | null,
+ *   tasks: string[] }} view
  * @param {Store} store
  * @param {{ onInput: () => void, schedulePreview: () => void, begin: () => void,
- *   field: () => HTMLTextAreaElement, exportAs: (form: 'file' | 'link' | 'frame' | 'scorm') => void,
+ *   field: () => HTMLTextAreaElement, exportAs: (form: ExportForm) => void,
  *   check: (codes: string) => void }} actions
  */
 function template({ problems, status, run, homework, tasks }, store, actions) {
@@ -311,24 +312,26 @@ function template({ problems, status, run, homework, tasks }, store, actions) {
   const part = (/** @type {keyof typeof PARTS} */ name) => html`<button class="ghost"
     data-part=${name} @click=${() => insert(field(), PARTS[name](run))}>
     ${t(`lesson-template-${name}`)}</button>`;
+  /** @param {ExportForm} form @param {string} action @param {string} label */
+  const exportButton = (form, action, label) => html`<button data-action=${action}
+    ?disabled=${form !== 'file' && problems.length > 0} @click=${() => exportAs(form)}>${label}
+    </button>`;
   return html`<header class="editor-head"><h2>${t('lesson-editor-title')}</h2>
       <button class="ghost" data-action="new-lesson" @click=${begin}>${t('lesson-editor-new')}
       </button>${draftsButton(store)}
       <button class="ghost" data-action="close-editor" @click=${close}>${t('lesson-editor-close')}
       </button></header>
-    <div class="editor-row" role="group" aria-label=${t('lesson-editor-add')}>${t('lesson-editor-add')}
+    <div class="editor-row" role="group" aria-label=${t('lesson-editor-add')}>
+      ${t('lesson-editor-add')}
       ${part('step')}${part('question')}${part('goal')}${part('notes')}</div>
-    <textarea class="field" spellcheck="true" aria-label=${t('lesson-editor-text')} @input=${onInput}
-      @keyup=${schedulePreview} @click=${schedulePreview}></textarea>
+    <textarea class="field" spellcheck="true" aria-label=${t('lesson-editor-text')}
+      @input=${onInput} @keyup=${schedulePreview} @click=${schedulePreview}></textarea>
     <div role="status">${problems.length > 0 ? problemList(problems) : nothing}</div>
     <footer class="editor-row">
-      <button data-action="save-lesson" @click=${() => exportAs('file')}>${t('lesson-editor-save-file')}</button>
-      <button data-action="copy-lesson" ?disabled=${problems.length > 0}
-        @click=${() => exportAs('link')}>${t('lesson-editor-copy-link')}</button>
-      <button data-action="copy-lesson-frame" ?disabled=${problems.length > 0}
-        @click=${() => exportAs('frame')}>${t('lesson-editor-copy-frame')}</button>
-      <button data-action="save-scorm" ?disabled=${problems.length > 0}
-        @click=${() => exportAs('scorm')}>${t('lesson-editor-save-scorm')}</button>
+      ${exportButton('file', 'save-lesson', t('lesson-editor-save-file'))}
+      ${exportButton('link', 'copy-lesson', t('lesson-editor-copy-link'))}
+      ${exportButton('frame', 'copy-lesson-frame', t('lesson-editor-copy-frame'))}
+      ${exportButton('scorm', 'save-scorm', t('lesson-editor-save-scorm'))}
       <span role="status">${status}</span></footer>
     <details class="homework-check"><summary>${t('homework-check')}</summary>
       <p class="quiet small">${t('homework-check-note')}</p>

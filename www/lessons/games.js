@@ -73,8 +73,8 @@ export const randomNumber = (crypto) => crypto.getRandomValues(new Uint32Array(1
 // heard, and a loyal commander sends its order. So whoever sent something else, or nothing, is a
 // traitor; a traitor who did what a loyal general does cannot be told from one.
 
-/** @typedef {{ fits: boolean, fitting: number, all: number }} AccusationCheck  how many choices of as
- *   many traitors fit, of how many */
+/** @typedef {{ fits: boolean, fitting: number, all: number }} AccusationCheck  how many choices of
+ *   as many traitors fit, of how many */
 
 /** @param {number} n @param {number} k @returns {number} how many ways to choose k of n */
 function choose(n, k) {
@@ -130,13 +130,14 @@ export function accusePart(accusation, store) {
     const button = { value: node, isChosen: accused.includes(node), disabled: isOver };
     return answerButton(fullName(state, node), button, () => toggle(node));
   });
+  const result = isOver ? reveal(accusation, checkAccusation(run, accused), state) : nothing;
   const submit = html`<div><button class="primary" data-action="accuse" @click=${end}
     ?disabled=${accused.length !== state.bad.length}>${t('game-accuse-submit')}</button></div>`;
   return html`<div class="lesson-question">${drawText(accusation.text)}</div>
     <p>${t('game-accuse-count', { count: state.bad.length })}</p>
     <ul class="answers suspects">${suspects}</ul>
     ${isOver ? nothing : submit}
-    <div role="status">${isOver ? reveal(accusation, checkAccusation(run, accused), state) : nothing}</div>`;
+    <div role="status">${result}</div>`;
 }
 
 /** @param {Accusation} accusation @param {AccusationCheck} check @param {State} state */
@@ -185,6 +186,7 @@ export function createLies(store, control) {
     const lies = listOf(settings.say);
     const groups = now.trace.header.bad.flatMap((node) => pendingMessages(now, node, 0));
     return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
-      <p class="small" data-figure="lies">${t('game-lies-count', { lies: lies.length })} ${answer && t('game-lies-fewest', { fewest: answer })}</p>`;
+      <p class="small" data-figure="lies">${t('game-lies-count', { lies: lies.length })}
+        ${answer && t('game-lies-fewest', { fewest: answer })}</p>`;
   };
 }

@@ -53,8 +53,9 @@ function programPart({ scenario, goal }, { name, step, tasks, settings }, contro
     task,
     html`<form class="lesson-program" @submit=${submit}>${code(before)}
     <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
-      aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')} autocomplete="off"
-      autocapitalize="off" spellcheck="false" .value=${line} @input=${typed}></div>
+      aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')}
+      autocomplete="off" autocapitalize="off" spellcheck="false"
+      .value=${line} @input=${typed}></div>
     ${code(after)}
     <button class="primary" data-action="try-line">${t('lesson-try-line')}</button></form>`,
   );
@@ -63,9 +64,11 @@ function programPart({ scenario, goal }, { name, step, tasks, settings }, contro
 /** @param {LessonState} lesson @param {string} title @param {number} steps
  * @param {LessonControl} control */
 function head({ name, packed, step }, title, steps, control) {
+  const kicker = packed ? title : t('lesson-numbered', { lesson: LESSONS.indexOf(name) + 1 });
+  const position = t('lesson-step', { step: step + 1, steps });
   return html`<header class="lesson-head">
-    <p class="kicker">${packed ? title : t('lesson-numbered', { lesson: LESSONS.indexOf(name) + 1 })}</p>
-    <p class="lesson-place" role="img" aria-label=${t('lesson-step', { step: step + 1, steps })}>${Array.from(
+    <p class="kicker">${kicker}</p>
+    <p class="lesson-place" role="img" aria-label=${position}>${Array.from(
       { length: steps },
       (_, index) =>
         html`<span class=${index <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`,
@@ -95,7 +98,8 @@ function verdictOn({ answers }, { guess, answer }) {
   return outcome(true, t('lesson-answer-is'), [label, explanation]);
 }
 
-/** Small screens have no timeline to play a run with. @param {Store} store @param {string} className */
+/** Small screens have no timeline to play a run with.
+ * @param {Store} store @param {string} className */
 function playButton(store, className) {
   const { playing } = store.state();
   return html`<button class="${className} narrow-only" data-action="lesson-play"
@@ -109,7 +113,8 @@ function watchPart(store) {
   const toEnd = () => store.dispatch({ type: 'seek', t: store.state().ticks });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${playButton(store, 'plain link')}
-    <button class="plain link" data-action="to-end" @click=${toEnd}>${t('lesson-to-end')}</button></p>`;
+    <button class="plain link" data-action="to-end"
+      @click=${toEnd}>${t('lesson-to-end')}</button></p>`;
 }
 
 /** @param {Question} question @param {LessonState} lesson @param {LessonControl} control
@@ -204,9 +209,7 @@ function goalPart(goal, store, lesson, control, program) {
 function homeworkPart({ name, tasks, results }, startAgain) {
   const write = async (/** @type {Event} */ { currentTarget }) => {
     const form = /** @type {HTMLElement} */ (currentTarget).closest('.homework');
-    const [who, code] = /** @type {NodeListOf<HTMLInputElement>} */ (
-      form?.querySelectorAll('input')
-    );
+    const [who, code] = form?.querySelectorAll('input') ?? [];
     if (!who.value.trim()) return who.focus();
     code.value = homeworkCode({ name, who: who.value.trim(), results });
     code.select();
@@ -214,8 +217,10 @@ function homeworkPart({ name, tasks, results }, startAgain) {
   };
   const done = tasks.filter(({ id }) => results[id]).length;
   return html`<div class="homework"><p>${t('homework-tasks-done', { done, all: tasks.length })}</p>
-    <label>${t('homework-your-name')} <input class="field" autocomplete="name" maxlength="80"></label>
-    <button class="primary" data-action="homework-code" @click=${write}>${t('homework-make-code')}</button>
+    <label>${t('homework-your-name')}
+      <input class="field" autocomplete="name" maxlength="80"></label>
+    <button class="primary" data-action="homework-code"
+      @click=${write}>${t('homework-make-code')}</button>
     <label>${t('homework-code')} ${keyed(results, html`<input class="field" readonly>`)}</label>
     <p class="quiet small">${t('homework-code-note')}</p>
     ${

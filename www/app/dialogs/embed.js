@@ -134,7 +134,8 @@ export function embedDialog(store, { href }, redraw) {
       const { embed, scenario } = store.state();
       const { title, address, code } = framed(store, href().split(/[?#]/, 1)[0]);
       if (code === null) {
-        return html`<p>${scenario ? t('share-too-long', { max: LINK_MAX }) : t('panel-no-run')}</p>`;
+        const reason = scenario ? t('share-too-long', { max: LINK_MAX }) : t('panel-no-run');
+        return html`<p>${reason}</p>`;
       }
       const copied = last?.code === code ? last.copied : null;
       return html`<div class="embed-parts">${options(store)}

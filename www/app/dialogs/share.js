@@ -124,6 +124,7 @@ function unsharedEdits(state) {
 
 /** @param {string} link @param {boolean} copied @param {() => void} again */
 function linkPart(link, copied, again) {
+  const warning = t('share-long', { count: link.length });
   const select = (/** @type {Event} */ event) =>
     /** @type {HTMLInputElement} */ (event.target).select();
   return html`<p role="status" data-share=${copied ? 'copied' : 'field'}>${
@@ -132,7 +133,7 @@ function linkPart(link, copied, again) {
     <div class="copy-row"><input class="field" readonly .value=${link}
       aria-label=${t('share-link')} @focus=${select}>
       <button class="primary" @click=${again}>${t('share-copy')}</button></div>
-    ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : null}`;
+    ${link.length > MAIL_MAX ? html`<p data-share-long>${warning}</p>` : null}`;
 }
 
 /** @param {string} label @param {boolean} on @param {(on: boolean) => void} change */
