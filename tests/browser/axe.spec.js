@@ -19,8 +19,8 @@ const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&t=
 const STATES = {
   'at the start': async () => {},
   'with the worst lie found': async (page) => {
-    await page.locator('[data-action=search]').click();
-    await expect(page.locator('[data-action=open-lie]')).toBeVisible();
+    await page.locator('[data-action=search-most]').click();
+    await expect(page.locator('[data-action=search-open]')).toBeVisible();
   },
   'paused in the middle': async (page) => {
     await page.locator('[role=slider]').click();
@@ -143,7 +143,7 @@ const STATES = {
     await openView(page, 'inspector');
     await page.locator('[data-digest]').first().waitFor();
     await page.keyboard.press('End');
-    await page.locator('[data-figure=verdict]').waitFor();
+    await page.getByText('End of the run').waitFor();
   },
   'with a peer selected and its drawer open': async (page) => {
     await page.goto(`./#${VOTE}`);

@@ -28,6 +28,7 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await expect(lesson.getByRole('heading')).toHaveText('Three generals, one traitor');
   await expect(page.locator('#stage canvas')).toBeVisible();
   // The run stays at its start, and the keys do not move it.
+  await expect(page.locator('#live-region')).toContainText('Answer the question');
   for (const hidden of ['#timeline', '#verdicts', '#narration', '#panel']) {
     await expect(page.locator(hidden)).toBeHidden();
   }

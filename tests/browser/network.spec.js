@@ -55,7 +55,7 @@ test('a network plays, and an item, a peer and a layout can be chosen', async ({
   await expect(page.locator('.narration-text')).toContainText(
     `26_3 has reached ${got} of 25 peers`,
   );
-  await expect(page.locator('[data-figure=held]')).toHaveText(`${got} of 25 peers`);
+  await expect(page.locator('dt:text("Received by") + dd')).toHaveText(`${got} of 25 peers`);
 
   const canvas = page.locator('canvas.stage-canvas');
   for (const layout of /** @type {const} */ (['race', 'hops', 'place'])) {
@@ -71,7 +71,7 @@ test('a network plays, and an item, a peer and a layout can be chosen', async ({
     await expect(
       page.getByRole('heading', { name: `Peer ${holder + 1}`, exact: true }),
     ).toBeVisible();
-    await expect(page.locator('[data-figure=holds]')).toHaveText(/[AB]/);
+    await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
     await page.keyboard.press('Escape');
   }
 

@@ -94,8 +94,9 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
   await page.locator('[data-action=ring]').click();
   await expect(page.locator('.program-ring li')).toHaveCount(6);
   await expect(page.locator('.program-ring .broken').first()).toContainText('is violated');
-  await openView(page, 'votes');
-  await expect(page.locator('#view-logs')).toHaveCount(0);
+  await openView(page, 'inspector');
+  await expect(page.locator('.tally')).toBeVisible();
+  await expect(page.locator('.replicated-logs')).toHaveCount(0);
   await openView(page, 'editor');
 
   const digest = page.locator('[data-digest]').first();
@@ -105,8 +106,8 @@ test('three peers show the ring of six, and Raft its logs', async ({ page }) => 
   await expect(digest).not.toHaveAttribute('data-digest', before);
   await page.locator('[data-action=run-program]').focus();
   await page.keyboard.press('End');
-  await openView(page, 'logs');
-  await expect(page.locator('.program-logs .committed').first()).toContainText('✓');
+  await openView(page, 'inspector');
+  await expect(page.locator('.replicated-logs .committed').first()).toContainText('✓');
 });
 
 test('a program decides about a double spend, and the log shows what it prints', async ({

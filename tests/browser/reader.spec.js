@@ -77,7 +77,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
   await expect(page.locator(`article[data-message="${id}"]`)).toBeVisible();
   const hops = [...index.path(id), trace.messages.to[id]];
   const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
-  expect(await page.locator('.custody li').allTextContents()).toEqual(names);
+  expect(await page.locator('.relay-path li').allTextContents()).toEqual(names);
 });
 
 // Seed rows 10, 21.

@@ -18,10 +18,10 @@ async function endsWith(page, verdict) {
 test('a lie that breaks three generals is found, and its run opens', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=3&m=1&bad=2&order=a&adv=honest');
   await endsWith(page, 'held');
-  await page.locator('[data-action=search]').click();
+  await page.locator('[data-action=search-most]').click();
   const said = page.locator('[data-search]');
   await expect(said).toContainText('Lies: 1.');
-  await page.locator('[data-action=open-lie]').click();
+  await page.locator('[data-action=search-open]').click();
   await expect(page).toHaveURL(/adv=scripted.*say=/);
   await expect(said).toContainText('This is the run shown.');
   await endsWith(page, 'violated');
@@ -29,11 +29,11 @@ test('a lie that breaks three generals is found, and its run opens', async ({ pa
 
 test('no lie breaks four generals', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=4&m=1&bad=0');
-  await page.locator('[data-action=search]').click();
+  await page.locator('[data-action=search-most]').click();
   await expect(page.locator('[data-search]')).toHaveText(
     /^No lies break this\. This holds for the traitors 0\./,
   );
-  await expect(page.locator('[data-action=open-lie]')).toHaveCount(0);
+  await expect(page.locator('[data-action=search-open]')).toHaveCount(0);
 });
 
 test('a long search shows the number of its tries and can be stopped', async ({ page }) => {
@@ -44,5 +44,5 @@ test('a long search shows the number of its tries and can be stopped', async ({ 
   );
   await page.locator('[data-action=search-stop]').click();
   await expect(page.locator('[data-search]')).toContainText(/Stopped after [\d,]+ combinations?\./);
-  await expect(page.locator('[data-action=search]')).toBeVisible();
+  await expect(page.locator('[data-action=search-most]')).toBeVisible();
 });

@@ -42,7 +42,7 @@ test('the past of a decision is highlighted on request, until Escape', async ({ 
 test('the search in the log finds an event, and the playhead moves there', async ({ page }) => {
   await open(page);
   await openView(page, 'log');
-  const field = page.getByRole('searchbox', { name: 'Find in the log' });
+  const field = page.getByRole('searchbox', { name: 'Find an event' });
   await field.fill('general 2 decides');
   await field.press('Enter');
   const found = page.locator('.event-found');

@@ -57,10 +57,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
       verdict,
     );
   }
-  await page.getByRole('tab', { name: 'Details' }).click();
-  await expect(page.locator('[data-figure=verdict]')).toContainText(
-    `after ${report.rounds} rounds`,
-  );
+  await expect(page.locator('.narration-text')).toContainText(`after ${report.rounds} rounds`);
 });
 
 test('a click in the strip goes to a round and to a peer', async ({ page }) => {

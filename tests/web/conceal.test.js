@@ -6,27 +6,18 @@ import { test } from 'node:test';
 import { hiddenRun } from '../../www/trace/run.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { generalCard } from '../../www/views/inspector/general.js';
-import { generalsRunCard } from '../../www/views/inspector/generals-run.js';
-import { networkItemCard } from '../../www/views/inspector/item.js';
-import { messageCard } from '../../www/views/inspector/message.js';
-import { networkMessageCard } from '../../www/views/inspector/network-message.js';
-import { networkPeerCard } from '../../www/views/inspector/network-peer.js';
-import { networkRunCard } from '../../www/views/inspector/network-run.js';
-import { voteRunCard } from '../../www/views/inspector/vote-run.js';
-import { peerCard } from '../../www/views/inspector/voter.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { marks } from '../../www/views/timeline/view.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { titleOf } from '../../www/ui/node-names.js';
-import { storeAt } from './store.js';
+import { storeAt, inspect } from './store.js';
 import { markupOf } from './template.js';
 
 /** @import { Store } from '../../www/store/store.js' */
 
 const SIZE = { width: 900, height: 700 };
 const VIEWS = await Promise.all(
-  ['stage', 'graph', 'votes', 'spacetime', 'tree', 'table', 'chain', 'log'].map(
+  ['stage', 'graph', 'votes', 'spacetime', 'tree', 'table', 'chain', 'events'].map(
     (name) => import(`../../www/views/${name}/view.js`),
   ),
 );
@@ -67,13 +58,7 @@ function hiding(store, bad) {
 /** @param {Store} store @returns {string[]} all that the page shows */
 function shown(store) {
   const [state, run] = [store.state(), /** @type {any} */ (store.run())];
-  const { network, votes } = run.index;
-  const commands = /** @type {any} */ ({});
-  const [whole, node] = network
-    ? [networkRunCard, networkPeerCard]
-    : votes
-      ? [voteRunCard, peerCard]
-      : [generalsRunCard, generalCard];
+
   const nodes = Array.from({ length: run.trace.header.n }, (_, id) => id);
   const pictures = VIEWS.map(({ picture }) => {
     const found = picture(store, SIZE);
@@ -87,10 +72,10 @@ function shown(store) {
     JSON.stringify(narrationOf(state, run, 'General 3 lies.')),
     JSON.stringify(marks(state, run)),
     markupOf(verdicts(state, run)),
-    markupOf(whole(state, store, run, commands)),
-    ...nodes.map((id) => markupOf(node(state, store, run, id, commands))),
-    markupOf((network ? networkMessageCard : messageCard)(state, store, run, 1, commands)),
-    network ? markupOf(networkItemCard(state, store, run, 0, commands)) : '',
+    inspect(store, null),
+    ...nodes.map((id) => inspect(store, { kind: 'node', id })),
+    inspect(store, { kind: 'message', id: 1 }),
+    inspect(store, { kind: 'item', id: run.index.items?.list[0]?.id ?? 0 }),
     ...pictures,
   ];
 }
@@ -119,8 +104,5 @@ test('before a general has decided, nothing shows what it will decide', () => {
   const store = storeAt('v=1&alg=om&n=7&t=2&rule=flat', 0, { hideTraitors: true });
   const [state, run] = [store.state(), /** @type {any} */ (store.run())];
   assert.deepEqual(marks(state, run), []);
-  assert.doesNotMatch(
-    markupOf(generalCard(state, store, run, 1, /** @type {any} */ ({}))),
-    /why-part/,
-  );
+  assert.doesNotMatch(inspect(store, { kind: 'node', id: 1 }), /why-part/);
 });

@@ -5,16 +5,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eventToNarrate } from '../../www/explain/general-narration.js';
-import { networkNarrationAt } from '../../www/explain/network-narration.js';
-import { withLetters, voteNarrationAt } from '../../www/explain/vote-narration.js';
+import { rowToNarrate } from '../../www/views/narration/narrate.js';
+import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { itemName } from '../../www/ui/item-names.js';
 import { START } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
 import { tableModel } from '../../www/views/table/model.js';
 import { answers, run as compute } from './core.js';
-import { load } from './store.js';
+import { load, narrationAt } from './store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Items } from '../../www/trace/items.js' */
@@ -62,9 +61,11 @@ GENERALS.forEach((text, place) => {
       const decided = index.decision(t, node);
       const rule = text.includes('rule=flat') ? flat : recursive;
       if (decided !== null) assert.equal(trace.header.values[decided], rule.answer);
-      const told = eventToNarrate({ trace, index, report: /** @type {any} */ ({}) }, t);
-      if (!told) continue;
-      assert.ok(told.t <= t, `what is told at ${t} has happened`);
+      const known = { trace, index, report: /** @type {any} */ ({}) };
+      const row = rowToNarrate(known, t);
+      if (row === null) continue;
+      const told = eventOf(known, row);
+      assert.ok(told.tick <= t, `what is told at ${t} has happened`);
       const { message } = told;
       if (message === null) continue;
       const { value, held, outcome } = trace.messages;
@@ -100,12 +101,13 @@ function compareTable(known, t, core, items) {
       .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
     assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${t}`);
-    const told = networkNarrationAt(known, t, item.id);
-    if (told.kind !== 'wave') throw new Error(`told of ${told.kind}`);
+    const { sentence } = narrationAt(known, t, { followedItem: item.id, ticks: Infinity });
     for (const letter of ['a', 'b']) {
-      /** @type {{ letter: string, count: number } | undefined} */
-      const said = told.counts.find((one) => one.letter === letter);
-      assert.equal(said?.count ?? 0, inputs.filter((one) => one === letter).length, `told at ${t}`);
+      assert.equal(
+        countIn(sentence.split('. ')[0], letter),
+        inputs.filter((one) => one === letter).length,
+        `told at ${t}`,
+      );
     }
   });
   for (const name of core.keys()) {
@@ -150,15 +152,20 @@ VOTES.forEach((text, place) => {
       held.forEach((value, node) =>
         assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
       );
-      const counts = withLetters(
-        known,
+      const holdings = /honest peers hold (?!value)(.*)/.exec(narrationAt(known, t).sentence)?.[1];
+      if (!holdings) continue;
+      assert.deepEqual(
+        header.values.map((letter) => countIn(holdings, letter)),
         header.values.map((_, value) => votes.loyal.filter((node) => held[node] === value).length),
       );
-      const told = voteNarrationAt(known, t, false);
-      if (told.kind === 'over' || told.kind === 'values') assert.deepEqual(told.counts, counts);
     }
   });
 });
+
+/** @param {string} text with a list such as "A 3 · B 2" @param {string} letter */
+function countIn(text, letter) {
+  return Number(new RegExp(`${letter.toUpperCase()} (\\d+)`).exec(text)?.[1] ?? 0);
+}
 
 /** The last value that each peer took up in a run that is given up after so many rounds.
  * @param {string} text @param {number} rounds @param {number} n @returns {(number | null)[]} */

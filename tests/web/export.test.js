@@ -12,7 +12,7 @@ import { valueName } from '../../www/trace/votes.js';
 import { asPng, asSvg } from '../../www/ui/picture.js';
 import { fileName } from '../../www/platform/browser.js';
 import { VIEWS, viewsOf } from '../../www/views/index.js';
-import * as log from '../../www/views/log/picture.js';
+import * as log from '../../www/views/events/picture.js';
 import * as spacetime from '../../www/views/spacetime/view.js';
 import { sweepCells } from '../../www/views/sweep.js';
 import { load, storeAt } from './store.js';
@@ -247,7 +247,7 @@ test('the table of many runs has a column for each measure', () => {
 test('the log as text has every event once, in its order', () => {
   const store = storeAt(GENERALS);
   const known = /** @type {Run} */ (store.run());
-  const lines = [...log.logText(store, known)].join('').trimEnd().split('\n');
+  const lines = [...log.text(store, known)].join('').trimEnd().split('\n');
   assert.equal(lines.length, known.trace.rows.length);
   assert.deepEqual(
     lines.map((line) => Number(line.split('\t')[0])),

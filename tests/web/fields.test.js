@@ -5,20 +5,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { factsOf } from '../../www/explain/event-facts.js';
 import { csvOf } from '../../www/trace/csv.js';
 import { fieldsOf, fieldsText, kindOf } from '../../www/trace/fields.js';
 import { messageTypeOf } from '../../www/trace/message-types.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { eventText } from '../../www/ui/events.js';
-import { messageCard } from '../../www/views/inspector/message.js';
 import { picture } from '../../www/views/stage/view.js';
-import { storeAt } from './store.js';
-import { markupOf } from './template.js';
+import { storeAt, inspect } from './store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
-
-const COMMANDS = /** @type {any} */ ({});
 
 /** @param {string} scenario */
 function open(scenario, share = 1) {
@@ -34,16 +29,16 @@ const program = (lines, settings = 'alg=program&n=2&t=0') =>
 
 /** @param {Run} run @returns {string} */
 const log = (run) =>
-  Array.from({ length: run.trace.rows.length }, (_, row) =>
-    plainText(eventText(factsOf(run, row), run)),
-  ).join('\n');
+  Array.from({ length: run.trace.rows.length }, (_, row) => plainText(eventText(run, row))).join(
+    '\n',
+  );
 
 test('a message without a value shows its kind and fields everywhere', () => {
   const { store, run, trace } = open(program("me.send(1 - me.id, kind='Ask', last=(1, 'x'))"), 0.3);
   assert.deepEqual(fieldsOf(trace, 0), [['last', { tuple: [1, 'x'] }]]);
   assert.match(log(run), /sends “Ask” to Peer 1\. Also in the message: last=\(1, 'x'\)\./i);
   assert.doesNotMatch(log(run), /\?/);
-  const card = markupOf(messageCard(store.state(), store, run, 0, COMMANDS));
+  const card = inspect(store, { kind: 'message', id: 0 });
   assert.match(card, /<code>Ask<\/code>.*<dt>last<\/dt>.*<code>\(1, 'x'\)<\/code>/s);
   for (const table of /** @type {const} */ (['rows', 'messages'])) {
     assert.match([...csvOf(trace, table)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
@@ -87,7 +82,7 @@ test('a program after gossip may use a kind of the same name as gossip', () => {
 });
 
 test('too many kinds and too long fields end the recording, not the run', () => {
-  const { store, run, trace } = open(
+  const { store, trace } = open(
     program(
       "long = 'x' * 1000\n    for i in range(300): me.broadcast(kind=str(i), text=long)",
       'alg=program&n=5&t=0',
@@ -96,8 +91,7 @@ test('too many kinds and too long fields end the recording, not the run', () => 
   assert.equal(trace.messages.length, 300 * 5 * 4);
   assert.ok(trace.fields_utf8.length <= 4_000_000);
   assert.deepEqual(fieldsOf(trace, 299 * 4)[0], ['kind', '299']);
-  const card = (/** @type {number} */ id) =>
-    markupOf(messageCard(store.state(), store, run, id, COMMANDS));
+  const card = (/** @type {number} */ id) => inspect(store, { kind: 'message', id });
   assert.doesNotMatch(card(0), /too long/);
   assert.match(card(5999), /too long/);
 });

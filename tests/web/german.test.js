@@ -3,19 +3,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadLanguage } from '../../www/i18n/load.js';
-import { strings } from '../../www/i18n/strings.js';
+import { eventText } from '../../www/ui/events.js';
+import { gallery } from './gallery.js';
+import { load } from './store.js';
 
 await loadLanguage('de');
 const { tellEverything } = await import('./sentences.js');
 const { coloredText, plainText } = await import('../../www/ui/colored-text.js');
 
-/** @type {import('../../www/i18n/en/index.js').NodeNames} */
-const nodeNames = {
-  commander: 0,
-  name: (node) => (node === 0 ? 'der Befehlshaber' : `General ${node}`),
-};
-/** @type {any} */
-const facts = { kind: 'depart', node: 2, peer: 3, value: 0, held: 1, lie: true, path: [0, 2] };
+/** @param {string} scenario */
+function eventsOf(scenario) {
+  const run = load(scenario);
+  return Array.from(run.trace.rows.time, (_, row) => plainText(eventText(run, row)));
+}
 
 test('every event of every shipped run is a German sentence', () => {
   const { kinds, count } = tellEverything();
@@ -23,23 +23,21 @@ test('every event of every shipped run is a German sentence', () => {
 });
 
 test('the commander has an article in every case, a general has none', () => {
-  const tell = (/** @type {object} */ change) =>
-    plainText(strings.narration({ ...facts, ...change }, nodeNames));
-  assert.equal(
-    tell({}),
+  const events = eventsOf('v=1&alg=om&n=4&m=2&bad=2');
+  for (const sentence of [
     'General 2 hat vom Befehlshaber Angriff gehört, sagt General 3 aber Rückzug.',
-  );
-  assert.equal(
-    tell({ path: [0, 1, 2] }),
     'General 2 hat von General 1 Angriff gehört, sagt General 3 aber Rückzug.',
-  );
-  assert.equal(
-    tell({ lie: false, node: 0, path: [0] }),
-    'Ein Bote reitet vom Befehlshaber zu General 3 mit Rückzug.',
-  );
-  assert.equal(
-    tell({ kind: 'arrive', node: 3, peer: 0, lie: false, path: [0] }),
-    'General 3 hört vom Befehlshaber Rückzug.',
+    'Ein Bote reitet vom Befehlshaber zu General 3 mit Angriff.',
+    'General 3 hört vom Befehlshaber Angriff.',
+  ]) {
+    assert.ok(events.includes(sentence), sentence);
+  }
+});
+
+test('the signers of a message are named in their order', () => {
+  assert.match(
+    eventsOf(gallery().get('program-signed-messages') ?? '').join(),
+    /ist signiert von Peer 0, dann von Peer 2\./,
   );
 });
 

@@ -6,14 +6,15 @@ import { test } from 'node:test';
 import { plainText } from '../../www/ui/colored-text.js';
 import { START } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/text-layout.js';
-import { eventToNarrate } from '../../www/explain/general-narration.js';
+import { rowToNarrate } from '../../www/views/narration/narrate.js';
+import { eventOf } from '../../www/ui/events.js';
 import { playbackSpeedAt, playbackSections } from '../../www/trace/playback-speed.js';
-import { nextStepOf } from '../../www/explain/reason.js';
+import { titleOf } from '../../www/ui/node-names.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { fullName } from '../../www/ui/node-names.js';
-import { ending, narrationOf } from '../../www/views/narration/view.js';
-import { windowOf } from '../../www/views/log/view.js';
+import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
+import { windowOf } from '../../www/views/events/view.js';
 import { parse, run as compute } from './core.js';
 import { REFUSED, goldens } from './gallery.js';
 
@@ -33,7 +34,7 @@ function open(text) {
 /** @param {string} text @returns {string} */
 function endOf(text) {
   const { run, state } = open(text);
-  return plainText(ending({ ...state, t: state.ticks }, run));
+  return plainText(narrationOf({ ...state, t: state.ticks }, run, null).sentence);
 }
 
 // Seed row 18.
@@ -91,7 +92,7 @@ test('before the first message the page says what to look for, and no sentence i
 test('when a traitor has just sent a lie, the sentence is about the lie', () => {
   const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
   const lie = run.index.milestones().find(({ kind }) => kind === 'first-lie');
-  const told = eventToNarrate(run, lie?.t ?? -1);
+  const told = eventOf(run, rowToNarrate(run, lie?.t ?? -1) ?? assert.fail());
   assert.deepEqual([told?.lie, told?.kind, told?.node], [true, 'depart', lie?.node]);
 });
 
@@ -165,10 +166,10 @@ test('labels stay at their marks and inside the line, and never touch', () => {
 
 test('the log shows its first and its last row, however many there are', () => {
   for (const length of [1, 40, 325_000, 3_000_000]) {
-    const { tall } = windowOf(length, 0, 600);
+    const { height } = windowOf(length, 0, 600);
     assert.equal(windowOf(length, 0, 600).first, 0);
-    assert.equal(windowOf(length, Math.max(tall - 600, 0), 600).last, length);
-    const middle = windowOf(length, tall / 2, 600);
+    assert.equal(windowOf(length, Math.max(height - 600, 0), 600).last, length);
+    const middle = windowOf(length, height / 2, 600);
     assert.ok(middle.last - middle.first < 30);
   }
 });
@@ -190,4 +191,19 @@ test('with hidden traitors the end does not tell who they are', () => {
     narrationOf({ ...state, t: state.ticks, hideTraitors: true }, run, null).sentence,
   );
   assert.equal(text, '2 generals decided to attack, 4 to retreat.');
+});
+
+test('the title and the introduction count a node that will crash', () => {
+  const { run, state } = open('v=1&alg=majority&n=4&t=0&do=9-crash-2');
+  assert.match(titleOf(state), /4 peers, 1 faulty$/);
+  assert.match(narrationOf(state, run, null).sentence, /^4 peers, 1 of them faulty/);
+});
+
+test('a run without rounds is narrated by the kinds of its messages', () => {
+  const { run, state } = open('v=1&alg=raft&n=3');
+  const { sentence } = narrationOf({ ...state, t: run.trace.messages.departed[0] }, run, null);
+  assert.ok(
+    sentence.includes(`“${run.trace.header.message_kinds[run.trace.messages.kind[0]].name}”`),
+    sentence,
+  );
 });

@@ -3,18 +3,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { networkEnding, networkSentence } from '../../www/ui/network-sentences.js';
+import { endingOf } from '../../www/views/narration/ending.js';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { START } from '../../www/store/state.js';
-import { factsOf } from '../../www/explain/event-facts.js';
-import { networkNarrationAt } from '../../www/explain/network-narration.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { countItems, heldAt } from '../../www/trace/network-counts.js';
-import { strings } from '../../www/i18n/strings.js';
+import { formatPercent, has } from '../../www/i18n/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { describe, parse } from './core.js';
+import { narrationAt } from './store.js';
 import { ITEM, realIndex, smallIndex } from './network-run.js';
 import { markupOf } from './template.js';
 
@@ -57,23 +56,16 @@ test('before the first message the page says what to look for, and no sentence i
 
 test('for a followed item the page says who has it, or that it does not exist yet', () => {
   const run = small();
-  assert.deepEqual(networkNarrationAt(run, 3000, ITEM), {
-    kind: 'wave',
-    item: run.index.items?.item(ITEM),
-    made: true,
-    got: 2,
-    counts: [
-      { letter: 'a', count: 1 },
-      { letter: 'b', count: 1 },
-    ],
-    settled: [],
-  });
   assert.match(
-    plainText(networkSentence(run, 4500, ITEM).sentence),
+    narrationAt(run, 3000, { followedItem: ITEM }).sentence,
+    /2 of 4 peers: A 1 · B 1\.$/,
+  );
+  assert.match(
+    plainText(narrationAt(run, 4500, { followedItem: ITEM }).sentence),
     /^Payment 4_1 has reached 3 of 4 peers: A 1 · B 2\.$/,
   );
-  assert.match(networkSentence(run, 900, ITEM).sentence, /has not made payment/);
-  assert.match(networkSentence(run, 3500, null).kicker, /1 offline/);
+  assert.match(narrationAt(run, 900, { followedItem: ITEM }).sentence, /has not made payment/);
+  assert.match(narrationAt(run, 3500, { followedItem: null }).kicker, /1 offline/);
 });
 
 test('the sentence about the end has the numbers of the run', () => {
@@ -83,12 +75,12 @@ test('the sentence about the end has the numbers of the run', () => {
   assert.equal(all, 25 * crashes.net.list.length);
   assert.ok(cells < all && unanimous < crashes.net.list.length);
   const share = ((100 * cells) / all).toFixed(1);
-  assert.match(networkEnding(crashes), new RegExp(`received ${share}\\s%`));
+  assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
   assert.match(
-    networkEnding(realIndex(THEN)),
+    endingOf(realIndex(THEN)),
     /used a majority of all peers\. Now they agree on 3 of 3 payments\./,
   );
-  assert.match(networkEnding(realIndex(LOTTERY)), /honest peers have the same chain of \d+ blocks/);
+  assert.match(endingOf(realIndex(LOTTERY)), /honest peers have the same chain of \d+ blocks/);
 });
 
 test('the sentence about the end agrees with the table for every way to decide', () => {
@@ -98,15 +90,15 @@ test('the sentence about the end agrees with the table for every way to decide',
   const run = realIndex(text);
   const { ticks } = run.trace.header;
   assert.equal(itemResults(run, ticks).filter(({ state }) => state === 'agreed').length, 2);
-  assert.match(networkEnding(run), /Now they agree on 2 of 2 payments\./);
-  assert.doesNotMatch(networkEnding(run), /agree on 0 of 2/);
+  assert.match(endingOf(run), /Now they agree on 2 of 2 payments\./);
+  assert.doesNotMatch(endingOf(run), /agree on 0 of 2/);
 });
 
 test('coverage never falls, and a verdict shows it', () => {
   const run = realIndex(CRASHES);
   const shares = [1_500_000, 2_500_000, 5_200_000].map((t) => {
     const { cells, all } = heldAt(run, t);
-    assert.ok(rowAt(run, t).includes(strings.network.verdict.coverage(cells, all)));
+    assert.ok(rowAt(run, t).includes(`Received ${formatPercent(cells / all)}`));
     return cells;
   });
   assert.deepEqual(
@@ -126,17 +118,17 @@ test('in the second phase the verdicts are about the decisions', () => {
 test('events that only long runs have also have sentences', () => {
   const { trace, index } = smallIndex();
   const row = Array.from(trace.rows.kind).findIndex((kind) => trace.header.kinds[kind] === 'store');
-  const run = { trace, index, report: realIndex(THEN).report };
-  const facts = factsOf(run, row);
+  const { report } = realIndex(THEN);
+  const textAs = (/** @type {string} */ kind) => {
+    const header = { ...trace.header, kinds: trace.header.kinds.map(() => kind) };
+    return eventText({ trace: { ...trace, header }, index, report }, row);
+  };
   for (const kind of ['reverse', 'ship', 'confirm', 'reorganise', 'part', 'join', 'cut']) {
-    const text = plainText(eventText({ ...facts, kind }, run));
+    const text = plainText(textAs(kind));
     assert.match(text, /^[A-Z].*\.$/);
     assert.doesNotMatch(text, /undefined|null|NaN/);
   }
-  assert.match(
-    plainText(eventText({ ...facts, kind: 'reverse' }, run)),
-    /version A of payment 4_1 was final/,
-  );
+  assert.match(plainText(textAs('reverse')), /version A of payment 4_1 was final/);
 });
 
 test('every type and every outcome of a message has a sentence', () => {
@@ -156,11 +148,10 @@ test('every type and every outcome of a message has a sentence', () => {
     'block_request',
     ...trace.header.message_kinds.map(({ name }) => name),
   ]) {
-    assert.ok(strings.network.messageTypes[type], type);
-    assert.notEqual(strings.network.messageType(type), type);
+    assert.ok(has(`inspector-type-${type}.plural`) && has(`event-message.${type}`), type);
   }
   for (const outcome of describe().outcomes) {
-    assert.match(strings.network.outcome[outcome]('peer 3'), /\.$/);
+    assert.ok(has(`inspector-outcome.${outcome}`), outcome);
   }
 });
 
@@ -169,9 +160,9 @@ test('a verdict and the end say if a chain holds both versions of a payment', ()
   const text = 'v=1&alg=lottery&n=8&clients=1&mine_mean=200000&produce_count=2&until=5000000';
   const [strict, loose] = [text, `${text}&valid=any`].map((one) => realIndex(one));
   assert.doesNotMatch(rowAt(strict, strict.trace.header.ticks), /double spend/i);
-  assert.doesNotMatch(networkEnding(strict), /both versions/);
+  assert.doesNotMatch(endingOf(strict), /both versions/);
   const { ticks } = loose.trace.header;
   assert.match(rowAt(loose, 0), /No double spend/);
   assert.match(rowAt(loose, ticks), /Double spend/);
-  assert.match(networkEnding(loose), /But the chain contains both versions of \d payments?\./);
+  assert.match(endingOf(loose), /But the chain contains both versions of \d payments?\./);
 });

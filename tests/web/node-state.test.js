@@ -6,11 +6,9 @@ import { test } from 'node:test';
 import { dataText, fieldsText } from '../../www/trace/fields.js';
 import { changeCells, hasStates, statesAt } from '../../www/trace/node-state.js';
 import { valueName } from '../../www/trace/votes.js';
-import { peerCard } from '../../www/views/inspector/voter.js';
-import { logOf } from '../../www/views/logs/view.js';
+import { logOf } from '../../www/trace/node-state.js';
 import { call } from './core.js';
-import { load, storeAt } from './store.js';
-import { markupOf } from './template.js';
+import { load, storeAt, inspect } from './store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 
@@ -24,8 +22,7 @@ const shown = ({ trace }, t = Infinity) => fieldsText([...statesAt(trace, t, 0)[
 /** @param {string} scenario @returns {string} the card of node 0 */
 function card(scenario, share = 1) {
   const store = storeAt(scenario, share);
-  const run = /** @type {Run} */ (store.run());
-  return markupOf(peerCard(store.state(), store, run, 0, /** @type {any} */ ({})));
+  return inspect(store, { kind: 'node', id: 0 });
 }
 
 const COUNTING = `

@@ -5,22 +5,20 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { factsOf } from '../../www/explain/event-facts.js';
 import { errorText } from '../../www/i18n/core.js';
 import { LIBRARY } from '../../www/programs/index.js';
 import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { eventText } from '../../www/ui/events.js';
-import { voteEnding } from '../../www/ui/vote-sentences.js';
+import { eventWithOutput } from '../../www/ui/events.js';
+import { endingOf } from '../../www/views/narration/ending.js';
 import { how } from '../../www/views/algorithm/view.js';
 import { uncalledIn } from '../../www/views/editor/view.js';
-import { peerCard } from '../../www/views/inspector/voter.js';
 import { stepFrom } from '../../www/views/narration/step.js';
 import { picture } from '../../www/views/stage/view.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
 import { parse } from './core.js';
-import { storeAt } from './store.js';
+import { storeAt, inspect } from './store.js';
 import { markupOf } from './template.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -34,9 +32,7 @@ const scenario = (lines, settings) =>
 
 /** @param {Run} run @returns {string[]} the sentences of the log */
 const log = (run) =>
-  Array.from({ length: run.trace.rows.length }, (_, row) =>
-    plainText(eventText(factsOf(run, row), run)),
-  );
+  Array.from({ length: run.trace.rows.length }, (_, row) => plainText(eventWithOutput(run, row)));
 
 test('how many faulty peers a program tolerates is an aim, not a fact', () => {
   const store = storeAt('v=1&alg=program&n=4&t=2', 1);
@@ -63,7 +59,7 @@ test('a decision that is not valid stands beside what the peers started with', (
   const said = (/** @type {string} */ settings) => {
     const store = storeAt(scenario("me.decide('a')", `n=3&t=0&${settings}`), 1);
     const run = /** @type {Run} */ (store.run());
-    return [markupOf(verdicts(store.state(), run)), plainText(voteEnding(run))];
+    return [markupOf(verdicts(store.state(), run)), plainText(endingOf(run))];
   };
   for (const text of said('inputs=b.b.b')) assert.match(text, /The honest peers started with B 3/);
   for (const text of said('inputs=b.a.a&promise=sender')) {
@@ -92,8 +88,7 @@ test('an error of a program names its line, and ends like a sentence', () => {
 
 test('a faulty peer can become honest, not loyal', () => {
   const store = storeAt('v=1&alg=program&n=4&t=1', 0);
-  const run = /** @type {Run} */ (store.run());
-  const card = markupOf(peerCard(store.state(), store, run, 3, /** @type {any} */ ({})));
+  const card = inspect(store, { kind: 'node', id: 3 });
   assert.match(card, /Make it honest/);
   assert.doesNotMatch(card, /loyal/i);
 });
@@ -114,7 +109,7 @@ test('a commander need not decide, and the others hold no value before they do',
   );
   assert.deepEqual(run.index.votes?.counts(run.report.ticks), [0, 3]);
   assert.ok(log(run).includes('Peer 1 decides B in round 2.'));
-  assert.match(plainText(voteEnding(run)), /agree on .*B.* Peer 0 started with B\./);
+  assert.match(plainText(endingOf(run)), /agree on .*B.* Peer 0 started with B\./);
 });
 
 test('the log has each printed line once, also if nothing else happens at its moment', () => {

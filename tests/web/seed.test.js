@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { voteEnding } from '../../www/ui/vote-sentences.js';
+import { endingOf } from '../../www/views/narration/ending.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import * as stage from '../../www/views/stage/view.js';
@@ -202,7 +202,7 @@ test('agreed but wrong is told apart from not agreed, and both from having no an
   const ending = (/** @type {string} */ text) => {
     const store = storeAt(text, 1);
     const known = /** @type {Run} */ (store.run());
-    return { ...known.report.verdict, told: plainText(voteEnding(known)) };
+    return { ...known.report.verdict, told: plainText(endingOf(known)) };
   };
   const text = gallery().get('majority-same') ?? '';
   const wrong = ending(text);

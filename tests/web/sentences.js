@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { factsOf } from '../../www/explain/event-facts.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run as compute } from './core.js';
@@ -49,9 +48,8 @@ export function tellEverything() {
       const kind = trace.rows.kind[row];
       if (!LONG && row % 10 > 0 && told.has(kind)) continue;
       told.add(kind);
-      const facts = factsOf(run, row);
-      kinds.add(facts.kind);
-      const sentence = plainText(eventText(facts, run));
+      kinds.add(trace.header.kinds[kind]);
+      const sentence = plainText(eventText(run, row));
       assert.match(sentence, /^[A-ZÄÖÜ].*\.$/, `${text}, row ${row}`);
       assert.doesNotMatch(sentence, /undefined|null|NaN|[{}]/);
       count += 1;

@@ -1,13 +1,10 @@
-// Who signed a message of a program: in the trace, in the log, beside the message in the animation,
-// and in German.
+// Who signed a message of a program: in the trace, in the log, beside the message in the animation.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/index.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { factsOf } from '../../www/explain/event-facts.js';
-import { votes as german } from '../../www/i18n/de/votes.js';
 import { eventText } from '../../www/ui/events.js';
 import { picture } from '../../www/views/stage/view.js';
 import { gallery } from './gallery.js';
@@ -36,12 +33,8 @@ test('every message names those who signed it, in the order of signing', () => {
     assert.deepEqual(run.index.signers(id), from === 0 ? [0] : [0, from]);
   }
   const row = run.trace.rows.message.findIndex((id) => messages.from[id] === 2);
-  const facts = factsOf(run, row);
-  assert.match(eventText(facts, run), /The message is signed by peer 0, then by peer 2\.$/);
-  assert.match(
-    german.event(facts, { commander: null, name: (node) => `Peer ${node}` }),
-    /Die Nachricht ist signiert von Peer 0, dann von Peer 2\.$/,
-  );
+
+  assert.match(eventText(run, row), /The message is signed by peer 0, then by peer 2\.$/);
 });
 
 test('the signatures stand beside the flag, and in words where a message is selected', () => {

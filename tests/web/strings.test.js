@@ -56,26 +56,14 @@ test('every setting of the votes has a label and every choice a name', () => {
   }
 });
 
-test('every outcome of a message and every milestone of a run has words', () => {
-  for (const outcome of describe().outcomes) assert.ok(outcome in strings.outcome, outcome);
-});
-
 test('counts are grouped, of any size, and agree with their nouns', () => {
   assert.equal(strings.number('19029436804'), '19,029,436,804');
   assert.equal(strings.number('> 3.4e38'), '> 3.4e38');
-  assert.equal(strings.messagesOf(0, 1), '0 of 1 message');
-  assert.equal(strings.heardPair(41, 219), '41 / 219');
 });
 
 test('a name that looks like markup is shown as text', () => {
   const sentence = `<img onerror=x> says {a:attack}`;
   assert.equal(plainText(sentence), '<img onerror=x> says attack');
-});
-
-test('the bound is written with the sign that holds', () => {
-  assert.equal(strings.bound(7, 2, 2), 'n = 7 ≥ 3·2 + 1');
-  assert.equal(strings.bound(6, 2, 2), 'n = 6 < 3·2 + 1');
-  assert.equal(strings.bound(7, 1, 2), 'n = 7 ≥ 3·1 + 1, but 2 traitors > m = 1');
 });
 
 /** The chance that an attacker with a share q reverses a payment that is z blocks deep, as in

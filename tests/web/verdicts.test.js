@@ -5,7 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { verdicts } from '../../www/views/verdicts/view.js';
+import { boundText, verdicts } from '../../www/views/verdicts/view.js';
+import { parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';
 
@@ -122,4 +123,11 @@ test('Raft has terms, so the page names no round', () => {
   const { moments, narration, index } = open(program(source, 'n=5'));
   for (const t of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(t)), /round/i);
   assert.deepEqual(index.roundBands(), []);
+});
+
+test('the bound is written with the sign that holds', () => {
+  const bound = (/** @type {string} */ size) => boundText(parse(`v=1&alg=om&t=2&${size}`).valid, 2);
+  assert.equal(bound('n=7&m=2'), 'n = 7 ≥ 3·2 + 1');
+  assert.equal(bound('n=6&m=2'), 'n = 6 < 3·2 + 1');
+  assert.equal(bound('n=7&m=1'), 'n = 7 ≥ 3·1 + 1, but 2 traitors > m = 1');
 });

@@ -5,13 +5,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { forAlgorithm, settingsOf } from '../../www/store/algorithms.js';
 import { decode } from '../../www/trace/decode.js';
-import { lastHeard } from '../../www/trace/last-heard.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { UNSURE, valueName } from '../../www/trace/votes.js';
+import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { voteEnding, voteSentence } from '../../www/ui/vote-sentences.js';
+import { endingOf } from '../../www/views/narration/ending.js';
 import { layOutVotes, votesAt } from '../../www/views/votes.js';
 import { describe, parse, run as compute } from './core.js';
+import { narrationAt } from './store.js';
 
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
 
@@ -74,12 +74,12 @@ for (const text of RUNS) {
     const run = open(text);
     for (const t of moments(run)) {
       for (const hideTraitors of [false, true]) {
-        const { kicker, sentence } = voteSentence(run.run, t, hideTraitors);
-        assert.match(plainText(sentence), /^[A-Z].*\.$/);
+        const { kicker, sentence } = narrationAt(run.run, Math.max(t, 1), { hideTraitors });
+        assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
         assert.doesNotMatch(kicker + sentence, /undefined|null|NaN/);
       }
     }
-    const ending = plainText(voteEnding(run.run));
+    const ending = plainText(endingOf(run.run));
     const agreed = run.report.verdict?.agreement === 'held';
     assert.equal(/^All .* agree on/.test(ending), agreed, ending);
     if (run.report.measures.stuck_period) assert.match(ending, /never agree/);
@@ -106,12 +106,10 @@ test('rounds after the first unanimous one are counted too', () => {
 test('a peer that waits for all messages of a phase has heard nobody twice', () => {
   const run = open('v=1&alg=benor&n=6&t=1');
   for (const t of moments(run)) {
-    const { total, counts } = lastHeard(run.run, t, 0);
-    assert.ok(total <= 6);
-    assert.equal(
-      counts.reduce((sum, { count }) => sum + count, 0),
-      total,
-    );
+    const ids = latestVotes(run.run, t, 0);
+    const { from, round, phase } = run.run.trace.messages;
+    assert.equal(new Set(ids.map((id) => from[id])).size, ids.length);
+    assert.ok(new Set(ids.map((id) => `${round[id]} ${phase[id]}`)).size <= 1);
   }
 });
 
@@ -163,7 +161,7 @@ test('the heading of Ben-Or’s algorithm never goes back in time', () => {
   const { run } = open('v=1&alg=benor&n=6&t=1&adv=split&seed=3');
   const { ticks } = run.trace.header;
   const places = Array.from({ length: 400 }, (_, i) => {
-    const { kicker } = voteSentence(run, Math.floor((ticks * i) / 400), false);
+    const { kicker } = narrationAt(run, Math.max(1, Math.floor((ticks * i) / 400)));
     const [, round, phase = '1'] = /^Round (\d+) of \d+(?: · phase (\d))?/.exec(kicker) ?? [];
     return 2 * Number(round) + Number(phase);
   });
@@ -178,7 +176,7 @@ test('the last sentence follows the defaults of an algorithm of the library', ()
   const { buffer, report } = compute('v=1&alg=pbft&n=4&inputs=a.b.a.b');
   const trace = decode(buffer);
   assert.match(
-    plainText(voteEnding({ trace, index: indexTrace(trace), report })),
+    plainText(endingOf({ trace, index: indexTrace(trace), report })),
     /Peer 0 started with A\./,
   );
 });

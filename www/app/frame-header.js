@@ -21,14 +21,14 @@ export function wholePageLink(state, home) {
 
 /** @type {Mount<string | null>} */
 export const mount = defineView((_, home) => ({
-  reads: ['preview', 'scenario', 't'],
+  reads: ['preview', titleOf, 'scenario', 't'],
   render: (state) => html`<span class="frame-logo">${icons.logo}</span>
     <h1 class="frame-title"><bdi>${titleOf(state)}</bdi></h1>${wholePageLink(state, home)}`,
 }));
 
 /** @type {Mount<string | null>} */
 export const mountPoster = defineView((_, home) => ({
-  reads: ['preview', 'scenario', 't'],
+  reads: ['preview', titleOf, 'scenario', 't'],
   render: (state) =>
     html`${icons.logo}<p class="poster-title"><bdi>${titleOf(state)}</bdi></p>${
       wholePageLink(state, home) ?? html`<p class="unseen">${t('header-frame-poster')}</p>`

@@ -124,6 +124,15 @@ const linkedTick = (state) => hasPart(state, 'openPage') && state.t;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
-  reads: ['preview', 'theme', 'savePower', 'settingsOpen', 'lesson', 'hideTraitors', linkedTick],
+  reads: [
+    'preview',
+    titleOf,
+    'theme',
+    'savePower',
+    'settingsOpen',
+    'lesson',
+    'hideTraitors',
+    linkedTick,
+  ],
   render: (state) => header(state, store, services),
 }));

@@ -86,8 +86,8 @@ const isSandboxed = (scope) => scope.parent !== scope && scope.origin === 'null'
 function syncWindowTitle(store) {
   const plain = document.title;
   store.subscribe((state, before) => {
-    if (state.preview === before.preview && state.hideTraitors === before.hideTraitors) return;
     const title = titleOf(state);
+    if (title === titleOf(before)) return;
     document.title = title ? `${title} · Bivouac` : plain;
   });
 }

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import * as icons from '../ui/icons.js';
-import { fullName, nodeNamesOf } from '../ui/node-names.js';
+import { fullName, messageName } from '../ui/node-names.js';
 import { defineView } from '../ui/view.js';
 import { scrollToPanel } from './panel.js';
 import { t } from '../i18n/index.js';
@@ -12,13 +12,11 @@ import { t } from '../i18n/index.js';
 /** @import { Run } from '../trace/run.js' */
 
 /** @param {State} state @param {Run} run @returns {string | null} */
-function nameOf(state, { trace: { header, messages } }) {
+function nameOf(state, { trace }) {
   const { selection } = state;
   if (selection?.kind === 'node') return fullName(state, selection.id);
   if (selection?.kind !== 'message') return null;
-  const { name } = nodeNamesOf(header);
-  const [from, to] = [messages.from[selection.id], messages.to[selection.id]].map(name);
-  return t('header-selection.message', { from, to });
+  return messageName(trace, selection.id);
 }
 
 export const mount = defineView(({ store }) => {

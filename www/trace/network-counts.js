@@ -57,3 +57,7 @@ export const confirmedAt = (run, t) =>
   madeBy(run, t).filter(({ place }) =>
     netOf(run).loyal.every((node) => run.index.items?.settled(t, node, place)),
   ).length;
+
+/** How many nodes are offline. @param {Run} run @param {number} t */
+export const offlineAt = (run, t) =>
+  [...Array(run.trace.header.n).keys()].filter((node) => netOf(run).offline(t, node)).length;

@@ -2,11 +2,12 @@
 
 import { groupItems, upperBound, upperBoundBy } from './binary-search.js';
 import { absent, textAt } from './decode.js';
+import { dataText } from './fields.js';
 import { oncePer } from './memoize.js';
 
 /** @import { Cells } from './csv.js' */
 /** @import { Trace } from './decode.js' */
-/** @import { Data } from './fields.js' */
+/** @import { Data, Tagged } from './fields.js' */
 
 /**
  * @typedef {object} NodeState
@@ -91,4 +92,19 @@ export function changeCells(trace) {
     ]),
     ...(truncated === null ? [] : [[truncated, null, null, 'truncated', null, null]]),
   ];
+}
+
+/** Whether any node ever has a field `log`. */
+export const hasLogs = oncePer((/** @type {Trace} */ trace) =>
+  indexOf(trace).names.includes('log'),
+);
+
+/** The field `log` of a node. Its field `committed` says how many entries are committed.
+ * @param {Trace} trace @param {number} t @param {number} node
+ * @returns {{ entries: string[], committed: number }} */
+export function logOf(trace, t, node) {
+  const fields = statesAt(trace, t, node)[0]?.fields;
+  const log = fields?.get('log') ?? [];
+  const entries = Array.isArray(log) ? log : (/** @type {Tagged} */ (log).tuple ?? [log]);
+  return { entries: entries.map(dataText), committed: Number(fields?.get('committed')) || 0 };
 }

@@ -1,81 +1,232 @@
-// Events as a list of sentences. A click on one goes to its moment.
+// The one way to turn an event, a row of the trace, into a sentence. The kind of the event names a
+// message of events.ftl, and its circumstances choose a variant of that message.
 
 import { html } from 'lit';
-import { nodeNamesOf } from './node-names.js';
-import { networkEvent } from './network-sentences.js';
+import { has, t } from '../i18n/index.js';
+import { upperBound } from '../trace/binary-search.js';
+import { present } from '../trace/decode.js';
+import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js';
+import { oncePer } from '../trace/memoize.js';
+import { itemsIn, messageTypeOf } from '../trace/message-types.js';
+import { valueName } from '../trace/votes.js';
 import { coloredText } from './colored-text.js';
-import { shape } from './value.js';
-import { strings } from '../i18n/strings.js';
+import { itemName } from './item-names.js';
+import { namesIn, nodeNamesOf, timeText } from './node-names.js';
+import { markedValue, shape } from './value.js';
 
-/** @import { Facts } from '../explain/event-facts.js' */
+/** @import { Printed } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
+/** @typedef {ReturnType<typeof eventOf>} RunEvent */
 
-/** @param {Facts} facts @param {Run} run @param {string} [when] said over it */
-export function eventSentence(facts, run, when) {
-  const sentence = html`<span class="event-text">${coloredText(eventText(facts, run))}</span>`;
-  return html`<span class="event-sign">${signOf(facts)}</span>
-    ${
-      when
-        ? html`<span class="event-dated"><span class="event-when">${when}</span>
-      ${sentence}</span>`
-        : sentence
-    }`;
+/** The most characters of fields in a sentence. */
+const FIELDS_MAX = 200;
+/** A sentence does not mention a shorter wait in an inbox. */
+const WAIT_TICKS_MIN = 100;
+/** The kinds of events and the types of messages that are about a block. */
+const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
+
+/** Decodes a row. `letter` names the value that is sent or decided, `held` the one that an honest
+ * sender would have sent. @param {Run} run @param {number} row */
+export function eventOf({ trace, index }, row) {
+  const { header, rows, messages } = trace;
+  const message = present(rows.message, row);
+  const ofMessage = (/** @type {'value' | 'held' | 'about'} */ column) =>
+    message === null ? null : present(messages[column], message);
+  return {
+    row,
+    kind: header.kinds[rows.kind[row]],
+    tick: rows.time[row],
+    node: rows.node[row],
+    peer: present(rows.peer, row),
+    message,
+    type: message !== null && index.network ? messageTypeOf(trace, message) : '',
+    about: present(rows.about, row) ?? ofMessage('about'),
+    letter: valueName(header, present(rows.value, row) ?? ofMessage('value')),
+    held: valueName(header, ofMessage('held')),
+    lie: message !== null && index.isLie(message),
+  };
 }
 
-/** @param {Facts} facts @param {Run} run @returns {string} */
-export function eventText(facts, run) {
-  const printed = (facts.printed ?? []).map(({ node, text }) =>
-    strings.capital(strings.program.prints(nodeNamesOf(run.trace.header).name(node), text)),
+/** @param {Run} run @param {RunEvent} event
+ * @returns {number[]} whose words a message passes on, the origin first */
+function sourcesOf({ index }, { message }) {
+  if (message === null) return [];
+  const about = index.votes?.about(message) ?? null;
+  return about === null ? index.path(message).slice(0, -1) : [about];
+}
+
+/** @param {Run} run @param {RunEvent} event
+ * @returns {string[]} the variants of a sentence that fit, the most specific first */
+function variantsOf(run, event) {
+  const { trace, index } = run;
+  const { row, node, peer, message, type, about, letter, lie } = event;
+  const generals = trace.header.commander !== null;
+  const relay = sourcesOf(run, event).length > 0;
+  const proposal = index.votes && message !== null && trace.messages.phase[message] === 2;
+  return [
+    index.interventions.detail(row)?.payload && 'payload',
+    generals && lie && (relay ? 'false-relay' : 'false-order'),
+    relay && 'relay',
+    message !== null && programKindOf(trace, message) && 'named',
+    proposal && (letter === 'u' ? 'no-proposal' : 'proposal'),
+    type,
+    index.votes && trace.rows.round[row] === 0 && 'start',
+    index.votes?.hasRounds && 'round',
+    index.network && !index.items?.item(about ?? -1) && 'no-item',
+    index.items?.item(about ?? -1)?.versions.length === 2 && 'conflict',
+    (peer === null || peer === node) && 'alone',
+    node === trace.header.commander && 'commander',
+    generals && 'generals',
+    index.network && 'network',
+  ].flatMap((variant) => variant || []);
+}
+
+/** @param {Run} run @param {number | null} id @param {number} [subject] a miner to leave out */
+export function blockText({ trace, index: { chain } }, id, subject) {
+  const block = chain?.blocks[chain.placeOf(id ?? -1) ?? -1];
+  if (!block) return t('event-block.unknown');
+  const miner = nodeNamesOf(trace.header).name(block.miner);
+  return t(block.miner === subject ? 'event-block.own' : 'event-block', {
+    height: block.height,
+    miner,
+  });
+}
+
+/** @param {Run} run @param {number} message @returns {string} empty if nobody signed it */
+export function signersText({ trace, index }, message) {
+  const names = index.signers(message).map(nodeNamesOf(trace.header).name);
+  if (names.length === 0) return '';
+  const signers = names.reduce((earlier, next) => t('event-signed.chain', { earlier, next }));
+  return t('event-signed', { signers });
+}
+
+/** What sentences about payments and blocks need. A value is a version of a payment there.
+ * @param {Run} run @param {RunEvent} event @param {string} letter */
+function networkArguments(run, { kind, tick, node, message, type, about }, letter) {
+  const { header, messages } = run.trace;
+  const isBlock = ABOUT_BLOCK.includes(kind) || ABOUT_BLOCK.includes(type);
+  const payment = isBlock ? null : run.index.items?.item(about ?? -1);
+  const item = payment ? itemName(namesIn(header), payment) : 'none';
+  const waited = message === null ? 0 : tick - messages.arrived[message];
+  return {
+    item,
+    value: t('event-version', { letter, item, value: markedValue(header, letter) }),
+    block: isBlock ? blockText(run, about, node) : null,
+    count: message === null ? 0 : itemsIn(run.trace, message).length,
+    waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(header, waited),
+    a: markedValue(header, 'a'),
+    b: markedValue(header, 'b'),
+    amountA: payment?.versions[0].diff,
+    amountB: payment?.versions[1]?.diff,
+    method: header.network?.then,
+  };
+}
+
+/** The arguments that every sentence about an event can use. @param {Run} run @param {RunEvent} event */
+function argumentsOf(run, event) {
+  const { trace, index } = run;
+  const { row, kind, node, peer, message, held } = event;
+  const { name } = nodeNamesOf(trace.header);
+  const letter = kind === 'withhold' ? held : event.letter;
+  const value = markedValue(trace.header, letter);
+  const sources = sourcesOf(run, event).map(name);
+  const detail = index.interventions.detail(row);
+  return {
+    node: name(node),
+    peer: peer === null || peer === node ? t('event-itself') : name(peer),
+    sender: message === null ? null : name(trace.messages.from[message]),
+    source: sources.at(-1),
+    claim: sources.reduce(
+      (claim, source) =>
+        t(claim ? 'event-claim.nested' : 'event-claim', { node: source, claim, value }),
+      '',
+    ),
+    kind: message === null ? '' : programKindOf(trace, message),
+    letter: letter ?? 'u',
+    value,
+    held: markedValue(trace.header, held),
+    changed: letter !== held,
+    round: (kind === 'decide' && index.votes?.decidedIn(node)) || trace.rows.round[row],
+    side: detail?.side.map(name).join(', '),
+    payload: detail?.payload,
+    ...(index.network && networkArguments(run, event, letter ?? 'u')),
+  };
+}
+
+/** What happened, with the markup of coloredText. @param {Run} run @param {number} row */
+export function eventText(run, row) {
+  const event = eventOf(run, row);
+  const variants = variantsOf(run, event);
+  /** @type {import('../i18n/index.js').Arguments} */
+  const args = argumentsOf(run, event);
+  const format = (/** @type {string} */ id) =>
+    t(variants.map((variant) => `${id}.${variant}`).find(has) ?? id, args);
+  args.content = args.kind ? format('event-content') : args.value;
+  args.message = format('event-message');
+
+  const { kind, message, lie } = event;
+  const sentence = format(`event-${kind}`);
+  if (message === null || (kind !== 'send' && kind !== 'arrive')) return sentence;
+  // The sentences about orders, payments and blocks already say what is in the fields.
+  const fields = run.index.votes || args.kind ? fieldsText(fieldsOf(run.trace, message)) : '';
+  return sentences(
+    sentence,
+    lie && format('event-lie'),
+    signersText(run, message),
+    fields && t('event-fields', { fields: clipped(fields, FIELDS_MAX) }),
   );
-  return [whatHappened(facts, run), ...printed].join(' ');
 }
 
-/** @param {Facts} facts @param {Run} run @returns {string} */
-function whatHappened(facts, run) {
-  if (facts.kind === 'hidden') return strings.verdictHidden;
-  if (facts.kind in strings.interventions.events) return interventionText(facts, run);
-  if (run.index.network) return networkEvent(run, facts);
-  if (facts.kind === 'miss')
-    return strings.interventions.missedBy(facts, nodeNamesOf(run.trace.header));
-  const tell = run.index.votes ? strings.votes.event : strings.event;
-  return tell(facts, nodeNamesOf(run.trace.header));
+/** Joins the sentences that apply. @param {...(string | false | null | undefined)} parts */
+export const sentences = (...parts) => parts.filter(Boolean).join(' ');
+
+/** A printed line is no event, so that it does not change the digest. It belongs to its node's
+ * first row at that tick, or else to the last row up to that tick. */
+const printedByRow = oncePer((/** @type {Run} */ { trace: { rows }, report }) => {
+  /** @type {Map<number, Printed[]>} */
+  const byRow = new Map();
+  for (const line of report.output?.printed ?? []) {
+    const [first, end] = [upperBound(rows.time, line.t - 1), upperBound(rows.time, line.t)];
+    const own = rows.node.subarray(first, end).indexOf(line.node);
+    const row = own < 0 ? Math.max(end - 1, 0) : first + own;
+    byRow.set(row, [...(byRow.get(row) ?? []), line]);
+  }
+  return byRow;
+});
+
+/** An event and what programs printed with it, unless that could tell who is faulty.
+ * @param {Run} run @param {number} row */
+export function eventWithOutput(run, row, hideTraitors = false) {
+  const { name } = nodeNamesOf(run.trace.header);
+  const printed = hideTraitors ? [] : (printedByRow(run).get(row) ?? []);
+  return sentences(
+    eventText(run, row),
+    ...printed.map(({ node, text }) => t('event-printed', { node: name(node), text })),
+  );
 }
 
-/** The sentence about an intervention. @param {Facts} facts @param {Run} run @returns {string} */
-function interventionText(facts, { trace: { header } }) {
-  const { interventions } = strings;
-  const { letter } = facts;
-  const name =
-    header.commander === null ? letter?.toUpperCase() : interventions.order(facts.value ?? -1);
-  const word = letter === 'u' ? interventions.noProposal : name;
-  const value = facts.payload && facts.value === facts.held ? '' : `{${letter}:${word}}`;
-  const said = interventions.saysNow([value, facts.payload].filter(Boolean).join(', '));
-  return interventions.event(facts, nodeNamesOf(header), said);
+/** The shape of an event's value, its time and its sentence. @param {Run} run @param {number} row */
+export function eventSentence(run, row, hideTraitors = false) {
+  const { letter, tick } = eventOf(run, row);
+  const text = coloredText(eventWithOutput(run, row, hideTraitors));
+  return html`<span class="event-sign value-${letter}">${letter && shape(letter)}</span>
+    <span class="event-dated">
+      <span class="event-when">${timeText(run.trace.header, tick)}</span>
+      <span class="event-text">${text}</span>
+    </span>`;
 }
 
-/** @param {Facts} facts */
-function signOf({ letter }) {
-  return letter ? html`<span class="value-${letter}">${shape(letter)}</span>` : null;
-}
-
-/** Highlights the message of an event in the animation.
- * @param {Store} store @param {Facts | null} facts */
-export function point(store, facts) {
-  const id = facts?.message ?? null;
-  store.dispatch({ type: 'hover', pick: id === null ? null : { kind: 'message', id } });
-}
-
-/** @param {Facts[]} events @param {Store} store @param {Run} run */
-export function eventList(events, store, run) {
-  return html`<ol class="events">${events.map(
-    (facts) => html`<li>
-    <button class="event ${facts.lie ? 'event-lie' : ''}"
-      @pointerenter=${() => point(store, facts)} @pointerleave=${() => point(store, null)}
-      @click=${() => store.dispatch({ type: 'seek', t: facts.t })}>${eventSentence(
-        facts,
-        run,
-      )}</button>
-  </li>`,
-  )}</ol>`;
+/** An event in a list. It highlights its message under the pointer, and a click goes to its moment.
+ * @param {Store} store @param {Run} run @param {number} row */
+export function eventButton(store, run, row, { classes = '', isCurrent = false } = {}) {
+  const { message, lie, tick } = eventOf(run, row);
+  const hover = (/** @type {number | null} */ id) =>
+    store.dispatch({ type: 'hover', pick: id === null ? null : { kind: 'message', id } });
+  return html`<button class="event ${lie ? 'event-lie' : ''} ${classes}" data-row=${row}
+    aria-current=${isCurrent}
+    @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
+    @click=${() => store.dispatch({ type: 'seek', t: tick })}>
+    ${eventSentence(run, row, store.state().hideTraitors)}
+  </button>`;
 }

@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { factsOf } from '../explain/event-facts.js';
 import { missedText } from '../i18n/core.js';
 import { capitalize, t } from '../i18n/index.js';
 import { strings } from '../i18n/strings.js';
@@ -304,7 +303,7 @@ export function interventionList(state, store, run, commands) {
     if (row === null || tick === null) {
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
     }
-    const event = plainText(eventText(factsOf(run, row), run)).replace(/\.$/, '');
+    const event = plainText(eventText(run, row)).replace(/\.$/, '');
     return html`<button class="plain link" @click=${() => store.dispatch({ type: 'seek', t: tick })}
       >${t('fault-at', { event, tick })}</button>`;
   }

@@ -1,16 +1,32 @@
 // The names of generals and peers in sentences and headings.
 
-import { namesIn } from '../explain/network-facts.js';
+import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
-import { capitalize, t } from '../i18n/index.js';
-import { strings } from '../i18n/strings.js';
+import { capitalize, formatNumber, t } from '../i18n/index.js';
+import { oncePer } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
+/** @import { Trace } from '../trace/decode.js' */
 /** @typedef {{ name: (node: number) => string, commander: number | null }} NodeNames */
 
 /** The commander is always the first general. */
 export const COMMANDER = 0;
+
+/** The names that a scenario gives to its nodes. */
+export const namesIn = oncePer((/** @type {{ scenario: string }} */ { scenario }) => {
+  const names = /&names=([^&]*)/.exec(scenario)?.[1].split('.') ?? [];
+  return names.map((name) => isolateName(decoded(name)));
+});
+
+/** @param {string} text */
+function decoded(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
 
 /**
  * Names for sentences: General 3, peer 5, client 26, the commander. A given name replaces the
@@ -46,12 +62,37 @@ export function fullName({ preview, names }, node) {
 }
 
 /** @param {State} state @returns {string} */
-export function titleOf({ preview, hideTraitors }) {
+export function titleOf(state) {
+  const { preview, hideTraitors } = state;
   const valid = preview?.valid;
   if (!valid) return '';
-  const { algorithm, traits, title, n, bad } = valid;
+  const { algorithm, traits, title, n } = valid;
   // A title may tell who lies.
   if (title && !hideTraitors) return scenarioTitle(title);
-  if (traits.commander) return strings.untitled(n, bad.length);
-  return strings.votes.untitled(algorithmTitle(algorithm), n, bad.length);
+  const faulty = faultyCount(state);
+  if (traits.commander) return t('name-generals', { n, faulty });
+  return t('name-peers', { algorithm: algorithmTitle(algorithm), n, faulty });
+}
+
+/** How many nodes are faulty. Peers that fail during the run count; a general that crashes is no
+ * traitor. @param {State} state */
+export function faultyCount({ preview, phase, bad }) {
+  const valid = preview?.valid;
+  if (!valid) return 0;
+  const later = phase === 'ready' && !valid.traits.commander ? bad : [];
+  return new Set([...valid.bad, ...later].filter((node) => node < valid.n)).size;
+}
+
+/** @param {Trace} trace @param {number} id @returns {string} such as "Peer 1 to peer 2" */
+export function messageName({ header, messages }, id) {
+  const { name } = nodeNamesOf(header);
+  return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
+}
+
+/** A time: in a network in milliseconds, elsewhere in ticks.
+ * @param {Pick<Header, 'network'>} header @param {number} tick */
+export function timeText({ network }, tick) {
+  if (!network) return t('name-tick', { tick });
+  const ms = formatNumber(tick / 1000, { maximumFractionDigits: tick < 100_000 ? 1 : 0 });
+  return t('name-milliseconds', { ms });
 }

@@ -2,7 +2,10 @@
 
 import { html } from 'lit';
 import { CORNERS, valueStyle } from '../draw/values.js';
-import { t } from '../i18n/index.js';
+import { formatNumber, t } from '../i18n/index.js';
+import { valueName } from '../trace/votes.js';
+
+/** @import { Header } from '../pkg/types.js' */
 
 /** @param {string} letter @returns {string} its shape as a path in a box of 10 */
 function outline(letter) {
@@ -46,3 +49,31 @@ export function markedValue({ commander }, letter) {
   if (letter === null) return t('value-none');
   return `{${letter}:${commander === null ? valueStyle(letter).letter : t(`value-${letter}.inline`)}}`;
 }
+
+/** Both values of generals, as arguments of a sentence. */
+export const markedOrders = () => ({
+  attack: markedValue({ commander: 0 }, 'a'),
+  retreat: markedValue({ commander: 0 }, 'r'),
+});
+
+/** A value of a run. @param {Header} header @param {number | null} value @param {string} [otherwise] */
+export const valueLabel = (header, value, otherwise) =>
+  header.commander === null
+    ? voteWord(valueName(header, value), otherwise)
+    : valueWord(value, otherwise);
+
+/** How often each value occurs, in the order of values.
+ * @param {Header} header @param {(number | null)[]} values */
+export function countValues(header, values) {
+  const letters = values.map((value) => valueName(header, value));
+  return [...new Set([...header.values, 't', 'u'])]
+    .map((letter) => ({ letter, count: letters.filter((one) => one === letter).length }))
+    .filter(({ count }) => count > 0);
+}
+
+/** The same as an argument of a sentence, such as "A 3 · B 2".
+ * @param {Header} header @param {(number | null)[]} values */
+export const countsText = (header, values) =>
+  countValues(header, values)
+    .map(({ letter, count }) => `${markedValue(header, letter)} ${formatNumber(count)}`)
+    .join(' · ') || t('value-none');

@@ -4,25 +4,25 @@
 import { html } from 'lit';
 import { nodeNamesOf } from './node-names.js';
 import { coloredText, plainText } from './colored-text.js';
-import { valueStyle } from '../draw/values.js';
+import { markedValue } from './value.js';
 import { decisionRow, causalPastOf } from '../trace/causal-past.js';
 import { valueName } from '../trace/votes.js';
-import { strings } from '../i18n/strings.js';
+import { capitalize, t } from '../i18n/index.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
-const words = strings.why;
 const REPORTS_MAX = 8;
 
 /** @param {Run} run @param {number} row @returns {string} the question about a row */
-export function questionOf({ trace: { header, rows }, index }, row) {
-  const who = nodeNamesOf(header).name(rows.node[row]);
-  const letter = valueName(header, rows.value[row]) ?? 'u';
-  const value = index.votes ? `{${letter}:${valueStyle(letter).letter}}` : `{${letter}}`;
-  const decided = header.kinds[rows.kind[row]] === 'decide';
-  return decided ? words.decides(who, value) : words.holds(who, value);
+export function questionOf({ trace: { header, rows } }, row) {
+  return t(header.kinds[rows.kind[row]] === 'decide' ? 'why-decides' : 'why-holds', {
+    node: nodeNamesOf(header).name(rows.node[row]),
+    value: header.traits.commander
+      ? `{${header.values[rows.value[row]]}}`
+      : markedValue(header, valueName(header, rows.value[row])),
+  });
 }
 
 /** @param {Store} store @param {Run} run @param {number} row */
@@ -41,44 +41,40 @@ export function whyPart(state, store, run, node) {
   if (state.hideTraitors && run.trace.rows.time[row] > state.t) return null;
   const question = questionOf(run, row);
   if (asked === null) {
-    return html`<section class="part why-part"><h3>${words.title}</h3>
+    return html`<section class="part why-part"><h3>${t('why-title')}</h3>
       <button class="why-ask" @click=${() => ask(store, run, row)}>
         <span>${coloredText(question)}</span></button></section>`;
   }
   if (run.index.votes) return null;
-  return html`<section class="part why-part"><h3>${words.turns}</h3>
+  return html`<section class="part why-part"><h3>${t('why-pivots.title')}</h3>
     ${pivots(state, store, run, row)}</section>`;
 }
 
 /** @param {State} state @param {Store} store @param {Run} run @param {number} row */
-function pivots({ reportTree, preview, t }, store, run, row) {
+function pivots({ reportTree, preview, t: now }, store, run, row) {
   const { trace } = run;
   if (!reportTree || reportTree.node !== trace.rows.node[row]) return null;
   const column = preview?.valid?.values.rule === 'flat' ? 'flat' : 'alone';
   const ids = reportTree.levels.flatMap((level) =>
-    level.message.filter((id, place) => id !== null && level[column][place] === '1'),
+    level.message.flatMap((id, i) => (id !== null && level[column][i] === '1' ? [id] : [])),
   );
-  const nodeNames = nodeNamesOf(trace.header);
-  return html`<p class="small">${words.pivots(ids.length, trace.rows.time[row] <= t)}</p>
-    <ul class="pivots">${ids.slice(0, REPORTS_MAX).map((found) => {
-      const id = /** @type {number} */ (found);
-      const value = valueName(trace.header, trace.messages.value[id]) ?? 'u';
-      const way = [...run.index.path(id), trace.messages.to[id]].map((node) =>
-        nodeNames.name(node),
-      );
-      const pick = /** @type {const} */ ({ kind: 'message', id });
-      return html`<li><button class="plain pivot"
-        @pointerenter=${() => store.dispatch({ type: 'hover', pick })}
-        @pointerleave=${() => store.dispatch({ type: 'hover', pick: null })}
-        @click=${() => store.dispatch({ type: 'select', pick })}><span>${coloredText(
-          words.report(way, `{${value}}`),
-        )}</span></button></li>`;
-    })}</ul>
-    ${
-      ids.length > REPORTS_MAX
-        ? html`<p class="small quiet">${words.more(ids.length - REPORTS_MAX)}</p>`
-        : null
-    }`;
+  const { name } = nodeNamesOf(trace.header);
+  const items = ids.slice(0, REPORTS_MAX).map((id) => {
+    const value = markedValue(trace.header, valueName(trace.header, trace.messages.value[id]));
+    const path = [...run.index.path(id), trace.messages.to[id]].map(name).join(' › ');
+    const pick = /** @type {const} */ ({ kind: 'message', id });
+    return html`<li><button class="plain pivot"
+      @pointerenter=${() => store.dispatch({ type: 'hover', pick })}
+      @pointerleave=${() => store.dispatch({ type: 'hover', pick: null })}
+      @click=${() => store.dispatch({ type: 'select', pick })}>
+      <span>${capitalize(path)}: ${coloredText(value)}</span>
+    </button></li>`;
+  });
+  const summary = t('why-pivots', { count: ids.length, decided: trace.rows.time[row] <= now });
+  const count = ids.length - items.length;
+  return html`<p class="small">${summary}</p>
+    <ul class="pivots">${items}</ul>
+    ${count > 0 ? html`<p class="small quiet">${t('why-pivots.more', { count })}</p>` : null}`;
 }
 
 /** The line above the views while they highlight what led to a decision. @param {Store} store */
@@ -87,14 +83,15 @@ export function whyBar(store) {
   const run = store.run();
   const past = run && causalPastOf(run, why);
   if (!run || !past) return null;
+  const counts = { count: past.count, all: run.trace.messages.length };
   return html`<div class="why-bar" role="status"><p><b>${coloredText(questionOf(run, past.row))}</b>
-    <span class="small">${words.past(past.count, run.trace.messages.length)}</span></p>
+    <span class="small">${t('why-past', counts)}</span></p>
     <button class="why-leave" aria-keyshortcuts="Escape"
-      @click=${() => store.dispatch({ type: 'why', row: null })}>${words.leave}
-      <kbd>${words.escape}</kbd></button></div>`;
+      @click=${() => store.dispatch({ type: 'why', row: null })}>${t('why-close')}
+      <kbd>${t('why-close.key')}</kbd></button></div>`;
 }
 
-/** The button “Why?” in a row of the log, if the row is a decision.
+/** The button “Why?” in the list of events, if the row is a decision.
  * @param {Store} store @param {Run} run @param {number} row */
 export function whyOfRow(store, run, row) {
   const { header, rows } = run.trace;
@@ -102,5 +99,5 @@ export function whyOfRow(store, run, row) {
   const asks = kind === 'decide' || (kind === 'hold' && rows.round[row] > 0);
   if (!asks || rows.node[row] === header.commander) return null;
   return html`<button class="why-row" aria-label=${plainText(questionOf(run, row))}
-    @click=${() => ask(store, run, row)}>${words.short}</button>`;
+    @click=${() => ask(store, run, row)}>${t('why-title')}</button>`;
 }

@@ -2,7 +2,6 @@
 // and whether one node could tell the two runs apart by its messages.
 
 import { html, render } from 'lit';
-import { factsOf } from '../explain/event-facts.js';
 import { capitalize, t } from '../i18n/index.js';
 import { linkText, readLink } from '../store/link.js';
 import { firstDifference, inboxes } from '../trace/compare.js';
@@ -142,7 +141,7 @@ function choices(store, { commands: { compareWith, randomSeed }, galleryEntries 
 /** @param {Run} run @param {number} row @param {boolean} there */
 function side(run, row, there) {
   if (!there) return html`<span class="event-text quiet">${t('compare-over')}</span>`;
-  return eventSentence(factsOf(run, row), run);
+  return eventSentence(run, row);
 }
 
 /** A sentence for two runs without a different event: their rules may still count the reports

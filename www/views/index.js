@@ -47,17 +47,12 @@ export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events
  */
 const view = (name, tab, load, applies = () => true) => ({ name, tab, load, applies });
 
-/** @type {Condition} */
-const keepsLog = ({ editable, payments }, { py = '' }) =>
-  editable && !payments && /\bme\.log\b/.test(decodeURIComponent(py));
-
 /** A tab opens with the first of its views that applies. */
 // prettier-ignore
 export const VIEWS = [
   view('stage', null, () => import('./stage/view.js')),
   view('inspector', 'details', () => import('./inspector/view.js')),
   view('graph', 'diagram', () => import('./graph/view.js'), (run) => run.commander),
-  view('logs', 'diagram', () => import('./logs/view.js'), keepsLog),
   view('votes', 'diagram', () => import('./votes.js'), (run) => run.votes),
   view('chain', 'diagram', () => import('./chain/view.js'), (run) => run.blocks),
   view('table', 'diagram', () => import('./table/view.js'), (run) => run.payments),
@@ -65,7 +60,7 @@ export const VIEWS = [
   view('tree', 'diagram', () => import('./tree/view.js'), (run) => run.commander),
   view('editor', 'code', () => import('./editor/view.js'), (run) => run.editable),
   view('algorithm', 'code', () => import('./algorithm/view.js')),
-  view('log', 'events', () => import('./log/view.js')),
+  view('log', 'events', () => import('./events/view.js')),
   view('map', 'runs', () => import('./map/view.js')),
   view('sweep', 'runs', () => import('./sweep.js')),
   view('compare', 'runs', () => import('./compare.js'), (run) => !run.payments),

@@ -4,7 +4,6 @@ header-frame-poster = Es gibt nicht genug Platz, um diesen Lauf zu zeigen.
 header-more = Mehr
 header-no-scenario = keines
 header-selection = { $name }: Details zeigen
-    .message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
 header-theme = Farben
     .auto = wie das System
     .light = hell

@@ -24,3 +24,23 @@ value-a = Angriff
 value-r = Rückzug
     .inline = Rückzug
 value-none = nichts
+
+name-generals =
+    { $n } { $n ->
+        [one] General
+       *[other] Generäle
+    }, { $faulty ->
+        [0] kein Verräter
+       *[other] { $faulty } Verräter
+    }
+name-peers =
+    { $algorithm }: { $n } { $n ->
+        [one] Peer
+       *[other] Peers
+    }, { $faulty ->
+        [0] keiner fehlerhaft
+       *[other] { $faulty } fehlerhaft
+    }
+name-message = { CAPITALIZE($from) } an { INFLECT($to, "den") }
+name-tick = Tick { $tick }
+name-milliseconds = { $ms } ms

@@ -17,7 +17,6 @@ view-votes = Stimmen
 view-table = Tabelle
 view-chain = Kette
 view-editor = Programm
-view-logs = Logs der Peers
 view-spacetime = Raum-Zeit
 view-tree = Wer sagte wem
 view-compare = Zwei Läufe

@@ -6,7 +6,6 @@ header-frame-poster = There is not enough space to show this run.
 header-more = More
 header-no-scenario = none
 header-selection = { $name }: show details
-    .message = { CAPITALIZE($from) } to { $to }
 header-theme = Colours
     .auto = as the system
     .light = light

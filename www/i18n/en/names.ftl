@@ -15,3 +15,26 @@ value-a = Attack
 value-r = Retreat
     .inline = retreat
 value-none = nothing
+
+## A run without a title, a message, and a time.
+
+name-generals =
+    { $n } { $n ->
+        [one] general
+       *[other] generals
+    }, { $faulty ->
+        [0] no traitor
+        [one] 1 traitor
+       *[other] { $faulty } traitors
+    }
+name-peers =
+    { $algorithm }: { $n } { $n ->
+        [one] peer
+       *[other] peers
+    }, { $faulty ->
+        [0] none faulty
+       *[other] { $faulty } faulty
+    }
+name-message = { CAPITALIZE($from) } to { $to }
+name-tick = tick { $tick }
+name-milliseconds = { $ms } ms

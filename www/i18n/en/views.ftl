@@ -17,7 +17,6 @@ view-votes = Votes
 view-table = Table
 view-chain = Chain
 view-editor = Program
-view-logs = Logs of the peers
 view-spacetime = Space-time
 view-tree = Who told whom
 view-compare = Two runs

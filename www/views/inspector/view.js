@@ -1,80 +1,274 @@
-// The inspector: a card for the selected node, message or item, or for the whole run if nothing is
-// selected.
+// The inspector: a card for the selected node, message or item, or else for the whole run. The
+// cards show what every trace has. generals.js, votes.js and network.js add what only they have.
 
 import { html } from 'lit';
-import { pathMessagesCard } from './path-messages.js';
+import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { present } from '../../trace/decode.js';
+import { clipped, dataText, fieldsOf, kindOf, programKindOf } from '../../trace/fields.js';
+import { messageTypeOf } from '../../trace/message-types.js';
+import { hasLogs, hasStates, logOf, statesAt } from '../../trace/node-state.js';
+import { valueName } from '../../trace/votes.js';
+import { coloredText } from '../../ui/colored-text.js';
+import { eventButton, signersText } from '../../ui/events.js';
+import { interventionList, messageInterventions, nodeInterventions } from '../../ui/fault-menus.js';
+import { itemName, nodeName } from '../../ui/item-names.js';
+import { fullName, messageName, nodeNamesOf, titleOf } from '../../ui/node-names.js';
+import { markedValue, valueLabel } from '../../ui/value.js';
 import { defineView } from '../../ui/view.js';
-import { generalCard } from './general.js';
-import { messageCard } from './message.js';
-import { networkItemCard } from './item.js';
-import { networkMessageCard } from './network-message.js';
-import { networkPeerCard } from './network-peer.js';
-import { networkRunCard } from './network-run.js';
-import { peerCard } from './voter.js';
-import { predictedRun, generalsRunCard } from './generals-run.js';
-import { voteRunCard } from './vote-run.js';
-import { strings } from '../../i18n/strings.js';
+import { whyPart } from '../../ui/why.js';
+import { generals } from './generals.js';
+import { itemCard, network } from './network.js';
+import {
+  cardHeader,
+  fact,
+  facts,
+  nodeTable,
+  note,
+  roleOf,
+  section,
+  table,
+  timeLink,
+} from './parts.js';
+import { predictionCard } from './prediction.js';
+import { votes } from './votes.js';
 
 export { tables } from './tables.js';
 
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
-/** @import { State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Mount } from '../../ui/view.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Field, Tagged } from '../../trace/fields.js' */
+/** @import { Additions, Context } from './parts.js' */
 
-/** @param {State} state @param {Commands} commands */
-function withoutRun(state, commands) {
-  const valid = state.preview?.valid;
-  if (state.phase === 'refused' && valid) {
-    return pathMessagesCard(state, commands, valid, predictedRun(state, valid));
-  }
-  return html`<p class="quiet pad">${strings.noRun}</p>`;
+/** The most entries of each list. */
+const [NODES_MAX, NEIGHBOURS_MAX, TIMERS_MAX, MESSAGES_MAX] = [120, 40, 8, 8];
+/** The most characters of a field's name and value. */
+const [NAME_MAX, VALUE_MAX] = [32, 1000];
+
+/** @param {Context} context @param {Additions} own */
+function runCard(context, own) {
+  const { state, store, run, commands } = context;
+  const { n, traits } = run.trace.header;
+  const nodes = [...Array(Math.min(n, NODES_MAX)).keys()];
+  const toggle = () => store.dispatch({ type: 'hideTraitors', on: !state.hideTraitors });
+  return html`<article class="card">
+    <h2>${titleOf(state)}</h2>
+    <p class="role">${t('inspector-hint', { generals: traits.commander })}</p>
+    <label class="check">
+      <input type="checkbox" .checked=${state.hideTraitors} @change=${toggle}>
+      ${t('inspector-hide', { generals: traits.commander })}
+    </label>
+    ${replicatedLogs(context, nodes)} ${facts(own.facts ?? [])} ${own.sections}
+    ${nodeTable(context, nodes, own.columns ?? [])}
+    ${note(n > NODES_MAX && t('inspector-more-nodes', { count: n - NODES_MAX }))}
+    ${interventionList(state, store, run, commands)} ${own.tools}
+  </article>`;
 }
 
-/** @param {State} state @param {Store} store @param {Commands} commands */
-function card(state, store, commands) {
+/** The logs of the nodes side by side, if they keep any.
+ * @param {Context} context @param {number[]} nodes */
+function replicatedLogs({ state, run: { trace } }, nodes) {
+  if (state.hideTraitors || trace.header.network || !hasLogs(trace)) return null;
+  const logs = nodes.map((node) => logOf(trace, state.t, node));
+  const length = Math.max(...logs.map(({ entries }) => entries.length));
+  if (length === 0) {
+    const reason = hasStates(trace, state.t) ? 'inspector-logs.empty' : 'inspector-state.truncated';
+    return section(t('inspector-logs'), note(t(reason)));
+  }
+  const mark = html`<span role="img" aria-label=${t('inspector-logs.committed')}>✓</span>`;
+  const indices = [...Array(length).keys()];
+  const rows = logs.map(({ entries, committed }, node) => {
+    const cells = indices.map((i) =>
+      i < Math.min(committed, entries.length)
+        ? html`<td class="committed"><code>${entries[i]}</code> ${mark}</td>`
+        : html`<td><code>${entries[i]}</code></td>`,
+    );
+    return html`<tr><th scope="row">${fullName(state, node)}</th>${cells}</tr>`;
+  });
+  const heads = [t('inspector-logs.entry'), ...indices.map((i) => i + 1)];
+  return section(
+    t('inspector-logs'),
+    html`<div class="replicated-logs" tabindex="0">${table(heads, rows, [], '')}</div>`,
+    note(`✓ ${t('inspector-logs.committed')}`),
+  );
+}
+
+/** @param {Context} context @param {number} node @param {Additions} own */
+function nodeCard(context, node, own) {
+  const { state, store, run, commands } = context;
+  return html`<article class="card" data-node=${node}>
+    ${cardHeader(context, fullName(state, node), roleOf(state, run, node).text, own.subtitle)}
+    ${facts([...(own.facts ?? []), neighbours(context, node)])} ${own.sections}
+    ${whyPart(state, store, run, node)} ${nodeState(context, node)}
+    ${nodeInterventions(state, store, run, node, commands)} ${latestMessages(context, node)}
+  </article>`;
+}
+
+/** @param {Context} context @param {number} node */
+function neighbours({ state, run: { trace, index } }, node) {
+  const links = index.network?.links;
+  if (trace.header.complete && !links?.recorded) return null;
+  const peers = links?.recorded
+    ? links.listens(state.t, node)
+    : trace.header.edges
+        .flatMap(([a, b]) => (a === node ? b : b === node ? a : []))
+        .sort((a, b) => a - b);
+  const listed = peers.slice(0, NEIGHBOURS_MAX).map((peer) => nodeName(state.names, peer));
+  const names = listed.join(', ') + (peers.length > NEIGHBOURS_MAX ? ' …' : '');
+  return fact(
+    t('inspector-neighbours'),
+    t('inspector-neighbours.some', { count: peers.length, names }),
+  );
+}
+
+/** A field of a message or of a node's state. @param {Field} field */
+function fieldFact([name, data]) {
+  const error = /** @type {Tagged | null} */ (data)?.error;
+  const value = error
+    ? html`<span class="lie">${errorText(error)}</span>`
+    : html`<code>${clipped(dataText(data), VALUE_MAX)}</code>`;
+  return fact(clipped(name, NAME_MAX), value);
+}
+
+/** After gossip, a program has one state for each payment.
+ * @param {Context} context @param {number} node */
+function nodeState({ state, run: { trace, index } }, node) {
+  if (state.hideTraitors) return null;
+  if (!hasStates(trace, state.t)) return note(t('inspector-state.truncated'));
+  const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
+    fact(
+      t('inspector-timer', { name: clipped(name, NAME_MAX) }),
+      t('inspector-timer.due', { ms: Math.ceil(Math.max(0, due - state.t) / 1000) }),
+    );
+  return statesAt(trace, state.t, node)
+    .filter(({ about }) => about === null || trace.header.traits.editable)
+    .map(({ about, fields, timers }) => {
+      const item = index.items?.item(about ?? -1);
+      return html`<section class="part" data-part="state">
+        <h3>${t('inspector-state')}${item ? ` · ${itemName(state.names, item)}` : ''}</h3>
+        ${facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)])}
+        ${note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`)}
+      </section>`;
+    });
+}
+
+/** @param {Context} context @param {number} node */
+function latestMessages({ state, store, run }, node) {
+  const rows = run.index.arrivals(state.t, node);
+  if (rows.length === 0) return null;
+  const items = [...rows.slice(-MESSAGES_MAX)].map(
+    (row) => html`<li>${eventButton(store, run, row)}</li>`,
+  );
+  const count = rows.length - items.length;
+  return section(
+    t('inspector-latest'),
+    html`<ol class="events">${items.reverse()}</ol>`,
+    note(count > 0 && t('inspector-latest.more', { count })),
+  );
+}
+
+/** @param {Context} context @param {number} id @param {Additions} own */
+function messageCard(context, id, own) {
+  const { state, store, run, commands } = context;
+  const { trace } = run;
+  const kind = kindOf(trace, id);
+  const fields = [
+    kind && fact(t('inspector-message.kind'), html`<code>${clipped(kind, VALUE_MAX)}</code>`),
+    fieldsOf(trace, id).map(fieldFact),
+  ];
+  return html`<article class="card" data-message=${id}>
+    ${cardHeader(context, messageName(trace, id), own.subtitle)}
+    ${messageValue(context, id)} ${facts([...(own.facts ?? []), ...fields])}
+    ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('inspector-message.truncated'))}
+    ${note(signersText(run, id))} ${own.sections}
+    ${messageInterventions(state, store, run, id, commands)} ${messageTimes(context, id)}
+  </article>`;
+}
+
+/** The value of a message, if it has one, and whether that is a lie.
+ * @param {Context} context @param {number} id */
+function messageValue({ state, run: { trace, index } }, id) {
+  const { header, messages } = trace;
+  const letters = [messages.value[id], messages.held[id]].map((one) => valueName(header, one));
+  const isLie = index.isLie(id);
+  if (index.network && messageTypeOf(trace, id) !== 'vote') return null;
+  if (!isLie && letters[0] === 'u' && programKindOf(trace, id)) return null;
+  const says = fact(t('inspector-message.value'), valueLabel(header, messages.value[id]));
+  if (state.hideTraitors) return facts([says]);
+  const both = facts([
+    says,
+    fact(t('inspector-message.held'), valueLabel(header, messages.held[id])),
+  ]);
+  const { to, isExtra } = index.interventions;
+  if (isExtra(id) || to(id).some(({ kind }) => kind === 'alter')) return both;
+  const [value, held] = letters.map((letter) => markedValue(header, letter));
+  const text = isLie ? t('inspector-message.lie', { value, held }) : t('inspector-message.honest');
+  return html`${both}<p class=${isLie ? 'lie' : 'quiet'}>${coloredText(text)}</p>`;
+}
+
+/** When a message was sent and received, and what has become of it.
+ * @param {Context} context @param {number} id */
+function messageTimes(context, id) {
+  const { state, run } = context;
+  const { header, messages } = run.trace;
+  const steps = /** @type {const} */ (['queued', 'departed', 'arrived', 'handled']);
+  const times = steps
+    .filter((step) => step !== (header.network ? 'queued' : 'handled'))
+    .map((step) =>
+      fact(t(`inspector-times.${step}`), timeLink(context, present(messages[step], id))),
+    );
+  const arrived = present(messages.arrived, id) ?? 0;
+  let outcome = header.outcomes[messages.outcome[id]];
+  if (
+    outcome === 'delivered' &&
+    header.network &&
+    arrived <= state.t &&
+    state.t < messages.handled[id]
+  )
+    outcome = 'unread';
+  if (messages.departed[id] <= state.t && state.t < Math.min(arrived, state.ticks))
+    outcome = 'in-transit';
+  const to = nodeNamesOf(header).name(messages.to[id]);
+  const text = t(`inspector-outcome.${outcome}`, { to, generals: header.traits.commander });
+  return section(t('inspector-times'), facts(times), html`<p class="small">${text}</p>`);
+}
+
+/** The card for the selection. @param {State} state @param {Store} store @param {Commands} commands */
+export function card(state, store, commands) {
+  const { phase, preview, selection } = state;
   const run = store.run();
-  if (!run || state.phase !== 'ready') return withoutRun(state, commands);
-  const { selection } = state;
-  const { whole, node, message } = cardsOf(run);
-  if (selection?.kind === 'item' && run.index.network) {
-    return networkItemCard(state, store, run, selection.id, commands);
-  }
-  if (selection?.kind === 'node') return node(state, store, run, selection.id, commands);
-  if (selection?.kind === 'message') return message(state, store, run, selection.id, commands);
-  return whole(state, store, run, commands);
+  if (phase === 'refused' && preview?.valid)
+    return predictionCard({ state, store, run: null, commands }, preview.valid);
+  if (phase !== 'ready' || !run) return html`<p class="quiet pad">${t('inspector-no-run')}</p>`;
+  const context = { state, store, run, commands };
+  const family = run.index.network ? network : run.index.votes ? votes : generals;
+  const { kind, id = 0 } = selection ?? {};
+  if (kind === 'node') return nodeCard(context, id, family.node(context, id));
+  if (kind === 'message') return messageCard(context, id, family.message(context, id));
+  return (kind === 'item' && itemCard(context, id)) || runCard(context, family.run(context));
 }
 
-/** @param {Run} run */
-function cardsOf({ index }) {
-  if (index.network) {
-    return { whole: networkRunCard, node: networkPeerCard, message: networkMessageCard };
-  }
-  return index.votes
-    ? { whole: voteRunCard, node: peerCard, message: messageCard }
-    : { whole: generalsRunCard, node: generalCard, message: messageCard };
-}
-
-/** @type {Mount<{ commands: Commands }>} */
-export const mount = defineView(({ store }, { commands }) => ({
-  reads: [
-    't',
-    'phase',
-    'selection',
-    'answers',
-    'reportTree',
-    'why',
-    'hideTraitors',
-    'scenario',
-    'names',
-    'followedItem',
-    'search',
-    'pathMessages',
-  ],
-  render: (state) => card(state, store, commands),
-  updated: ({ why }) => {
-    commands.loadAnswers();
-    if (why !== null) commands.loadReportTree();
-  },
-}));
+export const mount = defineView(
+  ({ store }, /** @type {{ commands: Commands }} */ { commands }) => ({
+    render: (state) => card(state, store, commands),
+    updated({ why }) {
+      commands.loadAnswers();
+      if (why !== null) commands.loadReportTree();
+    },
+    reads: [
+      't',
+      'phase',
+      'selection',
+      'answers',
+      'reportTree',
+      'why',
+      'hideTraitors',
+      'scenario',
+      'names',
+      'followedItem',
+      'search',
+      'pathMessages',
+    ],
+  }),
+);

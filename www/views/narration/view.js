@@ -1,276 +1,172 @@
-// One sentence on the current event, at the top of the stage, and the same for screen readers, but
-// less often. Before a run starts: what to watch for, and a large Play button.
+// The sentence above the stage, which screen readers get too, with a button for what to do next and
+// the notices. While there is no run, the sentence says why.
 
 import { html } from 'lit';
-import { nodeNamesOf, COMMANDER } from '../../ui/node-names.js';
-import { eventText } from '../../ui/events.js';
-import { factsOf } from '../../explain/event-facts.js';
+import { t } from '../../i18n/index.js';
+import { withParams } from '../../trace/scenario.js';
 import { keyed, coloredText, plainText } from '../../ui/colored-text.js';
 import { forecastOf, messageCount, refusalOf } from '../../ui/cost.js';
-import { networkIntroduction, networkEnding, networkSentence } from '../../ui/network-sentences.js';
-import { holdings, introduction, voteEnding, voteSentence } from '../../ui/vote-sentences.js';
+import { sentences } from '../../ui/events.js';
+import * as icons from '../../ui/icons.js';
 import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/problems.js';
 import { defineView } from '../../ui/view.js';
-import * as icons from '../../ui/icons.js';
-import { playbackSpeedAt, playbackSectionAt } from '../../trace/playback-speed.js';
-import { roundAt, eventToNarrate } from '../../explain/general-narration.js';
-import { loyalDeciders } from '../../explain/reason.js';
-import { current } from '../../store/history.js';
-import { interventionName } from '../../ui/fault-menus.js';
-import { strings } from '../../i18n/strings.js';
-import { valueNumber } from '../../ui/value.js';
-import { nextStep, reasonText } from './reason.js';
-import { STAND_MS } from '../../ui/speaker.js';
+import { narrate } from './narrate.js';
 
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
-/** @import { State } from '../../store/state.js' */
+/** @import { Valid, Verdict } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Mount } from '../../ui/view.js' */
-
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
 /**
  * @typedef {object} Services
  * @property {Commands} commands
- * @property {(text: string) => void} say reads a sentence aloud
+ * @property {(text: string) => void} say gives a text to screen readers
  * @property {(scenario: string) => string | null} hintFor what to look for in a known run
+ * @property {(text: string) => Promise<boolean>} copyText
  */
-
-/** @typedef {{ kicker: string, sentence: string }} Narration */
-
-/** How many generals decided what, traitors included. @param {(string | null)[]} decisions */
-function hiddenEnding(decisions) {
-  const count = (/** @type {string} */ letter) =>
-    decisions.filter((one, node) => node !== COMMANDER && one === letter).length;
-  return strings.endHidden(count('a'), count('r'));
-}
-
-/** @param {State} state @param {Run} run @returns {string} how it ended */
-export function ending(state, run) {
-  const { trace, report } = run;
-  const loyal = loyalDeciders(run);
-  if (state.hideTraitors) return hiddenEnding(report.decisions);
-  if (loyal.length === 0) return strings.endNobody;
-  if (report.verdict?.termination === 'capped') return strings.endCut;
-  const decision = report.verdict?.agreement === 'held' ? valueNumber(report.plan) : undefined;
-  const { order: ordered, m = 0, recursive, flat: flatly } = report;
-  const order = trace.header.bad.includes(COMMANDER) ? null : valueNumber(ordered);
-  const flat = state.preview?.valid?.values.rule === 'flat';
-  const rule = strings.withRule(flat ? 'recursive' : 'flat', m);
-  const answer = flat ? recursive : flatly;
-  const other = answer?.agreement === 'held' ? valueNumber(answer.decisions[loyal[0]]) : undefined;
-  // In a lesson, only the rule at hand counts.
-  const otherwise =
-    state.lesson || other === decision
-      ? ''
-      : other === undefined
-        ? strings.endOtherSplit(rule)
-        : strings.endOther(other, rule);
-  const why = reasonText(run) || otherwise;
-  if (decision === undefined) return strings.endSplit + why;
-  const tell = report.verdict?.validity === 'violated' ? strings.endDisobey : strings.endObey;
-  const alone = loyal.length > 1 ? null : nodeNamesOf(trace.header).name(loyal[0]);
-  return tell(decision, order, alone) + why;
-}
-
-/** While the run plays, the sentence changes once in each period of this length.
- * @param {State} state @param {Run} run */
-function narratedTick({ t, playing, speed }, { trace }) {
-  const { from, pace } = playbackSectionAt(trace, t);
-  return playing ? t - ((t - from) % (STAND_MS * pace * speed)) : t;
-}
-
-/** The newest intervention, as long as the playhead is near it.
- * @param {State} state @param {Run} run @returns {Narration | null} */
-function newestIntervention({ history, t, ticks, playing, hideTraitors, speed }, run) {
-  if (t >= ticks && t > 0) return null;
-  const intervention = current(history)?.intervention;
-  const missed = run.report.interventions?.some((one) => one.missed !== null);
-  if (intervention && intervention.t === t && !playing && !missed) {
-    return {
-      kicker: strings.interventions.title,
-      sentence: `${interventionName(intervention, run, hideTraitors)}.`,
-    };
-  }
-  const span = STAND_MS * playbackSpeedAt(run.trace, t) * (playing ? speed : 1);
-  const own = new Set(run.report.interventions?.map(({ row }) => row));
-  const last = run.index.interventions.all.findLast(
-    (one) => one.t <= t && one.t > t - span && own.has(one.row),
-  );
-  return last && t > 0
-    ? { kicker: strings.interventions.happened, sentence: eventText(factsOf(run, last.row), run) }
-    : null;
-}
-
-/** @param {State} state */
-const faultyAtStart = ({ preview }) => preview?.valid?.bad.length ?? 0;
-
-/** @param {State} state @param {Run | null} run @param {string | null} known what to look for in
- *   this run, which also tells who is faulty
- * @returns {Narration} */
-export function narrationOf(state, run, known) {
-  const hint = state.hideTraitors ? null : known;
-  if (state.phase !== 'ready' || !run) return duringPhase(state);
-  const intervention = newestIntervention(state, run);
-  if (intervention) return intervention;
-  if (run.index.network) return narrationOfNetwork(state, run, hint);
-  if (run.index.votes) return narrationOfVote(state, run, hint);
-  const { header, messages } = run.trace;
-  if (state.t >= state.ticks) {
-    return { kicker: strings.phase.end, sentence: ending(state, run) };
-  }
-  const facts = eventToNarrate(run, narratedTick(state, run), state.hideTraitors);
-  if (state.t === 0 || !facts) {
-    const sentence = hint ?? strings.introduction(header.n, faultyAtStart(state), messages.length);
-    return { kicker: strings.phase.start, sentence };
-  }
-  return {
-    kicker: strings.roundLine(roundAt(run, state.t), header.rounds, header.n, facts.path.length),
-    sentence: strings.narration(facts, nodeNamesOf(run.trace.header)),
-  };
-}
-
-/** @param {State} state @param {Run} run @param {string | null} hint @returns {Narration} */
-function narrationOfVote(state, run, hint) {
-  if (state.t >= state.ticks) {
-    return {
-      kicker: strings.phase.end,
-      sentence: state.hideTraitors
-        ? strings.votes.tellHidden(holdings(run, state.t))
-        : voteEnding(run),
-    };
-  }
-  if (state.t === 0) {
-    return {
-      kicker: strings.votes.start,
-      sentence: hint ?? introduction(run, faultyAtStart(state)),
-    };
-  }
-  return voteSentence(run, narratedTick(state, run), state.hideTraitors);
-}
-
-/** @param {State} state @param {Run} run @param {string | null} hint @returns {Narration} */
-function narrationOfNetwork(state, run, hint) {
-  if (state.t >= state.ticks && !state.hideTraitors) {
-    return { kicker: strings.phase.end, sentence: networkEnding(run) };
-  }
-  if (state.t === 0) {
-    return {
-      kicker: strings.network.start,
-      sentence: hint ?? networkIntroduction(run, faultyAtStart(state)),
-    };
-  }
-  const { followedItem, hideTraitors } = state;
-  return networkSentence(run, narratedTick(state, run), followedItem, hideTraitors);
-}
-
-/** @param {State} state @returns {Narration} */
-function duringPhase({ phase, preview }) {
-  const traits = preview?.valid?.traits;
-  const computing = traits?.payments
-    ? strings.network.computing
-    : traits?.votes
-      ? strings.votes.computing
-      : strings.computing;
-  const cost = preview?.valid?.cost;
-  const sentence = {
-    starting: computing,
-    running: computing,
-    stopped: strings.stoppedText,
-    failed: strings.failedText,
-    ready: computing,
-    asking: cost ? `${messageCount(cost)} ${strings.askFirst}` : '',
-    refused: cost ? `${refusalOf(preview)} ${forecastOf(preview?.valid)}` : strings.unreadableText,
-  }[phase];
-  const unreadable = phase === 'refused' && !cost;
-  if (unreadable) return { kicker: strings.unreadable, sentence };
-  return { kicker: strings.phase[phase === 'ready' ? 'start' : phase], sentence };
-}
-
-/** @param {State} state @param {Store} store @param {Commands} commands */
-function offer(state, store, commands) {
-  if (state.phase === 'running') {
-    const { sent = 0, expected = null } = state.progress ?? {};
-    return html`<div class="working">${
-      expected
-        ? html`<progress max="1" .value=${sent / expected}></progress>`
-        : html`<progress></progress>`
-    }
-      <span>${strings.progress(sent, expected)}</span>
-      <button @click=${commands.stopRun}>${strings.stop}</button></div>`;
-  }
-  if (state.phase === 'refused' && !state.preview?.valid) {
-    const open = () => store.dispatch({ type: 'dialog', dialog: 'gallery' });
-    return html`<button class="big" data-action="open-gallery" @click=${open}>${
-      strings.openGallery
-    }</button>`;
-  }
-  if (['stopped', 'failed', 'asking'].includes(state.phase)) {
-    const text = state.scenario || (state.opened?.text ?? '');
-    const again = () => commands.openRun(text, { from: 'settings', confirmed: true });
-    return html`<button class="big" data-action="again" @click=${again}>${
-      state.phase === 'asking' ? strings.runAnyway : strings.runAgain
-    }</button>`;
-  }
-  const offered = state.phase === 'ready' && state.notStarted && !state.playing && state.ticks > 0;
-  return offered
-    ? html`<button class="big" data-action="big-play"
-    @click=${() => store.dispatch({ type: 'play', on: true })}>${icons.play}
-    ${strings.bigPlay}</button>`
-    : nextStep(state, store.run(), commands);
-}
 
 /** How many notices are shown at once. A bad link may cause hundreds. */
 const NOTICES_MAX = 4;
 
-/** @param {State} state @param {Store} store
- * @param {Pick<Services, 'commands'>} services */
-function notices(state, store, { commands }) {
+/** @param {State} state @param {Run | null} run @param {string | null} hint
+ * @returns {import('./narrate.js').Narration} */
+export function narrationOf(state, run, hint) {
+  const { phase } = state;
+  if (phase === 'ready' && run) return narrate(state, run, hint);
+  const valid = state.preview?.valid;
+  const status = (/** @type {string} */ id) => ({ kicker: t(`${id}.heading`), sentence: t(id) });
+  if (phase === 'ready') return status('narration-running');
+  if (phase !== 'asking' && phase !== 'refused') return status(`narration-${phase}`);
+  if (!valid) return status('narration-unreadable');
+  return {
+    kicker: t(`narration-heading.${phase}`),
+    sentence:
+      phase === 'asking'
+        ? sentences(messageCount(valid.cost), t('narration-long'))
+        : sentences(refusalOf(state.preview), forecastOf(valid)),
+  };
+}
+
+/**
+ * What to change after a run of generals: what they lack if they failed, else one traitor more.
+ * @param {Valid} valid @param {Verdict} verdict
+ * @returns {{ step: string, changes: Record<string, string | null> } | null}
+ */
+export function nextStepOf({ n, m, bad, values, traits }, { agreement, validity }) {
+  if (!traits.commander || values.adv === 'scripted' || m === null) return null;
+  const traitors = bad.length;
+  if (agreement !== 'violated' && validity !== 'violated') {
+    const changes = { t: String(traitors + 1), bad: null, t_pm: null };
+    return bad.includes(0) || traitors + 3 > n ? null : { step: 'traitor', changes };
+  }
+  if (n < 3 * traitors + 1) return { step: 'general', changes: { n: String(n + 1) } };
+  if (values.rule === 'flat') return { step: 'rule', changes: { rule: 'recursive' } };
+  return m < traitors ? { step: 'relay', changes: { m: String(m + 1) } } : null;
+}
+
+/** A lesson has next steps of its own.
+ * @param {State} state @param {Store} store @param {Commands} commands */
+function nextStepButton(state, store, commands) {
+  if (state.t < state.ticks || state.lesson || state.hideTraitors) return null;
+  const [valid, verdict] = [state.preview?.valid, store.run()?.report.verdict];
+  const next = valid && verdict && nextStepOf(valid, verdict);
+  if (!next) return null;
+  const text = withParams(state.scenario, { ...next.changes, d: null, title: null });
+  const open = () => commands.openRun(text, { play: true });
+  return html`<button class="next-step" data-action="next-step"
+    @click=${open}>${t(`narration-next.${next.step}`)}</button>`;
+}
+
+/** @param {State} state @param {Commands} commands */
+function progressBar({ progress }, commands) {
+  const { sent = 0, expected = null } = progress ?? {};
+  const id = expected ? 'narration-progress' : 'narration-progress.open';
+  return html`<div class="working">
+    ${expected ? html`<progress .value=${sent / expected}></progress>` : html`<progress></progress>`}
+    <span>${t(id, { sent, all: expected || sent })}</span>
+    <button @click=${commands.stopRun}>${t('narration-button.stop')}</button>
+  </div>`;
+}
+
+/** @param {State} state @param {Store} store @param {Commands} commands */
+function action(state, store, commands) {
+  const { phase } = state;
+  /** @param {string} name @param {unknown} label @param {() => void} onClick */
+  const button = (name, label, onClick) =>
+    html`<button class="big" data-action=${name} @click=${onClick}>${label}</button>`;
+  if (phase === 'running') return progressBar(state, commands);
+  if (phase === 'refused' && !state.preview?.valid) {
+    return button('open-gallery', t('narration-button.gallery'), () =>
+      store.dispatch({ type: 'dialog', dialog: 'gallery' }),
+    );
+  }
+  if (['stopped', 'failed', 'asking'].includes(phase)) {
+    const text = state.scenario || (state.opened?.text ?? '');
+    const label = t(phase === 'asking' ? 'narration-button.confirm' : 'narration-button.again');
+    return button('again', label, () =>
+      commands.openRun(text, { from: 'settings', confirmed: true }),
+    );
+  }
+  if (phase !== 'ready' || state.playing) return null;
+  if (!state.notStarted || state.ticks === 0) return nextStepButton(state, store, commands);
+  return button('big-play', html`${icons.play} ${t('narration-button.play')}`, () =>
+    store.dispatch({ type: 'play', on: true }),
+  );
+}
+
+/** @param {State} state @param {Store} store @param {Services} services */
+function notices(state, store, { commands, copyText }) {
   const others = [stallNotice(state, commands), unsavedDraftNotice(state, store, commands)];
   if (state.notices.length === 0 && others.every((one) => one === null)) return null;
-  const said = state.notices.map(
-    (notice) => html`<li class="notice"
-    data-code=${notice.code}><span>${keyed(notice.message, notice.key)}
-      ${errorReport(state, store, notice)}</span>
-    <button class="plain" aria-label=${strings.dismiss}
-      @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button></li>`,
+  const items = state.notices.map(
+    (notice) => html`<li class="notice" data-code=${notice.code}>
+      <span>${keyed(notice.message, notice.key)}
+        ${errorReport(state, store, notice, copyText)}</span>
+      <button class="plain" aria-label=${t('narration-button.dismiss')}
+        @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button>
+    </li>`,
   );
-  const more = said.slice(NOTICES_MAX);
-  return html`<ul class="notices">${others}
-    ${state.matchesLink ? null : html`<li class="notice notice-mark">${strings.notShared}</li>`}
-    ${said.slice(0, NOTICES_MAX)}
-    ${
-      more.length > 0
-        ? html`<li class="notice"><details class="report">
-      <summary>${strings.shareDialog.moreNotices(more.length)}</summary>
-      <ul class="notices">${more}</ul></details></li>`
-        : null
-    }
+  const more = items.slice(NOTICES_MAX);
+  const overflow = html`<li class="notice"><details class="report">
+    <summary>${t('narration-more-notices', { count: more.length })}</summary>
+    <ul class="notices">${more}</ul>
+  </details></li>`;
+  const mismatch = html`<li class="notice notice-mark">${t('narration-not-shared')}</li>`;
+  return html`<ul class="notices">
+    ${others} ${state.matchesLink ? null : mismatch}
+    ${items.slice(0, NOTICES_MAX)} ${more.length > 0 ? overflow : null}
   </ul>`;
 }
 
-/** Whether the sentence needs a strip of its own above the stage, because it would cover something
- * there.
+/** Whether the sentence would cover something on the stage, and needs a strip of its own.
  * @param {State} state */
-function needsStrip({ preview, theme, matchesLink, notices: said }) {
-  const { traits, n = 0 } = preview?.valid ?? {};
-  const wrong = !matchesLink || said.some(({ code }) => code !== 'COPIED');
-  return traits?.commander === false || n > 5 || wrong || theme === 'projector';
+function needsStrip(state) {
+  const { traits, n = 0 } = state.preview?.valid ?? {};
+  const hasProblem = !state.matchesLink || state.notices.some(({ code }) => code !== 'COPIED');
+  return traits?.commander === false || n > 5 || hasProblem || state.theme === 'projector';
 }
 
-/** @type {Mount<Services>} */
-export const mount = defineView(({ el, store }, services) => {
-  const { say, hintFor } = services;
+/** The text for screen readers. It must not answer the open question of a lesson.
+ * @param {State} state @param {string} sentence */
+function announcement(state, sentence) {
+  if (state.lesson?.phase === 'asking') return t('narration-question');
+  const messages = state.notices.slice(0, NOTICES_MAX).map(({ message }) => message);
+  return sentences(plainText(sentence), ...messages);
+}
 
-  function speak() {
-    const state = store.state();
-    // In a lesson, the question is all that is said before the reader has guessed.
-    if (state.lesson?.phase === 'asking') return;
-    const { sentence } = narrationOf(state, store.run(), hintFor(state.scenario));
-    const said = state.notices.slice(0, NOTICES_MAX).map(({ message }) => message);
-    say([plainText(sentence), ...said].join(' '));
-  }
-
+export const mount = defineView(({ el, store }, /** @type {Services} */ services) => {
+  let narration = { kicker: '', sentence: '' };
   return {
+    render(state) {
+      narration = narrationOf(state, store.run(), services.hintFor(state.scenario));
+      return html`<p class="kicker">${narration.kicker}</p>
+        <p class="narration-text">${coloredText(narration.sentence)}</p>
+        ${action(state, store, services.commands)}${notices(state, store, services)}`;
+    },
+    updated(state) {
+      el.classList.toggle('narration-strip', needsStrip(state));
+      services.say(announcement(state, narration.sentence));
+    },
     reads: [
       't',
       'phase',
@@ -287,18 +183,5 @@ export const mount = defineView(({ el, store }, services) => {
       'theme',
       'lesson',
     ],
-    render: (state) => {
-      const { kicker, sentence } = narrationOf(state, store.run(), hintFor(state.scenario));
-      return html`<p class="kicker">${kicker}</p>
-      <p class="narration-text">${coloredText(sentence)}</p>${offer(
-        state,
-        store,
-        services.commands,
-      )}${notices(state, store, services)}`;
-    },
-    updated: (state) => {
-      el.classList.toggle('narration-strip', needsStrip(state));
-      speak();
-    },
   };
 });

@@ -1,9 +1,7 @@
-// The verdicts on agreement, validity and termination up to the playhead, and a line of key
-// figures.
+// The verdicts of the core up to the playhead, and a line of key figures.
 
 import { html, nothing } from 'lit';
-import { builtInName } from '../../i18n/core.js';
-import { strings } from '../../i18n/strings.js';
+import { formatPercent, has, t } from '../../i18n/index.js';
 import {
   confirmedAt,
   countItems,
@@ -12,191 +10,154 @@ import {
   madeBy,
   settling,
 } from '../../trace/network-counts.js';
-import { UNDECIDED } from '../../trace/timeline.js';
 import { plainText } from '../../ui/colored-text.js';
+import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
-import { nodeNamesOf } from '../../ui/node-names.js';
+import { faultyCount, nodeNamesOf } from '../../ui/node-names.js';
 import { failureText } from '../../ui/program-failure.js';
 import { defineView } from '../../ui/view.js';
-import { startSentence } from '../../ui/vote-sentences.js';
+import { inputsText, validityKindOf } from '../narration/ending.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { Status, Valid } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
+/** @typedef {{ name: string, status: Status, label: string, help: string }} Badge */
 
-/** How many of the nodes that show a failure are named. */
+const CONSENSUS = ['agreement', 'validity', 'termination'];
+/** How many of the nodes that show a violation are named. */
 const NAMED_MAX = 3;
 
-const TONE = /** @type {const} */ ({
-  held: 'held',
-  reached: 'held',
-  violated: 'violated',
-  capped: 'violated',
-  vacuous: 'vacuous',
-  undecided: 'undecided',
-});
+/** @param {Status} status */
+const toneOf = (status) =>
+  status === 'reached' ? 'held' : status === 'capped' ? 'violated' : status;
 
-/** @param {string} name @param {keyof typeof TONE} verdict @param {string} text
- * @param {string} help */
-function verdictItem(name, verdict, text, help) {
-  const tone = TONE[verdict];
-  return html`<li class="verdict-item verdict-${tone}" data-verdict-name=${name}
-    data-verdict=${verdict} title=${help}>
-    ${icons.verdict[tone]}<span>${text}</span><span class="unseen"> ${help}</span></li>`;
-}
-
-/** A verdict speaks of the loyal alone, so it would tell who they are. @param {string} name */
-function hiddenVerdict(name) {
-  const { undecided } = /** @type {any} */ (strings)[name];
-  return verdictItem(name, 'undecided', undecided, strings.verdictHidden);
+/** @param {string} name @returns {Badge} */
+function undecided(name, help = '') {
+  return { name, status: 'undecided', label: t(`verdict-${name}`, { status: 'undecided' }), help };
 }
 
 /**
- * The verdict of the core on a property.
- * @param {Run | null} run @param {number} t @param {string} property
- * @param {string | Record<string, string>} text one, or one for each status
- * @param {string | Record<string, string>} help the same
- * @param {{ name?: string, more?: string }} [options] another name in the row, and more help
+ * The verdict on a property. It counts only honest nodes, so it is hidden with the faulty ones.
+ * @param {State} state @param {Run} run @param {string} property as the core names it
+ * @param {string} [definition] `property-DEFINITION` explains it @returns {Badge}
  */
-function propertyItem(run, t, property, text, help, { name = property, more = '' } = {}) {
-  const { status, nodes } = run?.index.verdict(t, property) ?? UNDECIDED;
-  const pick = (/** @type {typeof text} */ texts) =>
-    typeof texts === 'string' ? texts : texts[status];
-  const see =
-    run && nodes.length > 0
-      ? strings.seeNodes(nodes.slice(0, NAMED_MAX).map(nodeNamesOf(run.trace.header).name))
-      : '';
-  return verdictItem(name, status, pick(text), pick(help) + more + see);
+function propertyBadge(state, { trace, index }, property, definition = property, note = '') {
+  const name = property === 'convergence' ? 'agreement' : property;
+  if (state.hideTraitors) return undecided(name, t('event-hidden'));
+  const { status, nodes } = index.verdict(state.t, property);
+  const id = `property-${definition}`;
+  const names = nodes.slice(0, NAMED_MAX).map(nodeNamesOf(trace.header).name).join(', ');
+  const help = sentences(
+    t(id),
+    t(`${has(`${id}.${status}`) ? id : 'verdict-status'}.${status}`),
+    note,
+    names && t('verdict-nodes', { nodes: names }),
+  );
+  return { name, status, label: t(`verdict-${name}`, { status, definition }), help };
+}
+
+/** @param {State} state @param {Run} run @returns {Badge[]} */
+function networkBadges(state, run) {
+  const { t: tick, hideTraitors } = state;
+  const statusOf = (/** @type {string} */ property) => run.index.verdict(tick, property).status;
+  /** A count that is not complete is no violation: the run may end at any time.
+   * @type {(name: string, property: string, count: number, all: number) => Badge} */
+  const progress = (name, property, count, all) => ({
+    name,
+    status: toneOf(statusOf(property)) === 'held' ? 'held' : 'undecided',
+    label: t(`verdict-${name}`, { count, all, share: formatPercent(count / Math.max(all, 1)) }),
+    help: hideTraitors ? '' : t(`verdict-${name}.help`),
+  });
+  const made = madeBy(run, tick).length;
+  if (run.index.network?.blocksOnly || (run.index.chain && settling(run, tick))) {
+    const { same, peers } = headsAt(run, tick);
+    const heads = progress('heads', 'same_chain', same, peers);
+    if (run.trace.items.length === 0) return [heads];
+    return [
+      propertyBadge(state, run, 'agreement', 'chain-agreement'),
+      heads,
+      statusOf('no_double_spend') === 'undecided'
+        ? []
+        : propertyBadge(state, run, 'no_double_spend'),
+      statusOf('finality') === 'violated' ? propertyBadge(state, run, 'finality') : [],
+      progress('confirmed', 'termination', confirmedAt(run, tick), made),
+    ].flat();
+  }
+  if (settling(run, tick) && made > 0) {
+    const [agreement, validity, termination] = CONSENSUS.map((name) =>
+      propertyBadge(state, run, name, `payments-${name}`),
+    );
+    const count = countItems(run, tick, 'termination', 'reached');
+    if (!hideTraitors) termination.label = t('verdict-decided', { count, all: made });
+    return [agreement, validity, termination];
+  }
+  const { cells, all } = heldAt(run, tick);
+  return [propertyBadge(state, run, 'convergence'), progress('coverage', 'delivery', cells, all)];
+}
+
+/** @param {State} state @param {Run | null} run @returns {Badge[]} */
+function badges(state, run) {
+  if (!run)
+    return state.preview?.valid?.traits.payments ? [] : CONSENSUS.map((name) => undecided(name));
+  if (!run.report.verdict) {
+    return [
+      { name: 'error', status: 'violated', label: t('verdict-error'), help: failureText(run) },
+    ];
+  }
+  const { network, votes, verdict } = run.index;
+  if (network) return networkBadges(state, run);
+  if (!votes) return CONSENSUS.map((name) => propertyBadge(state, run, name, `generals-${name}`));
+  const { observer, valid } = run.trace.header.traits;
+  const inputs = verdict(state.t, 'validity').status === 'violated' ? inputsText(run, votes) : '';
+  const exception = sentences(
+    observer && t('property-termination.observer'),
+    valid === 'order' && t('property-termination.order'),
+  );
+  return [
+    propertyBadge(state, run, 'agreement'),
+    propertyBadge(state, run, 'validity', validityKindOf(run), plainText(inputs)),
+    propertyBadge(state, run, 'termination', 'termination', exception),
+  ];
 }
 
 /** @param {State} state @param {Run | null} run */
 export function verdicts(state, run) {
-  const valid = state.preview?.valid;
-  if (run && !run.report.verdict) {
-    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${verdictItem(
-      'error',
-      'violated',
-      strings.program.noVerdict,
-      failureText(run),
-    )}</ul>`;
-  }
-  if (valid?.traits.payments) {
-    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${
-      run?.index.network ? networkVerdicts(state, run) : null
-    }</ul>`;
-  }
-  if (state.hideTraitors) {
-    return html`<ul class="verdicts" aria-label=${strings.verdicts}>${[
-      'agreement',
-      'validity',
-      'termination',
-    ].map(hiddenVerdict)}</ul>`;
-  }
-  const { t } = state;
-  const peers = valid?.traits.votes ?? false;
-  const texts = /** @type {any} */ (strings);
-  const { votes } = texts;
-  const help = peers ? votes.verdictHelp[builtInName(valid?.algorithm ?? '')] : texts.verdictHelp;
-  const validityHelp = valid?.traits.editable
-    ? votes.promiseHelp[valid.values.promise]
-    : help.validity;
-  const exception = valid?.traits.observer
-    ? votes.byObserver
-    : peers && valid?.traits.valid === 'order'
-      ? votes.butCommander
-      : '';
-  const start =
-    peers && run?.index.verdict(t, 'validity').status === 'violated'
-      ? plainText(startSentence(run))
-      : '';
-  const { validity, termination } = peers ? votes : texts;
-  return html`<ul class="verdicts" aria-label=${strings.verdicts}>
-    ${propertyItem(run, t, 'agreement', texts.agreement, help.agreement)}
-    ${propertyItem(run, t, 'validity', validity, validityHelp, { more: start })}
-    ${propertyItem(run, t, 'termination', termination, help.termination, { more: exception })}
-  </ul>`;
-}
-
-/** The verdicts of a network that passes payments on. @param {State} state @param {Run} run */
-function networkVerdicts({ t, hideTraitors }, run) {
-  const { verdict: text, verdictHelp: help, validityHelp } = strings.network;
-  const status = (/** @type {string} */ property) => run.index.verdict(t, property).status;
-  /** @param {string} property @param {Record<string, string>} helps */
-  const agreement = (property, helps) =>
-    hideTraitors
-      ? hiddenVerdict('agreement')
-      : propertyItem(run, t, property, text.agreement, helps, { name: 'agreement' });
-  /** A count that is not complete is no failure: the run may end at any time.
-   * @param {'heads' | 'confirmed' | 'coverage'} name @param {string} property
-   * @param {number} part @param {number} whole */
-  const count = (name, property, part, whole) =>
-    verdictItem(
-      name,
-      TONE[status(property)] === 'held' ? 'held' : 'undecided',
-      text[name](part, whole),
-      hideTraitors ? '' : help[name],
-    );
-  const made = madeBy(run, t).length;
-  if (run.index.network?.blocksOnly || (run.index.chain && settling(run, t))) {
-    const { same, peers } = headsAt(run, t);
-    const heads = count('heads', 'same_chain', same, peers);
-    if (run.trace.items.length === 0) return [heads];
-    return [
-      agreement('agreement', help.finals),
-      heads,
-      status('no_double_spend') === 'undecided'
-        ? null
-        : propertyItem(run, t, 'no_double_spend', text.doubleSpend, help.doubleSpend),
-      status('finality') === 'violated'
-        ? propertyItem(run, t, 'finality', text.reversed, help.reversed)
-        : null,
-      count('confirmed', 'termination', confirmedAt(run, t), made),
-    ];
-  }
-  if (settling(run, t) && made > 0) {
-    if (hideTraitors) return ['agreement', 'validity', 'termination'].map(hiddenVerdict);
-    const decided = text.decided(countItems(run, t, 'termination', 'reached'), made);
-    return [
-      agreement('agreement', help.decisions),
-      propertyItem(run, t, 'validity', text.validity, validityHelp),
-      propertyItem(run, t, 'termination', decided, help.decided),
-    ];
-  }
-  const { cells, all } = heldAt(run, t);
-  return [agreement('convergence', help.agreement), count('coverage', 'delivery', cells, all)];
-}
-
-/** The condition of the theorem, or the number of loyal peers.
- * @param {Valid} valid @param {Run | null} run in which more nodes may fail
- * @returns {string} */
-function boundOf({ traits, n, m, bad, conditions, values }, run) {
-  const faulty = new Set([...bad, ...(run?.trace.header.bad ?? [])].filter((id) => id < n)).size;
-  if (values.rule === 'flat') return strings.flatBound;
-  if (traits.commander) return strings.bound(n, m ?? 0, bad.length);
-  const bounds = /** @type {Record<string, (left: number, right: number) => string>} */ (
-    strings.votes.bound
+  const items = badges(state, run).map(
+    ({ name, status, label, help }) => html`<li class="verdict-item verdict-${toneOf(status)}"
+      data-verdict-name=${name} data-verdict=${status} title=${help}>
+      ${icons.verdict[toneOf(status)]}<span>${label}</span><span class="unseen"> ${help}</span>
+    </li>`,
   );
-  const known = conditions.find(({ name }) => name in bounds);
-  return known ? bounds[known.name](known.left, known.right) : strings.votes.loyalOf(n - faulty, n);
+  return html`<ul class="verdicts" aria-label=${t('verdict-list')}>${items}</ul>`;
+}
+
+/** The condition of the theorem, or else the number of honest peers.
+ * @param {Valid} valid @param {number} faulty */
+export function boundText({ n, m, conditions, values, traits }, faulty) {
+  if (values.rule === 'flat') return t('verdict-flat');
+  if (traits.commander && m !== null) {
+    const bound = `n = ${n} ${n > 3 * m ? '≥' : '<'} 3·${m} + 1`;
+    return faulty > m ? t('verdict-too-many', { bound, faulty, m }) : bound;
+  }
+  for (const { name, left, right, holds } of conditions) {
+    const factor = /^n>=(\d)f\+1$/.exec(name)?.[1];
+    if (factor) return `n = ${left} ${holds ? '≥' : '<'} ${factor}f + 1 = ${right}`;
+  }
+  return t('verdict-honest', { count: n - faulty, n });
 }
 
 /** @param {State} state @param {Run | null} run */
 function figures(state, run) {
   const valid = state.preview?.valid;
   if (!valid) return null;
-  const digest = run?.report.digest;
-  const all = run?.trace.messages.length;
-  return html`<p class="figures" data-digest=${digest ?? nothing}>
-    <span>${boundOf(valid, run)}</span>
-    ${
-      run
-        ? html`<span data-figure="messages">${strings.messagesOf(
-            run.index.counts(state.t).arrived,
-            all ?? 0,
-          )}</span>`
-        : null
-    }
-    </p>`;
+  const counts = run && {
+    count: run.index.counts(state.t).arrived,
+    all: run.trace.messages.length,
+  };
+  return html`<p class="figures" data-digest=${run?.report.digest ?? nothing}>
+    <span>${boundText(valid, faultyCount(state))}</span>
+    ${counts && html`<span data-figure="messages">${t('verdict-messages', counts)}</span>`}
+  </p>`;
 }
 
 export const mount = defineView(({ store }) => ({

@@ -5,10 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/colored-text.js';
-import { factsOf } from '../../www/explain/event-facts.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { findEvent } from '../../www/views/log/find.js';
+import { findEvent } from '../../www/views/events/view.js';
+import { hiddenRun } from '../../www/trace/run.js';
 import { run } from './core.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -23,7 +23,7 @@ function runOf(text) {
 const SEVEN = runOf('v=1&alg=om&n=7&t=2&rule=flat');
 /** @param {number} row @param {boolean} hideTraitors */
 const sentence = (row, hideTraitors) =>
-  plainText(eventText(factsOf(SEVEN, row, hideTraitors), SEVEN));
+  plainText(eventText(hideTraitors ? hiddenRun(SEVEN) : SEVEN, row));
 
 test('a search finds the next and the previous event, and continues at the other end', () => {
   const { length } = SEVEN.trace.rows;
@@ -65,11 +65,11 @@ test('a search finds neither hidden texts, nor missing ones, nor the empty text'
   const how = /** @type {const} */ ({ from: 0, step: 1, hideTraitors: true });
   const { length } = SEVEN.trace.rows;
   for (const wanted of ['This is a lie', 'no such words']) {
-    assert.deepEqual(findEvent(SEVEN, wanted, how), { row: null, looked: length });
+    assert.deepEqual(findEvent(hiddenRun(SEVEN), wanted, how), { row: null, searched: length });
   }
-  assert.deepEqual(findEvent(SEVEN, '  ', how), { row: null, looked: 0 });
-  assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, most: 10 }), {
+  assert.deepEqual(findEvent(SEVEN, '  ', how), { row: null, searched: 0 });
+  assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, limit: 10 }), {
     row: null,
-    looked: 10,
+    searched: 10,
   });
 });

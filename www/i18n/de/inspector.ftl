@@ -1,0 +1,284 @@
+inspector-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
+inspector-run = Der ganze Lauf
+inspector-hint =
+    { $generals ->
+        [true] Wähle einen General oder eine Nachricht aus, um Details zu sehen.
+       *[false] Wähle einen Peer oder eine Nachricht aus, um Details zu sehen.
+    }
+inspector-hide =
+    { $generals ->
+        [true] Verräter verbergen
+       *[false] Fehlerhafte Peers verbergen
+    }
+inspector-more-nodes = und { $count } weitere. Wähle einen in der Animation aus.
+inspector-so-far = Gezählt bis zum gezeigten Zeitpunkt.
+inspector-totals = Summen
+inspector-part-of = { $count } von { $all }
+inspector-all-messages =
+    { $all ->
+        [one] 1 Nachricht
+       *[other] { $all } Nachrichten
+    }
+inspector-not-yet = noch nicht
+inspector-nothing-yet = noch nichts
+inspector-never = nie
+inspector-logs = Logs der Peers
+    .entry = Eintrag
+    .committed = festgeschrieben
+    .empty = Noch kein Peer hat einen Eintrag in seinem Log.
+
+inspector-role =
+    .general =
+        { $status ->
+            [honest] Loyaler General
+            [faulty] Verräter
+           *[hidden] General
+        }
+    .commander =
+        { $status ->
+            [honest] Loyaler Befehlshaber
+            [faulty] Verräter, Befehlshaber
+           *[hidden] Befehlshaber
+        }
+    .peer =
+        { $status ->
+            [honest] Ehrlicher Peer
+            [faulty] Fehlerhafter Peer
+            [crashed] Ausgefallener Peer
+           *[hidden] Peer
+        }
+    .client = Client, stimmt nicht ab
+inspector-neighbours = Nachbarn
+    .some =
+        { $count ->
+            [0] niemand
+           *[other] { $count }: { $names }
+        }
+inspector-decision = Entscheidung
+    .round = Runde { $round }
+    .observer = ein Beobachter beendet die Abstimmung
+inspector-state = Zustand und Timer
+    .truncated = Dieser Lauf ist zu lang, um die Zustände bis hierher aufzuzeichnen.
+inspector-timer = Timer „{ $name }“
+    .due = läuft ab in { $ms } ms
+inspector-latest = Letzte Nachrichten
+    .more =
+        { $count ->
+            [one] und 1 frühere Nachricht
+           *[other] und { $count } frühere Nachrichten
+        }
+
+inspector-message =
+    .round = Nachricht in Runde { $round } von { $rounds }
+    .phase =
+        { $phase ->
+            [1] Nachricht in Runde { $round }, Phase 1: Werte
+           *[2] Nachricht in Runde { $round }, Phase 2: Vorschläge
+        }
+    .relay = Gibt weiter, was { $node } gesagt hat
+    .kind = Art
+    .value = Sagt
+    .held = Müsste sagen
+    .lie = Eine Lüge: müsste { $held } sagen, sagt { $value }.
+    .honest = Keine Lüge.
+    .forged = Gefälscht. Ein Peer hat geändert, was der Client gesendet hat.
+    .truncated = Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.
+    .path = Ihr Pfad
+    .contains = Enthält
+    .lists = Listet auf
+    .hop = Hop
+    .size = Größe
+inspector-times = Ihre Zeiten
+    .queued = Bereit zum Senden
+    .departed = Gesendet
+    .arrived = Angekommen
+    .handled = Gelesen
+inspector-outcome =
+    .in-transit = Sie ist unterwegs { INFLECT($to, "zu") }.
+    .unread = Sie ist angekommen. { CAPITALIZE($to) } hat sie noch nicht gelesen.
+    .delivered = Sie wurde zugestellt.
+    .lost = Sie ging unterwegs verloren.
+    .withheld = Sie wurde nie gesendet: Ihr Absender schweigt.
+    .cut =
+        { $generals ->
+            [true] Sie kam zu spät: Die Zeit war abgelaufen.
+           *[false] Der Lauf endete, bevor sie ankam.
+        }
+    .refused = { CAPITALIZE($to) } ist nicht mit dem Absender verbunden und hat sie ignoriert.
+    .missed = { CAPITALIZE($to) } war offline und hat sie verpasst.
+    .rejected = { CAPITALIZE($to) } hat sie abgelehnt, weil sie nicht gültig ist.
+    .pending = Sie war noch unterwegs, als der Lauf endete.
+
+inspector-generals =
+    .heard = Gehört
+    .flat = Zählung
+    .recursive = OM
+    .decides = Entscheidet
+    .plan = Gemeinsame Entscheidung
+    .no-plan = keine
+    .commands = gibt den Befehl
+    .received = hat { $count } von { inspector-all-messages } bekommen
+    .order =
+        { $commander ->
+            [true] Der Befehl
+           *[false] Vom Befehlshaber gehört
+        }
+    .relayed = Den anderen gesagt
+    .mixed = verschiedene Werte
+    .queue = Warten auf seinen Boten
+inspector-majority = Wenn er jetzt entschiede
+    .flat = Jede Nachricht
+    .none = Es gibt noch keine Nachricht, die man zählen kann.
+    .help =
+        Wenn jede Nachricht als Stimme zählt, gibt es { $a ->
+            [one] 1 Stimme
+           *[other] { $a } Stimmen
+        } für { $attack } und { $r } für { $retreat }. OM gibt jedem General eine
+        Stimme, egal wie oft eine Nachricht weitergegeben wird.
+inspector-search = Die schlimmsten Lügen
+    .intro =
+        Die Seite kann Lügen dieser Verräter suchen, die Übereinstimmung oder Gültigkeit verletzen.
+    .most = Die schlimmsten Lügen suchen
+    .agreement = Wenigste Lügen gegen Übereinstimmung
+    .validity = Wenigste Lügen gegen Gültigkeit
+    .further = Länger suchen
+    .stop = Anhalten
+    .open = Diesen Lauf zeigen
+    .opened = Das ist der gezeigte Lauf.
+    .progress =
+        { $tried } { $tried ->
+            [one] Kombination
+           *[other] Kombinationen
+        } von Lügen probiert. { $harm ->
+            [0] Bisher schadet keine.
+            [one] Bei der schlimmsten entscheidet 1 loyaler General falsch.
+           *[other] Bei der schlimmsten entscheiden { $harm } loyale Generäle falsch.
+        }
+
+inspector-predicted = Eine Formel liefert dieses Ergebnis. Es wurde keine Nachricht gesendet.
+    .lemma =
+        Es wurde keine Nachricht gesendet. Nur { $paths ->
+            [one] 1 Pfad von { $all } kann
+           *[other] { $paths } Pfade von { $all } können
+        } ändern, wie die loyalen Generäle entscheiden (Lemma 1). Darum kann die
+        Seite das Ergebnis berechnen.
+inspector-path = Nachrichten
+    .intro =
+        Du kannst trotzdem jede Nachricht ansehen. Die Seite berechnet sie, wenn du sie öffnest.
+    .begin = Die Nachrichten des Befehlshabers zeigen
+    .label = Pfad
+    .sender = { $node } hat auf diesem Pfad { $value } gehört und sagt:
+    .to = An
+    .lie = eine Lüge
+    .follow = Was { $node } weitergibt
+    .range = Nachrichten { $first } bis { $last } von { $all } in Runde { $round }.
+
+inspector-votes =
+    .values = Werte der ehrlichen Peers
+    .rounds = Beendete Runden
+    .tosses = Geworfene Münzen
+    .input = Begann mit
+    .value = Hält
+    .changes = Hat den Wert gewechselt
+    .times =
+        { $count ->
+            [0] nie
+           *[other] { $count }-mal
+        }
+    .proposal = Schlägt vor
+    .coin = Münze der letzten Runde
+    .faulty =
+        Dieser Peer ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Peer würde diesen
+        Wert halten.
+inspector-received = Zuletzt gehört
+    .phase = { inspector-all-messages } aus Runde { $round }, Phase { $phase }
+    .neighbours = die letzte Nachricht von { $all } Nachbarn
+inspector-reports = Gehört über jeden Peer
+    .help =
+        Die Zahlen sagen, wie viele Nachrichten einen Wert nennen. Für jeden Peer zählt der
+        häufigste Wert.
+
+inspector-hops =
+    { $hop ->
+        [one] 1 Hop
+       *[other] { $hop } Hops
+    }
+inspector-network =
+    .online = Online
+    .offline = Offline
+    .made = Gemachte Zahlungen
+    .coverage = Bekommene Zahlungen
+    .mined = Geschürfte Blöcke
+    .height = Länge der Kette
+    .items = Zahlungen
+    .chain = Kette
+    .head =
+        { $height } { $height ->
+            [one] Block
+           *[other] Blöcke
+        }
+    .fork = { $blocks }, nicht die Kette der meisten Peers
+    .merchant = Händler
+    .region = Ort
+    .status = Zustand
+    .outage =
+        { $ends ->
+            [true] offline seit { $from }, wieder online bei { $to }
+           *[false] offline seit { $from }
+        }
+    .outages = War offline
+    .downtime =
+        { $count ->
+            [0] nie
+           *[other] { $count }-mal, insgesamt { $time }
+        }
+    .inbox = Ungelesene Nachrichten
+    .version = Version von { $item }
+    .received = Bekommen
+    .source = von { $node } bei { $time }, nach { inspector-hops }
+    .own = selbst gemacht
+    .faulty = Dieser Peer ist fehlerhaft. Er kann Nachrichten fälschen oder nichts senden.
+    .partition = Von { $from } bis { $to } ist er im getrennten Teil des Netzes.
+inspector-traffic = Gesendete Nachrichten
+    .type = Art
+    .messages = Anzahl
+    .bytes = Bytes
+    .rate = Letzte Sekunde
+inspector-item = Zahlung { $item }
+    .label = Zahlung
+    .client = Gemacht von
+    .time = Gemacht bei
+    .record = Version des Clients
+    .amount =
+        { $overdrawn ->
+            [true] zahlt { $diff }, überzieht um { $balance }
+           *[false] zahlt { $diff }, neues Guthaben { $balance }
+        }
+    .holders = Bekommen von
+    .count = { $count } von { narration-peers }
+    .arrivals = Wer sie wann bekommen hat
+    .arrival = { CAPITALIZE($node) } · nach { $time } · { inspector-hops }
+inspector-type-vote = Eine Stimme
+    .plural = Stimmen
+inspector-type-hello = Ein Hello: öffnet eine Verbindung
+    .plural = Hello
+inspector-type-ping = Ein Ping: Bist du online?
+    .plural = Ping
+inspector-type-pong = Ein Pong: die Antwort auf einen Ping
+    .plural = Pong
+inspector-type-bye = Eine Abmeldung: beendet eine Verbindung
+    .plural = Abmeldungen
+inspector-type-item = Eine Zahlung
+    .plural = Zahlungen
+inspector-type-known = Eine Liste der Zahlungen, die der Absender hat
+    .plural = Listen von Zahlungen
+inspector-type-news = Eine Liste von Zahlungen, die der Empfänger nicht hat
+    .plural = Listen von neuen
+inspector-type-request = Eine Anfrage nach Zahlungen
+    .plural = Anfragen
+inspector-type-response = Eine Antwort mit Zahlungen
+    .plural = Antworten
+inspector-type-block = Ein Block
+    .plural = Blöcke
+inspector-type-block_request = Eine Anfrage nach einem Block
+    .plural = Anfragen nach Blöcken

@@ -1,0 +1,300 @@
+## The run.
+
+inspector-no-run = There is no run to show.
+inspector-run = The whole run
+inspector-hint =
+    { $generals ->
+        [true] Select a general or a message to see its details.
+       *[false] Select a peer or a message to see its details.
+    }
+inspector-hide =
+    { $generals ->
+        [true] Hide the traitors
+       *[false] Hide the faulty peers
+    }
+inspector-more-nodes = and { $count } more. Select one in the animation.
+inspector-so-far = Counts up to the moment shown.
+inspector-totals = Totals
+inspector-part-of = { $count } of { $all }
+inspector-all-messages =
+    { $all ->
+        [one] 1 message
+       *[other] { $all } messages
+    }
+inspector-not-yet = not yet
+inspector-nothing-yet = nothing yet
+inspector-never = never
+inspector-logs = Logs of the peers
+    .entry = Entry
+    .committed = committed
+    .empty = No peer has an entry in its log yet.
+
+## A node.
+
+inspector-role =
+    .general =
+        { $status ->
+            [honest] Loyal general
+            [faulty] Traitor
+           *[hidden] General
+        }
+    .commander =
+        { $status ->
+            [honest] Loyal commander
+            [faulty] Traitor, commander
+           *[hidden] Commander
+        }
+    .peer =
+        { $status ->
+            [honest] Honest peer
+            [faulty] Faulty peer
+            [crashed] Crashed peer
+           *[hidden] Peer
+        }
+    .client = Client, does not vote
+inspector-neighbours = Neighbours
+    .some =
+        { $count ->
+            [0] nobody
+           *[other] { $count }: { $names }
+        }
+inspector-decision = Decision
+    .round = round { $round }
+    .observer = an observer ends the vote
+inspector-state = State and timers
+    .truncated = This run is too long to record the states up to this moment.
+inspector-timer = Timer “{ $name }”
+    .due = fires in { $ms } ms
+inspector-latest = Latest messages
+    .more =
+        { $count ->
+            [one] and 1 earlier message
+           *[other] and { $count } earlier messages
+        }
+
+## A message.
+
+inspector-message =
+    .round = Message in round { $round } of { $rounds }
+    .phase =
+        { $phase ->
+            [1] Message in round { $round }, phase 1: values
+           *[2] Message in round { $round }, phase 2: proposals
+        }
+    .relay = Passes on what { $node } said
+    .kind = Kind
+    .value = Says
+    .held = Should say
+    .lie = A lie: should say { $held }, says { $value }.
+    .honest = No lie.
+    .forged = Forged. A peer has changed what the client sent.
+    .truncated = This run is too long to record the fields of all messages.
+    .path = Its path
+    .contains = Contains
+    .lists = Lists
+    .hop = Hop
+    .size = Size
+inspector-times = Its times
+    .queued = Ready to send
+    .departed = Sent
+    .arrived = Arrived
+    .handled = Read
+inspector-outcome =
+    .in-transit = It is on its way to { $to }.
+    .unread = It has arrived. { CAPITALIZE($to) } has not read it yet.
+    .delivered = It was delivered.
+    .lost = It was lost on the way.
+    .withheld = It was never sent: its sender is silent.
+    .cut =
+        { $generals ->
+            [true] It came too late: the time limit was over.
+           *[false] The run ended before it arrived.
+        }
+    .refused = { CAPITALIZE($to) } is not connected to the sender and ignored it.
+    .missed = { CAPITALIZE($to) } was offline and missed it.
+    .rejected = { CAPITALIZE($to) } rejected it, because it is not valid.
+    .pending = It was still on its way when the run ended.
+
+## Generals.
+
+inspector-generals =
+    .heard = Heard
+    .flat = Count
+    .recursive = OM
+    .decides = Decides
+    .plan = Common decision
+    .no-plan = none
+    .commands = gives the order
+    .received = has received { $count } of { inspector-all-messages }
+    .order =
+        { $commander ->
+            [true] The order
+           *[false] Heard from the commander
+        }
+    .relayed = Told the others
+    .mixed = different values
+    .queue = Waiting for its messenger
+inspector-majority = If it decided now
+    .flat = Every message
+    .none = There is no message to count yet.
+    .help =
+        If every message counts as a vote, there { $a ->
+            [one] is 1 vote
+           *[other] are { $a } votes
+        } for { $attack } and { $r } for { $retreat }. OM gives each general one
+        vote, however often a message is passed on.
+inspector-search = The worst lies
+    .intro = The page can search for lies of these traitors that break agreement or validity.
+    .most = Find the worst lies
+    .agreement = Fewest lies against agreement
+    .validity = Fewest lies against validity
+    .further = Search longer
+    .stop = Stop
+    .open = Show this run
+    .opened = This is the run shown.
+    .progress =
+        { $tried } { $tried ->
+            [one] combination
+           *[other] combinations
+        } of lies tried. { $harm ->
+            [0] None does any harm so far.
+            [one] The worst one makes 1 loyal general decide wrongly.
+           *[other] The worst one makes { $harm } loyal generals decide wrongly.
+        }
+
+## A run of generals that is too large to simulate.
+
+inspector-predicted = A formula gives this result. No message was sent.
+    .lemma =
+        No message was sent. Only { $paths } { $paths ->
+            [one] path
+           *[other] paths
+        } of { $all } can change what the loyal generals decide (Lemma 1). So the
+        page can compute the result.
+inspector-path = Messages
+    .intro = You can still look at every message. The page computes it when you open it.
+    .begin = Show the commander’s messages
+    .label = Path
+    .sender = { $node } heard { $value } on this path and says:
+    .to = To
+    .lie = a lie
+    .follow = What { $node } passes on
+    .range = Messages { $first } to { $last } of { $all } in round { $round }.
+
+## Votes.
+
+inspector-votes =
+    .values = Values of the honest peers
+    .rounds = Finished rounds
+    .tosses = Coins tossed
+    .input = Started with
+    .value = Holds
+    .changes = Changed its value
+    .times =
+        { $count ->
+            [0] never
+            [one] 1 time
+           *[other] { $count } times
+        }
+    .proposal = Proposes
+    .coin = Coin of the last round
+    .faulty =
+        This peer is faulty, so its value does not count. An honest peer would hold this value.
+inspector-received = Heard last
+    .phase = { inspector-all-messages } of round { $round }, phase { $phase }
+    .neighbours =
+        { $all ->
+            [one] the last message from 1 neighbour
+           *[other] the last message from each of { $all } neighbours
+        }
+inspector-reports = Heard about each peer
+    .help =
+        The numbers say how many messages name a value. For each peer, the most common value counts.
+
+## Gossip and blockchains.
+
+inspector-hops =
+    { $hop ->
+        [one] 1 hop
+       *[other] { $hop } hops
+    }
+inspector-network =
+    .online = Online
+    .offline = Offline
+    .made = Payments made
+    .coverage = Payments received
+    .mined = Blocks mined
+    .height = Length of the chain
+    .items = Payments
+    .chain = Chain
+    .head =
+        { $height } { $height ->
+            [one] block
+           *[other] blocks
+        }
+    .fork = { $blocks }, not the chain of most peers
+    .merchant = merchant
+    .region = Place
+    .status = State
+    .outage =
+        { $ends ->
+            [true] offline since { $from }, online again at { $to }
+           *[false] offline since { $from }
+        }
+    .outages = Was offline
+    .downtime =
+        { $count ->
+            [0] never
+            [one] 1 time, { $time } in all
+           *[other] { $count } times, { $time } in all
+        }
+    .inbox = Unread messages
+    .version = Version of { $item }
+    .received = Received
+    .source = from { $node } at { $time }, after { inspector-hops }
+    .own = made it itself
+    .faulty = This peer is faulty. It may forge messages or send nothing.
+    .partition = From { $from } to { $to } it is in the separate part of the network.
+inspector-traffic = Messages sent
+    .type = Type
+    .messages = Messages
+    .bytes = Bytes
+    .rate = Last second
+inspector-item = Payment { $item }
+    .label = Payment
+    .client = Made by
+    .time = Made at
+    .record = Client’s version
+    .amount =
+        { $overdrawn ->
+            [true] pays { $diff }, overdraft of { $balance }
+           *[false] pays { $diff }, new balance { $balance }
+        }
+    .holders = Received by
+    .count = { $count } of { narration-peers }
+    .arrivals = Who received it when
+    .arrival = { CAPITALIZE($node) } · after { $time } · { inspector-hops }
+inspector-type-vote = A vote
+    .plural = votes
+inspector-type-hello = A hello: it opens a connection
+    .plural = hello
+inspector-type-ping = A ping: are you online?
+    .plural = ping
+inspector-type-pong = A pong: the answer to a ping
+    .plural = pong
+inspector-type-bye = A goodbye: it ends a connection
+    .plural = goodbye
+inspector-type-item = A payment
+    .plural = payments
+inspector-type-known = A list of the payments that the sender has
+    .plural = lists of payments
+inspector-type-news = A list of payments that the receiver does not have
+    .plural = lists of new ones
+inspector-type-request = A request for payments
+    .plural = requests
+inspector-type-response = An answer with payments
+    .plural = answers
+inspector-type-block = A block
+    .plural = blocks
+inspector-type-block_request = A request for a block
+    .plural = requests for blocks

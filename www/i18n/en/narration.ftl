@@ -1,0 +1,283 @@
+## While there is no run to narrate.
+
+narration-starting = { narration-running }
+    .heading = Starting
+narration-running = The run is being computed…
+    .heading = Computing
+narration-stopped = You stopped this run. You can run it again.
+    .heading = Stopped
+narration-failed = The run could not be shown. Your scenario is kept. You can try again.
+    .heading = Error
+narration-unreadable =
+    This link contains no scenario that the page can open. You can choose one from the list.
+    .heading = No scenario
+narration-question = The run is ready. Answer the question to see it.
+narration-progress = { $sent } of { inspector-all-messages } sent
+    .open = { inspector-all-messages } sent
+narration-button =
+    .stop = Stop
+    .gallery = Show the scenarios
+    .again = Run again
+    .confirm = Run anyway
+    .dismiss = Close
+    .play = Play this run
+narration-next =
+    .general = Next: add a general
+    .traitor = Next: add a traitor
+    .rule = Next: count each general once
+    .relay = Next: pass messages on once more
+narration-not-shared = This is not the run that was shared.
+narration-more-notices = { $count } more
+narration-long = This may take some seconds and much memory.
+
+## The parts of the line above the sentence.
+
+narration-heading =
+    .refused = Too many messages
+    .asking = A long run
+    .start = Start of the run
+    .during = During the run
+    .end = End of the run
+    .change = Your change
+    .round = Round { $round } of { $rounds }
+    .phase =
+        { $phase ->
+            [1] phase 1, values
+           *[2] phase 2, proposals
+        }
+    .ahead = some generals are ahead
+    .order = the order
+    .relay = passing on
+    .receipt = a receipt
+    .offline = { $count } offline
+    .method =
+        { $method ->
+            [gossip] Gossip
+            [lottery] Blockchain
+            [majority] Majority of all peers
+            [neighbours] Majority of neighbours
+           *[other] { event-method }
+        }
+
+## Before the first event. $counts is a list such as “A 3 · B 2”.
+
+narration-peers =
+    { $n ->
+        [one] 1 peer
+       *[other] { $n } peers
+    }
+narration-participants =
+    { $faulty ->
+        [0] { narration-peers }, none of them faulty.
+       *[other] { narration-peers }, { $faulty } of them faulty.
+    }
+narration-intro =
+    .generals =
+        { name-generals }, { inspector-all-messages }. Watch whether the loyal generals decide the
+        same.
+    .votes =
+        { narration-participants } The honest peers start with { $counts }. Watch whether they agree
+        on one value.
+    .order = Peer 0 is the commander and starts with { $value }. Watch whether the others agree.
+    .lottery =
+        { narration-participants } Chance decides which peer mines the next block. Watch whether all
+        peers get the same chain.
+    .gossip =
+        { narration-participants } { $clients ->
+            [0] No client makes
+            [one] 1 client makes
+           *[other] { $clients } clients make
+        } { $conflict ->
+            [true] payments in two versions, { $a } and { $b }.
+           *[false] payments.
+        } Watch which version each peer gets.
+
+## Between important events.
+
+narration-values =
+    { $hidden ->
+        [true] The peers hold { $counts }.
+       *[false] The honest peers hold { $counts }.
+    }
+narration-broadcast =
+    { $complete ->
+        [true] Every peer tells all others its value.
+       *[false] Every peer tells its neighbours its value.
+    }
+narration-relays = Every peer tells the others which values it heard.
+narration-proposals = Every peer proposes a value that it heard often enough: { $counts }.
+    .empty =
+        { $count ->
+            [one] 1 peer proposes nothing ({ $value }).
+           *[other] { $count } peers propose nothing ({ $value }).
+        }
+narration-turn =
+    { CAPITALIZE($node) } heard { $counts }. { $changed ->
+        [true] It changes from { $before } to { $value }.
+       *[false] It keeps value { $value }.
+    }
+    .faulty = { CAPITALIZE($node) } is faulty. It may tell its neighbours anything.
+    .client = { CAPITALIZE($node) } is a client. Its value does not count.
+narration-round-end =
+    Round { $round } is over. { $changed ->
+        [0] No value changed.
+        [one] 1 value changed.
+       *[other] { $changed } values changed.
+    } Now the honest peers hold { $counts }.
+narration-decided =
+    { $count } of { $n } honest { $n ->
+        [one] peer
+       *[other] peers
+    } { $count ->
+        [one] has
+       *[other] have
+    } decided.
+narration-item =
+    { $count ->
+        [0] Payment { $item } has reached no peer yet.
+       *[other] Payment { $item } has reached { $count } of { narration-peers }: { $counts }.
+    }
+    .decided = The honest peers have decided: { $counts }.
+    .future = The client has not made payment { $item } yet.
+    .none =
+        { $links ->
+            [0] There are no payments yet.
+           *[other] The peers connect to each other. There are no payments yet.
+        }
+narration-blocks =
+    { $height ->
+        [one] 1 block
+       *[other] { $height } blocks
+    }
+narration-chains =
+    { $all ->
+        [true] All { $peers } honest peers have the same chain of { narration-blocks }.
+       *[false]
+            { $same } of { $peers } honest peers have the same chain of { narration-blocks }. The
+            others have another one.
+    }
+    .hidden = { $same } of { $peers } peers have the same chain of { narration-blocks }.
+
+## How a run of generals ended. $count loyal generals decide, and $node is the first of them.
+
+ending-generals =
+    .nobody = No loyal general is left to decide.
+    .capped = The run ended before every loyal general had decided.
+    .split = The loyal generals disagree: some attack, others retreat.
+    .hidden =
+        { $a } { $a ->
+            [one] general
+           *[other] generals
+        } decided to { $attack }, { $r } to { $retreat }.
+    .obeyed =
+        { $count ->
+            [one] { CAPITALIZE($node) } decides
+           *[other] All loyal generals decide
+        } to { $value }, as the commander ordered.
+    .traitor =
+        { $count ->
+            [one] { CAPITALIZE($node) } decides
+           *[other] All loyal generals decide
+        } to { $value }. The commander is a traitor.
+    .disobeyed =
+        The loyal commander ordered { $order }, but { $count ->
+            [one] { $node } decides
+           *[other] all other loyal generals decide
+        } to { $value }.
+ending-other-rule =
+    { $flat ->
+        [true] With OM({ $m })
+       *[false] If every message counted as a vote,
+    } { $agreed ->
+        [true] the decision would be { $value }.
+       *[false] they would disagree.
+    }
+ending-heard =
+    { CAPITALIZE($node) } heard { $attack } { $a ->
+        [1] once
+        [2] twice
+       *[other] { $a } times
+    } and { $retreat } { $r ->
+        [1] once
+        [2] twice
+       *[other] { $r } times
+    }.
+    .only = { CAPITALIZE($node) } heard only { $value }.
+    .tie = A tie means { $retreat }.
+
+## How a vote ended.
+
+ending-rounds =
+    { $rounds ->
+        [one] 1 round
+       *[other] { $rounds } rounds
+    }
+ending-since =
+    { $since ->
+        [0] Since the start
+       *[other] Since round { $since }
+    }
+ending-votes =
+    .nobody = No honest peer takes part.
+    .agreed =
+        { $hasRounds ->
+            [true] All honest peers agree on { $value } after { ending-rounds }.
+           *[false] All honest peers agree on { $value }.
+        }
+    .split = The honest peers do not agree: { $counts }.
+    .stuck =
+        The honest peers never agree. { $period ->
+            [1] { ending-since } no value changes: { $counts }.
+           *[other] { ending-since } their values repeat every { $period } rounds. Now: { $counts }.
+        }
+    .capped = The honest peers did not agree in { ending-rounds }: { $counts }.
+    .undecided =
+        { $count ->
+            [all] No honest peer decides.
+            [one] 1 of { $n } honest peers never decides.
+           *[other] { $count } of { $n } honest peers never decide.
+        } At the end they hold { $counts }.
+    .lost =
+        In { $rounds } later { $rounds ->
+            [one] round
+           *[other] rounds
+        } some of them held another value.
+    .stopped = { narration-peers } stopped too early, with another value than most.
+ending-inputs = The honest peers started with { $counts }.
+    .sender = Peer 0 started with { $value }.
+    .majority =
+        { $validity ->
+            [violated] This was not the most common value at the start.
+           *[other] This was the most common value at the start.
+        }
+    .unanimous =
+        { $validity ->
+            [held] All of them started with this value.
+           *[other] The peers started with different values.
+        }
+
+## How gossip or a blockchain ended.
+
+ending-network =
+    .gossip =
+        { $count ->
+            [0] There were no payments.
+           *[other]
+                The honest peers received { $share } of the payments. They agreed on { $agreed } of
+                { event-payments }.
+        }
+    .vote = Then they used { event-method }. Now they agree on { $agreed } of { event-payments }.
+    .final =
+        { $final } of { event-payments } { $final ->
+            [one] is
+           *[other] are
+        } final for all of them.
+    .reversed =
+        { $count ->
+            [one] 1 final payment was reversed.
+           *[other] { $count } final payments were reversed.
+        }
+    .double-spend = But the chain contains both versions of { event-payments }.
+    .merchant =
+        The merchant delivered the goods, but the chain contains the other version of the payment.
+        The merchant loses goods for { $count }.
