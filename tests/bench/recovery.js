@@ -5,7 +5,7 @@
 import { chromium } from '@playwright/test';
 import config from '../browser/playwright.config.js';
 import { sabotaged, serve } from '../browser/site.js';
-import { en } from '../../www/i18n/en/index.js';
+import { t } from '../../www/i18n/index.js';
 import { median, within } from './lib/rows.js';
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3';
@@ -47,7 +47,7 @@ async function afterStop(page, address) {
   if (await page.locator(AGAIN).count()) await page.locator(AGAIN).first().click();
   await page.locator(STOP).waitFor();
   await page.waitForTimeout(300);
-  const stop = await page.evaluate(from, { press: STOP, said: en.stoppedText });
+  const stop = await page.evaluate(from, { press: STOP, said: t('narration-stopped') });
   return { stop, restart: stop + (await page.evaluate(from, { hash: SOUND, shown: RUN })) };
 }
 

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { hiddenRun } from '../../www/trace/run.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
+import { viewNamed } from '../../www/views/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { marks } from '../../www/views/timeline/view.js';
 import { verdicts } from '../../www/views/verdicts/view.js';
@@ -17,8 +18,8 @@ import { markupOf } from './template.js';
 
 const SIZE = { width: 900, height: 700 };
 const VIEWS = await Promise.all(
-  ['stage', 'graph', 'votes', 'spacetime', 'tree', 'table', 'chain', 'events'].map(
-    (name) => import(`../../www/views/${name}/view.js`),
+  ['stage', 'graph', 'votes', 'spacetime', 'tree', 'table', 'chain', 'log'].map((name) =>
+    viewNamed(name).load(),
   ),
 );
 
@@ -61,7 +62,7 @@ function shown(store) {
 
   const nodes = Array.from({ length: run.trace.header.n }, (_, id) => id);
   const pictures = VIEWS.map(({ picture }) => {
-    const found = picture(store, SIZE);
+    const found = picture?.(store, SIZE);
     if (!found) return '';
     const { pen, tree } = svgPen(found.size, LIGHT);
     found.draw(pen);

@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadLanguage } from '../../www/i18n/load.js';
+import { formatPercent, t } from '../../www/i18n/index.js';
+import { programIn } from '../../www/programs/index.js';
 import { eventText } from '../../www/ui/events.js';
-import { gallery } from './gallery.js';
 import { load } from './store.js';
 
 await loadLanguage('de');
@@ -35,8 +36,9 @@ test('the commander has an article in every case, a general has none', () => {
 });
 
 test('the signers of a message are named in their order', () => {
+  const program = encodeURIComponent(programIn('alg=signed-messages'));
   assert.match(
-    eventsOf(gallery().get('program-signed-messages') ?? '').join(),
+    eventsOf(`v=1&alg=program&n=4&t=0&f=1&promise=sender&py=${program}`).join(),
     /ist signiert von Peer 0, dann von Peer 2\./,
   );
 });
@@ -44,4 +46,10 @@ test('the signers of a message are named in their order', () => {
 test('a value without its own wording has its German name', () => {
   assert.equal(plainText('{a} oder {r}'), 'Angriff oder Rückzug');
   assert.equal(coloredText('{a:den Angriff}').length, 1);
+});
+
+test('nouns agree with their numbers, which have points and commas', () => {
+  assert.equal(t('verdict-messages', { count: 0, all: 1 }), '0 von 1 Nachricht');
+  assert.equal(t('verdict-messages', { count: 0, all: 2080 }), '0 von 2.080 Nachrichten');
+  assert.equal(formatPercent(1 / 3), '33,3\u00a0%');
 });

@@ -290,9 +290,6 @@ test('every scenario of the gallery has a title and says what to look for', () =
 test('German numbers have points and commas, and nouns agree', () => {
   assert.equal(de.number('19029436804'), '19.029.436.804');
   assert.equal(de.number('> 3.4e38'), '> 3,4e38');
-  assert.equal(de.network.percent(1, 3), '33,3\u00a0%');
-  assert.equal(de.messagesOf(0, 1), '0 von 1 Nachricht');
-  assert.equal(de.messagesOf(0, 2), '0 von 2 Nachrichten');
 });
 
 /** The parts of a window that the choice of the language reads. @param {string | null} kept

@@ -22,7 +22,6 @@ import { narrate } from './narrate.js';
  * @property {Commands} commands
  * @property {(text: string) => void} say gives a text to screen readers
  * @property {(scenario: string) => string | null} hintFor what to look for in a known run
- * @property {(text: string) => Promise<boolean>} copyText
  */
 
 /** How many notices are shown at once. A bad link may cause hundreds. */
@@ -115,13 +114,13 @@ function action(state, store, commands) {
 }
 
 /** @param {State} state @param {Store} store @param {Services} services */
-function notices(state, store, { commands, copyText }) {
+function notices(state, store, { commands }) {
   const others = [stallNotice(state, commands), unsavedDraftNotice(state, store, commands)];
   if (state.notices.length === 0 && others.every((one) => one === null)) return null;
   const items = state.notices.map(
     (notice) => html`<li class="notice" data-code=${notice.code}>
       <span>${keyed(notice.message, notice.key)}
-        ${errorReport(state, store, notice, copyText)}</span>
+        ${errorReport(state, store, notice)}</span>
       <button class="plain" aria-label=${t('narration-button.dismiss')}
         @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button>
     </li>`,
