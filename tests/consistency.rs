@@ -24,7 +24,7 @@ impl Peers {
         Self { inputs: (0..n).map(bit).collect(), liar, lies }
     }
 
-    fn loyal(&self) -> impl Iterator<Item = usize> {
+    fn is_honest(&self) -> impl Iterator<Item = usize> {
         (0..self.inputs.len()).filter(|&peer| peer != self.liar)
     }
 
@@ -65,11 +65,11 @@ impl Peers {
     fn agree(&self) -> bool {
         let text = self.scenario();
         let report = Run::begin(&text).expect("a scenario").finish().report();
-        for me in self.loyal() {
+        for me in self.is_honest() {
             let decision = ["a", "b"][majority(self.list(me).into_iter())];
             assert_eq!(report.decisions[me], Some(decision), "peer {me} of {text}");
         }
-        let lists: Vec<_> = self.loyal().map(|me| self.list(me)).collect();
+        let lists: Vec<_> = self.is_honest().map(|me| self.list(me)).collect();
         lists.iter().all(|list| *list == lists[0])
     }
 }
@@ -88,7 +88,7 @@ fn four_peers_know_the_same_values_whatever_one_of_them_says() {
             let peers = Peers::new(4, liar, case);
             assert!(peers.agree(), "{}", peers.scenario());
             let list = peers.list((liar + 1) % 4);
-            assert!(peers.loyal().all(|peer| list[peer] == peers.inputs[peer]), "{peers:?}");
+            assert!(peers.is_honest().all(|peer| list[peer] == peers.inputs[peer]), "{peers:?}");
         }
     }
 }

@@ -2,7 +2,7 @@
 //! test compares them natively, in debug and release builds. The tests of the page compare them
 //! under Node and in three browsers. `BLESS=1 cargo test` writes the file again.
 
-use bivouac::checks::{Agreement, Validity};
+use bivouac::properties::{Agreement, Validity};
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, preview};
 use std::collections::BTreeSet;

@@ -92,7 +92,8 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
 /// The decisions of the loyal lieutenants if every message is evaluated.
 fn of_the_loyal(scenario: &Scenario) -> Vec<Option<Value>> {
     let all = evaluate(scenario).expect("an accepted scenario").recursive;
-    let loyal = |(id, value): (usize, Option<Value>)| value.filter(|_| scenario.loyal(id as u32));
+    let loyal =
+        |(id, value): (usize, Option<Value>)| value.filter(|_| scenario.is_honest(id as u32));
     all.into_iter().enumerate().map(loyal).collect()
 }
 

@@ -7,9 +7,9 @@ mod command;
 #[allow(dead_code, reason = "some tables are for another test file")]
 mod scenarios;
 
-use bivouac::checks::{Agreement, Validity};
+use bivouac::properties::{Agreement, Validity};
 use bivouac::scenario::{Allowed, ParamType};
-use bivouac::trace::{Missed, OUTCOME_NAMES, ROW_KIND_NAMES, Record, Rows, Trace};
+use bivouac::trace::{EVENT_NAMES, Missed, OUTCOME_NAMES, Record, Rows, Trace};
 use bivouac::{Report, Run, Scenario, Source, preview};
 use command::{call, reports};
 use scenarios::Pick;
@@ -57,7 +57,7 @@ fn rows(rows: &Rows, until: usize) -> Vec<Row> {
 }
 
 fn kind(trace: &Trace, row: u32) -> &'static str {
-    ROW_KIND_NAMES[usize::from(trace.rows().kind[row as usize])]
+    EVENT_NAMES[usize::from(trace.rows().kind[row as usize])]
 }
 
 /// The name of a message in a schedule.

@@ -5,8 +5,8 @@
 #[allow(dead_code, reason = "scenarios are drawn in another test file")]
 mod scenarios;
 
-use bivouac::checks::{Agreement, Validity};
 use bivouac::map::{Finding, Ground, Judgement, judge, verdicts};
+use bivouac::properties::{Agreement, Validity};
 use bivouac::search::{Goal, Search};
 use bivouac::sweep::{outcome, sample};
 use bivouac::{Run, Scenario, Verdict};
@@ -60,7 +60,8 @@ fn the_map_never_says_held_where_a_search_finds_a_lie() {
                     let scenario = Scenario::parse(&text).expect("a valid text");
                     let mut search = Search::begin(&scenario, Goal::Most, TRIES).expect("a search");
                     while !search.advance(u64::MAX).done {}
-                    let asked = if scenario.loyal(0) { &found.validity } else { &found.agreement };
+                    let asked =
+                        if scenario.is_honest(0) { &found.validity } else { &found.agreement };
                     if search.report().harm > 0 {
                         assert_eq!(asked.ground, Ground::Violated, "{cell} by {text}");
                     } else if !search.report().exhausted {
@@ -90,8 +91,8 @@ fn check_scenario(cell: &str, finding: &Finding, agreement: bool) {
         verdict.validity == Validity::Violated
     };
     assert!(broken, "{cell} is not broken by {text}");
-    let (traitors, other) = (Scenario::parse(cell).unwrap().bad, Scenario::parse(text).unwrap());
-    assert_eq!(traitors.len(), other.bad.len(), "{cell} has as many traitors as {text}");
+    let (traitors, other) = (Scenario::parse(cell).unwrap().faulty, Scenario::parse(text).unwrap());
+    assert_eq!(traitors.len(), other.faulty.len(), "{cell} has as many traitors as {text}");
 }
 
 /// Runs the scenarios of small cells with all possible lies, silence included. The map says

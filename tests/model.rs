@@ -4,7 +4,7 @@
 #[path = "support/world.rs"]
 mod world;
 
-use bivouac::protocols::benor::{self, Peer};
+use bivouac::protocols::ben_or::{self, Peer};
 use bivouac::protocols::neighbours::Vote;
 use bivouac::protocols::om::{self, General, Report};
 use bivouac::{ATTACK, NodeId, Path, Scenario, Step, Value};
@@ -28,7 +28,7 @@ impl CheckedNode for General {
 fn peers(inputs: &str) -> Vec<Peer> {
     let text = format!("v=1&alg=benor&mode=a&n=3&f=1&rounds=2&inputs={inputs}");
     let scenario = Scenario::parse(&text).expect("a valid scenario");
-    benor::peers(&scenario)
+    ben_or::peers(&scenario)
 }
 
 const STARTS: [&str; 8] = ["a.a.a", "a.a.b", "a.b.a", "a.b.b", "b.a.a", "b.a.b", "b.b.a", "b.b.b"];

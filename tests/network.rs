@@ -13,6 +13,7 @@ mod statistics;
 #[path = "support/sweeps.rs"]
 mod sweeps;
 
+use bivouac::ledger;
 use serde_json::Value;
 use statistics::{Histogram, errors_apart, histogram, mean, same_distribution, shares_apart};
 use sweeps::cell;
@@ -224,12 +225,13 @@ fn nothing_passes_a_partition() {
 /// Seed row 33.
 #[test]
 fn the_earliest_half_of_the_links_hears_the_first_version() {
-    use bivouac::{NodeEventKind, Run, trace::RowKind};
+    use bivouac::Run;
+    
     for seed in 0..20 {
         let text = format!("v=1&alg=gossip&n=12&loc=course&produce_count=1&seed={seed}");
         let run = Run::begin(&text).expect("a valid scenario").finish();
         let (rows, messages) = (run.trace().rows(), run.trace().messages());
-        let link = RowKind::from(NodeEventKind::Link) as u8;
+        let link = ledger::LINK.0;
         let made =
             (0..rows.kind.len()).filter(|&row| rows.kind[row] == link && rows.node[row] == 12);
         let links: Vec<u32> = made.map(|row| rows.peer[row]).collect();

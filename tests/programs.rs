@@ -6,7 +6,7 @@ mod long;
 #[path = "support/program.rs"]
 mod program;
 
-use bivouac::checks::{Agreement, Termination, Validity};
+use bivouac::properties::{Agreement, Termination, Validity};
 use bivouac::search::{Goal, Search};
 use bivouac::{NO_PROPOSAL, Pair, Report, Run, Scenario, Source, describe, preview};
 use program::{path, read, scenario};
@@ -381,7 +381,7 @@ fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
         (0..100).filter(fails).collect::<Vec<_>>()
     };
     assert_eq!(failures("www/programs/phase-king/program.py"), [0_u32; 0]);
-    assert!(!failures("crate/core/src/protocols/program/first.py").is_empty());
+    assert!(!failures("crate/protocols/src/program/first.py").is_empty());
 }
 
 #[test]

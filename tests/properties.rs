@@ -8,7 +8,7 @@
 #[allow(dead_code, reason = "some tables are for another test file")]
 mod scenarios;
 
-use bivouac::checks::{Agreement, Validity};
+use bivouac::properties::{Agreement, Validity};
 use bivouac::trace::Record;
 use bivouac::{Answer, Generals, Report, Run, Scenario, Source, preview};
 use scenarios::{Pick, exhaustive_tables, random_scenario, random_script};

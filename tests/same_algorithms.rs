@@ -8,7 +8,7 @@ mod long;
 #[path = "support/program.rs"]
 mod program;
 
-use bivouac::trace::RowKind;
+use bivouac::trace::EventKind;
 use bivouac::{Draws, Purpose, Run};
 use program::{path, read, scenario};
 use std::collections::BTreeSet;
@@ -68,7 +68,7 @@ fn ben_or_as_a_program_has_the_digest_of_the_built_in_algorithm() {
 /// OM(1). In OM, a message's random numbers depend on its path. In a program, they depend on its
 /// round. So each lie is listed, and there is no jitter.
 fn generals(seed: u32, with_silence: bool) -> (String, String) {
-    let mut draws = Draws::new(seed.into(), Purpose::Lie, &[]);
+    let mut draws = Draws::new(seed.into(), Purpose::LIE, &[]);
     let mut below = |limit: usize| (draws.next_u64() >> 40) as usize % limit;
     let (n, order) = (3 + below(7), below(2));
     let bad = BTreeSet::from([below(n), below(n)]);
@@ -109,9 +109,9 @@ fn om_1_as_a_program_treats_silence_as_the_built_in_algorithm_does() {
     let outcome = |text: &str| {
         let run = run(text);
         let rows = run.trace().rows();
-        let kept = (0..rows.kind.len()).filter(|&at| rows.kind[at] != RowKind::Silence as u8);
+        let kept = (0..rows.kind.len()).filter(|&at| rows.kind[at] != EventKind::SILENCE.0);
         let kept = kept.filter(|&at| {
-            rows.kind[at] != RowKind::Decide as u8 || run.scenario().loyal(rows.node[at])
+            rows.kind[at] != EventKind::DECIDE.0 || run.scenario().is_honest(rows.node[at])
         });
         let event = |at: usize| {
             let (node, peer) = (rows.node[at], rows.peer[at]);

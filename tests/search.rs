@@ -7,7 +7,7 @@ mod command;
 #[allow(dead_code, reason = "scenarios are drawn in another test file")]
 mod scenarios;
 
-use bivouac::checks::Agreement;
+use bivouac::properties::Agreement;
 use bivouac::search::{BUDGET, Goal, Search, SearchReport};
 use bivouac::{Run, Scenario};
 use command::call;

@@ -1,8 +1,8 @@
 //! Verdicts and rounds along a run. Small runs are worked out by hand. In many others, the verdicts
 //! from the rows must end as those of the report, which reads the state of the nodes.
 
-use bivouac::Run;
-use bivouac::trace::{RowKind, Status};
+use bivouac::trace::{EventKind, Status};
+use bivouac::{Run, ledger};
 use serde_json::json;
 use std::fmt::Write;
 
@@ -27,9 +27,9 @@ fn changes(run: &Run, property: &str) -> Vec<(u64, Status, Vec<u32>)> {
 }
 
 /// The tick, node and value of each row of a kind.
-fn rows(run: &Run, kind: RowKind) -> Vec<(u64, u32, u8)> {
+fn rows(run: &Run, kind: EventKind) -> Vec<(u64, u32, u8)> {
     let rows = run.trace().rows();
-    let found = (0..rows.kind.len()).filter(|&row| rows.kind[row] == kind as u8);
+    let found = (0..rows.kind.len()).filter(|&row| rows.kind[row] == kind.0);
     found.map(|row| (rows.time.at(row), rows.node[row], rows.value[row])).collect()
 }
 
@@ -73,11 +73,11 @@ fn a_failed_program_has_no_verdicts() {
 #[test]
 fn gossip_fails_to_converge_when_a_second_version_is_stored() {
     let run = finish("alg=gossip&n=9&produce_count=1");
-    let mut stores = rows(&run, RowKind::Store).into_iter().filter(|row| row.1 < 9);
+    let mut stores = rows(&run, ledger::STORE).into_iter().filter(|row| row.1 < 9);
     let first = stores.next().expect("a peer gets the payment");
     let (t, node, _) = stores.find(|row| row.2 != first.2).expect("it has two versions");
     let found = changes(&run, "convergence");
-    let made = run.trace().items()[0].tick;
+    let made = ledger::items(run.trace())[0].tick;
     let expected = [(0, Status::Vacuous), (made, Status::Undecided), (t, Status::Violated)];
     assert_eq!(found.iter().map(|it| (it.0, it.1)).collect::<Vec<_>>(), expected);
     assert!(found[2].2.contains(&node));
@@ -89,7 +89,7 @@ fn a_reversed_payment_violates_finality_for_good() {
         "alg=lottery&n=6&mine_mean=100000&confirm=1&produce_count=4&blocks=40\
          &part=0.1.2&part_from=500000&part_to=3000000&topo=complete&gossip=flood&seed=5",
     );
-    let (t, node, _) = rows(&run, RowKind::Reverse)[0];
+    let (t, node, _) = rows(&run, ledger::REVERSE)[0];
     let expected = [(0, Status::Held, vec![]), (t, Status::Violated, vec![node])];
     assert_eq!(changes(&run, "finality"), expected);
 }

@@ -9,7 +9,7 @@
 mod scenarios;
 
 use bivouac::Scenario;
-use bivouac::protocols::benor::evaluation::evaluate as evaluate_random_agreement;
+use bivouac::protocols::ben_or::evaluation::evaluate as evaluate_random_agreement;
 use bivouac::protocols::neighbours::evaluation::evaluate;
 use bivouac::sweep::RunResult;
 use scenarios::Pick;

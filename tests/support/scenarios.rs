@@ -17,7 +17,7 @@ impl Pick {
     /// A whole number from `low` to `high`, both included.
     pub(crate) fn between(&mut self, low: u32, high: u32) -> u32 {
         self.picked += 1;
-        let bits = draw(self.seed, Purpose::Lie, &[self.picked]);
+        let bits = draw(self.seed, Purpose::LIE, &[self.picked]);
         low + below(u64::from(high - low) + 1, bits) as u32
     }
 
@@ -119,7 +119,7 @@ pub(crate) fn tables_without_silence(n: u32) -> Vec<String> {
 pub(crate) fn tables_of(text: &str) -> Vec<String> {
     let scenario = bivouac::Scenario::parse(text).expect("a valid text");
     let m = scenario.config::<OmConfig>().m;
-    let messages = traitor_messages(scenario.n, m, &scenario.bad);
+    let messages = traitor_messages(scenario.n, m, &scenario.faulty);
     let table = |number: usize| {
         let says = |place: usize| ["a", "r", "x"][number / 3_usize.pow(place as u32) % 3];
         let lies = messages.iter().enumerate().map(|(place, key)| format!("{key}-{}", says(place)));

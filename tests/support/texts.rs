@@ -3,8 +3,9 @@
 
 use crate::scenarios::Pick;
 use bivouac::describe;
+use bivouac::protocols::PARAMS;
 use bivouac::scenario::ParamType;
-use bivouac::scenario::params::{PARAMS, Param};
+use bivouac::scenario::params::Param;
 
 /// Names with empty, accented, invisible and other difficult characters, escaped.
 const WORDS: [&str; 8] =
@@ -20,7 +21,7 @@ pub(crate) fn random_text(pick: &mut Pick) -> String {
     let mut pairs = vec![format!("alg={algorithm}"), format!("n={n}")];
     let seldom = pick.between(1, 20);
     let skipped = ["v", "c", "req", "alg", "n"];
-    for param in PARAMS.iter().filter(|param| param.belongs_to(algorithm)) {
+    for param in PARAMS.all().iter().filter(|param| param.belongs_to(algorithm)) {
         if !skipped.contains(&param.key) && pick.between(0, seldom) == 0 {
             pairs.push(format!("{}={}", param.key, value(pick, param, n)));
         }

@@ -1,6 +1,6 @@
 //! The trace as CSV: a line for each row, with names instead of numbers. Missing values are empty.
 
-use bivouac::trace::{CHANGE_NAMES, Changes, NO_VALUE, NONE, ROW_KIND_NAMES, Trace};
+use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE, Trace};
 use bivouac::{Alphabet, Value};
 use std::io::{self, Write};
 
@@ -16,7 +16,7 @@ pub(crate) fn rows(trace: &Trace, alphabet: Alphabet, out: &mut dyn Write) -> io
             out,
             "{row},{},{},{},{},{},{},{},{},{},{}",
             rows.time.at(row),
-            ROW_KIND_NAMES[usize::from(rows.kind[row])],
+            EVENT_NAMES[usize::from(rows.kind[row])],
             number(rows.node[row]),
             number(rows.peer[row]),
             number(rows.message[row]),

@@ -2,7 +2,7 @@
 //! way.
 
 use crate::{link, sentences};
-use bivouac::scenario::{escape, params};
+use bivouac::scenario::escape;
 use bivouac::{Notice, Preview, Scenario};
 use std::ffi::OsString;
 use std::path::Path;
@@ -127,7 +127,9 @@ fn is_program(word: &str) -> bool {
 /// The words of a command line, in which `--n 7` and `--n=7` become `n=7`, and so do the other keys
 /// of a scenario.
 pub(crate) fn with_options_as_settings(mut words: impl Iterator<Item = OsString>) -> Vec<OsString> {
-    let is_setting = |option: &&str| params::PARAMS.iter().any(|param| param.key == key(option));
+    let is_setting = |option: &&str| {
+        bivouac::protocols::PARAMS.all().iter().any(|param| param.key == key(option))
+    };
     let mut result = Vec::new();
     while let Some(word) = words.next() {
         let option = word.to_str().and_then(|word| word.strip_prefix("--"));

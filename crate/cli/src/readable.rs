@@ -1,7 +1,7 @@
 //! The table of a sweep's cells for people: the columns that matter most, with small bars.
 
 use crate::sentences::{filled, text};
-use bivouac::analysis::rounding::{decimal, scaled};
+use bivouac::rounding::{decimal, scaled};
 use bivouac::sweep::{Columns, Form, Row, Share, Summary};
 use serde_json::json;
 use std::io::{self, Write};

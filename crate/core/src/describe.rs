@@ -1,12 +1,12 @@
 //! Everything that a scenario can contain, as data: for the editor, and for people who write
 //! scenarios.
 
-use crate::analysis::measures::{MEASURES, Measure};
-use crate::protocol::Algorithm;
-use crate::protocol::PROTOCOLS;
-use crate::scenario::params::{PARAMS, Param};
-use crate::terms::Alphabet;
-use crate::trace::{OUTCOME_NAMES, ROW_KIND_NAMES};
+use bivouac_protocols::protocol::Algorithm;
+use bivouac_protocols::protocol::report::Measure;
+use bivouac_protocols::{EVENT_NAMES, MEASURES, PARAMS, PROTOCOLS};
+use bivouac_scenario::Alphabet;
+use bivouac_scenario::params::Param;
+use bivouac_sim::trace::OUTCOME_NAMES;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -43,10 +43,10 @@ pub fn describe() -> Description {
         engine: crate::MAJOR_VERSION,
         algorithms: PROTOCOLS.iter().map(|protocol| protocol.algorithm()).collect(),
         library: PROTOCOLS.iter().filter_map(|it| Some((it.name(), it.library_title()?))).collect(),
-        params: &PARAMS,
+        params: PARAMS.all(),
         orders: Alphabet::Orders.names(),
         values: Alphabet::Letters.names(),
-        kinds: &ROW_KIND_NAMES,
+        kinds: &EVENT_NAMES,
         outcomes: &OUTCOME_NAMES,
         measures: &MEASURES,
     }

@@ -10,54 +10,63 @@
 //! assert_eq!(report.decisions, [None, Some("a"), Some("a"), Some("a")]);
 //! ```
 
-pub mod analysis;
 mod describe;
-mod protocol;
-pub mod protocols;
-pub mod questions;
 mod request;
-mod run;
-pub mod scenario;
-mod simulation;
-mod terms;
-pub mod trace;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use analysis::conditions::Condition;
-pub use analysis::forecast::{
-    Forecast, HeardCounts, LoyalDecisions, PathMessage, PathMessages, path_messages,
+pub use bivouac_analysis::{map, search, sweep};
+pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
+pub use bivouac_protocols::protocol::analyses::{
+    Count, Forecast, HeardCounts, Level, LineMoment, LoyalDecisions, PathMessage, PathMessages,
+    ProgramCall, Reply, ReportTree, Tally, Variable, path_messages,
 };
-pub use analysis::measures::{MEASURES, Measure};
-pub use analysis::moment::{
-    Count, Level, LineMoment, ProgramCall, Reply, ReportTree, Tally, Variable,
+pub use bivouac_protocols::protocol::preview::{Cost, Nearest, Preview, Valid, preview};
+pub use bivouac_protocols::protocol::properties::{self, Condition};
+pub use bivouac_protocols::protocol::report::{
+    Answer, Counts, Generals, InstanceReport, InterventionReport, Measure, NodeReport, Output,
+    Pair, Printed, Report, RunFault, Verdict,
 };
-pub use analysis::report::{
-    Answer, Counts, Generals, InstanceReport, InterventionReport, NodeReport, Output, Pair,
-    Printed, Report, RunFault, Verdict,
+pub use bivouac_protocols::protocol::run::{Progress, Run};
+pub use bivouac_protocols::protocol::{
+    Algorithm, AlgorithmStep, Analyses, RunTraits, Scenario, Speed, ValidDecision,
 };
-pub use analysis::{checks, map, search, sweep};
+pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
+pub use bivouac_scenario::{ATTACK, Alphabet, InputError, Notice, RETREAT, Source, TEXT_MAX};
+pub use bivouac_sim::adversary::Adversary;
+pub use bivouac_sim::engine::{
+    AnyNodes, Engine, Faults, Input, Instance, Nodes, Observation, Observer, World,
+};
+pub use bivouac_sim::fields::{Fields, MessageKind};
+pub use bivouac_sim::message_key::{MessageKey, Path, SequenceKey, Step};
+pub use bivouac_sim::network::{Network, Route, Transfer, topology};
+pub use bivouac_sim::node::{
+    Context, Effect, Message, MessageMeta, MessageView, Node, NodeEvent, Randomness, Timer,
+    Validated,
+};
+pub use bivouac_sim::rng::{Draws, Purpose, Stream, below, draw};
+pub use bivouac_sim::{
+    NO_PROPOSAL, NOTHING, NodeId, Round, SubjectId, TAMPERED, Tick, VALUES_MAX, Value,
+};
 pub use describe::{Description, describe};
-pub use protocol::{Algorithm, AlgorithmStep, Analyses, RunTraits, Speed, ValidDecision};
 pub use request::Request;
-pub use run::{Progress, Run};
-pub use scenario::preview::{Cost, Nearest, Preview, Valid, preview};
-pub use scenario::{InputError, Notice, Scenario, Source, TEXT_MAX};
-pub use simulation::adversary::Adversary;
-pub use simulation::engine::{
-    AnyNodes, Engine, Input, Instance, Interventions, Nodes, Observation, Observer, World,
-};
-pub use simulation::fields::{Fields, MessageKind};
-pub use simulation::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
-pub use simulation::message_key::{MessageKey, SequenceKey, Step};
-pub use simulation::network::{Network, Route, Transfer, topology};
-pub use simulation::node::{
-    Context, Effect, Message, MessageMeta, MessageView, Node, NodeEvent, NodeEventKind, Randomness,
-    Timer, Validated,
-};
-pub use simulation::path::Path;
-pub use simulation::rng::{Draws, Purpose, Stream, below, draw};
-pub use terms::{
-    ATTACK, Alphabet, MAJOR_VERSION, NO_PROPOSAL, NOTHING, NodeId, RETREAT, Round, SubjectId,
-    TAMPERED, Tick, VALUES_MAX, Value,
-};
+
+pub use bivouac_analysis::questions;
+pub use bivouac_protocols as protocols;
+pub use bivouac_protocols::ledger;
+pub use bivouac_protocols::protocol::rounding;
+
+/// The text of scenarios, and what it describes.
+pub mod scenario {
+    pub use bivouac_protocols::protocol::cost;
+    pub use bivouac_protocols::protocol::scenario::{Reading, Scenario, Strategy};
+    pub use bivouac_scenario::*;
+    pub use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
+}
+
+/// The record of a run, and its buffer for the page.
+pub mod trace {
+    pub use bivouac_protocols::EVENT_NAMES;
+    pub use bivouac_protocols::protocol::encode;
+    pub use bivouac_sim::trace::*;
+}

@@ -12,7 +12,7 @@ pub(crate) struct TraceBuffer {
 }
 
 impl Sink for TraceBuffer {
-    fn room(&mut self, bytes: usize) {
+    fn reserve(&mut self, bytes: usize) {
         self.bytes = Uint8Array::new_with_length(bytes as u32);
     }
 

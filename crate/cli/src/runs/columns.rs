@@ -4,8 +4,8 @@
 use crate::arrow::{Bits, Column, ColumnType};
 use crate::sentences;
 use bivouac::MEASURES;
-use bivouac::checks::{Agreement, Validity};
-use bivouac::scenario::params::PARAMS;
+use bivouac::properties::{Agreement, Validity};
+use bivouac::protocols::PARAMS;
 use bivouac::sweep::RunResult;
 
 /// A column and where its values come from.
@@ -105,7 +105,7 @@ pub(crate) fn outcome() -> Vec<KnownColumn> {
                    the other columns are empty.";
     let rounds = "How many rounds the run took, or after how many it was stopped.";
     let error = "Whether the program failed. Then the verdicts and measures are empty.";
-    let programs = PARAMS.iter().filter(|param| param.key == "py");
+    let programs = PARAMS.all().iter().filter(|param| param.key == "py");
     let programs: Vec<&str> = programs.flat_map(|param| param.algorithms).copied().collect();
     let failed = ColumnSource::ResultField(ResultField::Error);
     let first = [

@@ -1,0 +1,368 @@
+//! Questions about a scenario, as the lessons ask them: one line of text in, a short answer out.
+//!
+//! ```text
+//! question = subject [" is " expected] [" with " changes]
+//! expected = answer | "at least " n | "at most " n
+//!          | "less"                    than without the changes
+//! subject  = "decision of " node       what a node decides: a, r, …, or none
+//!          | "agreement" | "validity"  the verdict on the run: held, violated, …
+//!          | "rounds" | "messages"     a number of the run; also a measure, such as tampered_pm
+//!          | "percent of " n " runs where " verdict or number "=" answer
+//!                                      of 100 runs with different seeds, how many have this answer
+//!          | "greatest " number " in " n " runs" | "mean " number " in " n " runs"
+//!          | "unbreakable"             yes if no lie breaks agreement or validity, whoever lies
+//!          | "breaks in " n " tries"    yes if a search with `n` tries finds a run that breaks
+//!                                      the promise; no proves nothing
+//!          | "fewest lies against " verdict
+//!                                      how few lies of the traitors break agreement or validity
+//!          | "same messages to " node  yes if the node hears the same with the changes as without
+//!          | "smallest " key " where " question        the least value that makes the answer yes
+//! changes  = key=value{&key=value}     settings that replace those of the scenario; an empty value
+//!                                      takes the setting away
+//! ```
+//!
+//! A question with `is` is answered with yes or no. A lesson's goal is such a
+//! question: it is reached when the answer is yes. If a program fails in a run that a subject
+//! needs, its answer is `error`, with that run.
+
+mod facts;
+
+use crate::map::{self, Finding, Ground};
+use crate::search::Search;
+use bivouac_protocols::protocol::Scenario;
+use bivouac_protocols::protocol::analyses::{Goal, SearchReport};
+use bivouac_protocols::protocol::report::Report;
+use bivouac_protocols::protocol::run::Run;
+use bivouac_scenario::{Allowed, InputError};
+use bivouac_sim::NodeId;
+use bivouac_sim::trace::Outcome;
+use serde::Serialize;
+
+/// How many tables of lies are tried for each set of traitors.
+const TRIES: u64 = 50_000;
+/// How many of them at a time.
+const STEPS: u64 = 1_000;
+/// The values among which the smallest is sought.
+const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
+/// The settings that each say who is a traitor: one replaces the others.
+const FAULTY_COUNT: [&str; 3] = ["bad", "t", "t_pm"];
+
+/// The answer if the program fails.
+const ERROR: &str = "error";
+
+/// How a question begins.
+const SUBJECTS: &[&str] = &[
+    "decision of",
+    "agreement",
+    "validity",
+    "rounds",
+    "messages",
+    "percent of",
+    "greatest",
+    "mean",
+    "unbreakable",
+    "breaks in",
+    "fewest lies against",
+    "same messages to",
+    "smallest",
+];
+
+/// The answer to a question.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct QuestionAnswer {
+    /// The answer: a value, a verdict, a number, yes or no.
+    pub answer: String,
+    /// A scenario whose run shows it, if one run can.
+    pub scenario: Option<String>,
+}
+
+impl QuestionAnswer {
+    fn new(answer: impl Into<String>, scenario: &str) -> Self {
+        Self { answer: answer.into(), scenario: Some(scenario.into()) }
+    }
+}
+
+/// Answers a question about the scenario of a text.
+///
+/// # Errors
+/// All that is wrong with the scenario, or an error that lists how questions begin.
+pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let (subject, changes) = question.split_once(" with ").unwrap_or((question, ""));
+    let text = changed(scenario, changes);
+    if let Some(node) = subject.strip_prefix("same messages to ") {
+        let node = node_id(node)?;
+        let runs = [Run::begin(scenario)?.finish(), Run::begin(&text)?.finish()];
+        if let Some(failed) = runs.iter().map(Run::report).find(|it| it.verdict.is_none()) {
+            return Ok(QuestionAnswer::new(ERROR, &failed.scenario));
+        }
+        let same = messages_to(node, &runs[0]) == messages_to(node, &runs[1]);
+        return Ok(QuestionAnswer::new(yes_or_no(same), scenario));
+    }
+    if let Some((key, condition)) =
+        subject.strip_prefix("smallest ").and_then(|rest| rest.split_once(" where "))
+    {
+        return smallest(key, condition, &text);
+    }
+    if let Some((subject, expected)) = subject.split_once(" is ") {
+        let found = answer(subject, &text)?;
+        if expected == "less" && found.answer != ERROR {
+            let before = answer(subject, scenario)?;
+            let less = number(&found.answer) < number(&before.answer);
+            return Ok(QuestionAnswer { answer: yes_or_no(less).into(), ..before });
+        }
+        let yes = is_as_expected(&found.answer, expected);
+        return Ok(QuestionAnswer { answer: yes_or_no(yes).into(), ..found });
+    }
+    if let Some(runs) = subject.strip_prefix("percent of ") {
+        return facts::percent(runs, &text);
+    }
+    if let Some(runs) = subject.strip_prefix("greatest ") {
+        return facts::greatest(runs, &text);
+    }
+    if let Some(runs) = subject.strip_prefix("mean ") {
+        return facts::mean(runs, &text);
+    }
+    if subject == "unbreakable" {
+        return unbreakable(&text);
+    }
+    if let Some(tries) = subject.strip_prefix("breaks in ") {
+        return breaks(tries, &text);
+    }
+    if let Some(verdict) = subject.strip_prefix("fewest lies against ") {
+        return fewest_lies(verdict, &text);
+    }
+    let Some(node) = subject.strip_prefix("decision of ") else {
+        return facts::of_run(subject, &text);
+    };
+    let Report { decisions, verdict, .. } = Run::begin(&text)?.finish().report();
+    let decision = decisions.get(node_id(node)? as usize).ok_or_else(|| no_question(subject))?;
+    Ok(QuestionAnswer::new(verdict.map_or(ERROR, |_| decision.unwrap_or("none")), &text))
+}
+
+const fn yes_or_no(yes: bool) -> &'static str {
+    if yes { "yes" } else { "no" }
+}
+
+/// An answer as a number, if it is one.
+fn number(answer: &str) -> Option<u64> {
+    answer.parse().ok()
+}
+
+fn is_as_expected(answer: &str, expected: &str) -> bool {
+    if let Some(least) = expected.strip_prefix("at least ") {
+        return number(answer) >= number(least);
+    }
+    match expected.strip_prefix("at most ") {
+        Some(most) => number(answer).is_some_and(|answer| Some(answer) <= number(most)),
+        None => answer == expected,
+    }
+}
+
+/// The error for a text that is not a question.
+fn no_question(got: &str) -> Vec<InputError> {
+    vec![InputError::value("question", got, Allowed::one_of(SUBJECTS, got))]
+}
+
+fn node_id(text: &str) -> Result<NodeId, Vec<InputError>> {
+    text.parse().map_err(|_| no_question(text))
+}
+
+/// The text of a scenario with other settings.
+fn changed(scenario: &str, changes: &str) -> String {
+    if changes.is_empty() {
+        return scenario.into();
+    }
+    let key = |pair: &str| pair.split('=').next().map(String::from).unwrap_or_default();
+    let mut replaced: Vec<String> = changes.split('&').map(key).collect();
+    if replaced.iter().any(|key| FAULTY_COUNT.contains(&&**key)) {
+        replaced.extend(FAULTY_COUNT.map(String::from));
+    }
+    let stored = scenario.split('&').filter(|pair| !replaced.contains(&key(pair)));
+    let given = changes.split('&').filter(|pair| !pair.ends_with('='));
+    stored.chain(given).collect::<Vec<_>>().join("&")
+}
+
+/// A message as its receiver sees it: round, sender, value and, among generals, who passed it on.
+type Heard = (u16, NodeId, u8, Vec<u16>);
+
+/// What reaches a node in a run, in an order that does not depend on when it arrives.
+fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
+    let trace = run.trace();
+    let messages = trace.messages();
+    let arrived = (0..messages.to.len()).filter(|&message| {
+        messages.to[message] == node && messages.outcome[message] == Outcome::Delivered as u8
+    });
+    let relayed = run.scenario().traits().commander;
+    let path = |message: usize| {
+        if relayed { trace.path(message as u32).to_vec() } else { Vec::new() }
+    };
+    let mut heard: Vec<Heard> = arrived
+        .map(|id| (messages.round[id], messages.from[id], messages.value[id], path(id)))
+        .collect();
+    heard.sort_unstable();
+    heard
+}
+
+/// The least value of a setting with which a question is answered with yes. Values that the
+/// scenario does not allow are passed over. The run shows why the value before is not enough, if
+/// one run can.
+fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let mut found = Err(no_question(condition));
+    let mut failing = None;
+    for value in VALUES {
+        let scenario = changed(scenario, &format!("{key}={value}"));
+        match answer(condition, &scenario) {
+            Ok(reply) if reply.answer == "yes" => {
+                let scenario = failing.or(reply.scenario);
+                return Ok(QuestionAnswer { answer: value.to_string(), scenario });
+            }
+            Ok(reply) => {
+                failing = reply.scenario;
+                found = Ok(QuestionAnswer { answer: "none".into(), scenario: None });
+            }
+            Err(_) => {}
+        }
+    }
+    found
+}
+
+/// Whether loyal generals obey and agree, whoever the traitors are and whatever they say. If not,
+/// the scenario has lies that show it.
+fn unbreakable(scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let judgement = map::judge(scenario, TRIES)?;
+    let findings = [&judgement.validity, &judgement.agreement];
+    let proved = |finding: &Finding| matches!(finding.ground, Ground::Theorem | Ground::Exhausted);
+    // Validity must be proved. Agreement needs two loyal lieutenants to have a meaning.
+    let holds = proved(&judgement.validity)
+        && (proved(&judgement.agreement) || judgement.agreement.ground == Ground::Vacuous);
+    if holds {
+        return Ok(QuestionAnswer::new("yes", scenario));
+    }
+    let broken = findings.into_iter().find(|finding| finding.ground == Ground::Violated);
+    let scenario = broken.and_then(|finding| finding.scenario.clone());
+    Ok(QuestionAnswer { answer: "no".into(), scenario })
+}
+
+/// Whether a search finds a run that breaks the promise: `500 tries`. If so, the run is shown.
+fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let budget = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
+    let budget =
+        budget.filter(|budget| (1..=TRIES).contains(budget)).ok_or_else(|| no_question(tries))?;
+    let mut search =
+        Search::begin(&Scenario::parse(text)?, Goal::Most, budget).map_err(|error| vec![error])?;
+    while !search.advance(budget).done {}
+    let SearchReport { scenario: found, fault, .. } = search.report();
+    let answer = fault.map_or(yes_or_no(found.is_some()), |_| ERROR).into();
+    Ok(QuestionAnswer { answer, scenario: found.or_else(|| Some(text.into())) })
+}
+
+/// How few lies of the scenario's traitors break a verdict, with a scenario that has them.
+fn fewest_lies(verdict: &str, scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let goal = match verdict {
+        "agreement" => Goal::Agreement,
+        "validity" => Goal::Validity,
+        _ => return Err(no_question(verdict)),
+    };
+    let begun = Search::begin(&Scenario::parse(scenario)?, goal, TRIES);
+    let mut search = begun.map_err(|error| vec![error])?;
+    while !search.advance(STEPS).done {}
+    let report = search.report();
+    let answer = report.scenario.as_ref().map_or("none".into(), |_| report.lies.to_string());
+    let answer = report.fault.map_or(answer, |_| ERROR.into());
+    Ok(QuestionAnswer { answer, scenario: report.scenario })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ask(question: &str, scenario: &str) -> String {
+        answer(question, scenario).expect("a question about a valid scenario").answer
+    }
+
+    const THREE: &str = "v=1&alg=om&n=3&t=1";
+
+    #[test]
+    fn a_run_is_asked_for_decisions_and_verdicts() {
+        assert_eq!(ask("decision of 1", THREE), "r");
+        assert_eq!(ask("decision of 1 with n=4", THREE), "a");
+        assert_eq!(ask("decision of 0", THREE), "none");
+        assert_eq!(ask("validity", THREE), "violated");
+        assert_eq!(ask("agreement", "v=1&alg=om&n=4&m=0&bad=0&adv=split"), "violated");
+        assert_eq!(ask("validity is held with n=4", THREE), "yes");
+    }
+
+    /// The case by which Lamport shows that three are too few: the lieutenant cannot know who lies.
+    #[test]
+    fn a_lieutenant_hears_the_same_whoever_of_the_two_others_lies() {
+        let commander = "v=1&alg=om&n=3&bad=0&adv=scripted&say=0-1-a.0-2-r";
+        assert_eq!(ask("same messages to 1 with t=1&adv=retreat&say=", commander), "yes");
+        assert_eq!(ask("same messages to 1 with t=1&adv=honest&say=", commander), "no");
+    }
+
+    #[test]
+    fn unbreakable_asks_for_3m_plus_1_generals_and_shows_a_lie_where_there_are_fewer() {
+        assert_eq!(ask("unbreakable with n=4", THREE), "yes");
+        assert_eq!(ask("unbreakable with n=2", THREE), "no");
+        let seven = answer("smallest n where unbreakable with t=2", THREE).expect("a question");
+        assert_eq!(seven.answer, "7");
+        let six = seven.scenario.expect("lies that six do not cope with");
+        assert_eq!(ask("validity", &six), "violated");
+        let shown = answer("unbreakable", THREE).expect("generals").scenario.expect("a lie");
+        assert_eq!(ask("validity", &shown), "violated");
+    }
+
+    #[test]
+    fn the_fewest_lies_are_counted_and_shown() {
+        const LIARS: &str = "v=1&alg=om&n=5&m=1&bad=0.4";
+        let found = answer("fewest lies against agreement", LIARS).expect("generals");
+        assert_eq!(found.answer, "2");
+        assert_eq!(ask("agreement", &found.scenario.expect("lies")), "violated");
+        assert_eq!(ask("fewest lies against agreement with bad=4", LIARS), "none");
+        assert_eq!(ask("fewest lies against validity with n=3&bad=2", LIARS), "1");
+    }
+
+    /// Ben-Or's bound for peers that lie: more than five times as many peers.
+    #[test]
+    fn many_runs_are_counted_and_one_of_them_is_shown() {
+        const FIVE: &str = "v=1&alg=benor&n=5&t=1&adv=split&rounds=50";
+        let held = "percent of 40 runs where agreement=held";
+        assert_eq!(ask(&format!("{held} with n=6"), FIVE), "100");
+        assert_eq!(ask(&format!("{held} is 100"), FIVE), "no");
+        let shown = answer(held, FIVE).expect("votes").scenario.expect("a run");
+        assert_eq!(ask("agreement", &shown), "held");
+        let longest = answer("greatest rounds in 40 runs with n=6", FIVE).expect("votes");
+        assert_eq!(ask("rounds", &longest.scenario.expect("a run")), longest.answer);
+        assert_eq!(ask("greatest rounds in 40 runs is at most 99", FIVE), "yes");
+        assert_eq!(ask("mean rounds in 40 runs is less with n=9", FIVE), "yes");
+    }
+
+    #[test]
+    fn a_search_breaks_what_the_theorem_says_can_be_broken() {
+        assert_eq!(ask("breaks in 100 tries", THREE), "yes");
+        assert_eq!(ask("breaks in 100 tries with n=4", THREE), "no");
+        let shown = answer("breaks in 100 tries", THREE).expect("generals").scenario;
+        assert_eq!(ask("validity", &shown.expect("a run")), "violated");
+    }
+
+    #[test]
+    fn a_text_that_is_not_a_question_is_refused() {
+        for question in [
+            "",
+            "is",
+            "decision of",
+            "decision of 9",
+            "smallest n where",
+            "weather",
+            "fewest lies against rain",
+            "percent of 9 runs",
+            "percent of 0 runs where agreement=held",
+            "greatest rounds",
+            "breaks in 0 tries",
+        ] {
+            assert!(answer(question, THREE).is_err(), "{question}");
+        }
+        assert!(answer("agreement with n=x", THREE).is_err());
+    }
+}

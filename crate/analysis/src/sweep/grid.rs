@@ -1,0 +1,379 @@
+//! The grid of a sweep: a scenario, the keys that vary, and how many seeds each cell runs.
+
+use bivouac_protocols::protocol::Scenario;
+use bivouac_scenario::{Allowed, InputError, ParamType};
+use bivouac_sim::rng::{Purpose, draw};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::sync::OnceLock;
+
+/// What is swept.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Grid {
+    /// The scenario, in which each cell replaces the keys that vary.
+    scenario: String,
+    /// The keys that vary, with their values; keys that vary together share an axis.
+    axes: Vec<Axis>,
+    /// How many seeds each cell runs.
+    seeds: u64,
+    #[serde(skip)]
+    cells: Vec<Cell>,
+}
+
+/// Keys that vary together, and the values they take in turn.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Axis {
+    keys: Vec<String>,
+    values: Vec<Vec<String>>,
+}
+
+/// One cell: a value for each key that varies.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cell {
+    /// The keys and their values, in the order of the axes.
+    pub values: Vec<(String, String)>,
+    /// The scenario, still without the run's own seed.
+    text: String,
+    /// The scenario's seed, from which those of the runs derive. It is read when it is first
+    /// needed, because a grid may have a million cells.
+    seed: OnceLock<u64>,
+}
+
+/// A piece of work: some seeds of one cell.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Block {
+    /// The cell's number.
+    pub cell: usize,
+    /// The numbers of the seeds.
+    pub seeds: Range<u64>,
+}
+
+/// How many seeds a block has. The parts of a sweep are counted in blocks, so it must not change.
+const BLOCK: u64 = 64;
+/// The most cells, and the most seeds of one.
+const CELLS_MAX: usize = 1_000_000;
+const SEEDS_MAX: u64 = 1_000_000_000;
+const TOO_MANY: Allowed = Allowed::Entries { max: CELLS_MAX };
+
+impl Grid {
+    /// The grid of a scenario, the axes such as `n=4..16`, `adv=flip.split` or, for keys that vary
+    /// together, `n-t=9-3.4-2`, and a number of seeds.
+    ///
+    /// # Errors
+    /// An axis that is malformed, or too many cells or seeds.
+    pub fn new(scenario: &str, axes: &[String], seeds: u64) -> Result<Self, InputError> {
+        let axes = axes.iter().map(|axis| read_axis(axis)).collect::<Result<Vec<_>, _>>()?;
+        let grid = Self { scenario: unpacked_text(scenario), axes, seeds, cells: Vec::new() };
+        grid.with_cells()
+    }
+
+    /// A grid that was written as JSON.
+    ///
+    /// # Errors
+    /// A grid that could not have been written.
+    pub fn from_json(json: &serde_json::Value) -> Result<Self, InputError> {
+        let unreadable = |_| InputError::value("sweep", &json.to_string(), Allowed::Axis);
+        let grid: Self = serde_json::from_value(json.clone()).map_err(unreadable)?;
+        grid.with_cells()
+    }
+
+    fn with_cells(mut self) -> Result<Self, InputError> {
+        if !(1..=SEEDS_MAX).contains(&self.seeds) {
+            let allowed = Allowed::Type(ParamType::Int { min: 1, max: SEEDS_MAX });
+            return Err(InputError::value("seeds", &self.seeds.to_string(), allowed));
+        }
+        let mut seen = BTreeSet::new();
+        if let Some((key, _)) = self.keys().into_iter().find(|(key, _)| !seen.insert(*key)) {
+            return Err(InputError::value("vary", key, Allowed::Once));
+        }
+        let lengths = self.axes.iter().map(|axis| axis.values.len() as u128);
+        let count = lengths.fold(1, u128::saturating_mul);
+        if count > CELLS_MAX as u128 {
+            return Err(InputError::value("vary", &count.to_string(), TOO_MANY));
+        }
+        let mut cells = vec![Vec::new()];
+        for axis in &self.axes {
+            let extend = |cell: &Vec<(String, String)>| -> Vec<Vec<(String, String)>> {
+                let with = |values: &Vec<String>| {
+                    let pairs = axis.keys.iter().cloned().zip(values.iter().cloned());
+                    cell.iter().cloned().chain(pairs).collect()
+                };
+                axis.values.iter().map(with).collect()
+            };
+            cells = cells.iter().flat_map(extend).collect();
+        }
+        self.cells = cells.into_iter().map(|values| Cell::new(&self.scenario, values)).collect();
+        Ok(self)
+    }
+
+    /// The cells, the last axis varying fastest.
+    pub fn cells(&self) -> &[Cell] {
+        &self.cells
+    }
+
+    /// How many seeds each cell runs.
+    pub fn seeds(&self) -> u64 {
+        self.seeds
+    }
+
+    /// The keys that vary, in the order of the axes, each with its values.
+    pub fn keys(&self) -> Vec<(&str, Vec<&str>)> {
+        let mut keys = Vec::new();
+        for axis in &self.axes {
+            for (index, key) in axis.keys.iter().enumerate() {
+                let values = axis.values.iter().map(|values| values[index].as_str());
+                keys.push((key.as_str(), values.collect()));
+            }
+        }
+        keys
+    }
+
+    /// The algorithms that its cells name.
+    pub fn algorithms(&self) -> BTreeSet<&str> {
+        let pairs = self.cells.iter().flat_map(|cell| cell.text.split('&'));
+        pairs.filter_map(|pair| pair.strip_prefix("alg=")).collect()
+    }
+
+    /// All the work, in order.
+    pub fn blocks(&self) -> impl Iterator<Item = Block> + '_ {
+        (0..self.block_count()).map(|number| self.block(number))
+    }
+
+    /// How many blocks there are.
+    pub fn block_count(&self) -> u64 {
+        self.cells.len() as u64 * self.seeds.div_ceil(BLOCK)
+    }
+
+    /// The block with this number, below their count.
+    pub fn block(&self, number: u64) -> Block {
+        let each = self.seeds.div_ceil(BLOCK);
+        let start = number % each * BLOCK;
+        let seeds = start..(start + BLOCK).min(self.seeds);
+        Block { cell: (number / each) as usize, seeds }
+    }
+
+    /// The scenarios of a cell's runs with these numbers; `None` for a run whose text is not valid.
+    /// If the text is valid, it is read only once.
+    pub(crate) fn scenarios(
+        &self,
+        cell: usize,
+        seeds: Range<u64>,
+    ) -> impl Iterator<Item = Option<Scenario>> {
+        let cell = &self.cells[cell];
+        let model = self.read(cell);
+        cell.seed_as(|| model.as_ref().map(|model| model.seed));
+        seeds.map(move |index| {
+            let again = model.as_ref().and_then(|model| model.with_seed(self.seed(cell, index)));
+            again.or_else(|| Scenario::parse(&self.text(cell, index)).ok())
+        })
+    }
+
+    /// The scenario of a cell's run with this number.
+    pub fn text(&self, cell: &Cell, index: u64) -> String {
+        format!("{}&seed={}", cell.text, self.seed(cell, index))
+    }
+
+    /// The seed of a cell's run with this number.
+    pub fn seed(&self, cell: &Cell, index: u64) -> u64 {
+        let seed = cell.seed_as(|| self.read(cell).map(|scenario| scenario.seed));
+        draw(seed, Purpose::SWEEP, &[index])
+    }
+
+    /// The scenario of a cell with its own seed, if it is valid.
+    fn read(&self, cell: &Cell) -> Option<Scenario> {
+        Scenario::parse(&pairs(&self.scenario, &cell.values).join("&")).ok()
+    }
+}
+
+impl Cell {
+    fn new(scenario: &str, values: Vec<(String, String)>) -> Self {
+        let mut pairs = pairs(scenario, &values);
+        pairs.retain(|pair| !pair.starts_with("seed="));
+        Self { values, text: pairs.join("&"), seed: OnceLock::new() }
+    }
+
+    /// Its scenario's seed. `read` is called only the first time.
+    fn seed_as(&self, read: impl FnOnce() -> Option<u64>) -> u64 {
+        *self.seed.get_or_init(|| read().unwrap_or(1))
+    }
+
+    /// The scenario of the cell, without the seeds of its runs.
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+}
+
+/// A scenario's pairs, with these values in place of its own.
+fn pairs(scenario: &str, values: &[(String, String)]) -> Vec<String> {
+    let varied = |key: &str| values.iter().any(|(other, _)| other == key);
+    let stored = scenario.split('&').filter(|pair| {
+        let key = pair.split('=').next().unwrap_or_default();
+        !varied(key) && !key.is_empty()
+    });
+    let set = values.iter().map(|(key, value)| format!("{key}={value}"));
+    stored.map(ToString::to_string).chain(set).collect()
+}
+
+/// The scenario's text, neither packed nor with a checksum, because each cell replaces some keys.
+fn unpacked_text(scenario: &str) -> String {
+    let packed = scenario.split('&').any(|pair| pair.starts_with("c=") || pair.starts_with("z="));
+    let read = packed.then(|| Scenario::parse(scenario).ok()).flatten();
+    read.map_or_else(|| scenario.into(), |scenario| scenario.text())
+}
+
+/// Reads `n=4..16`, `n=4.7.10`, `adv=flip.split` or `n-t=9-3.4-2`. If there is a comma, only commas
+/// separate the values, and one may follow the last: `bad=0.1,5.6` has two, `bad=0.1,` has one.
+fn read_axis(text: &str) -> Result<Axis, InputError> {
+    let wrong = || InputError::value("vary", text, Allowed::Axis);
+    let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
+    let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
+    // Checked first, so that no long range is written out for an impossible key.
+    let letters = |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    if !keys.iter().all(|key| !key.is_empty() && letters(key)) {
+        return Err(wrong());
+    }
+    let has_commas = values.contains(',');
+    let values = match values.split_once("..") {
+        _ if has_commas => values.split_terminator(',').map(ToString::to_string).collect(),
+        Some((low, high)) => {
+            range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
+        }
+        None => values.split('.').map(ToString::to_string).collect(),
+    };
+    let split = |value: String| -> Vec<String> {
+        if keys.len() == 1 { vec![value] } else { value.split('-').map(String::from).collect() }
+    };
+    let values: Vec<Vec<String>> = values.into_iter().map(split).collect();
+    let is_value = |value: &String| (has_commas || !value.is_empty()) && !value.contains('&');
+    let fits = values.iter().all(|value| value.len() == keys.len() && value.iter().all(is_value));
+    if !fits {
+        return Err(wrong());
+    }
+    Ok(Axis { keys, values })
+}
+
+fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
+    let read = |text: &str| text.parse::<u64>().map_err(|_| Allowed::Axis);
+    let (low, high) = (read(low)?, read(high)?);
+    match high.checked_sub(low) {
+        None => Err(Allowed::Axis),
+        Some(steps) if steps >= CELLS_MAX as u64 => Err(TOO_MANY),
+        Some(_) => Ok((low..=high).map(|value| value.to_string()).collect()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn grid(axes: &[&str], seeds: u64) -> Result<Grid, InputError> {
+        let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
+        Grid::new("v=1&alg=om&n=4&t=1&seed=9", &axes, seeds)
+    }
+
+    #[test]
+    fn the_last_axis_varies_fastest_and_joined_keys_vary_together() {
+        let cells = |axes: &[&str]| -> Vec<String> {
+            let grid = grid(axes, 1).expect("a valid grid");
+            grid.cells().iter().map(|cell| cell.text().to_owned()).collect()
+        };
+        assert_eq!(cells(&["n=4..5", "t=0.1"]).len(), 4);
+        assert_eq!(cells(&["n=4..5", "t=0.1"])[1], "v=1&alg=om&n=4&t=1");
+        assert_eq!(cells(&["n-t=9-3.4-2"]), ["v=1&alg=om&n=9&t=3", "v=1&alg=om&n=4&t=2"]);
+    }
+
+    #[test]
+    fn blocks_cover_every_seed_of_every_cell_once() {
+        let grid = grid(&["t=0..2"], 130).expect("a valid grid");
+        let blocks: Vec<Block> = grid.blocks().collect();
+        assert_eq!(blocks.len(), 9);
+        assert_eq!(blocks[2], Block { cell: 0, seeds: 128..130 });
+        assert_eq!((grid.block_count(), grid.block(8)), (9, blocks[8].clone()));
+    }
+
+    /// Reads each text, and compares it with the first one with another seed. The seed decides who
+    /// and how many the traitors are, the order, the inputs, and whether a lie is possible.
+    #[test]
+    fn the_scenarios_of_a_cell_are_those_of_its_texts() {
+        for text in [
+            "v=1&alg=om&n=7&t=2&adv=random&pick=random&order=random",
+            "v=1&alg=om&n=9&t=random&m=2",
+            "v=1&alg=om&n=7&bad=1.3&seed=5&title=two",
+            "v=1&alg=om&n=5&t=2&pick=random&say=0-3-1-r",
+            "v=1&alg=om&n=6&t_pm=400&pick=random&rule=flat&do=drop-0-1-1",
+            "v=1&alg=neighbours&n=9&clients=2&t=2&pick=random&values=3&share_pm=1.2.3",
+            "v=1&alg=benor&n=8&t=random",
+            "v=1&alg=lottery&n=8&t=1&pick=random",
+            "v=1&alg=om&n=3&t=4",
+        ] {
+            let grid = Grid::new(text, &[], 40).expect("a grid");
+            let read = |index| Scenario::parse(&grid.text(&grid.cells()[0], index)).ok();
+            let each: Vec<_> = (0..40).map(read).collect();
+            assert_eq!(each.iter().any(Option::is_some), !text.ends_with("t=4"), "{text}");
+            assert_eq!(grid.scenarios(0, 0..40).collect::<Vec<_>>(), each, "{text}");
+        }
+    }
+
+    /// Compares the scenarios of each cell with those of its whole text, valid or not.
+    #[test]
+    fn the_runs_of_a_cell_do_not_depend_on_the_form_of_its_text() {
+        let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
+        let checked = "alg=om&n=4&t=1&seed=8";
+        let checked = format!("v=1&c={}&{checked}", bivouac_scenario::checksum(checked));
+        let (mut cells, mut invalid) = (0, 0);
+        for (text, axes) in [
+            ("v=1&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
+            ("v=1&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1.02.7.x", "adv=flip.nothing"]),
+            ("seed=5&v=1&alg=om&n=4", vec!["t=0..2"]),
+            ("v=1&alg=om&n=4&seed=3&seed=4", vec!["t=0..2"]),
+            (checked.as_str(), vec!["n=4..6"]),
+            (packed, vec!["n=4..6"]),
+            ("v=1&alg=gossip&n=9&e=1", vec!["alg=gossip.lottery.om.none", "until=1000.x"]),
+            ("nonsense", vec!["n=4..5"]),
+        ] {
+            let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
+            let grid = Grid::new(text, &axes, 3).expect("a grid");
+            assert!(grid.cells().iter().all(|cell| cell.seed.get().is_none()), "read in advance");
+            for (index, cell) in grid.cells().iter().enumerate() {
+                let (whole, plain) = pair_by_pair(&unpacked_text(text), &cell.values);
+                let seed = Scenario::parse(&whole).map_or(1, |scenario| scenario.seed);
+                let run = |index| format!("{plain}&seed={}", draw(seed, Purpose::SWEEP, &[index]));
+                let texts: Vec<String> = (0..3).map(run).collect();
+                let read: Vec<_> = texts.iter().map(|text| Scenario::parse(text).ok()).collect();
+                // The order of the two questions must not matter.
+                let again = Grid::new(text, &axes, 3).expect("a grid");
+                assert_eq!(again.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
+                assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
+                assert_eq!(grid.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
+                cells += 1;
+                invalid += usize::from(read[0].is_none());
+            }
+        }
+        assert!(invalid > 10 && cells - invalid > 30, "{invalid} of {cells} are invalid");
+    }
+
+    /// A cell's text, with the scenario's seed and without.
+    fn pair_by_pair(scenario: &str, values: &[(String, String)]) -> (String, String) {
+        let key = |pair: &&str| pair.split('=').next().unwrap_or_default().to_owned();
+        let varied = |pair: &&str| values.iter().any(|(other, _)| *other == key(pair));
+        let stored = scenario.split('&').filter(|pair| !key(pair).is_empty() && !varied(pair));
+        let stored = stored.map(ToString::to_string);
+        let set = values.iter().map(|(key, value)| format!("{key}={value}"));
+        let pairs: Vec<String> = stored.chain(set).collect();
+        let plain: Vec<String> =
+            pairs.iter().filter(|pair| !pair.starts_with("seed=")).cloned().collect();
+        (pairs.join("&"), plain.join("&"))
+    }
+
+    #[test]
+    fn an_invalid_axis_is_refused_with_its_text() {
+        for axis in ["n", "n=5..4", "n=", "n-t=9-3.4", "n=1..99999999999"] {
+            let error = grid(&[axis], 1).expect_err("no axis");
+            assert_eq!((error.key.as_str(), error.got.as_str()), ("vary", axis));
+        }
+        assert!(grid(&["n=4..5"], 0).is_err());
+        let twice = grid(&["n-t=9-3.4-2", "t=0..2"], 1).expect_err("two axes of t");
+        assert_eq!((twice.got.as_str(), twice.allowed), ("t", Allowed::Once));
+    }
+}

@@ -1,0 +1,74 @@
+//! The links of a node: the peers that sent a hello, in that order, and when each sent its last
+//! message.
+
+use bivouac_sim::{NodeId, Tick};
+
+/// A node's links, in the order in which they were made.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Links {
+    order: Vec<NodeId>,
+    /// By peer. A node has few links, so a sorted list is faster than a map.
+    last_message: Vec<(NodeId, Tick)>,
+    /// Whether links are given from the start and never checked.
+    given: bool,
+}
+
+impl Links {
+    /// Links to all these peers for the whole run, without a hello.
+    pub(crate) fn given(peers: &[NodeId]) -> Self {
+        Self { order: peers.to_vec(), last_message: Vec::new(), given: true }
+    }
+
+    /// The linked peers, in the order in which the links were made.
+    pub(crate) fn peers(&self) -> &[NodeId] {
+        &self.order
+    }
+
+    /// Whether there is a link to a peer that can be reached.
+    pub(crate) fn has(&self, peer: NodeId) -> bool {
+        self.given || self.index(peer).is_ok()
+    }
+
+    /// Whether links have to be checked.
+    pub(crate) fn are_kept(&self) -> bool {
+        !self.given
+    }
+
+    /// Makes a link, unless there is one, and says whether it is new.
+    pub(crate) fn add(&mut self, peer: NodeId, now: Tick) -> bool {
+        let Err(index) = self.index(peer) else { return false };
+        if !self.given {
+            self.order.push(peer);
+            self.last_message.insert(index, (peer, now));
+        }
+        !self.given
+    }
+
+    /// Removes a link, and says whether there was one.
+    pub(crate) fn remove(&mut self, peer: NodeId) -> bool {
+        let Ok(index) = self.index(peer) else { return false };
+        self.last_message.remove(index);
+        self.order.retain(|&other| other != peer);
+        true
+    }
+
+    /// Notes a message from a peer.
+    pub(crate) fn note_message(&mut self, peer: NodeId, now: Tick) {
+        if let Ok(index) = self.index(peer) {
+            self.last_message[index].1 = now;
+        }
+    }
+
+    /// The peers that have sent nothing for more than this many ticks, in the order of the links.
+    pub(crate) fn silent_for(&self, ticks: Tick, now: Tick) -> Vec<NodeId> {
+        let silent = |peer: &NodeId| {
+            self.index(*peer).is_ok_and(|index| now - self.last_message[index].1 > ticks)
+        };
+        self.order.iter().copied().filter(silent).collect()
+    }
+
+    /// Where the last message of a peer is, or would be.
+    fn index(&self, peer: NodeId) -> Result<usize, usize> {
+        self.last_message.binary_search_by_key(&peer, |&(other, _)| other)
+    }
+}

@@ -1,0 +1,226 @@
+//! The messages of gossip and lotteries, and their sizes.
+
+use super::store::SharedIds;
+use crate::ledger::{Block, BlockId, GENESIS, ItemId, Payment, creator, name_of, sequence_of};
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::{MessageKey, SequenceKey};
+use bivouac_sim::node::{Message, MessageMeta, Validated};
+use bivouac_sim::{NOTHING, SubjectId, Value};
+use std::rc::Rc;
+
+/// A message.
+#[derive(Clone, Debug)]
+pub(crate) struct GossipMessage {
+    key: SequenceKey,
+    /// Its size when it was sent.
+    bytes: u32,
+    content: Content,
+}
+
+/// The content of a message.
+#[derive(Clone, Debug)]
+pub(crate) enum Content {
+    /// "I am here." The receiver makes a link.
+    Hello,
+    /// "Are you there?"
+    Ping,
+    /// "I am."
+    Pong,
+    /// "I have removed the link to you."
+    Bye,
+    /// A payment, and how many more times it is sent on.
+    Item(Payment, u32),
+    /// The payments that the sender has; with ranges, the last one of each client.
+    KnownIds(KnownIds),
+    /// Payments that the sender has and the receiver does not.
+    News(Rc<[ItemId]>),
+    /// "Send me these payments."
+    Request(Rc<[ItemId]>),
+    /// The payments that were asked for.
+    Response(Rc<[Payment]>),
+    /// A block, and how many more times it is sent on.
+    Block(Rc<Block>, u32),
+    /// "Send me this block."
+    BlockRequest(BlockId),
+}
+
+/// The list of payments that a sender has.
+#[derive(Clone, Debug)]
+pub(crate) enum KnownIds {
+    /// As it was when the message was sent.
+    AsSent(Rc<[ItemId]>),
+    /// As it is when the message is read: the course's network passes the list itself, not a copy.
+    Live(SharedIds),
+}
+
+impl KnownIds {
+    /// The payments.
+    pub(crate) fn ids(&self) -> Rc<[ItemId]> {
+        match self {
+            Self::AsSent(ids) => Rc::clone(ids),
+            Self::Live(ids) => ids.ids(),
+        }
+    }
+}
+
+/// The sizes of a message, a payment and a block without their data, in bytes.
+const BASE: u32 = 20;
+const ITEM: u32 = 250;
+const BLOCK: u32 = 100;
+/// The size of a payment's data as text, without the digits of its balance: a hash of twenty
+/// letters, the names of the fields, and one digit of the amount.
+const DATA: u32 = 68;
+/// The size of a plain payment's data as text: twenty letters, each quoted.
+const PLAIN_DATA: u32 = 60;
+
+impl GossipMessage {
+    /// A message with its place among those of its sender, and the size of its content.
+    pub(crate) fn new(key: SequenceKey, bytes: u32, content: Content) -> Self {
+        Self { key, bytes, content }
+    }
+
+    /// Its content.
+    pub(crate) fn content(self) -> Content {
+        self.content
+    }
+
+    /// Its kind. It carries payments or blocks, asks for them, or keeps links up.
+    pub(crate) fn kind(&self) -> MessageKind {
+        let (name, class) = match self.content {
+            Content::Hello => ("hello", "upkeep"),
+            Content::Ping => ("ping", "upkeep"),
+            Content::Pong => ("pong", "upkeep"),
+            Content::Bye => ("bye", "upkeep"),
+            Content::Item(..) => ("item", "carry"),
+            Content::KnownIds(_) => ("known", "ask"),
+            Content::News(_) => ("news", "ask"),
+            Content::Request(_) => ("request", "ask"),
+            Content::Response(_) => ("response", "carry"),
+            Content::Block(..) => ("block", "carry"),
+            Content::BlockRequest(_) => ("block_request", "ask"),
+        };
+        MessageKind { name: name.into(), class: Some(class) }
+    }
+
+    /// How many times its content has been sent on.
+    pub(crate) fn hop(&self) -> u16 {
+        self.key.hop
+    }
+}
+
+impl Message for GossipMessage {
+    fn key(&self) -> MessageKey {
+        MessageKey::Sequence(self.key)
+    }
+
+    fn value(&self) -> Value {
+        if let Content::Item(payment, _) = &self.content { payment.version } else { NOTHING }
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        match &self.content {
+            Content::Item(payment, ttl) => {
+                let content = Content::Item(Payment { version: value, ..*payment }, *ttl);
+                Self { content, ..*self }
+            }
+            _ => self.clone(),
+        }
+    }
+
+    fn meta(&self) -> MessageMeta {
+        let subject_id = match &self.content {
+            Content::Item(payment, _) => Some(payment.id),
+            Content::Block(block, _) => Some(block.id),
+            Content::BlockRequest(id) => Some(*id),
+            _ => None,
+        };
+        MessageMeta {
+            subject_id,
+            bytes: match self.content {
+                // The list may have grown on the way.
+                Content::KnownIds(KnownIds::Live(_)) => self.content.bytes(),
+                _ => self.bytes,
+            },
+            validated: match &self.content {
+                Content::Item(payment, _) if payment.is_plain() => Validated::Signature,
+                Content::Item(..) | Content::Block(..) => Validated::Data,
+                _ => Validated::Nothing,
+            },
+            invalid: matches!(&self.content, Content::Item(payment, _) if payment.balance < 0),
+            forged: false,
+            skips_links: matches!(self.content, Content::Hello),
+        }
+    }
+
+    fn fields(&self) -> Fields {
+        let names = |all: &[Payment]| all.iter().map(|one| name_of(one.id)).collect::<Vec<_>>();
+        let ids = |all: &[ItemId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
+        match &self.content {
+            Content::Hello | Content::Ping | Content::Pong | Content::Bye => Fields::default(),
+            Content::Item(payment, ttl) => Fields::of("payment", name_of(payment.id))
+                .with("amount", payment.diff)
+                .with("balance", payment.balance)
+                .with("ttl", ttl),
+            Content::KnownIds(known) => Fields::of("payments", ids(&known.ids())),
+            Content::News(all) | Content::Request(all) => Fields::of("payments", ids(all)),
+            Content::Response(payments) => Fields::of("payments", names(payments)),
+            Content::Block(block, ttl) => Fields::of("block", name_of(block.id))
+                .with("parent", (block.parent != GENESIS).then(|| name_of(block.parent)))
+                .with("height", block.height)
+                .with("payments", names(&block.payments))
+                .with("ttl", ttl),
+            Content::BlockRequest(id) => Fields::of("block", name_of(*id)),
+        }
+    }
+
+    fn contents(&self) -> Vec<(SubjectId, Value)> {
+        match &self.content {
+            Content::KnownIds(known) => known.ids().iter().map(|&id| (id, NOTHING)).collect(),
+            Content::News(ids) | Content::Request(ids) => {
+                ids.iter().map(|&id| (id, NOTHING)).collect()
+            }
+            Content::Response(payments) => {
+                payments.iter().map(|one| (one.id, one.version)).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl Content {
+    /// Its size in bytes, with the data as text.
+    pub(crate) fn bytes(&self) -> u32 {
+        let ids = |ids: &[ItemId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
+        match self {
+            Self::Hello | Self::Ping | Self::Pong | Self::Bye => BASE + 4,
+            Self::Item(payment, _) => item_bytes(payment),
+            Self::KnownIds(known) => BASE + ids(&known.ids()),
+            Self::News(list) | Self::Request(list) => BASE + ids(list),
+            Self::Response(payments) => {
+                let each = |one: &Payment| id_bytes(one.id) + item_bytes(one);
+                BASE + payments.iter().map(each).sum::<u32>()
+            }
+            Self::Block(block, _) => {
+                ITEM + BLOCK + block.payments.iter().map(item_bytes).sum::<u32>()
+            }
+            Self::BlockRequest(_) => BASE + 8,
+        }
+    }
+}
+
+fn digits(number: u32) -> u32 {
+    number.checked_ilog10().unwrap_or(0) + 1
+}
+
+/// The size of a payment's id as text: client and number, joined and quoted.
+fn id_bytes(id: ItemId) -> u32 {
+    digits(creator(id)) + digits(sequence_of(id)) + 3
+}
+
+fn item_bytes(payment: &Payment) -> u32 {
+    if payment.is_plain() {
+        return ITEM + PLAIN_DATA;
+    }
+    let sign = u32::from(payment.balance < 0);
+    ITEM + DATA + sign + digits(payment.balance.unsigned_abs())
+}

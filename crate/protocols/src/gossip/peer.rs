@@ -1,0 +1,461 @@
+//! A peer or a client of gossip. Peers may take part in a lottery as well.
+
+use super::config::{Client, GossipConfig, KnownMode, Service};
+use super::links::Links;
+use super::message::{Content, GossipMessage, KnownIds};
+use super::store::Store;
+use super::wallet::Wallet;
+use crate::ledger::{self, Block, BlockId, ItemId, Payment, creator};
+use crate::protocol::{Scenario, purposes};
+use bivouac_sim::fields::{Fields, MessageKind};
+use bivouac_sim::message_key::SequenceKey;
+use bivouac_sim::network::latency::normal_ticks;
+use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
+use bivouac_sim::rng::{Purpose, below};
+use bivouac_sim::{NodeId, Round};
+use std::rc::Rc;
+
+const PING: Timer = 1;
+const PULL: Timer = 2;
+const PAY: Timer = 3;
+pub(crate) const WIN: Timer = 4;
+const ROUND: Timer = 5;
+
+/// The part of a peer that makes and keeps blocks. Gossip only carries them.
+pub(crate) trait BlockProducer: Sized {
+    /// The run begins.
+    fn start(&mut self, cx: &mut Context<GossipMessage>);
+    /// Its peer becomes Byzantine, or honest.
+    fn set_byzantine(&mut self, byzantine: bool);
+    /// A block that another peer asks for.
+    fn block(&self, id: BlockId) -> Option<Rc<Block>>;
+    /// The height of its chain.
+    fn height(&self) -> u32;
+    /// The timer [`WIN`] has expired.
+    fn wake(peer: &mut Peer<Self>, cx: &mut Context<GossipMessage>);
+    /// A block arrives, with the hops that it has made and may still make.
+    fn receive(
+        peer: &mut Peer<Self>,
+        from: NodeId,
+        block: &Rc<Block>,
+        hops: (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    );
+}
+
+/// A peer or a client.
+#[derive(Clone, Debug)]
+pub(crate) struct Peer<M> {
+    me: NodeId,
+    /// The first id of a client.
+    clients_from: NodeId,
+    gossip: Rc<GossipConfig>,
+    /// The nodes that it can reach, ascending.
+    neighbours: Vec<NodeId>,
+    links: Links,
+    store: Store,
+    wallet: Option<Wallet>,
+    pub(crate) miner: Option<Box<M>>,
+    /// How many messages it has sent.
+    sent: u32,
+    /// Whether gossip goes on.
+    gossips: bool,
+}
+
+/// The peers and clients of a scenario, by id.
+pub(crate) fn peers<M>(
+    scenario: &Scenario,
+    gossip: &GossipConfig,
+    miner: impl Fn(NodeId) -> Option<M>,
+) -> Vec<Peer<M>> {
+    let gossip = Rc::new(gossip.clone());
+    let peer = |(me, neighbours): (usize, Vec<NodeId>)| {
+        let me = me as NodeId;
+        let links = if gossip.hello { Links::default() } else { Links::given(&neighbours) };
+        let pays = me >= scenario.n;
+        let miner = if pays { None } else { miner(me) };
+        Peer {
+            me,
+            clients_from: scenario.n,
+            gossip: Rc::clone(&gossip),
+            neighbours,
+            links,
+            store: Store::default(),
+            wallet: pays.then(|| Wallet::new(me, &gossip.client)),
+            miner: miner.map(Box::new),
+            sent: 0,
+            gossips: true,
+        }
+    };
+    scenario.neighbours().into_iter().enumerate().map(peer).collect()
+}
+
+impl<M: BlockProducer> Node for Peer<M> {
+    type Message = GossipMessage;
+
+    fn kind_of(message: &GossipMessage) -> MessageKind {
+        message.kind()
+    }
+
+    fn state(&self) -> Option<Fields> {
+        let state =
+            Fields::of("links", self.links.peers().len()).with("payments", self.store.ids().len());
+        Some(match &self.miner {
+            Some(miner) => state.with("height", miner.height()),
+            None => state,
+        })
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        let name = match timer {
+            PING => "ping",
+            PULL => "pull",
+            PAY => "pay",
+            ROUND => "round",
+            _ => "mine",
+        };
+        Some(name.into())
+    }
+
+    fn start(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.gossips {
+            self.greet(cx);
+        }
+        if let Some(miner) = &mut self.miner {
+            miner.start(cx);
+        }
+    }
+
+    fn listens(&self, from: NodeId) -> bool {
+        self.links.has(from)
+    }
+
+    fn receive(&mut self, from: NodeId, message: GossipMessage, cx: &mut Context<GossipMessage>) {
+        self.links.note_message(from, cx.now);
+        let hop = message.hop();
+        match message.content() {
+            Content::Hello => {
+                if self.links.add(from, cx.now) {
+                    cx.report(NodeEvent::new(ledger::LINK).peer(from));
+                    self.send(&[from], 1, &Content::Hello, cx);
+                }
+            }
+            Content::Bye => self.unlink(from, cx),
+            Content::Ping => self.send(&[from], 1, &Content::Pong, cx),
+            Content::Pong => {}
+            Content::Item(payment, ttl) => self.receive_payment(from, payment, (hop, ttl), cx),
+            Content::KnownIds(known) if self.gossip.service.has_rounds() => {
+                self.answer(from, &known.ids(), cx);
+            }
+            Content::KnownIds(known) => self.compare(from, &known.ids(), cx),
+            Content::News(ids) => self.request(from, &ids, cx),
+            Content::Request(ids) => self.respond(from, &ids, cx),
+            Content::Response(payments) => {
+                for &payment in payments.iter() {
+                    self.keep(from, payment, cx);
+                }
+            }
+            Content::Block(block, ttl) => M::receive(self, from, &block, (hop, ttl), cx),
+            Content::BlockRequest(id) => {
+                if let Some(block) = self.miner.as_ref().and_then(|miner| miner.block(id)) {
+                    self.send(&[from], hop.saturating_add(1), &Content::Block(block, 0), cx);
+                }
+            }
+        }
+    }
+
+    fn wake(&mut self, timer: Timer, cx: &mut Context<GossipMessage>) {
+        match timer {
+            PING => self.check_links(cx),
+            PULL => self.pull(cx),
+            PAY => self.pay(true, cx),
+            ROUND => self.gossip_with_one(cx),
+            _ => M::wake(self, cx),
+        }
+    }
+
+    fn set_byzantine(&mut self, byzantine: bool) {
+        if let Some(miner) = &mut self.miner {
+            miner.set_byzantine(byzantine);
+        }
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.gossips && self.wallet.as_ref().is_some_and(Wallet::has_ids_left)
+    }
+
+    fn request(&mut self, _command: &str, cx: &mut Context<GossipMessage>) {
+        self.pay(false, cx);
+    }
+
+    fn recover(&mut self, cx: &mut Context<GossipMessage>) {
+        let peers = self.links.peers().to_vec();
+        self.send(&peers, 1, &Content::Hello, cx);
+    }
+}
+
+impl<M> Peer<M> {
+    /// Sends a hello to all nodes that it can reach, and sets its timers.
+    fn greet(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.links.are_kept() {
+            let neighbours = self.neighbours.clone();
+            self.send(&neighbours, 1, &Content::Hello, cx);
+            cx.wake_in(self.gossip.ping_every, PING);
+        }
+        if let Some(wallet) = &self.wallet {
+            cx.wake_in(wallet.config().from, PAY);
+        } else if self.gossip.service.has_rounds() {
+            cx.wake_in(self.gossip.pull_every, ROUND);
+        } else if self.pulls() {
+            let normal = self.gossip.pull_after;
+            let mut draws = cx.draws(Purpose::TIMER, &[u64::from(self.me)]);
+            let first = normal_ticks(normal, &mut draws);
+            cx.wake_in(first + self.gossip.pull_every, PULL);
+        }
+    }
+
+    fn pulls(&self) -> bool {
+        matches!(self.gossip.service, Service::Pull | Service::Ranged | Service::PushPull)
+    }
+
+    /// Pings the peers that were silent, and gives up links to those that were silent for too long.
+    fn check_links(&mut self, cx: &mut Context<GossipMessage>) {
+        let given_up = self.links.silent_for(self.gossip.silence, cx.now);
+        self.send(&given_up, 1, &Content::Bye, cx);
+        for peer in given_up {
+            self.unlink(peer, cx);
+        }
+        let silent = self.links.silent_for(self.gossip.ping_every, cx.now);
+        self.send(&silent, 1, &Content::Ping, cx);
+        if self.gossips {
+            cx.wake_in(self.gossip.ping_every, PING);
+        }
+    }
+
+    fn unlink(&mut self, peer: NodeId, cx: &mut Context<GossipMessage>) {
+        if self.links.remove(peer) {
+            cx.report(NodeEvent::new(ledger::UNLINK).peer(peer));
+        }
+    }
+
+    /// A client makes its next payment and sends it to its neighbours, in the order of its links.
+    fn pay(&mut self, periodic: bool, cx: &mut Context<GossipMessage>) {
+        let Some(wallet) = &mut self.wallet else { return };
+        let (kind, fanout) = (wallet.config().kind, wallet.config().fanout);
+        let item = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
+        if periodic && wallet.goes_on() {
+            cx.wake_in(wallet.config().every, PAY);
+        }
+        let Some(item) = item else { return cx.report(NodeEvent::new(ledger::SKIP)) };
+        cx.attach(Rc::new(item));
+        let recorded = item.recorded();
+        cx.report(NodeEvent::new(ledger::PRODUCE).about(recorded.id).value(recorded.version));
+        let ttl = self.gossip.ttl;
+        match item.b {
+            Some(b) if kind == Client::Conflicting => {
+                let links = self.links.peers().to_vec();
+                let (first, rest) = links.split_at(links.len() / 2);
+                self.send(first, 1, &Content::Item(item.a, ttl), cx);
+                self.send(rest, 1, &Content::Item(b, ttl), cx);
+            }
+            _ => {
+                let receivers = self.some_links(fanout, None, cx);
+                self.send(&receivers, 1, &Content::Item(item.a, ttl), cx);
+            }
+        }
+        self.store.add(recorded, cx.now);
+    }
+
+    /// Keeps a payment if it is new, and says whether it is.
+    fn keep(&mut self, from: NodeId, payment: Payment, cx: &mut Context<GossipMessage>) -> bool {
+        let new = self.store.add(payment, cx.now);
+        if new {
+            let report = NodeEvent::new(ledger::STORE).about(payment.id).value(payment.version);
+            cx.report(report.peer(from));
+        }
+        new
+    }
+
+    /// Keeps a payment that was sent on its own, and sends it on.
+    fn receive_payment(
+        &mut self,
+        from: NodeId,
+        payment: Payment,
+        (hop, ttl): (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let new = self.keep(from, payment, cx);
+        let onward = Content::Item(payment, ttl.saturating_sub(1));
+        match self.gossip.service {
+            Service::Push | Service::PushPull if ttl > 0 => {
+                let receivers = self.some_links(self.gossip.fanout, Some(from), cx);
+                self.send(&receivers, hop.saturating_add(1), &onward, cx);
+            }
+            Service::Flood if new => {
+                let receivers = self.all_links(Some(from));
+                self.send(&receivers, hop.saturating_add(1), &onward, cx);
+            }
+            _ => {}
+        }
+    }
+
+    /// Sends a few peers the list of its payments, so that they answer with what it does not have.
+    fn pull(&mut self, cx: &mut Context<GossipMessage>) {
+        let known = match self.gossip.known {
+            KnownMode::Live if self.gossip.service != Service::Ranged => {
+                KnownIds::Live(self.store.shared_ids())
+            }
+            _ => KnownIds::AsSent(self.known()),
+        };
+        let asked = self.some_links(self.gossip.fanout, None, cx);
+        self.send(&asked, 1, &Content::KnownIds(known), cx);
+        if self.gossips {
+            cx.wake_in(self.gossip.pull_every, PULL);
+        }
+    }
+
+    fn known(&self) -> Rc<[ItemId]> {
+        match self.gossip.service {
+            Service::Ranged => self.store.last_of_each().into(),
+            _ => self.store.ids().into(),
+        }
+    }
+
+    /// Compares two lists of payments: sends the ids that the other peer does not have, and asks
+    /// for those that this one does not have.
+    fn compare(&mut self, from: NodeId, theirs: &[ItemId], cx: &mut Context<GossipMessage>) {
+        let ranged = self.gossip.service == Service::Ranged;
+        let lacks = |id: &ItemId| {
+            if ranged {
+                !theirs.iter().any(|other| creator(*other) == creator(*id) && other >= id)
+            } else {
+                !theirs.contains(id)
+            }
+        };
+        let news: Vec<ItemId> = self.known().iter().copied().filter(lacks).collect();
+        if !news.is_empty() {
+            self.send(&[from], 1, &Content::News(news.into()), cx);
+        }
+        self.request(from, theirs, cx);
+    }
+
+    /// Asks for the payments that it does not have.
+    fn request(&mut self, from: NodeId, theirs: &[ItemId], cx: &mut Context<GossipMessage>) {
+        let lacking: Vec<ItemId> = if self.gossip.service == Service::Ranged {
+            for &id in theirs {
+                self.store.note_id(id);
+            }
+            self.store.missing()
+        } else {
+            theirs.iter().copied().filter(|&id| self.store.get(id).is_none()).collect()
+        };
+        if !lacking.is_empty() {
+            self.send(&[from], 1, &Content::Request(lacking.into()), cx);
+        }
+    }
+
+    fn respond(&mut self, from: NodeId, ids: &[ItemId], cx: &mut Context<GossipMessage>) {
+        let stored = ids.iter().filter_map(|&id| self.store.get(id));
+        let payments: Rc<[Payment]> = stored.map(|stored| stored.payment).collect();
+        self.send(&[from], 1, &Content::Response(payments), cx);
+    }
+
+    /// All linked peers except `from`.
+    pub(crate) fn all_links(&self, from: Option<NodeId>) -> Vec<NodeId> {
+        let fits = |peer: &NodeId| *peer < self.clients_from && Some(*peer) != from;
+        let mut links = Vec::with_capacity(self.links.peers().len());
+        links.extend(self.links.peers().iter().copied().filter(fits));
+        links
+    }
+
+    /// A number of them, drawn at random.
+    pub(crate) fn some_links(
+        &self,
+        count: u32,
+        from: Option<NodeId>,
+        cx: &Context<GossipMessage>,
+    ) -> Vec<NodeId> {
+        let mut links = self.all_links(from);
+        let count = links.len().min(count as usize);
+        let mut draws = cx.draws(purposes::GOSSIP, &[u64::from(self.me), u64::from(self.sent)]);
+        for index in 0..count {
+            let left = (links.len() - index) as u64;
+            links.swap(index, index + below(left, draws.next_u64()) as usize);
+        }
+        links.truncate(count);
+        links
+    }
+
+    /// Sends the same content to several nodes.
+    pub(crate) fn send(
+        &mut self,
+        to: &[NodeId],
+        hop: Round,
+        content: &Content,
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let bytes = content.bytes();
+        for (copy, &receiver) in to.iter().enumerate() {
+            let copy = (copy.min(255) as u8, to.len().min(255) as u8);
+            let key = SequenceKey { from: self.me, sequence: self.sent, hop, copy };
+            self.sent += 1;
+            cx.send(receiver, GossipMessage::new(key, bytes, content.clone()));
+        }
+    }
+
+    /// The same peer after gossip, with its part in a lottery.
+    #[must_use]
+    pub(crate) fn with_miner(self, miner: Option<Box<M>>) -> Self {
+        Self { gossips: false, miner, ..self }
+    }
+
+    /// Its part in a lottery.
+    pub(crate) fn miner(&self) -> Option<&M> {
+        self.miner.as_deref()
+    }
+
+    /// How it passes on payments and blocks.
+    pub(crate) fn service(&self) -> Service {
+        self.gossip.service
+    }
+
+    /// The payments that it keeps.
+    pub(crate) fn store(&self) -> &Store {
+        &self.store
+    }
+}
+
+/// Uniform gossip: in each round every peer turns to one random peer (Karp and others, "Randomized
+/// rumor spreading", FOCS 2000).
+impl<M> Peer<M> {
+    /// Sends its payments to a random peer, asks that peer for others, or both.
+    fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
+        let one = self.some_links(1, None, cx);
+        if self.gossip.service != Service::UniformPull {
+            let stored = self.store.ids().iter().filter_map(|&id| self.store.get(id));
+            let payments: Vec<Payment> = stored.map(|stored| stored.payment).collect();
+            for payment in payments {
+                self.send(&one, 1, &Content::Item(payment, 0), cx);
+            }
+        }
+        if self.gossip.service != Service::UniformPush {
+            self.send(&one, 1, &Content::KnownIds(KnownIds::AsSent(self.known())), cx);
+        }
+        if self.gossips {
+            cx.wake_in(self.gossip.pull_every, ROUND);
+        }
+    }
+
+    /// Sends the payments that the other peer lacks, of those that it had when the round began.
+    fn answer(&mut self, from: NodeId, theirs: &[ItemId], cx: &mut Context<GossipMessage>) {
+        let round = self.gossip.round_at(cx.now);
+        let early = |id: &ItemId| {
+            self.store.get(*id).is_some_and(|stored| self.gossip.round_at(stored.tick) < round)
+        };
+        let lacking = self.store.ids().iter().copied().filter(|id| !theirs.contains(id));
+        let lacking: Vec<ItemId> = lacking.filter(early).collect();
+        if !lacking.is_empty() {
+            self.respond(from, &lacking, cx);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+//! Agreement by lottery: from time to time a peer wins the right to make a block of payments. It
+//! puts the block on top of the longest chain that it knows (Nakamoto, "Bitcoin", 2008). In the
+//! course's lottery of 2020 the waiting times are normally distributed. There are also slots with
+//! known winners.
+//!
+//! Payments and blocks are passed on by the peers of [`super::gossip`].
+
+mod chain;
+mod conditions;
+mod merchant;
+mod miner;
+mod params;
+
+mod time;
+
+pub(super) use conditions::{conditions, notice};
+pub(super) use miner::{Miner, SharedLottery};
+pub use params::{ChainRule, Leader, LotteryConfig, Mining};
+pub(super) use params::{OWN_PARAMS, PARAMS, configure};
+
+/// A peer of gossip that may take part in a lottery.
+pub(crate) type Peer = crate::gossip::Peer<Miner>;

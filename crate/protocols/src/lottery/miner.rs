@@ -1,0 +1,429 @@
+//! The part of a peer in a lottery: it waits until it wins, makes blocks, and keeps a chain.
+//!
+//! A peer puts its block on top of the longest valid chain that it knows, with payments that are
+//! not in that chain yet. With normal times it chooses the place of the block before it waits, as
+//! the course's peers do, else when it wins.
+
+mod selfish;
+
+use super::chain::{Added, Chain};
+use super::merchant::Merchant;
+use super::params::Mining;
+use super::{Peer, time};
+use crate::gossip::{BlockProducer, Content, GossipMessage, Service, Store, WIN};
+use crate::ledger::{self, Block, BlockId, GENESIS, ItemId, NTH_MAX, Payment, number};
+use crate::lottery::params::{Leader, LotteryConfig};
+use crate::protocol::scenario::Strategy;
+use crate::protocol::{Scenario, purposes};
+use bivouac_sim::node::{Context, NodeEvent};
+use bivouac_sim::{NOTHING, NodeId, Round, Value};
+use std::rc::Rc;
+
+/// How many times all peers together may draw. Every run that ends by itself draws far less often.
+const DRAWS_MAX: u64 = 4_000_000;
+
+/// What a winner does.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Policy {
+    /// It makes a block and sends it.
+    Publish,
+    /// It makes a block and sends it to nobody.
+    Withhold,
+    /// It makes two blocks and sends each to half of its peers.
+    TwoBlocks,
+    /// It makes a block without payments.
+    Censor,
+    /// It makes a private chain with the other version of each payment. When the merchant has
+    /// shipped and the private chain is longer than the public one, it publishes the chain.
+    Private,
+    /// It keeps its blocks secret until others find one.
+    Selfish,
+}
+
+/// The part of a peer in a lottery.
+#[derive(Clone, Debug)]
+pub(crate) struct Miner {
+    me: NodeId,
+    lottery: Rc<SharedLottery>,
+    policy: Policy,
+    /// What it does as a traitor.
+    byzantine_policy: Policy,
+    chain: Chain,
+    merchant: Merchant,
+    /// With normal times, the block on top of which it puts its next one.
+    picked: BlockId,
+    /// The blocks of its private chain, and the public block before them.
+    private: Vec<Rc<Block>>,
+    base: BlockId,
+    /// A selfish miner: the length of the public chain, and where its own was as long.
+    public: u32,
+    race: Option<u32>,
+    /// How many blocks it has made.
+    made: u32,
+    /// How many times it has drawn.
+    drawn: u64,
+    done: bool,
+}
+
+impl Miner {
+    /// The part of `me` at the start.
+    pub(crate) fn new(scenario: &Scenario, lottery: &Rc<SharedLottery>, me: NodeId) -> Self {
+        let byzantine_policy = match scenario.adversary_config.strategy {
+            Strategy::Withhold => Policy::Withhold,
+            Strategy::TwoBlocks => Policy::TwoBlocks,
+            Strategy::Censor => Policy::Censor,
+            Strategy::Private => Policy::Private,
+            Strategy::Selfish => Policy::Selfish,
+            _ => Policy::Publish,
+        };
+        let policy = if scenario.is_honest(me) { Policy::Publish } else { byzantine_policy };
+        Self {
+            me,
+            policy,
+            byzantine_policy,
+            chain: Chain::new(lottery.config.rule),
+            merchant: Merchant::new(&lottery.config, me),
+            lottery: Rc::clone(lottery),
+            picked: GENESIS,
+            private: Vec::new(),
+            base: GENESIS,
+            public: 0,
+            race: None,
+            made: 0,
+            drawn: 0,
+            done: false,
+        }
+    }
+
+    /// The same, which is done when these payments are final.
+    #[must_use]
+    pub(crate) fn until_final(mut self, payments: &[ItemId]) -> Self {
+        self.merchant.wait_for(payments);
+        self
+    }
+
+    /// Its chain.
+    pub(crate) fn chain(&self) -> &Chain {
+        &self.chain
+    }
+
+    /// What it knows about final and shipped payments.
+    pub(crate) fn merchant(&self) -> &Merchant {
+        &self.merchant
+    }
+
+    /// Draws when to win next, or waits for the next slot.
+    fn wait(&mut self, cx: &mut Context<GossipMessage>) {
+        let power = self.lottery.power.get(self.me as usize).copied().unwrap_or(0);
+        if power == 0 || self.done || self.is_exhausted() {
+            return;
+        }
+        let mut draws = cx.draws(purposes::LOTTERY, &[u64::from(self.me), self.drawn]);
+        self.drawn += 1;
+        self.picked = self.chain.head();
+        let waits = match self.lottery.config.mining {
+            Mining::Normal => time::normal(&self.lottery.config, &mut draws),
+            Mining::Slot => self.lottery.config.mean - cx.now % self.lottery.config.mean,
+            Mining::Exponential => {
+                time::exponential(self.lottery.config.mean, power, self.lottery.total, &mut draws)
+            }
+        };
+        cx.wake_in(waits, WIN);
+    }
+
+    /// Whether it may not draw any more, or has no ids left for two more blocks.
+    fn is_exhausted(&self) -> bool {
+        self.drawn >= DRAWS_MAX / self.lottery.power.len() as u64 || self.made + 2 > NTH_MAX
+    }
+
+    /// Whether it wins now.
+    fn wins(&self, cx: &Context<GossipMessage>) -> bool {
+        self.lottery.config.mining != Mining::Slot || {
+            let slot = cx.now / self.lottery.config.mean;
+            let seed = cx.draw(purposes::LOTTERY, &[]);
+            time::winners(seed, slot, &self.lottery.power, self.lottery.config.winners)
+                .contains(&self.me)
+        }
+    }
+
+    /// The block on top of which it puts its next one.
+    fn tip(&self) -> BlockId {
+        match self.policy {
+            Policy::Private => self.private.last().map_or(self.base, |block| block.id),
+            _ if self.lottery.config.mining == Mining::Normal => self.picked,
+            _ => self.chain.head(),
+        }
+    }
+
+    /// The payments that it keeps and that are not in the chain up to `parent`.
+    fn open_payments(&self, store: &Store, parent: BlockId) -> Vec<Payment> {
+        if self.policy == Policy::Censor {
+            return Vec::new();
+        }
+        if self.policy == Policy::Private {
+            let included = |payment: &Payment| {
+                let mut earlier = self.private.iter().flat_map(|block| &block.payments);
+                earlier.any(|other| other.id == payment.id)
+            };
+            let stored =
+                store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
+            return other_versions(
+                &stored.filter(|payment| !included(payment)).collect::<Vec<_>>(),
+            );
+        }
+        let elsewhere = parent != self.chain.head();
+        let before = |payment: &Payment| {
+            let mut earlier = self.chain.back(parent).flat_map(|block| &block.payments);
+            elsewhere && earlier.any(|other| other.id == payment.id)
+        };
+        let stored =
+            store.ids().iter().filter_map(|&id| store.get(id)).map(|stored| stored.payment);
+        let included =
+            |payment: &Payment| if elsewhere { before(payment) } else { self.chain.has(payment) };
+        stored
+            .filter(|payment| !included(payment))
+            .take(self.lottery.config.block_max as usize)
+            .collect()
+    }
+
+    fn make(
+        &mut self,
+        parent: BlockId,
+        payments: Vec<Payment>,
+        cx: &mut Context<GossipMessage>,
+    ) -> Rc<Block> {
+        self.made += 1;
+        let own = self.private.last().filter(|block| block.id == parent).map(|block| block.height);
+        let height = own.unwrap_or_else(|| self.chain.height_of(parent)) + 1;
+        let id = number(self.me, self.made);
+        let block = Rc::new(Block { id, parent, height, payments });
+        cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).round(height));
+        cx.attach(block.clone());
+        block
+    }
+
+    /// Adds a block to the chain and reports what changes.
+    fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+        if let Added::Grown(Some(left)) = self.add_or_follow(block, cx) {
+            let kind = if left > 0 { ledger::REORGANISE } else { ledger::HEAD };
+            let number = if left > 0 { left } else { self.chain.height() };
+            cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
+            self.merchant.check(&self.chain, cx);
+            let high = self.chain.height() >= self.lottery.config.blocks;
+            if !self.done && (high || self.merchant.has_all()) {
+                self.done = true;
+                cx.decide(NOTHING, 0);
+            }
+        }
+    }
+
+    /// The blocks of the private chain that it publishes now: all, if the chain is longer than the
+    /// public one and the merchant has shipped. If it is too far behind, it is given up.
+    fn release(&mut self) -> Vec<Rc<Block>> {
+        if self.policy == Policy::Selfish {
+            return self.release_selfish();
+        }
+        if self.policy != Policy::Private {
+            return Vec::new();
+        }
+        let private = self.private.last().map_or(0, |block| block.height);
+        let public = self.chain.height();
+        if public >= private + self.lottery.config.give_up {
+            self.policy = Policy::Publish;
+            self.private.clear();
+            return Vec::new();
+        }
+        let paid = self.chain.decided().map(|(_, _, height)| height).min();
+        let shipped = paid.is_some_and(|height| public + 1 >= height + self.lottery.config.ship);
+        if !shipped || private <= public {
+            return Vec::new();
+        }
+        self.policy = Policy::Publish;
+        std::mem::take(&mut self.private)
+    }
+}
+
+impl Peer {
+    /// The time that a peer had to wait is over. If it wins, it makes a block.
+    pub(crate) fn finish_mining(&mut self, cx: &mut Context<GossipMessage>) {
+        let Some(mut miner) = self.miner.take() else { return };
+        if miner.wins(cx) {
+            let parent = miner.tip();
+            let payments = miner.open_payments(self.store(), parent);
+            let second_payments =
+                (miner.policy == Policy::TwoBlocks).then(|| other_versions(&payments));
+            let block = miner.make(parent, payments, cx);
+            let others = self.all_links(None);
+            match miner.policy {
+                Policy::Private => miner.private.push(block),
+                Policy::Withhold => {
+                    miner.add(&block, cx);
+                }
+                Policy::Selfish => {
+                    miner.add(&block, cx);
+                    miner.private.push(block);
+                }
+                Policy::TwoBlocks => {
+                    let second = miner.make(parent, second_payments.unwrap_or_default(), cx);
+                    miner.add(&block, cx);
+                    miner.add(&second, cx);
+                    let (one, two) = others.split_at(others.len() / 2);
+                    self.send_block(&miner, one, &block, 1, cx);
+                    self.send_block(&miner, two, &second, 1, cx);
+                }
+                Policy::Publish | Policy::Censor => {
+                    miner.add(&block, cx);
+                    let receivers = self.block_receivers(&miner, None, cx);
+                    self.send_block(&miner, &receivers, &block, 1, cx);
+                }
+            }
+            self.release_blocks(&mut miner, cx);
+        }
+        miner.wait(cx);
+        self.miner = Some(miner);
+    }
+
+    /// Adds a block to the chain, sends it on, and asks for the block before it if that is missing.
+    /// Most blocks are known already; then only a private chain may react.
+    pub(crate) fn receive_block(
+        &mut self,
+        from: NodeId,
+        block: &Rc<Block>,
+        (hop, ttl): (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    ) {
+        let Some(miner) = &self.miner else { return };
+        let attached = miner.chain.block(block.id).is_some();
+        let new = !miner.chain.has_seen(block.id);
+        let onward = match self.service() {
+            Service::Direct => false,
+            Service::Flood => new,
+            _ => ttl > 0,
+        };
+        if attached && !onward && miner.policy != Policy::Private {
+            return;
+        }
+        let Some(mut miner) = self.miner.take() else { return };
+        miner.public = miner.public.max(block.height);
+        if new {
+            miner.add(block, cx);
+        }
+        let missing = if attached { None } else { miner.chain.missing_before(block) };
+        if let Some(missing) = missing {
+            self.send(&[from], 1, &Content::BlockRequest(missing), cx);
+        }
+        if onward {
+            let receivers = self.block_receivers(&miner, Some(from), cx);
+            let content = Content::Block(Rc::clone(block), ttl.saturating_sub(1));
+            self.send(&receivers, hop.saturating_add(1), &content, cx);
+        }
+        self.release_blocks(&mut miner, cx);
+        self.miner = Some(miner);
+    }
+
+    /// The peers to which it sends a block.
+    fn block_receivers(
+        &self,
+        miner: &Miner,
+        from: Option<NodeId>,
+        cx: &Context<GossipMessage>,
+    ) -> Vec<NodeId> {
+        match self.service() {
+            Service::Direct | Service::Flood => self.all_links(from),
+            _ => self.some_links(miner.lottery.config.fanout, from, cx),
+        }
+    }
+
+    fn send_block(
+        &mut self,
+        miner: &Miner,
+        to: &[NodeId],
+        block: &Rc<Block>,
+        hop: Round,
+        cx: &mut Context<GossipMessage>,
+    ) {
+        self.send(to, hop, &Content::Block(Rc::clone(block), miner.lottery.config.ttl), cx);
+    }
+
+    fn release_blocks(&mut self, miner: &mut Miner, cx: &mut Context<GossipMessage>) {
+        for block in miner.release() {
+            miner.add(&block, cx);
+            let receivers = self.all_links(None);
+            self.send_block(miner, &receivers, &block, 1, cx);
+        }
+    }
+}
+
+/// The other version of each payment.
+fn other_versions(payments: &[Payment]) -> Vec<Payment> {
+    let other =
+        |payment: &Payment| Payment { version: Value(1 - payment.version.0.min(1)), ..*payment };
+    payments.iter().map(other).collect()
+}
+
+/// What all peers of a lottery share.
+#[derive(Debug)]
+pub(crate) struct SharedLottery {
+    pub(super) config: LotteryConfig,
+    /// Each peer's share of the power, 0 for those that may not win, and the sum of all.
+    pub(super) power: Vec<u32>,
+    pub(super) total: u64,
+    pub(super) faulty: Vec<NodeId>,
+}
+
+impl SharedLottery {
+    /// The lottery of a scenario.
+    pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Rc<Self> {
+        let may_win = |id: NodeId| config.leader == Leader::Any || scenario.is_honest(id);
+        let share = |(&share, id)| if may_win(id) { share } else { 0 };
+        let power: Vec<u32> = config.power.iter().zip(0..).map(share).collect();
+        let total = power.iter().map(|&share| u64::from(share)).sum();
+        Rc::new(Self { config: config.clone(), power, total, faulty: scenario.faulty.clone() })
+    }
+}
+
+impl BlockProducer for Miner {
+    /// Begins. A private chain has some blocks from the start.
+    fn start(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.policy == Policy::Private {
+            for _ in 0..self.lottery.config.lead {
+                let tip = self.tip();
+                let block = self.make(tip, Vec::new(), cx);
+                self.private.push(block);
+            }
+        }
+        self.wait(cx);
+    }
+
+    /// It becomes a traitor, or loyal, and gives up its private chain. A new one begins here.
+    fn set_byzantine(&mut self, byzantine: bool) {
+        self.policy = if byzantine { self.byzantine_policy } else { Policy::Publish };
+        self.private.clear();
+        self.race = None;
+        self.base = self.chain.head();
+    }
+
+    /// A block of its chain, unless it is secret.
+    fn block(&self, id: BlockId) -> Option<Rc<Block>> {
+        let secret = self.private.iter().any(|block| block.id == id);
+        self.chain.block(id).filter(|_| !secret).cloned()
+    }
+
+    fn height(&self) -> u32 {
+        self.chain.height()
+    }
+
+    fn wake(peer: &mut Peer, cx: &mut Context<GossipMessage>) {
+        peer.finish_mining(cx);
+    }
+
+    fn receive(
+        peer: &mut Peer,
+        from: NodeId,
+        block: &Rc<Block>,
+        hops: (Round, u32),
+        cx: &mut Context<GossipMessage>,
+    ) {
+        peer.receive_block(from, block, hops, cx);
+    }
+}

@@ -1,0 +1,36 @@
+//! Majority among all: every peer sends its value to all others and takes the majority of what it
+//! received and its own value (the first exercise of the course notebook, 2020; Thomas 1979 for the
+//! idea).
+//!
+//! It is the vote of [`super::neighbours`] in a complete graph, with two differences: all vote at
+//! the same time, and a peer's own value counts as a vote.
+
+use super::neighbours::{MajorityVote, NeighbourTie, STEPS, VoteRule};
+use crate::protocol::{Algorithm, Analyses, RunTraits, Speed};
+use bivouac_scenario::Alphabet;
+use bivouac_scenario::params::Fallback::Value;
+use bivouac_scenario::params::groups::COMPLETE_GRAPH;
+use bivouac_scenario::params::{Group, Param, choice, param};
+
+/// Majority among all.
+pub static MAJORITY: MajorityVote = MajorityVote {
+    algorithm: &Algorithm {
+        name: "majority",
+        settings: &["n", "values", "adv", "rule", "tie", "stop", "seed"],
+        alphabet: Alphabet::Letters,
+        traits: RunTraits { votes: true, synchronous: true, observer: true, ..RunTraits::NONE },
+        tolerance: None,
+        speed: Speed::Fast,
+        steps: STEPS,
+        analyses: Analyses::NONE,
+    },
+    params: &[PARAMS, COMPLETE_GRAPH],
+    among_all: true,
+};
+
+#[rustfmt::skip]
+const PARAMS: &[Param] = &[
+    param("rule", Group::Algorithm, choice(VoteRule::NAMES), Value("plurality")),
+    param("tie", Group::Algorithm, choice(NeighbourTie::NAMES), Value("lowest"))
+        .needs(&[("rule", &["plurality"])]),
+];

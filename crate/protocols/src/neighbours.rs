@@ -1,0 +1,142 @@
+//! Majority among neighbours: in each round every peer sends its value to its neighbours and takes
+//! the most common value that they sent (local majority rule; Goles and Olivos 1980 for two values
+//! at once). In the exercise of the course notebook, peers vote one after another within a round.
+//!
+//! A decision is valid if the value was among the most common ones of the loyal at the start.
+//! Clients send their values, but these do not count, and nobody waits for clients. A peer without
+//! neighbours keeps its value.
+
+pub mod evaluation;
+mod params;
+mod payment_votes;
+mod report;
+mod vote_counts;
+mod voter;
+
+pub(super) use params::ROUNDS_OF_VOTES;
+pub use params::{NeighbourTie, Stop, Update, VoteRule, VotingConfig};
+pub use vote_counts::VoteCounts;
+pub use voter::{Vote, Voter, slot, voters};
+
+use crate::protocol::cost::Cost;
+use crate::protocol::properties::{Agreement, Validity, agreement, decided_among, deciders};
+use crate::protocol::report::Measure;
+use crate::protocol::run_result::RunResult;
+use crate::protocol::{
+    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
+    ProtocolReport, ProtocolRun, RunTraits, STEP, Scenario, Speed,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::{ANY_GRAPH, INPUTS};
+use bivouac_scenario::{Alphabet, ParamReader};
+use bivouac_sim::Value;
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{EventKind, Record};
+
+/// A majority vote, among all or among neighbours.
+pub struct MajorityVote {
+    pub(super) algorithm: &'static Algorithm,
+    /// The parameters that not all majority votes have.
+    pub(super) params: &'static [&'static [Param]],
+    /// Whether everybody votes with everybody.
+    pub(super) among_all: bool,
+}
+
+/// Majority among neighbours.
+pub static NEIGHBOURS: MajorityVote = MajorityVote {
+    algorithm: &Algorithm {
+        name: "neighbours",
+        settings: &["n", "values", "adv", "topo", "update", "tie", "seed"],
+        alphabet: Alphabet::Letters,
+        traits: RunTraits { votes: true, observer: true, ..RunTraits::NONE },
+        tolerance: None,
+        speed: Speed::Fast,
+        steps: STEPS,
+        analyses: Analyses::NONE,
+    },
+    params: &[params::PARAMS, ANY_GRAPH],
+    among_all: false,
+};
+
+/// The steps of a majority vote.
+pub(super) const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
+    AlgorithmStep {
+        name: "choose",
+        kinds: &[EventKind::HOLD, EventKind::TOSS],
+        rounds: (1, u16::MAX),
+        weight: 3,
+        ..STEP
+    },
+    AlgorithmStep {
+        name: "stop",
+        kinds: &[EventKind::DECIDE, EventKind::UNANIMOUS],
+        weight: 8,
+        ..STEP
+    },
+];
+
+impl Protocol for MajorityVote {
+    fn algorithm(&self) -> &'static Algorithm {
+        self.algorithm
+    }
+
+    fn params(&self) -> Vec<Param> {
+        let shared = [params::MAJORITY_VOTES, ROUNDS_OF_VOTES, INPUTS].concat();
+        [shared, self.params.concat()].concat()
+    }
+
+    fn measures(&self) -> &'static [Measure] {
+        report::MEASURES
+    }
+
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
+        params::configure(reader, participants, self.among_all)
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::rounds(scenario.links(), scenario.config::<VotingConfig>().rounds.into())
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let instance = scenario.instance().with_observer(voter::observer(scenario));
+        scenario.engine(instance, voters(scenario), record)
+    }
+
+    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+        report::report(scenario, engine)
+    }
+
+    fn validity(&self, scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
+        if agreement(scenario, decisions) != Agreement::Held {
+            return Validity::Vacuous;
+        }
+        let inputs = deciders(scenario).map(|node| scenario.inputs[node as usize]);
+        decided_among(scenario, decisions, &VoteCounts::of(inputs).leaders())
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "order_seed").then(|| scenario.config::<VotingConfig>().order_seed.to_string())
+    }
+
+    fn traits(&self, scenario: &Scenario) -> RunTraits {
+        let voting: &VotingConfig = scenario.config();
+        RunTraits {
+            synchronous: voting.update == Update::Sync,
+            observer: voting.stop == Stop::Oracle,
+            ..self.algorithm.traits
+        }
+    }
+
+    fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
+        evaluation::evaluate(scenario).map(|vote| report::result(scenario, &vote))
+    }
+
+    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
+        Some(if self.among_all {
+            &payment_votes::AMONG_ALL
+        } else {
+            &payment_votes::AMONG_NEIGHBOURS
+        })
+    }
+}

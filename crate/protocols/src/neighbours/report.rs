@@ -1,0 +1,89 @@
+//! The report on a majority vote.
+
+use super::evaluation::Evaluation;
+use super::params::{Stop, VotingConfig};
+use super::vote_counts::VoteCounts;
+use crate::protocol::properties::deciders;
+use crate::protocol::report::{Measure, Measures, Verdict, measure};
+use crate::protocol::run_result::RunResult;
+use crate::protocol::{ProtocolReport, Scenario};
+use bivouac_sim::engine::{Engine, Observation};
+use bivouac_sim::{Round, Value};
+
+pub(super) const MEASURES: &[Measure] = &[
+    measure("lost_rounds", "rounds"),
+    measure("stuck_period", "rounds"),
+    measure("stuck_since", "rounds"),
+    measure("wrong_stops", "nodes"),
+];
+
+/// The report on a finished run.
+pub(super) fn report(scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+    let observation = engine.observation(0).expect("an observer watches each vote");
+    let (held, decided) = (engine.held(0), &engine.trace().tally().decided);
+    let decisions = decisions(scenario, observation, &held, decided);
+    let measures = measures(scenario, observation, &held, decided);
+    let rounds = observation.reached.unwrap_or(observation.rounds);
+    ProtocolReport { measures, ..ProtocolReport::of_decisions(scenario, decisions, rounds) }
+}
+
+/// The result of a vote that was evaluated without an engine.
+pub(super) fn result(scenario: &Scenario, vote: &Evaluation) -> RunResult {
+    let Evaluation { observation, held, decided, sent } = vote;
+    let decisions = decisions(scenario, observation, held, decided);
+    RunResult {
+        verdict: Ok(Verdict::of(scenario, &decisions)),
+        generals: None,
+        rounds: observation.reached.unwrap_or(observation.rounds),
+        sent: *sent,
+        measures: measures(scenario, observation, held, decided),
+    }
+}
+
+/// What each node decided. If only an observer knows when the vote is over, this is what each peer
+/// held when all loyal ones held the same.
+fn decisions(
+    scenario: &Scenario,
+    observation: &Observation,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> Vec<Option<Value>> {
+    if scenario.config::<VotingConfig>().stop == Stop::Local {
+        return decided.iter().map(|decided| decided.map(|(value, _)| value)).collect();
+    }
+    let counts = |id: usize| observation.reached.is_some() && (id as u32) < scenario.n;
+    held.iter().enumerate().map(|(id, held)| held.filter(|_| counts(id))).collect()
+}
+
+fn measures(
+    scenario: &Scenario,
+    observation: &Observation,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> Measures {
+    let mut measures = Measures::new();
+    if observation.unanimous.is_some() {
+        measures.insert("lost_rounds", u64::from(observation.lost));
+    }
+    if let Some((period, since)) = observation.stuck {
+        measures.insert("stuck_period", u64::from(period));
+        measures.insert("stuck_since", u64::from(since));
+    }
+    if decided.iter().any(Option::is_some) {
+        measures.insert("wrong_stops", wrong_stops(scenario, held, decided));
+    }
+    measures
+}
+
+/// How many loyal nodes decided on a value that was not the most common one of the loyal in the
+/// end. If several values are equally common, none of them is wrong.
+fn wrong_stops(
+    scenario: &Scenario,
+    held: &[Option<Value>],
+    decided: &[Option<(Value, Round)>],
+) -> u64 {
+    let held = deciders(scenario).filter_map(|node| held[node as usize]);
+    let common = VoteCounts::of(held).leaders();
+    let decided = deciders(scenario).filter_map(|node| decided[node as usize]);
+    decided.filter(|(value, _)| !common.contains(value)).count() as u64
+}

@@ -1,0 +1,221 @@
+//! Oral messages, OM(m): Lamport, Shostak, Pease, "The Byzantine Generals Problem", TOPLAS 1982,
+//! section 3.
+//!
+//! Step 1: the commander sends his order to every lieutenant. Step 2: a lieutenant that receives a
+//! value along a path of at most m generals acts as the commander of OM(m-1) and sends it to all
+//! who are not on the path. Step 3: each lieutenant takes the majority of what it received, see
+//! [`eig_tree`]. Silence counts as RETREAT. With the rule `flat` the same messages are sent, and
+//! every report counts as a vote. Two generals can send receipts instead, see [`receipts`].
+//!
+//! A decision is valid if the lieutenants obey a loyal commander.
+//!
+//! The engine runs [`general`]. Sweeps, the map and huge runs use [`evaluation`]. [`search`] finds
+//! lies that violate agreement or validity.
+
+mod bit_counters;
+mod eig_tree;
+pub mod evaluation;
+mod forecast;
+mod general;
+mod lies;
+mod map;
+mod params;
+mod payment_votes;
+mod receipts;
+mod report;
+mod report_tree;
+mod search;
+
+pub use general::{General, Report, generals, rounds};
+pub use params::{OmConfig, Order, Rule, Tie};
+
+use crate::protocol::cost::{Band, Cost};
+use crate::protocol::properties::{Condition, Validity, decided_among};
+use crate::protocol::report::{Measure, measure};
+use crate::protocol::run_result::RunResult;
+use crate::protocol::{
+    Algorithm, AlgorithmStep, Analyses, Command, Config, OF_A_MESSAGE, Participants, PaymentVotes,
+    Protocol, ProtocolReport, ProtocolRun, RunTraits, STEP, Scenario, Speed, ValidDecision,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::COMPLETE_GRAPH;
+use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{EventKind, Record};
+use bivouac_sim::{NodeId, Round, Value};
+
+/// The commander's id.
+pub const COMMANDER: NodeId = 0;
+
+/// Oral messages.
+pub struct OralMessages;
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "order", kinds: OF_A_MESSAGE, rounds: (0, 1), ..STEP },
+    AlgorithmStep { name: "relay", kinds: OF_A_MESSAGE, rounds: (2, Round::MAX), ..STEP },
+    AlgorithmStep {
+        name: "count",
+        kinds: &[EventKind::DECIDE],
+        only_with: Some(("rule", "flat")),
+        weight: 2,
+        ..STEP
+    },
+    AlgorithmStep { name: "fold", kinds: &[EventKind::DECIDE], weight: 1, ..STEP },
+];
+
+static ALGORITHM: Algorithm = Algorithm {
+    name: "om",
+    settings: &["n", "m", "order", "rule", "adv", "messengers", "seed"],
+    alphabet: Alphabet::Orders,
+    traits: RunTraits { commander: true, valid: ValidDecision::Order, ..RunTraits::NONE },
+    tolerance: Some("m"),
+    speed: Speed::Fast,
+    steps: STEPS,
+    analyses: Analyses {
+        answers: Some(report_tree::reply),
+        report_tree: Some(report_tree::report_tree),
+        program_call: None,
+        line_moments: None,
+        path_messages: Some(forecast::path_messages),
+        forecast: Some(forecast::forecast),
+        loyal_decisions: Some(forecast::loyal_decisions),
+        verdict: Some(map::verdict),
+        search: Some(search::begin),
+        judge: Some(map::check_cell),
+    },
+};
+
+impl Protocol for OralMessages {
+    fn algorithm(&self) -> &'static Algorithm {
+        &ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [params::PARAMS, COMPLETE_GRAPH].concat()
+    }
+
+    fn measures(&self) -> &'static [Measure] {
+        const { &[measure("heard_attack", "messages"), measure("heard_retreat", "messages")] }
+    }
+
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
+        params::configure(reader, participants)
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        let om: &OmConfig = scenario.config();
+        let messages = messages(scenario.n.into(), om.m.into());
+        Cost::exact(messages.map(|messages| messages + u128::from(om.receipts)))
+    }
+
+    fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
+        let (n, m) = (u64::from(scenario.n), u64::from(scenario.config::<OmConfig>().m));
+        let (shallower, fewer) = nearest(n, m);
+        let shallower = shallower.map(|m| ("m", m, messages(n, m)));
+        let fewer = fewer.map(|n| ("n", n, messages(n, m)));
+        shallower.into_iter().chain(fewer).collect()
+    }
+
+    /// Every row is recorded, whatever was asked for: the answers by both rules are read from them.
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        let record = if record == Record::Everything { record } else { Record::Rows };
+        let instance = scenario.instance().with_rounds(rounds(scenario));
+        if scenario.config::<OmConfig>().receipts > 0 {
+            let generals = receipts::generals(scenario);
+            return scenario.engine(instance, generals, record);
+        }
+        scenario.engine(instance, generals(scenario), record)
+    }
+
+    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+        report::report(scenario, engine.trace())
+    }
+
+    fn validity(&self, scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
+        if !scenario.is_honest(COMMANDER) {
+            return Validity::Vacuous;
+        }
+        decided_among(scenario, decisions, &[scenario.config::<OmConfig>().order])
+    }
+
+    fn command(&self, scenario: &Scenario) -> Option<Command> {
+        let om: &OmConfig = scenario.config();
+        let decides = om.receipts > 0;
+        Some(Command { commander: COMMANDER, order: om.order, depth: om.m, decides })
+    }
+
+    /// Lamport 1982, Theorem 1.
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        let (n, m) = (u64::from(scenario.n), u64::from(scenario.config::<OmConfig>().m));
+        let traitors = scenario.faulty.len() as u64;
+        vec![
+            Condition::at_least("n>=3m+1", n, 3 * m + 1),
+            Condition::at_least("m>=traitors", m, traitors),
+        ]
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "m").then(|| scenario.config::<OmConfig>().m.to_string())
+    }
+
+    fn lie_error(&self, lie: &Lie, n: u32, config: &Config) -> Option<Allowed> {
+        params::lie_error(lie, n, config.get::<OmConfig>().map_or(0, |om| om.m))
+    }
+
+    fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
+        evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
+    }
+
+    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
+        Some(&payment_votes::Votes)
+    }
+}
+
+/// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds
+/// k = 1..=m+1 (Lamport, Shostak, Pease 1982, section 3). `None` beyond 128 bits.
+pub fn messages(n: u64, m: u64) -> Option<u128> {
+    let mut level = Some(1_u128);
+    let mut sum = Some(0_u128);
+    for round in 1..=(m + 1).min(n.saturating_sub(1)) {
+        level = level?.checked_mul(u128::from(n - round));
+        sum = sum?.checked_add(level?);
+    }
+    sum
+}
+
+/// The deepest m with the same n, then the greatest n with the same m, that still run.
+fn nearest(n: u64, m: u64) -> (Option<u64>, Option<u64>) {
+    let runs = |n, m| Band::of(messages(n, m)) != Band::Refuse;
+    ((0..m).rev().find(|&m| runs(n, m)), (m + 2..n).rev().find(|&n| runs(n, m)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn known_numbers_of_messages_come_out() {
+        let table = [
+            (4, 1, 9),
+            (7, 2, 156),
+            (10, 3, 3_609),
+            (13, 4, 108_384),
+            (16, 5, 3_999_675),
+            (19, 6, 174_865_860),
+            (15, 10, 19_029_436_804),
+            (30, 10, 1_457_513_533_249_789),
+            (1, 0, 0),
+            (2, 0, 1),
+        ];
+        for (n, m, count) in table {
+            assert_eq!(messages(n, m), Some(count), "n={n} m={m}");
+        }
+        assert_eq!(messages(1_000, 998), None);
+    }
+
+    #[test]
+    fn the_nearest_values_are_the_greatest_that_run() {
+        assert_eq!(nearest(30, 10), (Some(3), None));
+        assert_eq!(nearest(16, 5), (Some(4), Some(13)));
+    }
+}

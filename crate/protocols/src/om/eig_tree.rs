@@ -1,0 +1,270 @@
+//! The reports that one lieutenant has received, as a tree of paths, and the two rules that decide
+//! by it (exponential information gathering).
+//!
+//! Level k has one report for each path of k + 1 generals that does not contain this lieutenant.
+//! The paths that continue one path have consecutive numbers, so a majority is taken over a slice.
+
+use super::params::Tie;
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::message_key::Path;
+use bivouac_sim::{NodeId, Round, Value};
+
+/// The report of a path.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) enum Received {
+    /// None yet.
+    Nothing,
+    /// None, and none will come.
+    Silence,
+    /// A value.
+    Value(Value),
+}
+
+impl Received {
+    /// The value that it counts as: silence is RETREAT.
+    pub(crate) fn counts_as(self) -> Value {
+        match self {
+            Self::Value(value) => value,
+            Self::Nothing | Self::Silence => RETREAT,
+        }
+    }
+
+    /// Its vote, if there is one already.
+    fn vote(self) -> Option<Value> {
+        (self != Self::Nothing).then(|| self.counts_as())
+    }
+}
+
+/// Votes and their majority.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Votes {
+    /// Votes for ATTACK.
+    pub attack: u32,
+    /// Votes for RETREAT.
+    pub retreat: u32,
+    /// Their majority; `None` without votes.
+    pub answer: Option<Value>,
+}
+
+/// The reports of one lieutenant, by path.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct EigTree {
+    n: u32,
+    me: NodeId,
+    levels: Vec<Vec<Received>>,
+    /// How many reports are still to come.
+    pub(super) missing: u32,
+}
+
+impl EigTree {
+    /// An empty tree of m + 1 levels; the commander's has none.
+    pub(crate) fn new(n: u32, m: u32, me: NodeId) -> Self {
+        let depth = if me == super::COMMANDER { 0 } else { m + 1 };
+        let sizes = (0..depth).scan(1, |size, level| {
+            let this = *size;
+            *size *= (n - 2 - level) as usize;
+            Some(this)
+        });
+        let levels: Vec<_> = sizes.map(|size| vec![Received::Nothing; size]).collect();
+        let missing = levels.iter().map(|level| level.len() as u32).sum();
+        Self { n, me, levels, missing }
+    }
+
+    /// How many reports it can hold.
+    pub(crate) fn expected(&self) -> u32 {
+        self.levels.iter().map(|level| level.len() as u32).sum()
+    }
+
+    /// Whether no report is missing.
+    pub(crate) fn complete(&self) -> bool {
+        self.missing == 0
+    }
+
+    /// Records the report of a path. The first one counts.
+    /// Says whether it is the first one of this path.
+    pub(crate) fn record(&mut self, path: &[u16], report: Received) -> bool {
+        let index = self.index(path);
+        let slot = &mut self.levels[path.len() - 1][index];
+        let new = *slot == Received::Nothing;
+        if new {
+            *slot = report;
+            self.missing -= 1;
+        }
+        new
+    }
+
+    /// The paths of a round whose reports are missing.
+    pub(crate) fn missing(&self, round: Round) -> Vec<Path> {
+        let Some(level) = self.levels.get(usize::from(round) - 1) else { return Vec::new() };
+        let indices = level.iter().enumerate().filter(|(_, heard)| **heard == Received::Nothing);
+        indices.map(|(index, _)| self.path(round, index)).collect()
+    }
+
+    /// OM(m), step 3, from the last level to the first: the report of a path and the majorities of
+    /// the paths that continue it are votes, and their strict majority replaces the report. A tie
+    /// is RETREAT. A missing report does not vote.
+    pub(crate) fn resolve(&self) -> Votes {
+        let mut below: Vec<Votes> = Vec::new();
+        for depth in (0..self.levels.len()).rev() {
+            below = self.resolve_level(depth, &below);
+        }
+        below.first().copied().unwrap_or_default()
+    }
+
+    /// The votes of every majority that this takes, level by level.
+    pub(crate) fn resolved_levels(&self) -> Vec<Vec<Votes>> {
+        let mut levels = Vec::new();
+        for depth in (0..self.levels.len()).rev() {
+            let below = levels.last().map_or(&[][..], Vec::as_slice);
+            levels.push(self.resolve_level(depth, below));
+        }
+        levels.reverse();
+        levels
+    }
+
+    /// The votes for every path of a level, given those of the next level.
+    fn resolve_level(&self, depth: usize, below: &[Votes]) -> Vec<Votes> {
+        let relays = if below.is_empty() { 0 } else { self.relays(depth) };
+        let votes = self.levels[depth].iter().enumerate().map(|(index, &own)| {
+            let resolved = &below[index * relays..(index + 1) * relays];
+            Votes::of(resolved.iter().map(|votes| votes.answer).chain([own.vote()]), RETREAT)
+        });
+        votes.collect()
+    }
+
+    /// The reports by level.
+    pub(crate) fn levels(&self) -> &[Vec<Received>] {
+        &self.levels
+    }
+
+    /// How many paths continue each path of a level.
+    pub(crate) fn relays(&self, depth: usize) -> usize {
+        self.n as usize - 2 - depth
+    }
+
+    /// The flat rule: every report counts as one vote. `tie` says what a tie is.
+    pub(crate) fn count(&self, tie: Tie) -> Votes {
+        let reports = self.levels.iter().flatten().map(|heard| match heard {
+            Received::Value(value) => Some(*value),
+            Received::Nothing | Received::Silence => None,
+        });
+        let tied = match tie {
+            Tie::Retreat => RETREAT,
+            Tie::First => self.direct().counts_as(),
+        };
+        Votes::of(reports, tied)
+    }
+
+    /// The same tree with another value in one report.
+    #[must_use]
+    pub(crate) fn with_report(&self, depth: usize, index: usize, value: Value) -> Self {
+        let mut other = self.clone();
+        other.levels[depth][index] = Received::Value(value);
+        other
+    }
+
+    /// The order as the commander sent it.
+    fn direct(&self) -> Received {
+        self.levels.first().map_or(Received::Nothing, |level| level[0])
+    }
+
+    /// The number of a path in its level. Each relay is a digit: its rank among those who could be
+    /// next.
+    pub(super) fn index(&self, path: &[u16]) -> usize {
+        let relays = &path[1..];
+        relays.iter().enumerate().fold(0, |index, (depth, &hop)| {
+            let smaller_used = relays[..depth].iter().filter(|&&used| used < hop).count();
+            let behind_me = usize::from(u32::from(hop) > self.me);
+            let rank = usize::from(hop) - 1 - behind_me - smaller_used;
+            index * (self.n as usize - 2 - depth) + rank
+        })
+    }
+
+    /// The path with this number in its level.
+    pub(super) fn path(&self, round: Round, mut index: usize) -> Path {
+        let mut ranks = Vec::new();
+        for depth in (0..usize::from(round) - 1).rev() {
+            let base = self.n as usize - 2 - depth;
+            ranks.push(index % base);
+            index /= base;
+        }
+        let start = Path::from_origin(super::COMMANDER);
+        ranks.into_iter().rev().fold(start, |path, rank| {
+            let mut free = (1..self.n).filter(|&node| node != self.me && !path.passes(node));
+            path.then(free.nth(rank).expect("a rank below the number of free nodes"))
+        })
+    }
+}
+
+impl Votes {
+    /// Counts votes; a tie has the answer `tied`.
+    fn of(votes: impl Iterator<Item = Option<Value>>, tied: Value) -> Self {
+        let (mut attack, mut retreat) = (0, 0);
+        for vote in votes.flatten() {
+            if vote == ATTACK { attack += 1 } else { retreat += 1 }
+        }
+        Self::counted(attack, retreat, tied)
+    }
+
+    fn counted(attack: u32, retreat: u32, tied: Value) -> Self {
+        let answer = match attack.cmp(&retreat) {
+            std::cmp::Ordering::Greater => ATTACK,
+            std::cmp::Ordering::Less => RETREAT,
+            std::cmp::Ordering::Equal => tied,
+        };
+        Self { attack, retreat, answer: (attack + retreat > 0).then_some(answer) }
+    }
+
+    /// Whether the majority would change if one of the votes for `vote` were for the other value.
+    pub(crate) fn depends_on(self, vote: Value) -> bool {
+        let (attack, retreat) = match vote {
+            ATTACK => (self.attack.saturating_sub(1), self.retreat + 1),
+            _ => (self.attack + 1, self.retreat.saturating_sub(1)),
+        };
+        Self::counted(attack, retreat, RETREAT).answer != self.answer
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_path_of_a_level_has_its_number() {
+        for me in 1..6 {
+            let tree = EigTree::new(6, 3, me);
+            for round in 1..=4 {
+                let paths = tree.missing(round);
+                let indices: Vec<usize> =
+                    paths.iter().map(|path| tree.index(path.hops())).collect();
+                assert_eq!(indices, (0..paths.len()).collect::<Vec<_>>(), "me {me} round {round}");
+                assert!(paths.iter().all(|path| !path.passes(me)));
+            }
+        }
+    }
+
+    /// Seed rows 13, 14.
+    #[test]
+    fn both_rules_count_the_reports_of_one_level_alike() {
+        // Lieutenant 1 of four heard ATTACK from the commander and from 2, RETREAT from 3.
+        let mut tree = EigTree::new(4, 1, 1);
+        let order = Path::from_origin(0);
+        tree.record(order.hops(), Received::Value(ATTACK));
+        assert_eq!(tree.resolve().answer, Some(ATTACK));
+        tree.record(order.then(2).hops(), Received::Value(ATTACK));
+        tree.record(order.then(3).hops(), Received::Value(RETREAT));
+        assert!(tree.complete());
+        let votes = Votes { attack: 2, retreat: 1, answer: Some(ATTACK) };
+        assert_eq!((tree.resolve(), tree.count(Tie::Retreat)), (votes, votes));
+    }
+
+    #[test]
+    fn silence_is_a_vote_for_retreat_in_om_and_no_vote_in_the_flat_count() {
+        let mut tree = EigTree::new(3, 1, 2);
+        let order = Path::from_origin(0);
+        tree.record(order.hops(), Received::Value(ATTACK));
+        tree.record(order.then(1).hops(), Received::Silence);
+        assert_eq!(tree.resolve().answer, Some(RETREAT));
+        assert_eq!(tree.count(Tie::Retreat), Votes { attack: 1, retreat: 0, answer: Some(ATTACK) });
+    }
+}

@@ -1,0 +1,187 @@
+//! Facts about a run that may be too large to carry out: how many reports its generals receive,
+//! what they decide, and the messages along one path.
+
+use super::COMMANDER;
+use super::bit_counters::set_bits;
+use super::evaluation::{self, Evaluator};
+use super::lies::{ScenarioLies, extended};
+use super::params::{OmConfig, Rule, Tie};
+use crate::protocol::analyses::{Forecast, HeardCounts, LoyalDecisions, PathMessage, PathMessages};
+use crate::protocol::report::{Answer, names};
+use crate::protocol::scenario::Strategy;
+use crate::protocol::{Scenario, properties};
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::{NodeId, Value};
+
+/// The most paths that are evaluated while somebody types.
+const PATHS_MAX: u128 = 1 << 18;
+/// The most messages that are numbered.
+const NUMBERS_MAX: u128 = 1 << 63;
+
+/// What one general receives and decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct GeneralForecast {
+    /// Reports of ATTACK.
+    attack: u128,
+    /// Reports of RETREAT.
+    retreat: u128,
+    /// The decision if every report counts as a vote; `None` for the commander.
+    flat: Option<Value>,
+    /// The decision of OM(m); `None` for the commander.
+    recursive: Option<Value>,
+}
+
+/// How a run will end if all traitors always send the same value, or the truth. `None` for other
+/// runs, and for counts beyond 128 bits.
+pub(super) fn forecast(scenario: &Scenario) -> Option<Forecast> {
+    let network = &scenario.network;
+    let changed = !scenario.adversary_config.script.is_empty() || !scenario.schedule.is_empty();
+    if changed || network.loss_pm > 0 || network.timeout.is_some() {
+        return None;
+    }
+    let lie = match scenario.adversary_config.strategy {
+        Strategy::Honest => None,
+        Strategy::Retreat => Some(RETREAT),
+        Strategy::Attack => Some(ATTACK),
+        _ => return None,
+    };
+    let generals: Option<Vec<GeneralForecast>> =
+        (0..scenario.n).map(|node| forecast_of(scenario, lie, node)).collect();
+    let generals = generals?;
+    let heard = generals.iter().map(|general| HeardCounts {
+        a: general.attack.to_string(),
+        r: general.retreat.to_string(),
+        decision: general.flat.map(|value| scenario.alphabet().name(value)),
+    });
+    let answer = |rule: fn(&GeneralForecast) -> Option<Value>| {
+        Answer::of(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
+    };
+    Some(Forecast {
+        heard: heard.collect(),
+        flat: answer(|general| general.flat),
+        recursive: answer(|general| general.recursive),
+    })
+}
+
+/// The sum of P(from, j) over j = 0..=m: how many paths through `from` generals reach one receiver.
+fn arrangements(from: u128, m: u32) -> Option<u128> {
+    let mut term = 1_u128;
+    let mut sum = 1_u128;
+    for j in 0..u128::from(m).min(from) {
+        term = term.checked_mul(from - j)?;
+        sum = sum.checked_add(term)?;
+    }
+    Some(sum)
+}
+
+/// The forecast for one general if all traitors send `lie`. A report says the order if its relays
+/// are all loyal, and else the lie.
+fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<GeneralForecast> {
+    if node == COMMANDER {
+        return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });
+    }
+    let om: &OmConfig = scenario.config();
+    let order = lie.filter(|_| !scenario.is_honest(COMMANDER)).unwrap_or(om.order);
+    let relays = u128::from(scenario.n - 2);
+    let contradicts = om.m > 0 && lie.is_some_and(|lie| lie != order);
+    let liars = scenario.faulty.iter().filter(|&&id| contradicts && id != node).count() as u128;
+    let by_value = |pro, contra| if order == ATTACK { (pro, contra) } else { (contra, pro) };
+    let truthful = arrangements(relays - liars, om.m)?;
+    let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
+    let flat = majority(attack, retreat, if om.tie == Tie::First { order } else { RETREAT });
+    // The last majority of a loyal path has the fewest votes for the order. All others follow it.
+    let loyal_left = (relays - liars).saturating_sub(om.m.saturating_sub(1).into());
+    let votes = by_value(1 + loyal_left, liars);
+    let recursive = majority(votes.0, votes.1, RETREAT);
+    Some(GeneralForecast { attack, retreat, flat: Some(flat), recursive: Some(recursive) })
+}
+
+fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
+    match attack.cmp(&retreat) {
+        std::cmp::Ordering::Greater => ATTACK,
+        std::cmp::Ordering::Less => RETREAT,
+        std::cmp::Ordering::Equal => tied,
+    }
+}
+
+/// What the loyal decide; `None` if too many paths would have to be evaluated.
+pub(super) fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
+    let paths = Evaluator::new(scenario)?.cost(Rule::Recursive);
+    let decisions = evaluation::decisions(scenario, Rule::Recursive, PATHS_MAX)?;
+    Some(LoyalDecisions {
+        agreement: properties::agreement(scenario, &decisions),
+        validity: properties::validity(scenario, &decisions),
+        decisions: names(scenario, &decisions),
+        paths: paths as u64,
+    })
+}
+
+/// The messages along a path; `None` if the scenario has no such path or is not accepted.
+///
+/// They follow from the order and the path alone, because lies are drawn by path. The messages of a
+/// round are numbered by their paths, then by their receivers.
+pub(super) fn path_messages(scenario: &Scenario, path: &[NodeId]) -> Option<PathMessages> {
+    let om = Evaluator::new(scenario).filter(|om| om.messages() <= NUMBERS_MAX)?;
+    let round = path.len() as u32;
+    if path.first() != Some(&COMMANDER) || round > om.m + 1 || scenario.n == 1 {
+        return None;
+    }
+    let lies = ScenarioLies::new(scenario);
+    let (mut hops, mut to) = (extended(None, COMMANDER), om.lieutenants());
+    let mut heard = Some(scenario.config::<OmConfig>().order);
+    let mut sent = om.sent(&lies, None, COMMANDER, om.attack, to);
+    let mut earlier_messages = 0;
+    for &relay in &path[1..] {
+        let rank = set_bits(to).position(|id| id == relay)?;
+        to &= !(1 << relay);
+        earlier_messages = (earlier_messages + rank as u64) * u64::from(to.count_ones());
+        heard = sent.get(relay);
+        sent = om.sent(&lies, Some(&hops), relay, heard == Some(ATTACK), to);
+        hops = hops.then(relay);
+    }
+    let name = |value: Option<Value>| value.map(|value| scenario.alphabet().name(value));
+    Some(PathMessages {
+        path: path.to_vec(),
+        heard: name(heard),
+        rows: set_bits(to).map(|to| PathMessage { to, says: name(sent.get(to)) }).collect(),
+        messages: om.messages_in(round).to_string(),
+        first: (earlier_messages + 1).to_string(),
+        goes_on: round <= om.m,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::properties::Agreement;
+
+    fn messages_along(text: &str, path: &[NodeId]) -> Option<PathMessages> {
+        path_messages(&Scenario::parse(text).expect("a valid text"), path)
+    }
+
+    #[test]
+    fn the_messages_along_any_path_of_a_run_with_175_million_are_known() {
+        let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=flip&order=a";
+        let order = messages_along(text, &[0]).expect("the commander's messages");
+        assert_eq!((order.heard, order.rows.len()), (Some("a"), 18));
+        assert!(order.rows.iter().all(|row| row.says == Some("r")), "a flipped order");
+        let deep = messages_along(text, &[0, 3, 15, 7, 14, 1, 2]).expect("the last round");
+        assert_eq!((deep.rows.len(), deep.messages.as_str()), (12, "160392960"));
+        // The commander flipped it, and so did two traitors on the path.
+        assert_eq!((deep.heard, deep.goes_on), (Some("r"), false));
+        assert!(deep.rows.iter().all(|row| row.says == Some("r")));
+        for wrong in [&[][..], &[1], &[0, 0], &[0, 19], &[0, 1, 2, 3, 4, 5, 6, 7]] {
+            assert!(messages_along(text, wrong).is_none(), "{wrong:?}");
+        }
+    }
+
+    #[test]
+    fn the_decisions_of_the_loyal_need_few_paths() {
+        let text = "alg=om&n=19&m=6&bad=0.14.15.16.17.18&adv=split&order=a";
+        let loyal_decisions =
+            loyal_decisions(&Scenario::parse(text).expect("a valid text")).expect("few paths");
+        assert_eq!(loyal_decisions.agreement, Agreement::Held);
+        assert_eq!(loyal_decisions.decisions.iter().flatten().count(), 13);
+        assert!(loyal_decisions.paths < 2_000, "{}", loyal_decisions.paths);
+    }
+}

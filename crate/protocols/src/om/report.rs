@@ -1,0 +1,82 @@
+//! The report on a run of generals: the decisions by both rules, and how many reports there were.
+
+use super::COMMANDER;
+use super::evaluation::Evaluation;
+use super::params::{OmConfig, Rule};
+use super::report_tree::{Answers, answers};
+use crate::protocol::report::{Answer, Generals, Measures, Verdict};
+use crate::protocol::run_result::RunResult;
+use crate::protocol::{ProtocolReport, Scenario, properties};
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::trace::Trace;
+use bivouac_sim::{Round, Value};
+
+/// The report on a finished run.
+pub(super) fn report(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
+    let mut report = ProtocolReport::of_trace(scenario, trace);
+    let heard = &trace.tally().heard;
+    let total = |value: Value| heard.iter().map(|of| u64::from(of[usize::from(value.0)])).sum();
+    report.measures = measures(total(ATTACK), total(RETREAT));
+    report.generals = Some(generals(scenario, trace, &report.decisions));
+    report
+}
+
+fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
+    Measures::from([("heard_attack", heard_attack), ("heard_retreat", heard_retreat)])
+}
+
+fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> Generals {
+    let om: &OmConfig = scenario.config();
+    let answers = answers(scenario, trace, trace.ticks());
+    let name = |value| scenario.alphabet().name(value);
+    // A lieutenant without any report retreats.
+    let answer = |rule: fn(&Answers) -> Option<Value>| {
+        let mut values: Vec<_> =
+            answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
+        values[COMMANDER as usize] = decisions[COMMANDER as usize];
+        Answer::of(scenario, &values)
+    };
+    Generals {
+        m: om.m,
+        order: name(om.order),
+        plan: properties::plan(scenario, decisions).map(name),
+        flat: answer(|answers| answers.flat.answer),
+        recursive: answer(|answers| answers.recursive.answer),
+        votes: answers.iter().map(|of| [of.recursive.retreat, of.recursive.attack]).collect(),
+    }
+}
+
+/// The result of a run that was evaluated without an engine.
+pub(super) fn result(scenario: &Scenario, evaluation: &Evaluation) -> RunResult {
+    let by = |rule| {
+        let decisions = evaluation.by(rule);
+        (properties::agreement(scenario, decisions), properties::validity(scenario, decisions))
+    };
+    let decisions = evaluation.by(scenario.config::<OmConfig>().rule);
+    let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();
+    let plan = properties::plan(scenario, decisions);
+    RunResult {
+        verdict: Ok(Verdict::of(scenario, decisions)),
+        generals: Some(crate::protocol::run_result::Generals {
+            flat: by(Rule::Flat),
+            recursive: by(Rule::Recursive),
+            plan: plan.map(|value| scenario.alphabet().name(value)),
+        }),
+        rounds: evaluation.rounds,
+        sent: evaluation.sent,
+        measures: measures(heard(ATTACK), heard(RETREAT)),
+    }
+}
+
+/// The result of a run of which only the decisions are known. Its traitors are not silent.
+pub(super) fn result_of_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> RunResult {
+    let m = scenario.config::<OmConfig>().m;
+    let sent = super::messages(scenario.n.into(), m.into()).unwrap_or(u128::MAX);
+    RunResult {
+        verdict: Ok(Verdict::of(scenario, decisions)),
+        generals: None,
+        rounds: m as Round + 1,
+        sent: u64::try_from(sent).unwrap_or(u64::MAX),
+        measures: Measures::new(),
+    }
+}

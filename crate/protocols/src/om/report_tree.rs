@@ -1,0 +1,300 @@
+//! The reports of one lieutenant at a moment with the majorities that lead to its decision, and
+//! which of them would change the decision. The trees are built from the trace.
+
+use super::eig_tree::{EigTree, Received, Votes};
+use super::params::{OmConfig, Tie};
+use super::receipts::counted_path;
+use crate::protocol::Scenario;
+use crate::protocol::analyses::{Count, Level, Reply, ReportTree, Tally};
+use bivouac_scenario::{ATTACK, RETREAT};
+use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value};
+
+/// The decisions of one general.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Answers {
+    /// Every report counts as a vote.
+    pub(super) flat: Votes,
+    /// OM(m).
+    pub(super) recursive: Votes,
+}
+
+/// The decisions of all generals at tick `t`.
+pub(super) fn answers(scenario: &Scenario, trace: &Trace, t: Tick) -> Vec<Answers> {
+    let om: &OmConfig = scenario.config();
+    let mut trees: Vec<EigTree> =
+        (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
+    for_each_report((om, trace), t, |node, path, report| {
+        trees[node as usize].record(path, report);
+    });
+    let answers =
+        trees.iter().map(|tree| Answers { flat: tree.count(om.tie), recursive: tree.resolve() });
+    answers.collect()
+}
+
+/// The decisions of one general at tick `t`, with their votes.
+pub(super) fn reply(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> Reply {
+    let tree = tree_at(scenario, trace, t, node);
+    let tally = |votes: Votes| Tally {
+        a: votes.attack,
+        r: votes.retreat,
+        answer: votes.answer.map(|value| scenario.alphabet().name(value)),
+    };
+    Reply {
+        t,
+        node,
+        expected: tree.expected(),
+        flat: tally(tree.count(scenario.config::<OmConfig>().tie)),
+        recursive: tally(tree.resolve()),
+    }
+}
+
+/// The reports that one general has at tick `t`.
+fn tree_at(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> EigTree {
+    let om: &OmConfig = scenario.config();
+    let mut tree = EigTree::new(scenario.n, om.m, node);
+    for_each_report((om, trace), t, |other, path, report| {
+        if other == node {
+            tree.record(path, report);
+        }
+    });
+    tree
+}
+
+/// Calls `record` for each report that reached a general up to tick `t`, and for each silence that
+/// one noticed.
+fn for_each_report(
+    (om, trace): (&OmConfig, &Trace),
+    t: Tick,
+    mut record: impl FnMut(NodeId, &[u16], Received),
+) {
+    let mut record = |node: NodeId, path: &[u16], report| {
+        if let Some(path) = counted_path(om, path) {
+            record(node, path, report);
+        }
+    };
+    let rows = trace.rows();
+    let until = rows.time.partition_point(|time| time <= t);
+    for row in (0..until).filter(|&row| rows.kind[row] == EventKind::ARRIVE.0) {
+        let report = Received::Value(Value(rows.value[row]));
+        record(rows.node[row], trace.path(rows.message[row]), report);
+    }
+    for (row, path) in trace.silences().iter().filter(|(row, _)| (*row as usize) < until) {
+        record(rows.node[*row as usize], path.hops(), Received::Silence);
+    }
+}
+
+/// The tree of one general at tick `t`.
+pub(super) fn report_tree(scenario: &Scenario, trace: &Trace, t: Tick, node: NodeId) -> ReportTree {
+    let om: &OmConfig = scenario.config();
+    let tie = om.tie;
+    let tree = tree_at(scenario, trace, t, node);
+    let votes = tree.resolved_levels();
+    let messages = messages(om, &tree, trace, (t, node));
+    let complete = complete(&tree);
+    let (pivotal, alone) = pivots(&tree, &votes);
+    let flat = FlatPivots::of(&tree, tie);
+    let levels = (0..votes.len()).map(|depth| {
+        let heard = &tree.levels()[depth];
+        let last = depth + 1 == votes.len();
+        let indices = 0..heard.len();
+        let flat = heard.iter().map(|&own| flat.has(depth, own));
+        Level {
+            relays: if last { 0 } else { tree.relays(depth) as u32 },
+            from: indices.map(|index| tree.path(depth as Round + 1, index).sender()).collect(),
+            heard: heard.iter().map(|&heard| symbol(heard)).collect(),
+            message: messages[depth].clone(),
+            attack: votes[depth].iter().map(|votes| votes.attack).collect(),
+            retreat: votes[depth].iter().map(|votes| votes.retreat).collect(),
+            answer: votes[depth].iter().map(|votes| letter(votes.answer)).collect(),
+            complete: flags(complete[depth].iter().copied()),
+            pivotal: flags(pivotal[depth].iter().copied()),
+            alone: flags(alone[depth].iter().copied()),
+            flat: flags(flat),
+        }
+    });
+    let Votes { attack, retreat, answer } = tree.count(tie);
+    let flat = Count { attack, retreat, answer: letter(answer) };
+    ReportTree { t, node, flat, levels: levels.collect() }
+}
+
+fn letter(value: Option<Value>) -> char {
+    value.map_or('-', |value| if value == ATTACK { 'a' } else { 'r' })
+}
+
+fn symbol(heard: Received) -> char {
+    match heard {
+        Received::Nothing => '-',
+        Received::Silence => 's',
+        Received::Value(value) => letter(Some(value)),
+    }
+}
+
+fn flags(flags: impl Iterator<Item = bool>) -> String {
+    flags.map(|flag| if flag { '1' } else { '0' }).collect()
+}
+
+fn other(value: Value) -> Value {
+    if value == ATTACK { RETREAT } else { ATTACK }
+}
+
+/// The message that came along each path up to tick `t`.
+fn messages(
+    om: &OmConfig,
+    tree: &EigTree,
+    trace: &Trace,
+    (t, node): (Tick, NodeId),
+) -> Vec<Vec<Option<u32>>> {
+    let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
+    let rows = trace.rows();
+    let until = rows.time.partition_point(|time| time <= t);
+    for row in 0..until {
+        let arrives = rows.kind[row] == EventKind::ARRIVE.0 && rows.node[row] == node;
+        let path = arrives.then(|| trace.path(rows.message[row]));
+        if let Some(path) = path.and_then(|path| counted_path(om, path)) {
+            found[path.len() - 1][tree.index(path)].get_or_insert(rows.message[row]);
+        }
+    }
+    found
+}
+
+/// Whether neither the path nor one that continues it misses a report.
+fn complete(tree: &EigTree) -> Vec<Vec<bool>> {
+    let mut levels: Vec<Vec<bool>> = Vec::new();
+    for (depth, level) in tree.levels().iter().enumerate().rev() {
+        let below = levels.last();
+        let complete = level.iter().enumerate().map(|(index, &own)| {
+            let rest = below.is_none_or(|below| {
+                let relays = tree.relays(depth);
+                below[index * relays..(index + 1) * relays].iter().all(|&complete| complete)
+            });
+            own != Received::Nothing && rest
+        });
+        let complete = complete.collect();
+        levels.push(complete);
+    }
+    levels.reverse();
+    levels
+}
+
+/// Which majorities, and which reports, would change the decision if they alone were different. A
+/// vote changes the decision if it changes its majority, and that majority changes the decision.
+fn pivots(tree: &EigTree, votes: &[Vec<Votes>]) -> (Vec<Vec<bool>>, Vec<Vec<bool>>) {
+    let mut pivotal: Vec<Vec<bool>> = Vec::new();
+    let mut alone: Vec<Vec<bool>> = Vec::new();
+    for (depth, level) in tree.levels().iter().enumerate() {
+        let here = votes[depth].iter().enumerate().map(|(index, own)| match depth.checked_sub(1) {
+            None => own.answer.is_some(),
+            Some(above) => {
+                let parent = index / tree.relays(above);
+                pivotal[above][parent]
+                    && own.answer.is_some_and(|answer| votes[above][parent].depends_on(answer))
+            }
+        });
+        let here: Vec<bool> = here.collect();
+        let reports = level.iter().zip(&votes[depth]).zip(&here).map(|((&own, votes), &here)| {
+            here && matches!(own, Received::Value(value) if votes.depends_on(value))
+        });
+        alone.push(reports.collect());
+        pivotal.push(here);
+    }
+    (pivotal, alone)
+}
+
+/// Which reports would change the flat count. All relayed reports with the same value are alike;
+/// the commander's order is different, because it may decide a tie.
+struct FlatPivots {
+    direct: bool,
+    relayed: [bool; 2],
+}
+
+impl FlatPivots {
+    fn of(tree: &EigTree, tie: Tie) -> Self {
+        let answer = tree.count(tie).answer;
+        let flips = |depth: usize, index: usize, value: Value| {
+            tree.with_report(depth, index, other(value)).count(tie).answer != answer
+        };
+        let first = |value: Value| {
+            let mut relayed = tree.levels().iter().enumerate().skip(1);
+            relayed.find_map(|(depth, level)| {
+                let index = level.iter().position(|&heard| heard == Received::Value(value))?;
+                Some(flips(depth, index, value))
+            })
+        };
+        let direct = match tree.levels().first().map(|level| level[0]) {
+            Some(Received::Value(value)) => flips(0, 0, value),
+            _ => false,
+        };
+        Self { direct, relayed: [RETREAT, ATTACK].map(|value| first(value).unwrap_or(false)) }
+    }
+
+    fn has(&self, depth: usize, own: Received) -> bool {
+        match own {
+            Received::Value(_) if depth == 0 => self.direct,
+            Received::Value(value) => self.relayed[usize::from(value.0)],
+            Received::Nothing | Received::Silence => false,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::run::Run;
+
+    fn finished(text: &str) -> Run {
+        Run::begin(text).expect("a valid scenario").finish()
+    }
+
+    /// Changes each report in a copy of the tree and decides again by both rules.
+    #[test]
+    fn a_report_is_pivotal_if_the_decision_changes_with_it() {
+        for text in [
+            "v=1&alg=om&n=7&t=2",
+            "v=1&alg=om&n=4&m=2&bad=2.3",
+            "v=1&alg=om&n=6&m=2&bad=0.4&adv=split",
+            "v=1&alg=om&n=5&m=1&t=1&adv=silent&tie=first",
+            "v=1&alg=om&n=3&bad=2&tie=first",
+            "v=1&alg=om&n=2&m=0",
+        ] {
+            let run = finished(text);
+            let (scenario, trace) = (run.scenario(), run.trace());
+            for t in [trace.ticks() / 3, trace.ticks()] {
+                for node in 1..scenario.n {
+                    check(scenario, trace, &report_tree(scenario, trace, t, node));
+                }
+            }
+        }
+    }
+
+    fn check(scenario: &Scenario, trace: &Trace, shown: &ReportTree) {
+        let tie = scenario.config::<OmConfig>().tie;
+        let tree = tree_at(scenario, trace, shown.t, shown.node);
+        for (depth, level) in tree.levels().iter().enumerate() {
+            for (index, &report) in level.iter().enumerate() {
+                let flag = |flags: &str| flags.as_bytes()[index] == b'1';
+                let shown = &shown.levels[depth];
+                let changes = |rule: &dyn Fn(&EigTree) -> Option<Value>| match report {
+                    Received::Value(value) => {
+                        rule(&tree.with_report(depth, index, other(value))) != rule(&tree)
+                    }
+                    _ => false,
+                };
+                let what = format!("{}, level {depth}, index {index}", scenario.text());
+                assert_eq!(flag(&shown.alone), changes(&|tree| tree.resolve().answer), "{what}");
+                assert_eq!(flag(&shown.flat), changes(&|tree| tree.count(tie).answer), "{what}");
+                assert_eq!(shown.message[index].is_some(), matches!(report, Received::Value(_)));
+            }
+        }
+    }
+
+    #[test]
+    fn a_path_is_complete_when_no_report_that_continues_it_is_missing() {
+        let run = finished("v=1&alg=om&n=5&m=2&t=1");
+        let at = |t| report_tree(run.scenario(), run.trace(), t, 2);
+        assert!(at(0).levels.iter().all(|level| !level.complete.contains('1')));
+        let end = at(run.trace().ticks());
+        assert!(end.levels.iter().all(|level| !level.complete.contains('0')));
+        assert_eq!(end.levels.iter().map(|level| level.from.len()).collect::<Vec<_>>(), [1, 3, 6]);
+    }
+}

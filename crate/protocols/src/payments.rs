@@ -1,0 +1,242 @@
+//! Runs in which clients pay: gossip alone, gossip and then a vote or a lottery about contested
+//! payments, or a lottery from the start. They share their report, measures and properties.
+
+mod config;
+mod cost;
+mod measures;
+mod monitor;
+mod report;
+mod run;
+
+use super::{lottery, program};
+use crate::gossip::PAYMENTS;
+use crate::ledger;
+use crate::protocol::cost::Cost;
+use crate::protocol::properties::Condition;
+use crate::protocol::report::Measure;
+use crate::protocol::{
+    Algorithm, AlgorithmStep, Analyses, Config, Participants, PaymentTerms, Protocol, ProtocolRun,
+    RunTraits, STEP, Scenario, Speed, ValidDecision,
+};
+use bivouac_scenario::params::Param;
+use bivouac_scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
+use bivouac_scenario::{Alphabet, Notice, ParamReader};
+use bivouac_sim::trace::{EventKind, Record};
+use config::{PaymentsConfig, Then};
+use cost::messages;
+use measures::MEASURES;
+use run::NetworkRun;
+
+/// Gossip among peers.
+pub struct Gossip;
+
+/// The steps that belong to types of message.
+const MESSAGE_STEPS: [AlgorithmStep; 4] = [
+    AlgorithmStep { name: "pass", messages: &["item"], ..STEP },
+    AlgorithmStep { name: "ask", messages: &["known", "news", "request", "response"], ..STEP },
+    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..STEP },
+    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..STEP },
+];
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "make", kinds: &[ledger::PRODUCE, ledger::SKIP], weight: 5, ..STEP },
+    AlgorithmStep { name: "keep", kinds: &[ledger::STORE, EventKind::REJECT], ..STEP },
+    AlgorithmStep { name: "link", kinds: &[ledger::LINK, ledger::UNLINK], ..STEP },
+    MESSAGE_STEPS[0],
+    MESSAGE_STEPS[1],
+    MESSAGE_STEPS[2],
+    MESSAGE_STEPS[3],
+];
+
+static ALGORITHM: Algorithm = Algorithm {
+    name: "gossip",
+    settings: &["n", "client", "adv", "gossip", "loc", "downtime", "then", "then_adv", "seed"],
+    alphabet: Alphabet::Letters,
+    traits: RunTraits { payments: true, valid: ValidDecision::HeldVersion, ..RunTraits::NONE },
+    tolerance: None,
+    speed: Speed::Slow,
+    steps: STEPS,
+    analyses: program::CALLS,
+};
+
+impl Protocol for Gossip {
+    fn algorithm(&self) -> &'static Algorithm {
+        &ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        config::params()
+    }
+
+    fn event_kinds(&self) -> &'static [(EventKind, &'static str)] {
+        ledger::EVENT_KINDS
+    }
+
+    fn measures(&self) -> &'static [Measure] {
+        MEASURES
+    }
+
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
+        Config::new(config::configure(reader, participants, None))
+    }
+
+    fn map_config(
+        &self,
+        config: &Config,
+        change: &dyn Fn(&Config) -> Option<Config>,
+    ) -> Option<Config> {
+        let config = config.get::<PaymentsConfig>()?;
+        let Some(Then::Votes(protocol, then)) = &config.then else { return None };
+        let then = Some(Then::Votes(*protocol, change(then)?));
+        Some(Config::new(PaymentsConfig { then, ..config.clone() }))
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::about(messages(scenario))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        Box::new(NetworkRun::new(scenario, record))
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        match &scenario.config::<PaymentsConfig>().then {
+            Some(Then::Votes(protocol, _)) => {
+                let scenario = run::following_scenario(scenario);
+                protocol.payment_votes().map_or_else(Vec::new, |votes| votes.conditions(&scenario))
+            }
+            Some(Then::Lottery(config)) => lottery::conditions(scenario, config),
+            None => Vec::new(),
+        }
+    }
+
+    fn notice(&self, scenario: &Scenario) -> Option<Notice> {
+        unreachable_height(scenario).or_else(|| cost::notice(scenario))
+    }
+
+    fn traits(&self, scenario: &Scenario) -> RunTraits {
+        let blocks = scenario.config::<PaymentsConfig>().any_lottery().is_some();
+        let editable = matches!(
+            &scenario.config::<PaymentsConfig>().then,
+            Some(Then::Votes(protocol, _)) if protocol.algorithm().traits.editable
+        );
+        RunTraits { blocks, editable, ..ALGORITHM.traits }
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        let Some(Then::Votes(protocol, _)) = &scenario.config::<PaymentsConfig>().then else {
+            return None;
+        };
+        protocol.derived(&run::following_scenario(scenario), key)
+    }
+
+    fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {
+        Some(payment_terms(scenario))
+    }
+}
+
+/// The terms for clients and merchants.
+fn payment_terms(scenario: &Scenario) -> PaymentTerms {
+    let config: &PaymentsConfig = scenario.config();
+    let lottery = config.any_lottery();
+    let instances = |protocol: &dyn Protocol| {
+        protocol.payment_votes().map_or(1, |votes| votes.instances(scenario.n))
+    };
+    PaymentTerms {
+        balance: config.gossip.client.balance,
+        then: config.then.as_ref().map(|then| match then {
+            Then::Votes(protocol, _) => protocol.name(),
+            Then::Lottery(_) => Lottery.name(),
+        }),
+        decisions_in_report: matches!(
+            &config.then,
+            Some(Then::Votes(protocol, _)) if instances(*protocol) > 1
+        ),
+        shop: lottery.map(|lottery| lottery.shop),
+        ship: lottery.map_or(0, |lottery| lottery.ship),
+        confirm: lottery.map_or(0, |lottery| lottery.confirm),
+    }
+}
+/// Agreement by lottery.
+pub struct Lottery;
+
+const LOTTERY_STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "mine", kinds: &[ledger::MINE], weight: 7, ..STEP },
+    AlgorithmStep { name: "choose", kinds: &[ledger::HEAD, ledger::REORGANISE], weight: 3, ..STEP },
+    AlgorithmStep {
+        name: "confirm",
+        kinds: &[ledger::CONFIRM, ledger::SHIP, ledger::REVERSE],
+        weight: 10,
+        ..STEP
+    },
+    AlgorithmStep { name: "pay", kinds: &[ledger::PRODUCE, ledger::STORE], ..STEP },
+    AlgorithmStep { name: "pay", messages: &["item"], ..STEP },
+    MESSAGE_STEPS[1],
+    MESSAGE_STEPS[2],
+    MESSAGE_STEPS[3],
+];
+
+static LOTTERY_ALGORITHM: Algorithm = Algorithm {
+    name: "lottery",
+    settings: &["n", "client", "adv", "mine", "mine_mean", "gossip", "loc", "ship", "seed"],
+    alphabet: Alphabet::Letters,
+    traits: RunTraits {
+        payments: true,
+        blocks: true,
+        valid: ValidDecision::HeldVersion,
+        ..RunTraits::NONE
+    },
+    tolerance: None,
+    speed: Speed::Slow,
+    steps: LOTTERY_STEPS,
+    analyses: Analyses::NONE,
+};
+
+impl Protocol for Lottery {
+    fn algorithm(&self) -> &'static Algorithm {
+        &LOTTERY_ALGORITHM
+    }
+
+    fn params(&self) -> Vec<Param> {
+        [PAYMENTS, lottery::PARAMS, lottery::OWN_PARAMS, ANY_GRAPH, PEER_NETWORK].concat()
+    }
+
+    fn event_kinds(&self) -> &'static [(EventKind, &'static str)] {
+        ledger::EVENT_KINDS
+    }
+
+    fn measures(&self) -> &'static [Measure] {
+        MEASURES
+    }
+
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
+        let lottery = Some(lottery::configure(reader, participants));
+        Config::new(config::configure(reader, participants, lottery))
+    }
+
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::about(messages(scenario))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        Box::new(NetworkRun::new(scenario, record))
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        let lottery = &scenario.config::<PaymentsConfig>().lottery;
+        lottery.as_ref().map_or_else(Vec::new, |lottery| lottery::conditions(scenario, lottery))
+    }
+
+    fn notice(&self, scenario: &Scenario) -> Option<Notice> {
+        unreachable_height(scenario)
+    }
+
+    fn payment_terms(&self, scenario: &Scenario) -> Option<PaymentTerms> {
+        Some(payment_terms(scenario))
+    }
+}
+
+/// The notice that some peers cannot reach the height at which a lottery ends.
+fn unreachable_height(scenario: &Scenario) -> Option<Notice> {
+    lottery::notice(scenario, scenario.config::<PaymentsConfig>().any_lottery()?)
+}

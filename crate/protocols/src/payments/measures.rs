@@ -1,0 +1,199 @@
+//! The measures of gossip and lotteries.
+
+use super::config::PaymentsConfig;
+use super::run::NetworkRun;
+use crate::gossip::{GossipConfig, StoredPayment};
+use crate::ledger::{self, Block, BlockId, GENESIS, Item, ItemId, creator};
+use crate::lottery::{Miner, Peer};
+use crate::protocol::report::{Measure, Measures, measure};
+use crate::protocol::{ProtocolRun, Scenario, rounding};
+use bivouac_sim::trace::Trace;
+use bivouac_sim::{TAMPERED, Tick};
+use std::collections::{BTreeMap, BTreeSet};
+
+pub(crate) const MEASURES: &[Measure] = &[
+    measure("received", "messages"),
+    measure("bytes", "bytes"),
+    measure("payments", "payments"),
+    measure("overdraft", "coins"),
+    measure("true_pm", "per_mille"),
+    measure("false_pm", "per_mille"),
+    measure("none_pm", "per_mille"),
+    measure("coverage_pm", "per_mille"),
+    measure("full_pm", "per_mille"),
+    measure("unanimous_pm", "per_mille"),
+    measure("holders_true_pm", "per_mille"),
+    measure("tampered_pm", "per_mille"),
+    measure("seen_pm", "thousandths"),
+    measure("delay", "ticks"),
+    measure("delay_p95", "ticks"),
+    measure("last_heard", "ticks"),
+    measure("contested", "payments"),
+    measure("then_messages", "messages"),
+    measure("blocks", "blocks"),
+    measure("height", "blocks"),
+    measure("forks", "heights"),
+    measure("stale", "blocks"),
+    measure("heads", "blocks"),
+    measure("faulty_blocks", "blocks"),
+    measure("contradictions", "payments"),
+    measure("shipped", "payments"),
+    measure("shipped_lost", "payments"),
+    measure("decided_about", "payments"),
+    measure("settled", "payments"),
+    measure("settled_valid", "payments"),
+];
+
+/// Payments of the last two seconds of gossip are left out of some measures: they had no time to
+/// spread.
+const TIME_TO_SPREAD: Tick = 2_000_000;
+
+/// The measures of a finished run.
+pub(super) fn measures(scenario: &Scenario, run: &NetworkRun) -> Measures {
+    let mut measures = Measures::new();
+    let trace = run.engine().trace();
+    let peers = &run.peers()[..scenario.n as usize];
+    let PaymentsConfig { gossip, .. } = scenario.config();
+    traffic(&mut measures, scenario, trace);
+    if !ledger::items(trace).is_empty() {
+        let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
+        let honest: Vec<&Peer> = honest.map(|(peer, _)| peer).collect();
+        shares(&mut measures, &honest, &ledger::items(trace));
+        spreading(&mut measures, gossip, &honest, &ledger::items(trace));
+        money(&mut measures, &ledger::items(trace));
+    }
+    if let Some(lottery) = run.lottery() {
+        chains(&mut measures, scenario, peers, trace);
+        let shop = peers.get(lottery.shop as usize).and_then(Peer::miner);
+        if let Some(shop) = shop {
+            let lost = shop.merchant().shipped().iter();
+            let lost = lost.filter(|&(&id, &version)| shop.chain().version(id, 1) != Some(version));
+            measures.insert("shipped", shop.merchant().shipped().len() as u64);
+            measures.insert("shipped_lost", lost.count() as u64);
+        }
+    }
+    if let Some(left) = run.left() {
+        measures.insert("contested", left.contested.len() as u64);
+        measures.insert("then_messages", u64::from(trace.sent() - left.messages));
+    }
+    measures
+}
+
+fn per_mille(part: usize, whole: usize) -> u64 {
+    rounding::scaled(part as u64, whole as u64, 1_000)
+}
+
+/// Messages and bytes that loyal peers handled.
+fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
+    let honest = || (0..scenario.n).filter(|&id| scenario.is_honest(id));
+    let all =
+        trace.tallies().iter().flat_map(|tally| honest().map(|id| tally.handled[id as usize]));
+    let (messages, bytes) =
+        all.fold((0, 0), |sum: (u64, u64), one| (sum.0 + u64::from(one.0), sum.1 + one.1));
+    measures.insert("received", messages);
+    measures.insert("bytes", bytes);
+}
+
+/// The shares of loyal peers that hold the version that the client recorded, another one, or none.
+fn shares(measures: &mut Measures, peers: &[&Peer], items: &[Item]) {
+    let cells = peers.len() * items.len();
+    let held = |item: &Item| {
+        let version =
+            |peer: &&Peer| peer.store().get(item.a.id).map(|stored| stored.payment.version);
+        let recorded = item.recorded().version;
+        let all = peers.iter().filter_map(version);
+        (all.clone().filter(|&one| one == recorded).count(), all.count())
+    };
+    let (same, any) =
+        items.iter().map(held).fold((0, 0), |sum, one| (sum.0 + one.0, sum.1 + one.1));
+    measures.insert("true_pm", per_mille(same, cells));
+    measures.insert("false_pm", per_mille(any - same, cells));
+    measures.insert("none_pm", per_mille(cells - any, cells));
+}
+
+/// How many peers payments reached, and how fast.
+fn spreading(measures: &mut Measures, gossip: &GossipConfig, peers: &[&Peer], items: &[Item]) {
+    let holders = |id: ItemId| peers.iter().filter_map(move |peer| peer.store().get(id));
+    let old = |item: &&Item| item.tick + TIME_TO_SPREAD <= gossip.until;
+    let old: Vec<&Item> = items.iter().filter(old).collect();
+    let reached_all = items.iter().filter(|item| holders(item.a.id).count() == peers.len());
+    let delays =
+        reached_all.flat_map(|item| holders(item.a.id).map(|stored| stored.tick - item.tick));
+    if let Some(last) = delays.max() {
+        measures.insert("last_heard", last);
+    }
+    let (mut same, mut any, mut full, mut unanimous) = (0, 0, 0, 0);
+    for item in &old {
+        let recorded = item.recorded().version;
+        let versions: Vec<_> = holders(item.a.id).map(|stored| stored.payment.version).collect();
+        same += versions.iter().filter(|&&version| version == recorded).count();
+        any += versions.len();
+        full += usize::from(versions.len() == peers.len());
+        unanimous += usize::from(versions.windows(2).all(|two| two[0] == two[1]));
+    }
+    measures.insert("coverage_pm", per_mille(any, peers.len() * old.len()));
+    measures.insert("full_pm", per_mille(full, old.len()));
+    measures.insert("unanimous_pm", per_mille(unanimous, old.len()));
+    measures.insert("holders_true_pm", per_mille(same, any));
+    let stored = peers
+        .iter()
+        .flat_map(|peer| items.iter().filter_map(move |item| peer.store().get(item.a.id)));
+    let versions: Vec<_> = stored.map(|stored| stored.payment.version).collect();
+    let tampered = versions.iter().filter(|&&version| version == TAMPERED).count();
+    measures.insert("tampered_pm", per_mille(tampered, versions.len()));
+    times(
+        measures,
+        items.iter().flat_map(|item| holders(item.a.id).map(|stored| (item.tick, stored))),
+    );
+}
+
+/// How long payments took, and how many copies of them arrived.
+fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a StoredPayment)>) {
+    let (mut delays, mut seen) = (Vec::new(), 0);
+    for (made, stored) in stored {
+        delays.push(stored.tick - made);
+        seen += u64::from(stored.seen);
+    }
+    delays.sort_unstable();
+    if !delays.is_empty() {
+        let count = delays.len();
+        measures.insert("seen_pm", libm::round(1_000.0 * seen as f64 / count as f64) as u64);
+        let mean = delays.iter().sum::<Tick>() / count as Tick;
+        measures.insert("delay", mean);
+        measures.insert("delay_p95", delays[(count * 95).div_ceil(100) - 1]);
+    }
+}
+
+/// How many payments there were, and how much clients spent that they did not have.
+fn money(measures: &mut Measures, items: &[Item]) {
+    let lowest = items.iter().map(|item| item.recorded().balance).min().unwrap_or(0);
+    measures.insert("payments", items.len() as u64);
+    measures.insert("overdraft", u64::from((-lowest).max(0).unsigned_abs()));
+}
+
+/// Blocks and forks, by the longest chain of a loyal peer.
+fn chains(measures: &mut Measures, scenario: &Scenario, peers: &[Peer], trace: &Trace) {
+    let honest = peers.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
+    let chains: Vec<_> = honest.filter_map(|(peer, _)| peer.miner()).map(Miner::chain).collect();
+    let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
+    let all = ledger::blocks(trace).into_iter();
+    let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
+    let main: BTreeSet<BlockId> = best.back(best.head()).map(|block| block.id).collect();
+    // Another block may still win at the last height.
+    let settled = best.height().saturating_sub(1);
+    let mut at = vec![0_usize; settled as usize + 1];
+    for block in blocks.values().filter(|block| block.height <= settled) {
+        at[block.height as usize] += 1;
+    }
+    let forked = at.iter().filter(|&&count| count > 1).count();
+    let made: usize = at.iter().sum();
+    measures.insert("blocks", blocks.len() as u64);
+    measures.insert("height", u64::from(best.height()));
+    measures.insert("forks", forked as u64);
+    measures.insert("stale", (made - settled as usize) as u64);
+    let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
+    measures.insert("heads", heads.len() as u64);
+    let faulty = main.iter().filter(|&&id| id != GENESIS && !scenario.is_honest(creator(id)));
+    measures.insert("faulty_blocks", faulty.count() as u64);
+    measures.insert("contradictions", best.contradictions() as u64);
+}

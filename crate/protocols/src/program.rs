@@ -1,0 +1,206 @@
+//! An algorithm in a subset of Python: one that a reader writes, or one of the library.
+//!
+//! Each node runs its own copy of the program. The program can do what any node can do, so
+//! messages, lies, crashes and networks work as in the other algorithms. The reader chooses the
+//! promise that the program must keep: the validity of consensus (Fischer, Lynch, Paterson 1985),
+//! of a broadcast, of a commander's order, or of an atomic commit.
+
+mod host;
+mod node;
+mod params;
+mod payment_votes;
+mod ring;
+mod run;
+mod search;
+mod show;
+mod signatures;
+mod watch;
+
+pub use params::{End, ProgramConfig, Promise};
+
+use crate::protocol::cost::Cost;
+use crate::protocol::properties::{Condition, Validity, decided_among};
+use crate::protocol::scenario::Strategy;
+use crate::protocol::{
+    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
+    ProtocolRun, RunTraits, STEP, Scenario, Speed, ValidDecision,
+};
+use bivouac_scenario::params::{Fallback, Param};
+use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader, escape, step_lie_error};
+use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::trace::{EventKind, Record};
+use bivouac_sim::{NodeId, Value};
+
+/// An algorithm in Python.
+pub(super) struct InPython {
+    algorithm: &'static Algorithm,
+    /// Its English title, if it belongs to the library.
+    title: Option<&'static str>,
+    /// The keys whose defaults differ from those of a reader's program.
+    defaults: &'static [(&'static str, &'static str)],
+    /// The program that runs unless the scenario has one.
+    text: &'static str,
+}
+
+/// The algorithm that a reader writes.
+pub(super) static OWN_PROGRAM: InPython =
+    InPython { algorithm: &ALGORITHM, title: None, defaults: &[], text: params::FIRST };
+
+/// One algorithm for each folder of `www/programs`. `build.rs` writes the list.
+pub(super) static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
+
+const STEPS: &[AlgorithmStep] = &[
+    AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
+    AlgorithmStep {
+        name: "choose",
+        kinds: &[EventKind::HOLD, EventKind::TOSS],
+        rounds: (1, u16::MAX),
+        weight: 4,
+        ..STEP
+    },
+    AlgorithmStep { name: "stop", kinds: &[EventKind::DECIDE], weight: 9, ..STEP },
+];
+
+const ALGORITHM: Algorithm = Algorithm {
+    name: "program",
+    settings: &["n", "f", "adv", "promise", "seed"],
+    alphabet: Alphabet::Letters,
+    traits: RunTraits {
+        votes: true,
+        editable: true,
+        proposals: true,
+        valid: ValidDecision::Unanimous,
+        ..RunTraits::NONE
+    },
+    tolerance: Some("f"),
+    speed: Speed::Medium,
+    steps: STEPS,
+    analyses: Analyses { search: Some(search::begin), ..CALLS },
+};
+
+/// What a program did at a moment, and when a line ran. The program may follow gossip.
+pub(super) const CALLS: Analyses = Analyses {
+    program_call: Some(watch::last_call),
+    line_moments: Some(watch::line_moments),
+    ..Analyses::NONE
+};
+
+/// The node whose value the others must decide, if the promise is `sender` or `order`.
+const SENDER: NodeId = 0;
+/// The value that a single node can forbid, if the promise is `commit`.
+const COMMIT: Value = Value(0);
+
+/// Whether faulty nodes only crash. Until then they tell the truth, so their values count, too.
+fn nobody_lies(scenario: &Scenario) -> bool {
+    let adversary = &scenario.adversary_config;
+    matches!(adversary.strategy, Strategy::Honest | Strategy::Crash | Strategy::Scripted)
+        && adversary.script.values().all(Option::is_none)
+        && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
+}
+
+impl Protocol for InPython {
+    fn algorithm(&self) -> &'static Algorithm {
+        self.algorithm
+    }
+
+    fn library_title(&self) -> Option<&'static str> {
+        self.title
+    }
+
+    fn params(&self) -> Vec<Param> {
+        let mut params = params::params();
+        for &(key, value) in self.defaults {
+            let param = params.iter_mut().find(|param| param.key == key);
+            let param = param.unwrap_or_else(|| panic!("{}: {key} takes no default", self.name()));
+            param.default = Fallback::Value(value);
+        }
+        params
+    }
+
+    /// With another program, an algorithm of the library becomes the reader's own.
+    fn normalize(&self, reader: &mut ParamReader) {
+        match self.title.and_then(|_| reader.text(params::KEY)) {
+            Some(text) if text == self.text => reader.remove(params::KEY),
+            Some(_) => reader.change_algorithm(OWN_PROGRAM.name()),
+            None => {}
+        }
+    }
+
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
+        params::configure(reader, participants, self.text)
+    }
+
+    /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
+    fn cost(&self, scenario: &Scenario) -> Cost {
+        Cost::about(Some(2 * scenario.links()))
+    }
+
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+        Box::new(run::ProgramRun::begin(scenario, record))
+    }
+
+    /// A program may send many messages in a round, so their phases are not limited.
+    fn lie_error(&self, lie: &Lie, n: u32, _config: &Config) -> Option<Allowed> {
+        step_lie_error(lie, n, true)
+    }
+
+    fn validity(&self, scenario: &Scenario, decisions: &[Option<Value>]) -> Validity {
+        let inputs = &scenario.inputs;
+        let counts = |node: &u32| scenario.is_honest(*node) || nobody_lies(scenario);
+        let honest = (0..scenario.n).filter(counts).map(|node| inputs[node as usize]);
+        let honest: Vec<Value> = honest.collect();
+        match scenario.config::<ProgramConfig>().promise {
+            Promise::Sender | Promise::Order if scenario.is_honest(SENDER) => {
+                decided_among(scenario, decisions, &inputs[..1])
+            }
+            Promise::Commit if honest.iter().any(|&input| input != COMMIT) => {
+                let others: Vec<Value> = (1..scenario.values).map(Value).collect();
+                decided_among(scenario, decisions, &others)
+            }
+            Promise::Unanimous if honest.windows(2).all(|two| two[0] == two[1]) => {
+                decided_among(scenario, decisions, &honest[..honest.len().min(1)])
+            }
+            _ => Validity::Vacuous,
+        }
+    }
+
+    fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
+        let config: &ProgramConfig = scenario.config();
+        let id = if config.copies == 2 { node % 3 } else { node };
+        config.promise != Promise::Order || id != SENDER
+    }
+
+    fn traits(&self, scenario: &Scenario) -> RunTraits {
+        let config: &ProgramConfig = scenario.config();
+        let valid = match config.promise {
+            Promise::Order => ValidDecision::Order,
+            _ => ValidDecision::Unanimous,
+        };
+        let [timers, requests] = ["wake", "request"].map(|name| config.program.defines(name));
+        RunTraits {
+            valid,
+            timers,
+            requests,
+            observer: config.end == End::Agreed,
+            ..ALGORITHM.traits
+        }
+    }
+
+    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
+        self.title.is_none().then_some(&payment_votes::Votes)
+    }
+
+    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
+        let f = u64::from(scenario.config::<ProgramConfig>().f);
+        vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+    }
+
+    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        let config: &ProgramConfig = scenario.config();
+        match key {
+            "f" => Some(config.f.to_string()),
+            params::KEY => Some(escape(&config.text)),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,438 @@
+//! The functions that a program can call on `me`, and what they ask the engine to do.
+
+use super::node::{Fields, ProgramMessage, QUEUED_BYTES};
+use super::run::Shared;
+use super::signatures::{Signatures, Signers};
+use super::{ProgramConfig, Promise, SENDER};
+use crate::protocol::Scenario;
+use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
+use bivouac_scenario::Alphabet;
+use bivouac_sim::message_key::Step;
+use bivouac_sim::network::latency::ticks;
+use bivouac_sim::node::{Context, Effect};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// The functions of `me`. The error about an unknown function lists them.
+pub(super) const METHODS: &[&str] =
+    &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign"];
+/// The fields that every message has.
+pub(super) const OWN_FIELDS: [&str; 5] = ["sender", "value", "round", "phase", "signers"];
+/// The fields of `me` that a program cannot change.
+const READ_ONLY: &[&str] =
+    &["id", "n", "f", "rounds", "input", "values", "neighbours", "now", "payment"];
+/// About how much memory the trace takes for a message, and for another event. It also counts where
+/// no trace is kept, so a sweep has the same runs as the page.
+const MESSAGE_BYTES: u64 = 160;
+const ROW_BYTES: u64 = 64;
+/// The steps of a timer, and of a message of a node to itself. The trace does not limit these.
+const OWN_EVENT_STEPS: u64 = 100;
+/// It is a step to search this many events of the queue.
+const EVENTS_A_STEP: u64 = 32;
+/// The longest time after which a node can wake, in milliseconds.
+const WAIT_MAX: u32 = 1_000_000_000;
+/// The most timers of a node.
+const TIMERS_MAX: usize = 1_000;
+
+/// What a node is, and what it has sent.
+#[derive(Debug)]
+pub(super) struct Outbox {
+    pub(super) me: NodeId,
+    /// How many ids there are. Copies of a node have the same one.
+    pub(super) ids: u32,
+    nodes: u32,
+    pub(super) neighbours: Vec<NodeId>,
+    pub(super) input: Value,
+    /// How many values there are.
+    pub(super) values: u8,
+    /// The round of the messages that it sends.
+    pub(super) round: Round,
+    /// The round for which `end_round` is running. A decision in this call belongs to that round.
+    pub(super) ending: Option<Round>,
+    /// How many messages of this round each node has got.
+    sent: (Round, BTreeMap<NodeId, u8>),
+    tosses: (Round, u64),
+    /// From whom it has received a message of each round.
+    heard: BTreeSet<(Round, NodeId)>,
+    pub(super) timers: Vec<Data>,
+    /// The value that it holds.
+    pub(super) held: Value,
+    pub(super) decided: Option<Value>,
+    /// Whether the nodes are a commander and his lieutenants. Their trace is that of generals: it
+    /// has no inputs, and a decision belongs to no round.
+    pub(super) generals: bool,
+    pub(super) signatures: Rc<RefCell<Signatures>>,
+    pub(super) progress: Rc<RefCell<Progress>>,
+}
+
+/// How far the nodes of an instance are.
+#[derive(Debug)]
+pub(super) struct Progress {
+    /// The loyal nodes that still have to decide.
+    pub(super) undecided: Vec<NodeId>,
+    /// The last round whose end a node was told.
+    pub(super) ended: Round,
+}
+
+impl Outbox {
+    pub(super) fn new(
+        me: NodeId,
+        neighbours: Vec<NodeId>,
+        scenario: &Scenario,
+        signatures: &Rc<RefCell<Signatures>>,
+        progress: &Rc<RefCell<Progress>>,
+    ) -> Self {
+        let config: &ProgramConfig = scenario.config();
+        let (ids, generals) = (scenario.n / config.copies, config.promise == Promise::Order);
+        let is_lieutenant = generals && me % ids != SENDER;
+        let input = if is_lieutenant { NO_PROPOSAL } else { scenario.inputs[me as usize] };
+        Self {
+            me,
+            ids,
+            nodes: scenario.n,
+            neighbours,
+            input,
+            values: scenario.values,
+            round: 1,
+            ending: None,
+            sent: (0, BTreeMap::new()),
+            tosses: (0, 0),
+            heard: BTreeSet::new(),
+            timers: Vec::new(),
+            held: input,
+            decided: None,
+            generals,
+            signatures: signatures.clone(),
+            progress: progress.clone(),
+        }
+    }
+
+    /// The round to which the value that it holds now belongs.
+    fn round_of_value(&self) -> Round {
+        self.ending.unwrap_or(self.round)
+    }
+
+    /// The node crashes before these effects. A decision that it made earlier still binds it.
+    pub(super) fn crash(&mut self, unfinished: &[Effect]) {
+        self.heard.clear();
+        if unfinished.iter().any(|effect| matches!(effect, Effect::Decide(..))) {
+            self.decided = None;
+            self.progress.borrow_mut().undecided.push(self.me);
+        }
+    }
+
+    /// Notes that a message has come.
+    pub(super) fn record(&mut self, round: Round, from: NodeId) {
+        self.heard.insert((round, from));
+    }
+
+    /// How the program sees a node.
+    pub(super) fn id(&self, node: NodeId) -> Data {
+        Data::from(node % self.ids)
+    }
+
+    /// The neighbours from whom no message of a round has come.
+    fn silent(&self, round: Round) -> Data {
+        let silent = self.neighbours.iter().filter(|&&id| !self.heard.contains(&(round, id)));
+        Data::List(silent.map(|&node| self.id(node)).collect())
+    }
+
+    /// The key of the next message to a node. Its phase says how many there were in this round.
+    fn step(&mut self, to: NodeId) -> Step {
+        if self.sent.0 != self.round {
+            self.sent = (self.round, BTreeMap::new());
+        }
+        let phase = self.sent.1.entry(to).or_default();
+        *phase = phase.checked_add(1).unwrap_or(1);
+        Step { round: self.round, phase: *phase, from: self.me }
+    }
+
+    /// The value that a program names.
+    fn value(&self, data: &Data) -> Result<Value, Problem> {
+        let known = match data {
+            Data::None => Some(NO_PROPOSAL),
+            Data::Text(name) => Alphabet::Letters.value(name).filter(|value| value.0 < self.values),
+            _ => None,
+        };
+        known.ok_or_else(|| Problem::NotAValue {
+            found: data.to_string(),
+            values: Alphabet::Letters.names()[..usize::from(self.values)].join(", "),
+        })
+    }
+
+    /// The value that a program names, and who signed it. A message or a signed value has both.
+    fn signed(&self, data: &Data) -> Result<(Value, Signers), Problem> {
+        let Data::Record(_, fields) = data else {
+            return Ok((self.value(data)?, Signers::default()));
+        };
+        let field = |name: &str| fields.iter().find(|(known, _)| known == name);
+        let field = |name| field(name).map_or(&Data::None, |(_, data)| data);
+        let (value, names) = (self.value(field("value"))?, field("signers"));
+        let id =
+            |data: &Data| if let Data::Int(id) = data { u32::try_from(*id).ok() } else { None };
+        let signers = if let Data::List(ids) = names { ids.iter().map(id).collect() } else { None };
+        let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, value);
+        let signers = signers.filter(genuine);
+        let forged =
+            || Problem::NotSigned { value: field("value").to_string(), signers: names.to_string() };
+        signers.map(|signers| (value, signers)).ok_or_else(forged)
+    }
+}
+
+/// How a program sees a value: its letter, or `None` for no proposal.
+pub(super) fn data_of(value: Value) -> Data {
+    if value == NO_PROPOSAL { Data::None } else { Alphabet::Letters.name(value).into() }
+}
+
+/// How a program sees who signed a value.
+pub(super) fn names_of(signers: &Signers) -> Data {
+    Data::List(signers.iter().copied().map(Data::from).collect())
+}
+
+/// A node during a call of its program.
+pub(super) struct NodeHost<'a> {
+    pub(super) outbox: &'a mut Outbox,
+    pub(super) cx: &'a mut Context<ProgramMessage>,
+    pub(super) shared: &'a Rc<RefCell<Shared>>,
+}
+
+impl Host for NodeHost<'_> {
+    fn methods(&self) -> &'static [&'static str] {
+        METHODS
+    }
+
+    fn is_read_only(&self, field: &str) -> bool {
+        READ_ONLY.contains(&field)
+    }
+
+    fn call(&mut self, method: &str, mut arguments: Arguments) -> Result<Data, Problem> {
+        match method {
+            "send" => {
+                let to = arguments.take(method, "to")?;
+                let to = self.receiver(&to)?;
+                self.send(&[to], method, arguments)?;
+            }
+            // A node hears itself at once.
+            "broadcast" => {
+                let mut all = self.outbox.neighbours.clone();
+                all.push(self.outbox.me);
+                all.sort_unstable();
+                self.send(&all, method, arguments)?;
+            }
+            "decide" => {
+                let value = arguments.take(method, "value")?;
+                arguments.end(method)?;
+                self.decide(&value)?;
+            }
+            "toss" => {
+                arguments.end(method)?;
+                self.budget().allocate(ROW_BYTES)?;
+                return Ok(self.toss());
+            }
+            "sign" if self.outbox.ids < self.outbox.nodes => {
+                return Err(Problem::Unsupported { feature: "sign with copies=2".into() });
+            }
+            "sign" => {
+                let value = arguments.take(method, "value")?;
+                arguments.end(method)?;
+                return self.sign(&value);
+            }
+            "silent" => {
+                let round = arguments.take(method, "round")?;
+                arguments.end(method)?;
+                let round = whole("silent", &round, Round::MAX.into())?;
+                return Ok(self.outbox.silent(round as Round));
+            }
+            "wake_in" => {
+                let delay = arguments.take(method, "ms")?;
+                let name = arguments.take(method, "name").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.wake_in(&delay, name)?;
+            }
+            "cancel" => {
+                let name = arguments.take(method, "name").unwrap_or(Data::None);
+                arguments.end(method)?;
+                self.cancel(&name)?;
+            }
+            _ => unreachable!("only the listed methods are called"),
+        }
+        Ok(Data::None)
+    }
+
+    fn watches(&self, field: &str) -> bool {
+        ["value", "round"].contains(&field)
+    }
+
+    fn set(&mut self, field: &str, value: &Data) -> Result<(), Problem> {
+        if field == "round" {
+            let round = whole("me.round", value, Round::MAX.into())?;
+            self.outbox.round = round as Round;
+            return Ok(());
+        }
+        let value = self.outbox.value(value)?;
+        self.hold(value)
+    }
+
+    fn print(&mut self, text: &str) -> Result<(), Problem> {
+        self.shared.borrow_mut().print(self.outbox.me, self.cx.now, text)
+    }
+}
+
+/// A whole number from 1 up to a limit.
+fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
+    let whole = match data {
+        Data::Float(number) if number.fract() != 0.0 => {
+            return Err(Problem::Type { function: name.into(), found: "float" });
+        }
+        Data::Int(whole) => u32::try_from(*whole).ok(),
+        Data::Float(number) => Some(*number as u32),
+        _ => None,
+    };
+    let whole = whole.filter(|whole| (1..=most).contains(whole));
+    whole.ok_or_else(|| Problem::Range { name: name.into(), least: 1, most })
+}
+
+impl NodeHost<'_> {
+    pub(super) fn budget(&self) -> Budget {
+        self.shared.borrow().budget.clone()
+    }
+
+    fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
+        let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
+        let Outbox { me, neighbours, ids, .. } = &*self.outbox;
+        let mut known = neighbours.iter().chain([me]).copied();
+        let node = id.and_then(|id| known.find(|node| node % ids == id));
+        node.ok_or_else(|| Problem::NotANode { found: to.to_string(), most: ids - 1 })
+    }
+
+    fn send(
+        &mut self,
+        receivers: &[NodeId],
+        method: &str,
+        mut arguments: Arguments,
+    ) -> Result<(), Problem> {
+        let value = arguments.take(method, "value").unwrap_or(Data::None);
+        let (value, signers) = self.outbox.signed(&value)?;
+        let fields = std::mem::take(&mut arguments.named);
+        arguments.end(method)?;
+        if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
+            return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
+        }
+        let budget = self.budget();
+        let fields = Fields::new(fields, receivers.len(), budget.clone())?;
+        for &to in receivers {
+            budget.allocate(16 * signers.len() as u64)?;
+            if to == self.outbox.me {
+                budget.spend(OWN_EVENT_STEPS)?;
+            } else {
+                budget.allocate(MESSAGE_BYTES)?;
+            }
+            let step = self.outbox.step(to);
+            let (fields, signers) = (fields.clone(), signers.clone());
+            let signatures = self.outbox.signatures.clone();
+            let message =
+                ProgramMessage { step, value, fields, signers, signatures, forged: false };
+            self.cx.send(to, message);
+        }
+        Ok(())
+    }
+
+    fn sign(&mut self, data: &Data) -> Result<Data, Problem> {
+        let (value, before) = self.outbox.signed(data)?;
+        let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
+        self.budget().allocate(ROW_BYTES + 4 * signers.len() as u64)?;
+        let fields = [("value", data_of(value)), ("signers", names_of(&signers))];
+        let fields = fields.map(|(name, data)| (name.to_owned(), data));
+        Ok(Data::Record("signed value", fields.into()))
+    }
+
+    fn hold(&mut self, value: Value) -> Result<(), Problem> {
+        if self.outbox.held != value {
+            self.budget().allocate(ROW_BYTES)?;
+            self.outbox.held = value;
+            self.cx.hold(value, self.outbox.round_of_value());
+        }
+        Ok(())
+    }
+
+    fn decide(&mut self, data: &Data) -> Result<(), Problem> {
+        let value = self.outbox.value(data)?;
+        if value == NO_PROPOSAL {
+            let values = Alphabet::Letters.names()[..usize::from(self.outbox.values)].join(", ");
+            return Err(Problem::NotAValue { found: data.to_string(), values });
+        }
+        match self.outbox.decided {
+            Some(before) if before == value => {}
+            Some(before) => {
+                let name = |value| Alphabet::Letters.name(value).to_owned();
+                return Err(Problem::Decided { before: name(before), now: name(value) });
+            }
+            None => {
+                self.outbox.decided = Some(value);
+                self.outbox.progress.borrow_mut().undecided.retain(|&node| node != self.outbox.me);
+                if self.outbox.generals {
+                    self.cx.decide(value, 0);
+                } else {
+                    self.hold(value)?;
+                    self.cx.decide(value, self.outbox.round_of_value());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The first toss of a round is that of Ben-Or's algorithm.
+    fn toss(&mut self) -> Data {
+        let round = self.outbox.round;
+        let before = if self.outbox.tosses.0 == round { self.outbox.tosses.1 } else { 0 };
+        self.outbox.tosses = (round, before + 1);
+        let counters = [u64::from(round), u64::from(self.outbox.me), before];
+        data_of(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
+    }
+
+    /// The number of the timer with a name, if it was ever set.
+    fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
+        let timers = &self.outbox.timers;
+        self.budget().spend(OWN_EVENT_STEPS + timers.len() as u64 * name.bytes() / 1_000)?;
+        Ok(timers.iter().position(|other| other == name))
+    }
+
+    fn cancel(&mut self, name: &Data) -> Result<(), Problem> {
+        let Some(timer) = self.find_timer(name)? else { return Ok(()) };
+        // The engine searches its queue, which has at most this many events.
+        let queued = self.shared.borrow().timers_set + self.cx.messages.len() as u64;
+        self.budget().spend(queued / EVENTS_A_STEP)?;
+        self.cx.cancel(timer as u32);
+        Ok(())
+    }
+
+    fn wake_in(&mut self, delay: &Data, name: Data) -> Result<(), Problem> {
+        let milliseconds = match delay {
+            Data::Int(whole) => *whole as f64,
+            Data::Float(number) => *number,
+            _ => f64::NAN,
+        };
+        if !(0.0..=f64::from(WAIT_MAX)).contains(&milliseconds) {
+            return Err(Problem::Range { name: "wake_in".into(), least: 0, most: WAIT_MAX });
+        }
+        if !self.shared.borrow().config.program.defines("wake") {
+            return Err(Problem::NoTimerHandler);
+        }
+        let budget = self.budget();
+        let known = self.find_timer(&name)?;
+        let timers = &mut self.outbox.timers;
+        self.shared.borrow_mut().timers_set += 1;
+        if known.is_none() && timers.len() >= TIMERS_MAX {
+            return Err(Problem::TooMuchMemory);
+        }
+        budget.allocate(QUEUED_BYTES + if known.is_none() { name.bytes() } else { 0 })?;
+        let timer = known.unwrap_or_else(|| {
+            timers.push(name);
+            timers.len() - 1
+        });
+        self.cx.wake_in(ticks(milliseconds).max(1), timer as u32);
+        Ok(())
+    }
+}

@@ -1,0 +1,365 @@
+//! A node that runs a program.
+
+use super::host::{NodeHost, OWN_FIELDS, Outbox, Progress, data_of, names_of};
+use super::run::Shared;
+use super::signatures::{Signatures, Signers};
+use super::{End, ProgramConfig};
+use crate::ledger::{ItemId, name_of};
+use crate::neighbours::slot;
+use crate::protocol::Scenario;
+use crate::protocol::properties::deciders;
+use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
+use bivouac_sim::fields::{self, MessageKind};
+use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Timer};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+/// The most bytes of the name of a kind. A longer one is a field like any other.
+const KIND_MAX: usize = 40;
+/// About how much memory an event takes while it waits in the queue.
+pub(super) const QUEUED_BYTES: u64 = 96;
+
+/// The timer that ends a round of fixed length, one tick before the observer looks.
+const END_OF_ROUND: Timer = Timer::MAX;
+
+/// The fields that a program gives to a message. All receivers of a broadcast share them. They
+/// count as memory of the run until the last one has read them.
+#[derive(Debug)]
+pub(super) struct Fields {
+    named: Vec<(String, Data)>,
+    budget: Budget,
+    bytes: u64,
+}
+
+impl Fields {
+    pub(super) fn new(
+        mut named: Vec<(String, Data)>,
+        receivers: usize,
+        budget: Budget,
+    ) -> Result<Rc<Self>, Problem> {
+        named.shrink_to_fit();
+        let bytes = Data::bytes_of_fields(&named) + QUEUED_BYTES * (1 + receivers as u64);
+        budget.allocate(bytes)?;
+        Ok(Rc::new(Self { named, budget, bytes }))
+    }
+}
+
+impl Drop for Fields {
+    fn drop(&mut self) {
+        self.budget.free(self.bytes);
+    }
+}
+
+/// A message of a program: a value, and named fields.
+#[derive(Clone, Debug)]
+pub(super) struct ProgramMessage {
+    pub(super) step: Step,
+    pub(super) value: Value,
+    pub(super) fields: Rc<Fields>,
+    pub(super) signers: Signers,
+    pub(super) signatures: Rc<RefCell<Signatures>>,
+    /// Whether the value was changed to one that its signers have not signed.
+    pub(super) forged: bool,
+}
+
+impl Message for ProgramMessage {
+    fn key(&self) -> MessageKey {
+        MessageKey::Step(self.step)
+    }
+
+    fn value(&self) -> Value {
+        self.value
+    }
+
+    fn with_value(&self, value: Value) -> Self {
+        let forged = !self.signatures.borrow().are_genuine(&self.signers, value);
+        Self { value, forged, ..self.clone() }
+    }
+
+    fn alter_fields(&mut self, fields: &str) -> Option<bool> {
+        let mut named = self.fields.named.clone();
+        for (name, data) in Arguments::parse(fields)?.named {
+            named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
+        }
+        let changed = named != self.fields.named;
+        self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
+        Some(changed)
+    }
+
+    fn meta(&self) -> MessageMeta {
+        MessageMeta { forged: self.forged, ..MessageMeta::default() }
+    }
+
+    fn signers(&self) -> Vec<NodeId> {
+        self.signers.to_vec()
+    }
+
+    fn fields(&self) -> fields::Fields {
+        let named = self.fields.named.iter();
+        named.fold(fields::Fields::default(), |all, (name, data)| all.with(name.clone(), data))
+    }
+}
+
+/// A node: its copy of the program, and what the program cannot change.
+#[derive(Debug)]
+pub(super) struct ProgramNode {
+    /// Nothing before the start, after a fault, and while it is crashed.
+    machine: Option<Machine>,
+    crashed: bool,
+    /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
+    disk: Option<Data>,
+    outbox: Outbox,
+    config: Rc<ProgramConfig>,
+    /// The payment that it decides about, after gossip.
+    payment: Option<ItemId>,
+    /// When its instance started. The program counts time from there.
+    started: Tick,
+    /// How long a round takes, if an observer ends the run.
+    round_ticks: Tick,
+    /// Whether the program has run since its state was described.
+    has_run: Cell<bool>,
+    pub(super) shared: Rc<RefCell<Shared>>,
+}
+
+/// The nodes of a scenario, by id.
+pub(super) fn nodes(
+    scenario: &Scenario,
+    payment: Option<ItemId>,
+    shared: &Rc<RefCell<Shared>>,
+) -> Vec<ProgramNode> {
+    let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
+    let undecided = deciders(scenario).collect();
+    let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0 }));
+    let node = |(id, neighbours)| ProgramNode {
+        machine: None,
+        crashed: false,
+        disk: shared.borrow().config.disks.get(&id).cloned(),
+        outbox: Outbox::new(id, neighbours, scenario, &signatures, &progress),
+        config: shared.borrow().config.clone(),
+        payment,
+        started: 0,
+        round_ticks: slot(scenario),
+        has_run: Cell::new(true),
+        shared: shared.clone(),
+    };
+    (0..scenario.n).zip(scenario.neighbours()).map(node).collect()
+}
+
+/// Milliseconds, as programs count time.
+pub(super) fn milliseconds(ticks: Tick) -> Data {
+    Data::Float(ticks as f64 / 1e3)
+}
+
+impl Node for ProgramNode {
+    type Message = ProgramMessage;
+
+    fn kind_of(message: &ProgramMessage) -> MessageKind {
+        match message.fields.named.iter().find(|(name, _)| name == "kind") {
+            Some((_, Data::Text(kind))) if kind.len() <= KIND_MAX => MessageKind::new(kind.clone()),
+            _ => MessageKind::new(""),
+        }
+    }
+
+    fn state(&self) -> Option<fields::Fields> {
+        let machine = self.machine.as_ref().filter(|_| !self.shared.borrow().has_failed())?;
+        self.has_run.take().then(|| super::show::state(machine, &self.config))
+    }
+
+    fn timer_name(&self, timer: Timer) -> Option<String> {
+        self.outbox.timers.get(timer as usize).map(Data::to_text)
+    }
+
+    fn start(&mut self, cx: &mut Context<ProgramMessage>) {
+        if self.payment.is_some() {
+            self.started = cx.now;
+        }
+        if !self.outbox.generals {
+            cx.hold(self.outbox.input, 0);
+        }
+        if self.config.end == End::Agreed && self.config.program.defines("end_round") {
+            cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
+        }
+        if !self.crashed {
+            self.boot(cx);
+        }
+    }
+
+    fn crash(&mut self, now: Tick, unfinished: &[Effect]) -> bool {
+        self.crashed = true;
+        self.outbox.crash(unfinished);
+        match self.machine.take().map(|machine| machine.into_field("disk")) {
+            Some(Ok(disk)) => self.disk = disk.or(Some(Data::None)),
+            Some(Err(fault)) if !self.shared.borrow().has_failed() => {
+                self.shared.borrow_mut().fail(self.outbox.me, now, fault);
+            }
+            _ => {}
+        }
+        true
+    }
+
+    fn recover(&mut self, cx: &mut Context<ProgramMessage>) {
+        if !std::mem::take(&mut self.crashed) {
+            return;
+        }
+        // The engine counts the rounds that it ends. Other rounds are state of the program.
+        self.outbox.round = self.outbox.progress.borrow().ended.saturating_add(1);
+        if self.outbox.decided.is_none() {
+            self.outbox.held = self.outbox.input;
+            if !self.outbox.generals {
+                cx.hold(self.outbox.input, self.outbox.round);
+            }
+        }
+        self.boot(cx);
+    }
+
+    fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
+        let MessageKey::Step(step) = key else { return None };
+        let named = Arguments::parse(fields)?.named;
+        if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
+            return None;
+        }
+        let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
+        let (signers, signatures) = (Signers::default(), self.outbox.signatures.clone());
+        Some(ProgramMessage { step, value, fields, signers, signatures, forged: false })
+    }
+
+    fn has_timer(&self, timer: Timer, name: &str) -> bool {
+        let known = self.outbox.timers.get(timer as usize);
+        known.is_some_and(|known| name.is_empty() || known.to_string() == name)
+    }
+
+    fn takes_requests(&self) -> bool {
+        self.config.program.defines("request")
+    }
+
+    fn request(&mut self, command: &str, cx: &mut Context<ProgramMessage>) {
+        let command = Arguments::parse(command).and_then(|mut given| given.values.pop());
+        self.call("request", vec![Argument::Data(command.unwrap_or(Data::None))], cx);
+    }
+
+    fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
+        let ProgramMessage { step: Step { round, phase, .. }, value, fields, signers, .. } =
+            message;
+        self.outbox.record(round, from);
+        let own = [
+            ("sender", self.outbox.id(from)),
+            ("value", data_of(value)),
+            ("round", Data::from(u32::from(round))),
+            ("phase", Data::from(u32::from(phase))),
+            ("signers", names_of(&signers)),
+        ];
+        let own = own.into_iter().map(|(name, data)| (name.to_owned(), data));
+        let fields = own.chain(fields.named.iter().cloned()).collect();
+        self.call("receive", vec![Argument::Data(Data::Record("message", fields))], cx);
+    }
+
+    fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
+        if timer == END_OF_ROUND {
+            // After a restart this timer is late.
+            cx.wake_in(self.round_ticks - (cx.now + 1) % self.round_ticks, END_OF_ROUND);
+            return self.round_ended(((cx.now + 1) / self.round_ticks) as Round, cx);
+        }
+        let name = self.outbox.timers.get(timer as usize).cloned().unwrap_or(Data::None);
+        self.call("wake", vec![Argument::Data(name)], cx);
+    }
+
+    /// After the last loyal node has decided, programs are not told about later rounds.
+    fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
+        let mut progress = self.outbox.progress.borrow_mut();
+        if progress.undecided.is_empty() && round > progress.ended {
+            return;
+        }
+        progress.ended = progress.ended.max(round);
+        drop(progress);
+        self.outbox.ending = Some(self.outbox.round.max(round));
+        self.outbox.round = self.outbox.round.max(round.saturating_add(1));
+        let now = Data::from(u32::from(self.outbox.round));
+        if let Some(machine) = &mut self.machine {
+            machine.set_field("round", &now);
+        }
+        self.call("end_round", vec![Argument::Data(Data::from(u32::from(round)))], cx);
+        self.outbox.ending = None;
+    }
+
+    fn set_byzantine(&mut self, byzantine: bool) {
+        let faulty = &mut self.outbox.signatures.borrow_mut().faulty;
+        if byzantine {
+            faulty.insert(self.outbox.me)
+        } else {
+            faulty.remove(&self.outbox.me)
+        };
+    }
+
+    fn held(&self) -> Option<Value> {
+        Some(self.outbox.held).filter(|&held| held != NO_PROPOSAL)
+    }
+}
+
+impl ProgramNode {
+    /// Runs the program from its top, with nothing but its disk.
+    fn boot(&mut self, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() {
+            return;
+        }
+        let recovers = self.disk.is_some() && self.config.program.defines("recover");
+        let mut fields = self.first_fields();
+        // Readers see all fields, so only a program that uses the disk gets one.
+        if self.config.text.contains("disk") {
+            fields.push(("disk", self.disk.take().unwrap_or(Data::None)));
+        }
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
+            Ok(machine) => self.machine = Some(machine),
+            Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
+        }
+        self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
+    }
+
+    /// The fields that `me` has at the start.
+    fn first_fields(&self) -> Vec<(&'static str, Data)> {
+        let Outbox { me, ids, values, neighbours, .. } = &self.outbox;
+        let known = |value| data_of(Value(value));
+        let mut neighbours: Vec<NodeId> = neighbours.iter().map(|node| node % ids).collect();
+        neighbours.sort_unstable();
+        let fields = [
+            ("id", self.outbox.id(*me)),
+            ("n", Data::from(*ids)),
+            ("f", Data::from(self.config.f)),
+            ("rounds", Data::from(u32::from(self.config.rounds))),
+            ("input", data_of(self.outbox.input)),
+            ("value", data_of(self.outbox.input)),
+            ("values", Data::List((0..*values).map(known).collect())),
+            ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
+            ("round", Data::from(u32::from(self.outbox.round))),
+            ("now", milliseconds(0)),
+        ];
+        let name = |id| Data::Text(name_of(id));
+        self.payment.map(|id| ("payment", name(id))).into_iter().chain(fields).collect()
+    }
+
+    /// Calls a function of the program, if it has it. After a fault no node does anything.
+    fn call(&mut self, name: &str, mut arguments: Vec<Argument>, cx: &mut Context<ProgramMessage>) {
+        if self.shared.borrow().has_failed() || !self.config.program.defines(name) {
+            return;
+        }
+        let Some(machine) = &mut self.machine else { return };
+        machine.set_field("now", &milliseconds(cx.now - self.started));
+        let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
+        machine.lines = watched.then(Vec::new);
+        let before = if watched { machine.fields() } else { Vec::new() };
+        self.has_run.set(true);
+        arguments.insert(0, Argument::Me);
+        let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
+        let result = machine.call(name, arguments, &mut host);
+        let mut shared = self.shared.borrow_mut();
+        if watched {
+            let lines = machine.lines.take().unwrap_or_default();
+            shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
+        }
+        if let Err(fault) = result {
+            shared.fail(self.outbox.me, cx.now, fault);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! A run of a program, and the lines that it prints.
+
+use super::node::{ProgramNode, nodes};
+use super::params::{End, KEY, ProgramConfig};
+use super::ring;
+use super::watch::Recorder;
+use crate::neighbours::slot;
+use crate::protocol::report::{Output, Printed, RunFault};
+use crate::protocol::{
+    ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun, Scenario, monitor,
+};
+use bivouac_interpreter::{Budget, Error, Problem};
+use bivouac_scenario::InputError;
+use bivouac_sim::engine::{Engine, Instance, Nodes, World};
+use bivouac_sim::trace::{Record, VerdictLog};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Tick};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The most lines of output that are kept. One more line, `…`, stands for the rest.
+const PRINTED_MAX: usize = 1_000;
+
+/// Of how many messages the report has the fields.
+const REPORTED_MAX: usize = 10_000;
+
+/// How many bytes a byte of output counts. The report copies it several times, and may escape it.
+const PRINTED_BYTES: u64 = 32;
+
+/// What all nodes of a run write to, and no program can read.
+#[derive(Debug)]
+pub(super) struct Shared {
+    pub(super) config: Rc<ProgramConfig>,
+    output: Output,
+    pub(super) budget: Budget,
+    /// How many timers all nodes have set so far.
+    pub(super) timers_set: u64,
+    pub(super) recorder: Recorder,
+}
+
+impl Shared {
+    fn new(config: &ProgramConfig) -> Rc<RefCell<Self>> {
+        Rc::new(RefCell::new(Self {
+            config: Rc::new(config.clone()),
+            output: Output::default(),
+            budget: Budget::default(),
+            timers_set: 0,
+            recorder: Recorder::new(config.watched),
+        }))
+    }
+
+    pub(super) fn has_failed(&self) -> bool {
+        self.output.fault.is_some()
+    }
+
+    /// Ends the run: no node does anything after that.
+    pub(super) fn fail(&mut self, node: NodeId, t: Tick, fault: Error) {
+        let error = InputError::of_program(KEY, &self.config.text, fault);
+        self.output.fault = Some(RunFault { node, t, error });
+    }
+
+    pub(super) fn print(&mut self, node: NodeId, t: Tick, text: &str) -> Result<(), Problem> {
+        let text = match self.output.printed.len() {
+            ..PRINTED_MAX => text,
+            PRINTED_MAX => "…",
+            _ => return Ok(()),
+        };
+        self.budget.allocate(PRINTED_BYTES * text.len() as u64)?;
+        self.output.printed.push(Printed { node, t, text: text.into() });
+        Ok(())
+    }
+}
+
+fn instance(scenario: &Scenario) -> Instance {
+    let (config, instance) = (scenario.config::<ProgramConfig>(), scenario.instance());
+    if config.end == End::Agreed {
+        instance.with_observer(scenario.observer(slot(scenario), config.rounds))
+    } else if config.program.defines("end_round") {
+        instance.with_rounds(config.rounds)
+    } else {
+        instance
+    }
+}
+
+/// Starts the program once for each contested payment.
+pub(super) fn about_payments(contested: &ContestedPayments, world: World) -> Box<Engine> {
+    let shared = Shared::new(contested.scenario.config());
+    let about = |payment: &ContestedPayment| {
+        let scenario = contested.scenario_about(payment, NO_PROPOSAL);
+        let nodes = nodes(&scenario, Some(payment.id), &shared);
+        (instance(&scenario).about(payment.id, Vec::new()), nodes)
+    };
+    let (instances, nodes) = contested.payments.iter().map(about).unzip();
+    let mut engine: Box<Engine> = Engine::several(world, instances, nodes);
+    engine.end_when_all_decided(contested.scenario.n);
+    engine
+}
+
+/// What the program has printed, and the error that ended it, if any.
+pub(super) fn output(engine: &Engine) -> Output {
+    let output = engine.first_node::<ProgramNode>().map(|node| node.shared.borrow().output.clone());
+    let fields = &engine.trace().descriptions().fields;
+    let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
+    Output { fields, ..output.unwrap_or_default() }
+}
+
+/// A run of a program.
+pub(super) struct ProgramRun {
+    engine: Box<Engine<Nodes<ProgramNode>>>,
+}
+
+impl ProgramRun {
+    pub(super) fn begin(scenario: &Scenario, record: Record) -> Self {
+        let config: &ProgramConfig = scenario.config();
+        let nodes = nodes(scenario, None, &Shared::new(config));
+        let mut engine = scenario.engine(instance(scenario), nodes, record);
+        if config.end == End::Decided {
+            Engine::end_when_all_decided(&mut *engine, scenario.n);
+        }
+        Self { engine }
+    }
+}
+
+impl ProtocolRun for ProgramRun {
+    fn engine(&self) -> &Engine {
+        &*self.engine
+    }
+
+    fn advance(&mut self, budget: u32) -> bool {
+        let engine: &mut Engine = &mut *self.engine;
+        engine.advance(budget)
+    }
+
+    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
+        if output(self.engine()).fault.is_some() {
+            return VerdictLog::default();
+        }
+        monitor::verdicts(scenario, self.engine().trace())
+    }
+
+    fn report(&self, scenario: &Scenario) -> ProtocolReport {
+        let engine = self.engine();
+        let mut output = output(engine);
+        let agreed = engine.observation(0).and_then(|seen| seen.reached);
+        let report = match agreed.filter(|_| output.fault.is_none()) {
+            // The value that a node holds counts as its decision, unless it has decided.
+            Some(round) => {
+                let held = engine.held(0).into_iter().zip(&engine.trace().tally().decided);
+                let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
+                ProtocolReport::of_decisions(scenario, decisions.collect(), round)
+            }
+            None => ProtocolReport::of_trace(scenario, engine.trace()),
+        };
+        if scenario.config::<ProgramConfig>().copies == 2 {
+            output.pairs = ring::pairs(scenario, &report.decisions);
+        }
+        ProtocolReport { output: Some(output), ..report }
+    }
+}

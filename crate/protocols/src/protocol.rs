@@ -1,0 +1,274 @@
+//! What a protocol tells the rest of the program. Each protocol implements [`Protocol`] in its own
+//! folder, and `lib.rs` lists them all. No other file names one.
+
+mod algorithm;
+pub mod analyses;
+pub mod cost;
+pub mod encode;
+pub mod monitor;
+mod payment_votes;
+pub mod preview;
+pub mod properties;
+pub mod report;
+pub mod rounding;
+pub mod run;
+pub mod run_result;
+pub mod scenario;
+
+pub use algorithm::{Algorithm, AlgorithmStep, RunTraits, Speed, ValidDecision};
+pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
+pub use analyses::Analyses;
+pub use payment_votes::{ContestedPayment, ContestedPayments, Decision, PaymentVotes};
+pub use report::ProtocolReport;
+pub use run::ProtocolRun;
+pub use scenario::Scenario;
+
+use crate::protocol::cost::{Cost, smaller_values};
+use crate::protocol::properties::{Condition, Validity};
+use crate::protocol::report::Measure;
+use crate::protocol::run_result::RunResult;
+use bivouac_scenario::params::Param;
+use bivouac_scenario::{Allowed, Lie, Notice, ParamReader, vote_lie_error};
+use bivouac_sim::engine::Engine;
+use bivouac_sim::trace::{EventKind, Record};
+use bivouac_sim::{NodeId, Value};
+use std::any::Any;
+use std::fmt;
+use std::sync::Arc;
+
+/// A protocol. Every scenario that it is asked about is one of its own.
+pub trait Protocol: Sync {
+    /// Its name and all else that is the same for every scenario.
+    fn algorithm(&self) -> &'static Algorithm;
+
+    /// Its parameters, beside those that every scenario has. `n` must be among them. Their order
+    /// does not matter. Nodes have inputs only with `groups::INPUTS`, and lie only with `adv`.
+    fn params(&self) -> Vec<Param>;
+
+    /// Reads its parameters. A value that the table allows, but the participants do not, is
+    /// refused.
+    fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config;
+
+    /// How many messages a run sends.
+    fn cost(&self, scenario: &Scenario) -> Cost;
+
+    /// Sets up a run, its first messages in the queue.
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
+
+    // The other methods have defaults.
+
+    /// Its name in a scenario's text.
+    fn name(&self) -> &'static str {
+        self.algorithm().name
+    }
+
+    /// Its English title, if it is an algorithm of the library.
+    fn library_title(&self) -> Option<&'static str> {
+        None
+    }
+
+    /// Brings the settings into their canonical form, before they are read. That form may name
+    /// another algorithm.
+    fn normalize(&self, _reader: &mut ParamReader) {}
+
+    /// The kinds of event that its nodes report, with their names.
+    fn event_kinds(&self) -> &'static [(EventKind, &'static str)] {
+        &[]
+    }
+
+    /// What its reports may measure beside rounds and messages.
+    fn measures(&self) -> &'static [Measure] {
+        &[]
+    }
+
+    /// Changes the parameters of the protocol that decides: its own, or those of one that follows
+    /// it. `None` if `change` does not apply to them.
+    fn map_config(
+        &self,
+        config: &Config,
+        change: &dyn Fn(&Config) -> Option<Config>,
+    ) -> Option<Config> {
+        change(config)
+    }
+
+    /// The report on a run with one engine. If a protocol has its own type of [`ProtocolRun`], that
+    /// type writes the report.
+    fn report(&self, scenario: &Scenario, engine: &Engine) -> ProtocolReport {
+        ProtocolReport::of_trace(scenario, engine.trace())
+    }
+
+    /// Whether what the loyal nodes decided is valid.
+    fn validity(&self, _scenario: &Scenario, _decisions: &[Option<Value>]) -> Validity {
+        Validity::Vacuous
+    }
+
+    /// The commander with his order, where there is one.
+    fn command(&self, _scenario: &Scenario) -> Option<Command> {
+        None
+    }
+
+    /// Whether a node has to decide if it is loyal.
+    fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
+        self.command(scenario).is_none_or(|command| command.decides || command.commander != node)
+    }
+
+    /// The conditions under which the protocol keeps its promise.
+    fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
+        Vec::new()
+    }
+
+    /// Something worth saying about a scenario that runs.
+    fn notice(&self, _scenario: &Scenario) -> Option<Notice> {
+        None
+    }
+
+    /// The value of a key that was not given and follows from others.
+    fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
+        None
+    }
+
+    /// The nearest values that cost less, with the messages that they would take.
+    fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
+        smaller_values(scenario)
+    }
+
+    /// What would be allowed in place of a lie that no message of `n` participants can carry.
+    fn lie_error(&self, lie: &Lie, n: u32, _config: &Config) -> Option<Allowed> {
+        vote_lie_error(lie, n, self.algorithm().traits.proposals)
+    }
+
+    /// What kind of run a scenario makes.
+    fn traits(&self, _scenario: &Scenario) -> RunTraits {
+        self.algorithm().traits
+    }
+
+    /// The terms for clients and merchants, where there are payments.
+    fn payment_terms(&self, _scenario: &Scenario) -> Option<PaymentTerms> {
+        None
+    }
+
+    /// The result of a run, computed without an engine. It is faster and equals the engine's result
+    /// in every bit. `None` where that is not possible.
+    fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
+        None
+    }
+
+    /// How it decides on one version of each payment that gossip left contested, if it can.
+    fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
+        None
+    }
+}
+
+/// The participants of a scenario, as far as a protocol's parameters depend on them.
+#[derive(Clone, Copy, Debug)]
+pub struct Participants<'a> {
+    /// How many, without clients.
+    pub n: u32,
+    /// The ids of the faulty, ascending.
+    pub(crate) faulty: &'a [NodeId],
+    /// The scenario's seed.
+    pub seed: u64,
+}
+
+/// A commander and his order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Command {
+    /// The commander's id.
+    pub commander: NodeId,
+    /// The order, before any lie.
+    pub(crate) order: Value,
+    /// How many times reports about it are relayed.
+    pub(crate) depth: u32,
+    /// Whether he decides, too: only if he waits for receipts.
+    pub(crate) decides: bool,
+}
+
+/// The terms for clients and merchants.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PaymentTerms {
+    /// What a client has at first.
+    pub(crate) balance: u32,
+    /// The protocol that decides about contested payments, if one does.
+    pub then: Option<&'static str>,
+    /// Whether the decisions of that protocol are only in the report, not in the trace.
+    pub(crate) decisions_in_report: bool,
+    /// The merchant, if payments are put into blocks.
+    pub(crate) shop: Option<NodeId>,
+    /// How many blocks deep a payment is when the merchant ships.
+    pub(crate) ship: u32,
+    /// How many blocks deep it is final.
+    pub(crate) confirm: u32,
+}
+
+impl fmt::Debug for dyn Protocol {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl PartialEq for dyn Protocol {
+    fn eq(&self, other: &Self) -> bool {
+        self.name() == other.name()
+    }
+}
+
+impl Eq for dyn Protocol {}
+
+/// The purposes of the protocols' random draws. Their numbers differ from those of the engine.
+pub(crate) mod purposes {
+    use bivouac_sim::rng::Purpose;
+
+    /// The commander's order (`order=random`).
+    pub(crate) const COMMANDER_ORDER: Purpose = Purpose(2);
+    /// In which order nodes vote.
+    pub(crate) const TURN_ORDER: Purpose = Purpose(9);
+    /// How a node breaks a tie.
+    pub(crate) const TIE_BREAK: Purpose = Purpose(11);
+    /// To whom a node gossips.
+    pub(crate) const GOSSIP: Purpose = Purpose(20);
+    /// What a client pays.
+    pub(crate) const PAYMENT: Purpose = Purpose(22);
+    /// How long a peer waits until it wins, or who wins a slot.
+    pub(crate) const LOTTERY: Purpose = Purpose(23);
+}
+
+/// The parameters of one protocol.
+#[derive(Clone)]
+pub struct Config(Arc<dyn AnyConfig>);
+
+trait AnyConfig: Any + Send + Sync {
+    fn equals(&self, other: &dyn AnyConfig) -> bool;
+}
+
+impl<T: Any + Send + Sync + PartialEq> AnyConfig for T {
+    fn equals(&self, other: &dyn AnyConfig) -> bool {
+        (other as &dyn Any).downcast_ref::<T>() == Some(self)
+    }
+}
+
+impl Config {
+    /// Hides the type of some parameters.
+    pub fn new<T: Any + Send + Sync + PartialEq>(parameters: T) -> Self {
+        Self(Arc::new(parameters))
+    }
+
+    /// The parameters, if they are of this type.
+    pub fn get<T: Any>(&self) -> Option<&T> {
+        (&*self.0 as &dyn Any).downcast_ref()
+    }
+}
+
+/// Without the parameters: with them the page would load the names of all types within.
+impl fmt::Debug for Config {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str("Config")
+    }
+}
+
+impl PartialEq for Config {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.equals(&*other.0)
+    }
+}
+
+impl Eq for Config {}

@@ -1,0 +1,163 @@
+//! What a protocol declares about itself as data, for the editor and for the views.
+
+use super::Analyses;
+use bivouac_scenario::Alphabet;
+use bivouac_sim::Round;
+use bivouac_sim::trace::EventKind;
+use serde::Serialize;
+
+/// An algorithm by which the participants try to agree.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Algorithm {
+    /// Its name in the text.
+    pub name: &'static str,
+    /// The parameters that the editor shows first, in this order.
+    pub settings: &'static [&'static str],
+    /// The names of its values.
+    #[serde(skip)]
+    pub alphabet: Alphabet,
+    /// What kind of runs it has. A scenario's own traits may differ: see `Valid`.
+    pub traits: RunTraits,
+    /// The key that says how many faulty nodes the protocol is set up for, if there is one.
+    pub tolerance: Option<&'static str>,
+    /// How long its runs take.
+    pub speed: Speed,
+    /// Its steps. An event belongs to the first one that fits it.
+    pub steps: &'static [AlgorithmStep],
+    /// The names of the analyses that not every algorithm has.
+    #[cfg_attr(feature = "types", ts(as = "Vec<&'static str>"))]
+    pub analyses: Analyses,
+}
+
+/// What kind of run a scenario makes.
+#[allow(
+    clippy::struct_excessive_bools,
+    reason = "each trait is there or not, whatever the others are"
+)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct RunTraits {
+    /// Node 0 is a commander. The others pass his order on and are to obey it.
+    pub commander: bool,
+    /// Peers hold values and vote about them in rounds.
+    pub votes: bool,
+    /// Clients make payments, and peers pass them on.
+    pub payments: bool,
+    /// Peers put payments into blocks.
+    pub blocks: bool,
+    /// The peers run a program that a reader writes.
+    pub editable: bool,
+    /// All vote at the same time, and nobody sends a message of the next round before that.
+    pub synchronous: bool,
+    /// In round 2, peers pass on what they heard. The phase of such a message is the id of the peer
+    /// whose value it says, plus one.
+    pub relays: bool,
+    /// An observer ends the run; no node decides by itself.
+    pub observer: bool,
+    /// A message may say `u`: its sender proposes no value.
+    pub proposals: bool,
+    /// The nodes' program sets timers.
+    pub timers: bool,
+    /// The nodes' program takes requests of clients.
+    pub requests: bool,
+    /// Which decisions are valid.
+    pub valid: ValidDecision,
+}
+
+/// Which decisions are valid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum ValidDecision {
+    /// The order of a loyal commander.
+    Order,
+    /// A value that was among the most common ones of the loyal at the start.
+    MostCommon,
+    /// The value that all start with, if they start with one.
+    Unanimous,
+    /// For each payment, a version that a loyal peer held.
+    HeldVersion,
+}
+
+/// How long a run takes, compared with other algorithms.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum Speed {
+    /// Less than a millisecond: a sweep runs thousands.
+    Fast,
+    /// Some milliseconds.
+    Medium,
+    /// Up to seconds.
+    Slow,
+}
+
+/// A step of an algorithm, and the events that belong to it.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct AlgorithmStep {
+    /// Its name. Each language has a sentence for it.
+    pub name: &'static str,
+    /// The kinds of row that belong to it; empty for all.
+    #[cfg_attr(feature = "types", ts(as = "Vec<&'static str>"))]
+    #[serde(serialize_with = "event_names")]
+    pub kinds: &'static [EventKind],
+    /// The kinds of message that belong to it; empty for all, and for rows without a message.
+    pub messages: &'static [&'static str],
+    /// The first and the last round whose rows belong to it.
+    pub rounds: (Round, Round),
+    /// The phase whose messages belong to it; 0 for all.
+    pub phase: u8,
+    /// A key and the value that it must have for the step to exist.
+    pub only_with: Option<(&'static str, &'static str)>,
+    /// Of two steps at about the same time, the one with the greater weight is shown.
+    pub weight: u8,
+}
+
+/// A step to which any event belongs, as a start for others.
+pub(crate) const STEP: AlgorithmStep = AlgorithmStep {
+    name: "",
+    kinds: &[],
+    messages: &[],
+    rounds: ANY_ROUND,
+    phase: 0,
+    only_with: None,
+    weight: 0,
+};
+
+const ANY_ROUND: (Round, Round) = (0, Round::MAX);
+
+/// The kinds of row that are about a message on its way.
+pub(crate) const OF_A_MESSAGE: &[EventKind] = &[
+    EventKind::SEND,
+    EventKind::DEPART,
+    EventKind::ARRIVE,
+    EventKind::HANDLE,
+    EventKind::LOSE,
+    EventKind::WITHHOLD,
+    EventKind::CUT,
+    EventKind::SILENCE,
+];
+
+impl RunTraits {
+    /// None of the traits, as a start for others.
+    pub(crate) const NONE: Self = Self {
+        commander: false,
+        votes: false,
+        payments: false,
+        blocks: false,
+        editable: false,
+        synchronous: false,
+        relays: false,
+        observer: false,
+        proposals: false,
+        timers: false,
+        requests: false,
+        valid: ValidDecision::MostCommon,
+    };
+}
+
+fn event_names<S: serde::Serializer>(kinds: &[EventKind], out: S) -> Result<S::Ok, S::Error> {
+    out.collect_seq(kinds.iter().map(|kind| crate::EVENT_NAMES[usize::from(kind.0)]))
+}

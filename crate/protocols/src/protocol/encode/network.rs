@@ -1,0 +1,146 @@
+//! The columns that only networks between peers have: details of messages, payments and blocks.
+
+use super::{Data, Named, Network};
+use crate::ledger::{self, Item, Payment, creator, sequence_of};
+use crate::protocol::{Scenario, purposes};
+use bivouac_sim::NodeId;
+use bivouac_sim::network::latency::mean;
+use bivouac_sim::rng::{below, draw};
+use bivouac_sim::trace::{Ticks, Trace};
+
+/// Payments and blocks, column by column.
+#[derive(Default)]
+pub(super) struct PaymentColumns {
+    contents: (Vec<u32>, Vec<u8>),
+    ticks: Ticks,
+    ids: Vec<u32>,
+    clients: Vec<NodeId>,
+    counters: Vec<u32>,
+    versions: Vec<u8>,
+    diffs: [Vec<u32>; 2],
+    balances: [Vec<i32>; 2],
+    hashes: Vec<u8>,
+    blocks: Blocks,
+}
+
+/// Blocks, column by column.
+#[derive(Default)]
+struct Blocks {
+    ticks: Ticks,
+    ids: Vec<u32>,
+    parents: Vec<u32>,
+    heights: Vec<u32>,
+    miners: Vec<NodeId>,
+    starts: Vec<u32>,
+    counts: Vec<u16>,
+    payments: (Vec<u32>, Vec<u8>),
+}
+
+impl PaymentColumns {
+    /// The columns of a run; empty if it has no payments and no blocks.
+    pub(super) fn of(scenario: &Scenario, trace: &Trace) -> Self {
+        let mut payments = Self {
+            contents: trace.contents().iter().map(|&(item, value)| (item, value.0)).unzip(),
+            ..Self::default()
+        };
+        ledger::items(trace).iter().for_each(|item| payments.item(item, scenario.seed));
+        for (tick, block) in ledger::blocks(trace) {
+            let blocks = &mut payments.blocks;
+            blocks.ticks.push(tick);
+            blocks.ids.push(block.id);
+            blocks.parents.push(block.parent);
+            blocks.heights.push(block.height);
+            blocks.miners.push(creator(block.id));
+            blocks.starts.push(blocks.payments.0.len() as u32);
+            blocks.counts.push(block.payments.len() as u16);
+            for payment in &block.payments {
+                blocks.payments.0.push(payment.id);
+                blocks.payments.1.push(payment.version.0);
+            }
+        }
+        payments
+    }
+
+    fn item(&mut self, item: &Item, seed: u64) {
+        let id = item.a.id;
+        self.ticks.push(item.tick);
+        self.ids.push(id);
+        self.clients.push(creator(id));
+        self.counters.push(sequence_of(id));
+        self.versions.push(1 + u8::from(item.b.is_some()));
+        let nothing = Payment { diff: 0, balance: 0, ..item.a };
+        for (place, version) in [item.a, item.b.unwrap_or(nothing)].iter().enumerate() {
+            self.diffs[place].push(version.diff);
+            self.balances[place].push(version.balance);
+        }
+        self.hashes.extend(hash(seed, &item.a));
+        self.hashes.extend(item.b.map_or([0; 20], |b| hash(seed, &b)));
+    }
+
+    /// The columns by table and name.
+    pub(super) fn columns<'a>(&'a self, trace: &'a Trace, wide: bool) -> Vec<Named<'a>> {
+        let (details, blocks) = (&trace.messages().details, &self.blocks);
+        vec![
+            ("rows", "about", Data::Numbers(&trace.rows().subject_id)),
+            ("messages", "about", Data::Numbers(&details.subject_id)),
+            ("messages", "bytes", Data::Numbers(&details.bytes)),
+            ("messages", "handled", Data::Ticks(&details.handled, wide)),
+            ("messages", "contents", Data::Numbers(&details.contents)),
+            ("messages", "count", Data::Shorts(&details.count)),
+            ("contents", "item", Data::Numbers(&self.contents.0)),
+            ("contents", "value", Data::Bytes(&self.contents.1)),
+            ("items", "tick", Data::Ticks(&self.ticks, wide)),
+            ("items", "id", Data::Numbers(&self.ids)),
+            ("items", "client", Data::Nodes(&self.clients)),
+            ("items", "counter", Data::Numbers(&self.counters)),
+            ("items", "versions", Data::Bytes(&self.versions)),
+            ("items", "diff_a", Data::Numbers(&self.diffs[0])),
+            ("items", "balance_a", Data::Signed(&self.balances[0])),
+            ("items", "diff_b", Data::Numbers(&self.diffs[1])),
+            ("items", "balance_b", Data::Signed(&self.balances[1])),
+            ("hashes", "letter", Data::Bytes(&self.hashes)),
+            ("blocks", "tick", Data::Ticks(&blocks.ticks, wide)),
+            ("blocks", "id", Data::Numbers(&blocks.ids)),
+            ("blocks", "parent", Data::Numbers(&blocks.parents)),
+            ("blocks", "height", Data::Numbers(&blocks.heights)),
+            ("blocks", "miner", Data::Nodes(&blocks.miners)),
+            ("blocks", "payments", Data::Numbers(&blocks.starts)),
+            ("blocks", "count", Data::Shorts(&blocks.counts)),
+            ("payments", "item", Data::Numbers(&blocks.payments.0)),
+            ("payments", "value", Data::Bytes(&blocks.payments.1)),
+        ]
+    }
+}
+
+/// The hash of a version as the page shows it: twenty capital letters.
+fn hash(seed: u64, payment: &Payment) -> [u8; 20] {
+    std::array::from_fn(|place| {
+        let counters = [u64::from(payment.id), u64::from(payment.version.0), place as u64, 1];
+        b'A' + below(26, draw(seed, purposes::PAYMENT, &counters)) as u8
+    })
+}
+
+/// Facts about the network between peers, if there is one.
+pub(super) fn network(scenario: &Scenario, trace: &Trace) -> Option<Network> {
+    let network_config = scenario.network_config.as_ref()?;
+    let terms = scenario.protocol.payment_terms(scenario).unwrap_or_default();
+    let places = network_config.places.as_ref();
+    let part = network_config.partition.as_ref();
+    let phase = trace.rows().kind.iter().position(|&kind| kind == ledger::PHASE.0);
+    Some(Network {
+        places: places.map(|places| places.names.clone()).unwrap_or_default(),
+        place: places.map(|places| places.of.clone()).unwrap_or_default(),
+        trips: places.map(|places| places.trips().map(mean).collect()).unwrap_or_default(),
+        until: network_config.until,
+        phase: phase.map(|row| trace.rows().time.at(row)),
+        then: terms.then,
+        decisions_in_report: terms.decisions_in_report,
+        shop: terms.shop,
+        ship: terms.ship,
+        confirm: terms.confirm,
+        balance: terms.balance,
+        part: part.map(|part| part.peers.clone()).unwrap_or_default(),
+        part_from: part.map_or(0, |part| part.from),
+        part_to: part.map_or(0, |part| part.to),
+    })
+}

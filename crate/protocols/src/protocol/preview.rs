@@ -1,0 +1,246 @@
+//! All that is known about a scenario before it runs: its errors and values, its cost, which
+//! conditions of the theorem hold and, if there is a formula, how it will end.
+
+use super::analyses::{Forecast, LoyalDecisions};
+use super::cost::{self, Band, MESSAGES_MAX, count_text};
+use super::properties::{Condition, conditions};
+use super::report::Named;
+use super::run::refusal;
+use super::{RunTraits, Scenario};
+use bivouac_scenario::{InputError, Notice, Source};
+use bivouac_sim::network::Downtime;
+use bivouac_sim::network::topology::Graph;
+use bivouac_sim::trace::Record;
+use bivouac_sim::{NodeId, Tick, Value};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// All that is known about a text before it runs.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Preview {
+    /// Whether the text is a valid scenario that can run.
+    pub ok: bool,
+    /// The errors.
+    pub errors: Vec<InputError>,
+    /// Notices about a scenario that can run.
+    pub notices: Vec<Notice>,
+    /// The scenario of the valid part; `None` if not even the algorithm is known.
+    pub valid: Option<Valid>,
+}
+
+/// The valid part of a text.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Valid {
+    /// Its canonical text.
+    pub scenario: String,
+    /// The value of every key that has one, as text.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
+    pub values: BTreeMap<&'static str, String>,
+    /// The keys that were given.
+    pub given: Vec<&'static str>,
+    /// The algorithm's name.
+    pub algorithm: &'static str,
+    /// What kind of run it makes.
+    pub traits: RunTraits,
+    /// How many participants.
+    pub n: u32,
+    /// How many clients beside them.
+    pub clients: u32,
+    /// The depth of OM(m), among generals.
+    pub m: Option<u32>,
+    /// The ids of the faulty, ascending.
+    pub bad: Vec<NodeId>,
+    /// The commander's order before any lie, among generals.
+    pub order: Named,
+    /// What each participant and client holds at the start; empty if the protocol has no inputs.
+    pub inputs: Vec<&'static str>,
+    /// The seed, as text, because JavaScript has no such large numbers.
+    pub seed: String,
+    /// The moment at which to open the run, as text.
+    pub at: Option<String>,
+    /// The title of the run.
+    pub title: Option<String>,
+    /// The names of the participants and clients.
+    pub names: Vec<String>,
+    /// The digest the run is expected to have, or its beginning.
+    pub digest: Option<String>,
+    /// What it costs.
+    pub cost: Cost,
+    /// The conditions under which the algorithm keeps its promise.
+    pub conditions: Vec<Condition>,
+    /// How it will end, where a formula exists.
+    pub forecast: Option<Forecast>,
+    /// What the loyal decide, where the run would have too many messages.
+    pub loyal_decisions: Option<LoyalDecisions>,
+}
+
+/// What a run costs.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Cost {
+    /// How many messages, as text.
+    pub messages: String,
+    /// Whether that is the exact number, rather than the most there can be.
+    pub exact: bool,
+    /// What the size of the run allows.
+    pub band: Band,
+    /// The most messages of a run, as text.
+    pub limit: String,
+    /// The nearest values that would run.
+    pub nearest: Vec<Nearest>,
+}
+
+/// The nearest value of a key with which the scenario would run.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Nearest {
+    /// The key.
+    pub key: &'static str,
+    /// The value.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub value: u64,
+    /// How many messages then, as text.
+    pub messages: String,
+}
+
+/// The notice that the honest peers are in several groups without connections to each other. After
+/// gossip, all peers can reach each other.
+fn separate(scenario: &Scenario) -> Option<Notice> {
+    if scenario.settings.word("then").is_some_and(|then| then != "none") {
+        return None;
+    }
+    let mut groups = scenario.groups()?;
+    groups.retain(|group| group.iter().any(|&peer| scenario.is_honest(peer)));
+    (groups.len() > 1).then_some(Notice::Groups { key: "topo", groups: groups.len() as u32 })
+}
+
+/// Reads a text without running it.
+pub fn preview(text: &str, source: Source) -> Preview {
+    let reading = Scenario::read(text, source);
+    let mut errors = reading.errors;
+    let valid_text = errors.is_empty();
+    errors.extend(
+        reading.scenario.as_ref().and_then(|scenario| refusal(scenario, Record::Everything)),
+    );
+    let mut notices = reading.notices;
+    notices.extend(reading.scenario.iter().flat_map(about_run));
+    let known = |notice: &Notice| matches!(notice, Notice::Apart { .. } | Notice::NoBlocks { .. });
+    if !notices.iter().any(known) {
+        notices.extend(reading.scenario.as_ref().and_then(separate));
+    }
+    Preview {
+        ok: valid_text && errors.is_empty(),
+        errors,
+        notices,
+        valid: reading.scenario.as_ref().map(valid),
+    }
+}
+
+fn valid(scenario: &Scenario) -> Valid {
+    let name = |value: Value| scenario.alphabet().name(value);
+    let command = scenario.protocol.command(scenario);
+    let analyses = scenario.protocol.algorithm().analyses;
+    let too_large = refusal(scenario, Record::Everything).is_some();
+    let loyal_decisions = analyses.loyal_decisions.filter(|_| too_large);
+    Valid {
+        scenario: scenario.text(),
+        values: scenario.values_by_key(),
+        given: scenario.given(),
+        algorithm: scenario.algorithm_name(),
+        traits: scenario.traits(),
+        n: scenario.n,
+        clients: scenario.clients,
+        m: command.map(|command| command.depth),
+        bad: scenario.faulty.clone(),
+        order: command.map(|command| name(command.order)),
+        inputs: scenario.inputs.iter().map(|&value| name(value)).collect(),
+        seed: scenario.seed.to_string(),
+        at: scenario.at.map(|at| at.to_string()),
+        title: scenario.title.clone(),
+        names: scenario.names.clone(),
+        digest: scenario.expected_digest.clone(),
+        cost: cost(scenario),
+        conditions: conditions(scenario),
+        forecast: analyses.forecast.and_then(|forecast| forecast(scenario)),
+        loyal_decisions: loyal_decisions.and_then(|decide| decide(scenario)),
+    }
+}
+
+fn cost(scenario: &Scenario) -> Cost {
+    let cost = cost::Cost::of(scenario);
+    let near = |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
+    Cost {
+        messages: count_text(cost.messages),
+        exact: cost.exact,
+        band: cost.band(),
+        limit: MESSAGES_MAX.to_string(),
+        nearest: cost.cheaper(scenario).into_iter().map(near).collect(),
+    }
+}
+
+/// The notices about a run.
+fn about_run(scenario: &Scenario) -> Vec<Notice> {
+    let mut notices = Vec::from_iter(scenario.protocol.notice(scenario));
+    notices.extend(unused(scenario));
+    notices.extend(without_partition(scenario));
+    notices.extend(overridden(scenario));
+    notices.extend(too_late(scenario));
+    notices
+}
+
+/// The settings that were given, but have no effect without another one.
+fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    let settings = &scenario.settings;
+    let params = settings.params().filter(|param| settings.has(param.key));
+    params.filter_map(|param| {
+        let chosen = |key: &str, choices: &[&str]| {
+            settings.word(key).is_none_or(|word| choices.contains(&word))
+        };
+        let (key, choices) = param.needs.iter().find(|(key, choices)| !chosen(key, choices))?;
+        let needs = choices.iter().map(|choice| format!("{key}={choice}")).collect();
+        Some(Notice::Unused { key: param.key, needs })
+    })
+}
+
+/// The times of a partition that were given without its nodes.
+fn without_partition(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    let is_unused = |key: &&str| scenario.settings.has(key) && !scenario.settings.has("part");
+    let keys = ["part_from", "part_to"].into_iter().filter(is_unused);
+    keys.map(|key| Notice::Unused { key, needs: vec!["part".into()] })
+}
+
+/// The settings that were given, but leave nothing to choose beside another one.
+fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    let settings = &scenario.settings;
+    let is_fixed = matches!(
+        scenario.graph,
+        Graph::Complete | Graph::Ring | Graph::Grid | Graph::Star | Graph::Listed(_)
+    );
+    // The inputs and the links of clients are always random.
+    let no_clients = scenario.clients == 0;
+    let rules = [
+        ("p_pm", "p_ppm", settings.has("p_ppm")),
+        ("share_pm", "inputs", settings.has("inputs") && no_clients),
+        ("topo_seed", "topo", is_fixed && no_clients),
+        ("bandwidth_sd", "bandwidth", settings.word("bandwidth").is_some()),
+    ];
+    let found = rules.into_iter().filter(|&(key, _, applies)| applies && settings.has(key));
+    found.map(|(key, by, _)| Notice::Overridden { key, by })
+}
+
+/// The settings that were given, but have an effect only after the last tick.
+fn too_late(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    let network = scenario.network_config.as_ref();
+    let partition = network.and_then(|it| Some(("part", it.partition.as_ref()?.from)));
+    let offline = network.and_then(|it| match &it.downtime {
+        Downtime::Listed(times) => Some(("down_list", times.iter().map(|time| time.1).min()?)),
+        _ => None,
+    });
+    let payments = scenario.number("produce_from").map(|from| ("produce_from", from));
+    let until = network.map_or(Tick::MAX, |it| it.until);
+    let late = [partition, offline, payments].into_iter().flatten();
+    late.filter(move |&(key, from)| from >= until && scenario.settings.has(key))
+        .map(move |(key, _)| Notice::TooLate { key, until })
+}

@@ -1,0 +1,407 @@
+//! The report on a finished run, as the command prints it and the page reads it.
+
+use super::properties::{self, Agreement, Termination, Validity};
+use super::{ProtocolRun, Scenario};
+use crate::ledger::ItemId;
+use bivouac_scenario::{InputError, entry_text};
+use bivouac_sim::engine::Faults;
+use bivouac_sim::trace::{Missed, Tally, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The name of a value, or `None`.
+pub(crate) type Named = Option<&'static str>;
+
+/// The report on a finished run.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Report {
+    /// The canonical text of the scenario.
+    pub scenario: String,
+    /// The major version of Bivouac.
+    pub engine: u32,
+    /// The digest of the whole run, sixteen hexadecimal digits.
+    pub digest: String,
+    /// How many messages there were.
+    pub messages: Counts,
+    /// How many rounds it took. Among generals these are rounds of messages; else they count until
+    /// the loyal agreed or decided, or until the run was given up.
+    pub rounds: Round,
+    /// The tick of the last event.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub ticks: u64,
+    /// The three verdicts on the decisions; `None` if the program failed.
+    pub verdict: Option<Verdict>,
+    /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
+    /// what each node held when all loyal ones held the same.
+    pub decisions: Vec<Named>,
+    /// One entry for each node.
+    pub nodes: Vec<NodeReport>,
+    /// Further measures by name.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
+    pub measures: BTreeMap<&'static str, u64>,
+    /// One entry for each payment, where payments are decided one by one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<InstanceReport>>"))]
+    pub instances: Vec<InstanceReport>,
+    /// The effect of each intervention, in their order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<InterventionReport>>"))]
+    pub interventions: Vec<InterventionReport>,
+    /// What the reader's program printed, and why it broke off, where there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub output: Option<Output>,
+    /// The answers by both rules, where there is a commander.
+    #[serde(flatten)]
+    #[cfg_attr(feature = "types", ts(skip))]
+    pub generals: Option<Generals>,
+}
+
+/// The decisions of generals by both rules.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Generals {
+    /// The depth of OM(m).
+    pub m: u32,
+    /// The commander's order before any lie.
+    pub order: &'static str,
+    /// The decision of all loyal lieutenants, if they agree.
+    pub plan: Named,
+    /// Every report counts as a vote.
+    pub flat: Answer,
+    /// OM(m).
+    pub recursive: Answer,
+    /// By node, the votes for retreat and for attack in the last majority of OM(m).
+    pub votes: Vec<[u32; 2]>,
+}
+
+/// The decisions about one payment.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct InstanceReport {
+    /// The client's name and the payment's number.
+    pub id: String,
+    /// The payment's number in the trace.
+    pub payment: ItemId,
+    /// The version that each peer held before.
+    pub inputs: Vec<Named>,
+    /// The version that each peer decided on.
+    pub decisions: Vec<Named>,
+    /// The verdict on these decisions; `None` if the program failed.
+    pub verdict: Option<Verdict>,
+    /// How many rounds it took; where payments are put into blocks, the height of the chain.
+    pub rounds: u16,
+    /// How many messages it took; with blocks, those of the whole run.
+    pub messages: u32,
+}
+
+/// What a program printed, and how it ended.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Output {
+    /// The first lines that its nodes printed.
+    pub printed: Vec<Printed>,
+    /// Why it broke off, if it did. Nodes do nothing after that.
+    pub fault: Option<RunFault>,
+    /// The fields of each message as JSON: `{"about":2}`. The list ends at the last message that
+    /// has fields.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
+    pub fields: Vec<String>,
+    /// In the ring of six: whether it keeps its promise to every two neighbours.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<Pair>>"))]
+    pub pairs: Vec<Pair>,
+}
+
+/// Two neighbours, who take all others for one faulty node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Pair {
+    /// The two.
+    pub nodes: [NodeId; 2],
+    /// Whether the program kept its promise to them.
+    pub verdict: Verdict,
+}
+
+/// A line that a node's program printed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Printed {
+    /// The node.
+    pub node: NodeId,
+    /// The moment.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub t: Tick,
+    /// The text.
+    pub text: String,
+}
+
+/// A fault that ended a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct RunFault {
+    /// The node whose program it was.
+    pub node: NodeId,
+    /// The moment.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub t: Tick,
+    /// What is wrong, and in which line.
+    pub error: InputError,
+}
+
+/// Numbers of messages.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Counts {
+    /// How many were sent. Silence is not a message.
+    pub sent: u32,
+    /// How many arrived.
+    pub delivered: u32,
+    /// How many were lost or cut off.
+    pub dropped: u32,
+}
+
+/// The three verdicts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Verdict {
+    /// Whether the loyal agree.
+    pub agreement: Agreement,
+    /// Whether the decision is valid: see [`Validity`].
+    pub validity: Validity,
+    /// Whether they all decided.
+    pub termination: Termination,
+}
+
+/// One node of a run.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct NodeReport {
+    /// Its id.
+    pub id: NodeId,
+    /// Whether the verdicts count it as loyal: it was never a traitor, and is not crashed at the
+    /// end.
+    pub loyal: bool,
+    /// What it decided.
+    pub decision: Named,
+    /// How many messages with each value reached it.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
+    pub heard: BTreeMap<&'static str, u32>,
+}
+
+/// The decisions by one of two rules.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Answer {
+    /// The decision of each node.
+    pub decisions: Vec<Named>,
+    /// Whether the loyal agree.
+    pub agreement: Agreement,
+    /// Whether they obey a loyal commander.
+    pub validity: Validity,
+}
+
+impl Report {
+    /// The error with which the reader's program failed, if it did.
+    pub fn fault(&self) -> Option<&RunFault> {
+        self.output.as_ref()?.fault.as_ref()
+    }
+
+    /// Removes all that judges the run. What nodes decided before their program failed says nothing
+    /// about the algorithm.
+    fn without_verdicts(mut self) -> Self {
+        self.verdict = None;
+        self.measures.clear();
+        for instance in &mut self.instances {
+            instance.verdict = None;
+        }
+        if let Some(output) = &mut self.output {
+            output.pairs.clear();
+        }
+        self
+    }
+}
+
+impl Verdict {
+    /// The verdict on what the nodes decided.
+    pub fn of(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
+        Self {
+            agreement: properties::agreement(scenario, decisions),
+            validity: properties::validity(scenario, decisions),
+            termination: properties::termination(scenario, decisions),
+        }
+    }
+}
+
+impl Answer {
+    /// The answer with these decisions.
+    pub fn of(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
+        Self {
+            decisions: names(scenario, decisions),
+            agreement: properties::agreement(scenario, decisions),
+            validity: properties::validity(scenario, decisions),
+        }
+    }
+}
+
+/// Reports on a finished run. A node that was a traitor at any time, or crashed for good, counts as
+/// faulty.
+pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
+    let (trace, interventions) = (run.engine().trace(), run.engine().faults());
+    let scenario = &scenario.with_faulty(&interventions.made_faulty());
+    let ProtocolReport { decisions, rounds, verdict, mut measures, instances, generals, output } =
+        run.report(scenario);
+    if !scenario.schedule.is_empty() {
+        let missed = interventions.outcomes().filter(|(_, outcome)| outcome.is_err());
+        measures.insert("missed_interventions", missed.count() as u64);
+    }
+    let report = Report {
+        scenario: scenario.text(),
+        engine: crate::MAJOR_VERSION,
+        digest: trace.digest(),
+        messages: counts(trace),
+        rounds,
+        ticks: trace.ticks(),
+        verdict: Some(verdict),
+        measures,
+        instances,
+        interventions: fault_reports(scenario, interventions),
+        decisions: names(scenario, &decisions),
+        nodes: nodes(scenario, trace, &decisions),
+        generals,
+        output,
+    };
+    if report.fault().is_some() { report.without_verdicts() } else { report }
+}
+
+/// The names of some values.
+pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
+    values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
+}
+
+fn counts(trace: &Trace) -> Counts {
+    let sum = |of: fn(&Tally) -> u32| trace.tallies().iter().map(of).sum();
+    Counts {
+        sent: trace.sent(),
+        delivered: sum(|tally| tally.delivered),
+        dropped: sum(|tally| tally.dropped),
+    }
+}
+
+fn nodes(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> Vec<NodeReport> {
+    let alphabet = scenario.alphabet();
+    let known = &alphabet.names()[..usize::from(scenario.values)];
+    let heard = |node: usize| known.iter().copied().zip(trace.tally().heard[node]).collect();
+    let node = |id: usize| NodeReport {
+        id: id as NodeId,
+        loyal: scenario.is_honest(id as NodeId),
+        decision: decisions[id].map(|value| alphabet.name(value)),
+        heard: heard(id),
+    };
+    (0..decisions.len()).map(node).collect()
+}
+
+/// The effect of one intervention.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct InterventionReport {
+    /// The intervention as the scenario writes it.
+    pub text: String,
+    /// Its row in the trace; `None` if it had no effect.
+    pub row: Option<u32>,
+    /// The tick of that row.
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    pub tick: Option<Tick>,
+    /// Why it had no effect, if it had none.
+    pub missed: Option<Missed>,
+}
+
+/// One entry for each, in their order.
+fn fault_reports(scenario: &Scenario, interventions: &Faults) -> Vec<InterventionReport> {
+    let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| InterventionReport {
+        text: entry_text(one, scenario.alphabet()),
+        row: outcome.ok().map(|(row, _)| row),
+        tick: outcome.ok().map(|(_, tick)| tick),
+        missed: outcome.err(),
+    };
+    interventions.outcomes().map(report).collect()
+}
+
+/// The result of a run.
+#[derive(Clone, Debug)]
+pub struct ProtocolReport {
+    /// What each node decided, by id.
+    pub(crate) decisions: Vec<Option<Value>>,
+    /// How many rounds it took.
+    pub rounds: Round,
+    /// Whether the decisions agree, are valid and complete.
+    pub verdict: Verdict,
+    /// Further measures by name.
+    pub measures: Measures,
+    /// The payments that were decided about one by one.
+    pub(crate) instances: Vec<InstanceReport>,
+    /// Both answers, where there is a commander.
+    pub generals: Option<Generals>,
+    /// What the reader's program printed, where there is one.
+    pub(crate) output: Option<Output>,
+}
+
+impl ProtocolReport {
+    /// The report on some decisions after this many rounds.
+    pub(crate) fn of_decisions(
+        scenario: &Scenario,
+        decisions: Vec<Option<Value>>,
+        rounds: Round,
+    ) -> Self {
+        Self {
+            verdict: Verdict::of(scenario, &decisions),
+            decisions,
+            rounds,
+            measures: Measures::new(),
+            instances: Vec::new(),
+            generals: None,
+            output: None,
+        }
+    }
+
+    /// The report on a run whose nodes decide by themselves.
+    pub(crate) fn of_trace(scenario: &Scenario, trace: &Trace) -> Self {
+        let tally = trace.tally();
+        let decisions = tally.decided.iter().map(|decided| decided.map(|(value, _)| value));
+        let rounds = rounds_until_decided(scenario, &tally.decided).unwrap_or(tally.rounds);
+        Self::of_decisions(scenario, decisions.collect(), rounds)
+    }
+}
+
+/// The round in which the last loyal node decided; `None` if one did not, or if there are no
+/// rounds.
+pub(crate) fn rounds_until_decided(
+    scenario: &Scenario,
+    decided: &[Option<(Value, Round)>],
+) -> Option<Round> {
+    let round = |node: NodeId| decided[node as usize].map(|(_, round)| round);
+    let rounds: Option<Vec<Round>> = properties::deciders(scenario).map(round).collect();
+    rounds?.into_iter().max().filter(|&last| last > 0)
+}
+
+/// Measures by name. All are whole numbers: counts, ticks, or shares per mille.
+pub(crate) type Measures = BTreeMap<&'static str, u64>;
+
+/// A measure: a whole number that a report may have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Measure {
+    /// Its name in a report.
+    pub name: &'static str,
+    /// What it counts, such as `per_mille`.
+    pub unit: &'static str,
+    /// The algorithms whose runs may have it.
+    pub algorithms: &'static [&'static str],
+}
+
+pub(crate) const fn measure(name: &'static str, unit: &'static str) -> Measure {
+    Measure { name, unit, algorithms: &[] }
+}

@@ -1,0 +1,210 @@
+//! Runs. The result does not depend on the slices in which a run advances.
+
+use super::analyses::{LineMoment, ProgramCall, Reply, ReportTree};
+use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
+use super::encode::{Sink, encode};
+use super::report::{Report, report};
+use super::{Analyses, ProtocolReport, Scenario, ValidDecision, monitor};
+use bivouac_scenario::{Allowed, InputError, Reason};
+use bivouac_sim::engine::{Engine, Nodes};
+use bivouac_sim::node::Node;
+use bivouac_sim::trace::{Record, RoundSpan, Trace, VerdictEvent, VerdictLog};
+use bivouac_sim::{NodeId, Tick};
+use serde::Serialize;
+use std::fmt;
+
+/// A run in progress. It advances in slices, so that it can be stopped.
+#[derive(Debug)]
+pub struct Run {
+    scenario: Scenario,
+    running: Box<dyn ProtocolRun>,
+    done: bool,
+}
+
+/// How far a run has come.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Progress {
+    /// Whether it is over.
+    pub done: bool,
+    /// Messages sent so far.
+    pub sent: u32,
+    /// How many messages there will be if nothing is cut off; `None` if that is not known.
+    pub expected: Option<u32>,
+}
+
+impl Run {
+    /// Begins the run of a text.
+    ///
+    /// # Errors
+    /// All that is wrong with the text, or that it costs too much.
+    pub fn begin(text: &str) -> Result<Self, Vec<InputError>> {
+        Self::of(Scenario::parse(text)?, Record::Everything).map_err(|error| vec![error])
+    }
+
+    /// Begins the run of a scenario. `record` says how much of it is kept; some protocols need
+    /// everything and keep it anyway.
+    ///
+    /// # Errors
+    /// An error with the code `E_COST` if it would send more messages than a trace can hold.
+    pub fn of(scenario: Scenario, record: Record) -> Result<Self, InputError> {
+        if let Some(refusal) = refusal(&scenario, record) {
+            return Err(refusal);
+        }
+        let running = scenario.protocol.start(&scenario, record);
+        Ok(Self { scenario, running, done: false })
+    }
+
+    /// Handles at most `budget` events.
+    pub fn advance(&mut self, budget: u32) -> Progress {
+        self.done = self.done || self.running.advance(budget);
+        let (cost, sent) = (Cost::of(&self.scenario), self.trace().sent());
+        let expected = cost.messages.map(|messages| messages.min(MESSAGES_MAX) as u32);
+        let expected = expected.filter(|&expected| cost.exact && sent <= expected);
+        Progress { done: self.done, sent, expected }
+    }
+
+    /// Runs to the end.
+    #[must_use]
+    pub fn finish(mut self) -> Self {
+        while !self.advance(u32::MAX).done {}
+        self
+    }
+
+    /// The scenario.
+    pub fn scenario(&self) -> &Scenario {
+        &self.scenario
+    }
+
+    /// The trace so far.
+    pub fn trace(&self) -> &Trace {
+        self.running.engine().trace()
+    }
+
+    /// The trace as one buffer, see [`crate::protocol::encode`].
+    pub fn take(&self) -> Vec<u8> {
+        let mut buffer = Vec::new();
+        self.take_into(&mut buffer);
+        buffer
+    }
+
+    /// The same, piece by piece into a sink.
+    pub fn take_into(&self, sink: &mut impl Sink) {
+        encode(&self.scenario, self.trace(), self.rounds(), self.verdicts(), sink);
+    }
+
+    /// Each change of a verdict along a finished run, by time. There are none if the rows were not
+    /// recorded, or if a program failed.
+    pub fn verdicts(&self) -> Vec<VerdictEvent> {
+        if !self.trace().keeps_all() {
+            return Vec::new();
+        }
+        let faulty = self.running.engine().faults().made_faulty();
+        self.running.verdicts(&self.scenario.with_faulty(&faulty)).into_events()
+    }
+
+    /// The period of each round of a recorded run. Networks have none, nor have programs that do
+    /// not use rounds.
+    pub fn rounds(&self) -> Vec<RoundSpan> {
+        let (traits, trace) = (self.scenario.traits(), self.trace());
+        let has_rounds = !traits.editable || traits.observer || trace.has_rounds();
+        if !trace.keeps_all() || traits.payments || !has_rounds {
+            Vec::new()
+        } else if traits.commander {
+            trace.rounds_of_relays()
+        } else {
+            trace.rounds_of_nodes(!traits.synchronous && traits.valid != ValidDecision::Order)
+        }
+    }
+
+    /// The report on the run.
+    pub fn report(&self) -> Report {
+        report(&self.scenario, &*self.running)
+    }
+
+    /// What a node would decide at tick `t`, by the reports that it has then. `None` if there is no
+    /// such node, or the protocol does not offer this.
+    pub fn answers(&self, t: Tick, node: NodeId) -> Option<Reply> {
+        let answers = self.analyses(node)?.answers?;
+        Some(answers(&self.scenario, self.trace(), t, node))
+    }
+
+    /// The reports that a node has at tick `t`, and their majorities; `None` as with
+    /// [`answers`](Self::answers).
+    pub fn report_tree(&self, t: Tick, node: NodeId) -> Option<ReportTree> {
+        let report_tree = self.analyses(node)?.report_tree?;
+        Some(report_tree(&self.scenario, self.trace(), t, node))
+    }
+
+    /// What a node's program did in its last call up to tick `t`; of any node, if none is named.
+    /// `None` if there was no call, or the protocol has no program.
+    pub fn program_call(&self, t: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
+        self.scenario.protocol.algorithm().analyses.program_call?(&self.scenario, t, node)
+    }
+
+    /// When a line of the program ran, and in which node: the first thousand moments. `None` if the
+    /// protocol has no program.
+    pub fn line_moments(&self, line: u32) -> Option<Vec<LineMoment>> {
+        let moments = self.scenario.protocol.algorithm().analyses.line_moments?;
+        Some(moments(&self.scenario, line))
+    }
+
+    fn analyses(&self, node: NodeId) -> Option<Analyses> {
+        (node < self.scenario.n).then(|| self.scenario.protocol.algorithm().analyses)
+    }
+}
+
+/// The error that a scenario has too many messages to run, if it has.
+pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
+    let cost = Cost::of(scenario);
+    let no_trace =
+        record != Record::Everything && cost.messages.is_some_and(|all| all <= limit(scenario));
+    if cost.band() != Band::Refuse || no_trace {
+        return None;
+    }
+    let nearest = cost.cheaper(scenario).into_iter();
+    let nearest: Vec<String> = nearest.map(|(key, value, _)| format!("{key}={value}")).collect();
+    let max = MESSAGES_MAX as u32;
+    let allowed = match nearest[..] {
+        [] => Allowed::Messages { max },
+        _ => Allowed::MessagesOr { max, nearest },
+    };
+    let reason = if cost.exact { Reason::TooManyMessages } else { Reason::ProbablyTooManyMessages };
+    Some(InputError::new(reason, "", &count_text(cost.messages), allowed))
+}
+
+/// A run in progress.
+pub trait ProtocolRun {
+    /// The engine that runs now.
+    fn engine(&self) -> &Engine;
+    /// Handles at most `budget` events and says whether the run is over.
+    fn advance(&mut self, budget: u32) -> bool;
+    /// The report on the run. The faulty of `scenario` are those of the whole run.
+    fn report(&self, scenario: &Scenario) -> ProtocolReport;
+    /// The verdicts along the run, with the same `scenario`.
+    fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
+        monitor::verdicts(scenario, self.engine().trace())
+    }
+}
+
+/// Most protocols need one engine and nothing else.
+impl<N: Node + 'static> ProtocolRun for Engine<Nodes<N>> {
+    fn engine(&self) -> &Engine {
+        self
+    }
+
+    fn advance(&mut self, budget: u32) -> bool {
+        let engine: &mut Engine = self;
+        engine.advance(budget)
+    }
+
+    fn report(&self, scenario: &Scenario) -> ProtocolReport {
+        scenario.protocol.report(scenario, self)
+    }
+}
+
+impl fmt::Debug for dyn ProtocolRun {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        fmt::Debug::fmt(self.engine(), f)
+    }
+}

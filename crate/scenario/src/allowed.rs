@@ -1,0 +1,187 @@
+//! What would be allowed in place of something that is refused, as codes with parameters.
+
+use crate::param_types::ParamType;
+use serde::Serialize;
+
+/// What is allowed: all that a parameter's type allows, or less where other values limit it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum Allowed {
+    /// A whole number whose greatest value follows from others.
+    IntUpTo {
+        /// The least.
+        min: u32,
+        /// The greatest.
+        max: u32,
+        /// How the greatest follows from other parameters, such as `n - 2`.
+        formula: &'static str,
+    },
+    /// An even number from 0.
+    EvenUpTo {
+        /// The greatest.
+        max: u32,
+    },
+    /// One of several names.
+    Nearest {
+        /// The names.
+        values: &'static [&'static str],
+        /// The one that is most similar to what was given.
+        nearest: &'static str,
+    },
+    /// Ids from 0.
+    IdsUpTo {
+        /// The greatest.
+        max: u32,
+    },
+    /// Two different ids from 0.
+    TwoIds {
+        /// The greatest.
+        max: u32,
+    },
+    /// Ids from 0, but not all of them.
+    NotAllIds {
+        /// The greatest.
+        max: u32,
+    },
+    /// Lies whose path fits the number of generals and the depth.
+    PathsUpTo {
+        /// The greatest id.
+        max: u32,
+        /// The most ids before the receiver.
+        hops: u32,
+    },
+    /// Lies whose sender is faulty.
+    OfTheFaulty {
+        /// The sender that is not.
+        sender: u32,
+    },
+    /// One round trip for each two places, a place with itself included.
+    PlacePairs {
+        /// The greatest place.
+        max: u8,
+    },
+    /// Times offline that do not overlap.
+    DowntimesUpTo {
+        /// The greatest id.
+        max: u32,
+    },
+    /// Values from a.
+    ValuesUpTo {
+        /// The last.
+        last: &'static str,
+    },
+    /// A list with one entry for each node.
+    OneEach {
+        /// How many nodes.
+        count: u32,
+        /// The least entry.
+        first: String,
+        /// The greatest entry.
+        last: String,
+    },
+    /// So many numbers, not all of them 0.
+    Shares {
+        /// How many.
+        count: u32,
+    },
+    /// An entry of the fault schedule.
+    Form {
+        /// The forms of entries with its verb.
+        form: &'static str,
+    },
+    /// A dictionary from ids to literals of Python.
+    Disks {
+        /// The greatest id.
+        max: u32,
+    },
+    /// A key, an equals sign and a value.
+    Pair,
+    /// The version of the grammar as the first pair.
+    First,
+    /// No repetition.
+    Once,
+    /// One of two keys, but not both.
+    Either {
+        /// The key that is refused.
+        one: &'static str,
+        /// The key that stays.
+        other: &'static str,
+    },
+    /// The key only where one of these is set.
+    OnlyWith {
+        /// Pairs such as `then=om`.
+        needs: Vec<String>,
+    },
+    /// A later tick than that of another key.
+    After {
+        /// The other key.
+        key: &'static str,
+    },
+    /// UTF-8 with valid percent-encoding.
+    Utf8,
+    /// A list that is not longer than this.
+    Entries {
+        /// The most entries.
+        max: usize,
+    },
+    /// A text that is not longer than this.
+    Bytes {
+        /// The most bytes.
+        max: usize,
+    },
+    /// The packed part of a link, whole.
+    WholeLink,
+    /// The packed part beside the few keys that must be read before it, which are not in it.
+    UnpackedKeys,
+    /// A program without this fault.
+    Fault {
+        /// Its line, from 1.
+        line: u32,
+        /// Its column, from 1.
+        column: u32,
+        /// What is wrong.
+        problem: bivouac_interpreter::Problem,
+    },
+    /// So many messages.
+    Messages {
+        /// The most.
+        max: u32,
+    },
+    /// So many messages, for which other values would do.
+    MessagesOr {
+        /// The most.
+        max: u32,
+        /// The nearest pairs that would run.
+        nearest: Vec<String>,
+    },
+    /// So many messages whose content a search may choose.
+    Lies {
+        /// The most.
+        max: usize,
+    },
+    /// Generals that a search can judge.
+    NoLosses,
+    /// The scenario without the key.
+    Nothing,
+    /// The values of keys that vary in a sweep.
+    Axis,
+    /// All that the parameter's type allows.
+    #[serde(untagged)]
+    Type(ParamType),
+}
+
+impl Allowed {
+    /// One of these names, of which the most similar is named if something was given.
+    pub fn one_of(values: &'static [&'static str], got: &str) -> Self {
+        if got.is_empty() || values.len() == 1 {
+            return Self::Type(ParamType::Choice { values });
+        }
+        Self::Nearest { values, nearest: nearest(got, values.iter().copied()) }
+    }
+}
+
+/// The name that is most similar to what was given: the one with the fewest letters to change.
+pub(crate) fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> &'static str {
+    names.min_by_key(|name| strsim::osa_distance(got, name)).unwrap_or_default()
+}

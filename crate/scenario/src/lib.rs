@@ -1,0 +1,31 @@
+//! The text of a scenario: `key=value` pairs, packed links, the table of parameters, and errors.
+//!
+//! Each value is checked by the table, then all of them together by a [`ParamReader`]. The caller
+//! brings the algorithms and their parameters; this crate knows none.
+
+mod allowed;
+mod choices;
+mod error;
+mod labels;
+mod network;
+mod packed;
+mod param_reader;
+mod param_types;
+pub mod params;
+pub mod schedule;
+mod script;
+mod settings;
+mod text;
+pub mod unicode;
+mod values;
+
+pub use allowed::Allowed;
+pub use choices::{Location, Offline, Pick, Topology};
+pub use error::{InputError, Notice, Reason, SCENARIO};
+pub use param_reader::{ParamReader, random_ids};
+pub use param_types::{ParamType, ParamValue};
+pub use schedule::text as entry_text;
+pub use script::{Lie, step_lie_error, text as script_text, vote_lie_error};
+pub use settings::Settings;
+pub use text::{Source, TEXT_MAX, checksum, escape, repaired};
+pub use values::{ATTACK, Alphabet, RETREAT};

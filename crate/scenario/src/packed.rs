@@ -1,0 +1,101 @@
+//! The packed part of a link: the value of `z` is base64url of a deflate-raw stream that contains
+//! the other pairs. It may come from a stranger, so the unpacked text has a limit, and must not
+//! contain a packed part itself.
+
+use crate::allowed::Allowed;
+use crate::error::{InputError, Reason};
+use crate::text::{self, Pair, TEXT_MAX};
+use miniz_oxide::inflate::TINFLStatus;
+use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF;
+use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
+
+/// The key of the packed part.
+const KEY: &str = "z";
+/// The keys that are not packed, because they must be known before.
+const BESIDE: [&str; 3] = ["v", "c", "req"];
+
+/// Removes the packed part from the pairs and unpacks it. `None` if there is none, or if it cannot
+/// be unpacked, which is an error.
+pub(super) fn take(pairs: &mut Vec<Pair>, errors: &mut Vec<InputError>) -> Option<String> {
+    let index = pairs.iter().position(|(key, _)| *key == KEY)?;
+    let (_, packed) = pairs.remove(index);
+    let unpacked = match pairs.iter().find(|(key, _)| !BESIDE.contains(key)) {
+        Some((key, _)) => Err(damaged(key, Allowed::UnpackedKeys)),
+        None => unpack(packed).map_err(|allowed| damaged(packed, allowed)),
+    };
+    unpacked.map_err(|error| errors.push(error)).ok()
+}
+
+/// The pairs of what was unpacked, without those that may not be in it.
+pub(super) fn pairs<'a>(unpacked: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
+    let mut pairs = text::split(unpacked, errors);
+    pairs.retain(|(key, _)| {
+        let fits = ![KEY, "e"].contains(key) && !BESIDE.contains(key);
+        if !fits {
+            errors.push(damaged(key, Allowed::UnpackedKeys));
+        }
+        fits
+    });
+    pairs
+}
+
+fn damaged(got: &str, allowed: Allowed) -> InputError {
+    InputError::new(Reason::Damaged, KEY, got, allowed)
+}
+
+/// Whether the whole scenario is in a part that cannot be unpacked. Then no other error is useful.
+pub(super) fn hides_all(pairs: &[Pair], errors: &[InputError]) -> bool {
+    let broken = errors.iter().any(|error| error.reason == Reason::Damaged);
+    broken && pairs.iter().all(|(key, _)| BESIDE.contains(key))
+}
+
+/// The text that was packed. If it cannot be unpacked, what would be allowed.
+fn unpack(packed: &str) -> Result<String, Allowed> {
+    // One character after the last group of four has only six bits, which are no byte.
+    let whole = packed.len() % 4 != 1;
+    let bytes = base64url(packed).filter(|_| whole).ok_or(Allowed::WholeLink)?;
+    String::from_utf8(inflate(&bytes)?).map_err(|_| Allowed::Utf8)
+}
+
+/// Inflates a stream. It must be complete, and nothing may follow it.
+fn inflate(stream: &[u8]) -> Result<Vec<u8>, Allowed> {
+    let mut out = vec![0; TEXT_MAX];
+    let mut state = Box::<DecompressorOxide>::default();
+    let (status, read, written) =
+        decompress(&mut state, stream, &mut out, 0, TINFL_FLAG_USING_NON_WRAPPING_OUTPUT_BUF);
+    match status {
+        TINFLStatus::Done if read == stream.len() => {
+            out.truncate(written);
+            Ok(out)
+        }
+        TINFLStatus::HasMoreOutput => Err(Allowed::Bytes { max: TEXT_MAX }),
+        _ => Err(Allowed::WholeLink),
+    }
+}
+
+/// Decodes base64url without padding.
+fn base64url(text: &str) -> Option<Vec<u8>> {
+    let mut bytes = Vec::with_capacity(text.len() * 3 / 4);
+    let (mut bits, mut held) = (0_u32, 0);
+    for slot in text.bytes() {
+        bits = bits << 6 | u32::from(sextet(slot)?);
+        held += 6;
+        if held >= 8 {
+            held -= 8;
+            bytes.push((bits >> held) as u8);
+            bits &= (1 << held) - 1;
+        }
+    }
+    Some(bytes)
+}
+
+fn sextet(slot: u8) -> Option<u8> {
+    match slot {
+        b'A'..=b'Z' => Some(slot - b'A'),
+        b'a'..=b'z' => Some(slot - b'a' + 26),
+        b'0'..=b'9' => Some(slot - b'0' + 52),
+        b'-' => Some(62),
+        b'_' => Some(63),
+        _ => None,
+    }
+}

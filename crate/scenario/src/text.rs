@@ -1,0 +1,203 @@
+//! The scenario's text, `key=value` joined by `&`: splitting, escaping, repairing and the checksum.
+//! The table of parameters knows the meaning of keys and values.
+
+use crate::allowed::Allowed;
+use crate::error::{InputError, SCENARIO};
+use std::fmt::Write;
+
+/// Where a text comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// The fragment of a share link. It must begin with its version.
+    Link,
+    /// A file, an argument, or a line on the command's standard input.
+    File,
+}
+
+/// The longest text in bytes: in a link, in a file, and after unpacking.
+pub const TEXT_MAX: usize = 256 * 1024;
+/// The most keys in one scenario. Those in [`ADDED`] do not count.
+const KEYS_MAX: usize = 96;
+/// Keys that are always allowed. A share link adds the first three, and every scenario gets `n`. So
+/// every scenario that can be read can also be shared.
+const ADDED: [&str; 4] = ["v", "c", "at", "n"];
+/// The most characters in one key.
+const KEY_LENGTH_MAX: usize = 24;
+
+/// A key and the text after its equals sign, still escaped.
+pub(crate) type Pair<'a> = (&'a str, &'a str);
+
+/// Splits a text into its pairs. A malformed pair becomes an error, the others remain.
+pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
+    if text.len() > TEXT_MAX {
+        errors.push(InputError::too_long(SCENARIO, text.len(), TEXT_MAX));
+        return Vec::new();
+    }
+    let mut pairs: Vec<Pair> = Vec::new();
+    // One place is kept free for `n`, because every scenario gets it.
+    let mut left = KEYS_MAX - 1;
+    for piece in text.split('&').filter(|piece| !piece.is_empty()) {
+        let (key, value) = piece.split_once('=').unwrap_or((piece, ""));
+        let added = ADDED.contains(&key) && pairs.iter().all(|(other, _)| *other != key);
+        if left == 0 && !added {
+            let count = text.split('&').count().to_string();
+            errors.push(InputError::value(SCENARIO, &count, Allowed::Entries { max: KEYS_MAX }));
+            break;
+        }
+        left -= usize::from(!added);
+        let checked = if is_key(key) {
+            check(key, value, &pairs)
+        } else {
+            Err(InputError::value(SCENARIO, piece, Allowed::Pair))
+        };
+        match checked {
+            Ok(()) => pairs.push((key, value)),
+            Err(error) => errors.push(error),
+        }
+    }
+    pairs
+}
+
+/// Lower-case letters, digits and `_`, a letter first.
+fn is_key(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_lowercase())
+        && text.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'))
+        && text.len() <= KEY_LENGTH_MAX
+}
+
+fn check(key: &str, value: &str, before: &[Pair]) -> Result<(), InputError> {
+    if before.iter().any(|(other, _)| *other == key) {
+        return Err(InputError::value(key, value, Allowed::Once));
+    }
+    Ok(())
+}
+
+/// Undoes percent-encoding; `None` if a `%` escapes nothing or the bytes are not UTF-8.
+pub(crate) fn unescape(raw: &str) -> Option<String> {
+    let mut bytes = Vec::with_capacity(raw.len());
+    let mut rest = raw.as_bytes();
+    while let [first, tail @ ..] = rest {
+        if *first == b'%' {
+            let [high, low, tail @ ..] = tail else { return None };
+            bytes.push(hex(*high)? << 4 | hex(*low)?);
+            rest = tail;
+        } else {
+            bytes.push(*first);
+            rest = tail;
+        }
+    }
+    String::from_utf8(bytes).ok()
+}
+
+fn hex(digit: u8) -> Option<u8> {
+    char::from(digit).to_digit(16).map(|digit| digit as u8)
+}
+
+/// Percent-encodes all but letters, digits and `-_.~`.
+pub fn escape(text: &str) -> String {
+    text.bytes().fold(String::with_capacity(text.len()), |mut out, byte| {
+        if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
+            out.push(char::from(byte));
+        } else {
+            let _ = write!(out, "%{byte:02X}");
+        }
+        out
+    })
+}
+
+/// Escapes an item of a list, and also its dots, because dots split the list.
+pub(crate) fn escape_item(text: &str) -> String {
+    escape(text).replace('.', "%2E")
+}
+
+/// The same value, with its last character escaped if it is punctuation, because chat programs
+/// leave that out of a link.
+pub(crate) fn with_safe_end(mut value: String) -> String {
+    match value.pop() {
+        Some(last) if !last.is_ascii_alphanumeric() => {
+            value.push_str(&format!("%{:02X}", u32::from(last)));
+        }
+        last => value.extend(last),
+    }
+    value
+}
+
+/// The value of an unknown key, escaped as in a canonical text. `None` if it is badly escaped.
+pub(crate) fn escaped_again(raw: &str) -> Option<String> {
+    let items = raw.split('.').map(|item| Some(escape_item(&unescape(item)?)));
+    Some(with_safe_end(items.collect::<Option<Vec<_>>>()?.join(".")))
+}
+
+/// Characters that other programs and people leave at the end of a link. The last ones are escaped,
+/// as browsers write them.
+const TAILS: [&str; 25] = [
+    ")",
+    ".",
+    ">",
+    ",",
+    ";",
+    ":",
+    "!",
+    "?",
+    "]",
+    "'",
+    "\"",
+    "*",
+    "`",
+    "»",
+    "”",
+    "“",
+    "’",
+    "%3E",
+    "%22",
+    "%20",
+    "%60",
+    "%C2%BB",
+    "%E2%80%9D",
+    "%E2%80%9C",
+    "%E2%80%99",
+];
+/// Changes that other programs make inside a link, and the text before the change.
+const CHANGED: [(&str, &str); 13] = [
+    ("&amp;", "&"),
+    ("\\", ""),
+    // Markdown escapes punctuation. Other backslashes may belong to a program.
+    ("%5C_", "_"),
+    ("%5C&", "&"),
+    ("%5C=", "="),
+    ("%5C.", "."),
+    ("%5C-", "-"),
+    ("\u{200b}", ""),
+    ("%E2%80%8B", ""),
+    ("\u{feff}", ""),
+    ("%EF%BB%BF", ""),
+    ("\u{ad}", ""),
+    ("%C2%AD", ""),
+];
+
+/// The text without the changes of other programs; `None` if there are none.
+pub fn repaired(text: &str) -> Option<String> {
+    let mut plain: String = text.lines().map(str::trim).collect();
+    for (changed, was) in CHANGED {
+        plain = plain.replace(changed, was);
+    }
+    // The whole text may have been escaped, with its own separators.
+    for (escaped, was) in [("%26", "&"), ("%3D", "=")] {
+        if !plain.contains(was) {
+            plain = plain.replace(escaped, was).replace(&escaped.to_lowercase(), was);
+        }
+    }
+    let mut whole = plain.as_str();
+    while let Some(shorter) = TAILS.iter().find_map(|tail| whole.strip_suffix(tail)) {
+        whole = shorter;
+    }
+    (whole.len() < text.len()).then(|| whole.into())
+}
+
+/// The checksum of the pairs that follow it: the low 16 bits of FNV-1a-32, as four hex digits.
+pub fn checksum(pairs: &str) -> String {
+    let hash = pairs
+        .bytes()
+        .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+    format!("{:04x}", hash & 0xffff)
+}

@@ -1,0 +1,167 @@
+//! Chooses what faulty nodes send. It sees the key, the receiver and the true value of each
+//! message. It does not know the protocol, so each strategy is written once for all protocols.
+
+use crate::message_key::MessageKey;
+use crate::rng::{DrawState, Purpose, below, draw, start_draw};
+use crate::{NO_PROPOSAL, NOTHING, NodeId, TAMPERED, Value};
+use std::collections::BTreeMap;
+
+/// The values of single messages, by key and receiver; `None` stands for silence.
+pub type Script = BTreeMap<(MessageKey, NodeId), Option<Value>>;
+
+/// What a faulty node sends in place of the true value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Behaviour {
+    /// The true value.
+    Honest,
+    /// Always this value.
+    Constant(Value),
+    /// The next value after the true one.
+    Flip,
+    /// The truth to receivers with an even id, the next value to the others.
+    Alternate,
+    /// The first value to receivers with an even id, the second to the others.
+    Split(Value, Value),
+    /// A random value for each key, the same to all receivers.
+    Random,
+    /// A random value for each key and receiver.
+    Equivocate,
+    /// One random value for the whole run.
+    Same,
+    /// As `Same` in phase 1, and as `Random` in later phases.
+    Cell,
+    /// The truth, until the node crashes while it sends.
+    Crash,
+    /// Nothing.
+    Silent,
+    /// Half of the copies of a message as they are, half changed.
+    Tamper,
+}
+
+/// Chooses what faulty nodes send.
+#[derive(Debug)]
+pub struct Adversary {
+    faulty: Vec<bool>,
+    behaviour: Behaviour,
+    script: Script,
+    values: u8,
+    seed: u64,
+}
+
+impl Adversary {
+    /// An adversary that controls the nodes marked in `faulty`, and chooses among `values` values.
+    pub fn new(
+        faulty: Vec<bool>,
+        behaviour: Behaviour,
+        script: Script,
+        values: u8,
+        seed: u64,
+    ) -> Self {
+        Self { faulty, behaviour, script, values, seed }
+    }
+
+    /// Whether a node follows the protocol.
+    pub fn is_honest(&self, node: NodeId) -> bool {
+        !self.faulty[node as usize]
+    }
+
+    /// The value that a node sends to `to` where the protocol says `held`; `None` stands for
+    /// silence, also that of a crashed node.
+    pub fn value_sent(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
+        if self.is_honest(key.sender()) {
+            Some(held)
+        } else if self.crashes() && self.has_crashed(key, to) {
+            None
+        } else {
+            self.faulty_value(key, to, held)
+        }
+    }
+
+    /// The value that a Byzantine node sends. The listed lies take precedence over the strategy.
+    pub(crate) fn faulty_value(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
+        let scripted = self.script.get(&(*key, to));
+        scripted.copied().unwrap_or_else(|| self.strategy_value(key, to, held))
+    }
+
+    /// Whether the strategy depends only on the receiver and the true value.
+    pub fn ignores_path(&self) -> bool {
+        use Behaviour::{Alternate, Constant, Flip, Honest, Silent, Split};
+        matches!(self.behaviour, Honest | Constant(_) | Flip | Alternate | Split(..) | Silent)
+    }
+
+    /// The value that the strategy chooses.
+    pub fn strategy_value(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
+        // A message without a value cannot have another one, but it may be withheld.
+        if held == NOTHING {
+            return (self.behaviour != Behaviour::Silent).then_some(held);
+        }
+        let [one, two] = key.counters();
+        let (from, to_all) = (u64::from(key.sender()), u64::from(to));
+        Some(match self.behaviour {
+            Behaviour::Tamper => return Self::tampered(key, held),
+            Behaviour::Alternate if to.is_multiple_of(2) => held,
+            Behaviour::Honest | Behaviour::Crash => held,
+            Behaviour::Constant(value) => value,
+            Behaviour::Flip | Behaviour::Alternate => self.next_value(held, &[one, two, to_all]),
+            Behaviour::Split(even, _) if to.is_multiple_of(2) => even,
+            Behaviour::Split(_, odd) => odd,
+            Behaviour::Cell if key.phase() == 1 => self.random_value(&[from]),
+            Behaviour::Random | Behaviour::Cell => self.random_value(&[one, two]),
+            Behaviour::Equivocate => self.random_value(&[one, two, to_all]),
+            Behaviour::Same => self.random_value(&[from]),
+            Behaviour::Silent => return None,
+        })
+    }
+
+    /// Whether faulty nodes crash. Until then they are honest, apart from the listed lies.
+    #[inline]
+    pub fn crashes(&self) -> bool {
+        self.behaviour == Behaviour::Crash
+    }
+
+    /// Whether a Byzantine node crashed before this message. It crashes in one of the first four rounds,
+    /// in one of two phases, after it has sent to all receivers below a random id.
+    pub fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
+        let bits = draw(self.seed, Purpose::LIE, &[u64::from(key.sender())]);
+        let (last, phase) = (1 + below(4, bits), 1 + (bits & 1));
+        let first_missed = below(self.faulty.len() as u64, bits.rotate_left(32));
+        let crash = (last, phase, first_missed);
+        (u64::from(key.round()), u64::from(key.phase()), u64::from(to)) >= crash
+    }
+
+    /// The strategy of a malicious relay: it sends half of the copies as they are and
+    /// half changed. If their number is odd, it does not send the last one.
+    fn tampered(key: &MessageKey, held: Value) -> Option<Value> {
+        let MessageKey::Sequence(sequence) = key else { return Some(held) };
+        let (copy, half) = (sequence.copy.0, sequence.copy.1 / 2);
+        match () {
+            () if copy < half => Some(held),
+            () if copy < 2 * half => Some(TAMPERED),
+            () => None,
+        }
+    }
+
+    fn random_value(&self, counters: &[u64]) -> Value {
+        self.value_of_draw(self.lie_draw().by(counters))
+    }
+
+    /// The draw of a lie, without its counters.
+    pub fn lie_draw(&self) -> DrawState {
+        start_draw(self.seed, Purpose::LIE)
+    }
+
+    /// The value that the draw of a lie chooses.
+    pub(crate) fn value_of_draw(&self, lie_draw: DrawState) -> Value {
+        Value(below(u64::from(self.values), lie_draw.bits()) as u8)
+    }
+
+    /// The next value of the alphabet; of two, the other one. In place of no proposal, a random
+    /// value.
+    fn next_value(&self, held: Value, counters: &[u64]) -> Value {
+        if held == NO_PROPOSAL {
+            self.random_value(counters)
+        } else {
+            Value((held.0 + 1) % self.values)
+        }
+    }
+}

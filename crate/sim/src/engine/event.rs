@@ -1,0 +1,79 @@
+//! The events in the queue. They are small, because messages are stored elsewhere.
+
+use crate::NodeId;
+use crate::node::Timer;
+use crate::trace::Trace;
+
+/// An event.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Event {
+    /// A message reaches the next step on its way.
+    Message(Delivery),
+    /// A node receives a message from itself: its place, and the row that is its cause.
+    Own(NodeId, u32, u32),
+    Wake(NodeId, Timer),
+    Observe,
+    /// A node goes offline, or comes back.
+    Online(NodeId, bool),
+    /// A partition begins or ends.
+    Partition(bool),
+    /// The run ends.
+    Until,
+}
+
+/// The steps of a message on its way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    Depart,
+    Arrive,
+    Lose,
+    /// Its receiver handles it.
+    Handle,
+    /// Its receiver handles it and finds it invalid.
+    Reject,
+}
+
+/// A message on its way, without its content.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Delivery {
+    /// Where its content is.
+    pub(super) slot: u32,
+    /// How many messages came before it.
+    pub(super) sequence: u32,
+    /// The row that is the cause of its next step.
+    pub(super) cause: u32,
+    /// Its next step.
+    pub(super) step: Step,
+    /// Whether it gets lost.
+    pub(super) lost: bool,
+}
+
+impl Delivery {
+    /// The number of the message.
+    pub(super) fn number(&self, trace: &Trace) -> u32 {
+        trace.number(self.sequence, self.slot)
+    }
+}
+
+impl Event {
+    /// Its message, if it is about one.
+    pub(super) fn delivery(&self) -> Option<&Delivery> {
+        if let Self::Message(delivery) = self { Some(delivery) } else { None }
+    }
+
+    /// Whether its instance waits for it. The other events come from the network.
+    pub(super) fn counts(&self) -> bool {
+        !matches!(self, Self::Online(..) | Self::Partition(_) | Self::Until)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A million of them may wait at once.
+    #[test]
+    fn an_event_takes_sixteen_bytes() {
+        assert_eq!(size_of::<Event>(), 16);
+    }
+}

@@ -1,0 +1,588 @@
+//! Applies the fault schedule to nodes, links and messages.
+//!
+//! Each entry adds a row to the trace, or has a reason why it changed nothing.
+
+use super::event::{Delivery, Event};
+use super::{Engine, Input, Instance};
+use crate::message_key::MessageKey;
+use crate::network::Route;
+use crate::node::{Effect, Timer};
+use crate::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
+use crate::trace::{EventKind, Missed, NONE};
+use crate::{NOTHING, NodeId, Tick, Value};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The effect of a fault: its row and tick, or why it did nothing.
+pub(super) type Outcome = Result<(u32, Tick), Missed>;
+
+/// The fault schedule of a run and its effects so far.
+#[derive(Debug, Default)]
+pub struct Faults {
+    /// Sorted by [`ScheduleEntry::order`].
+    all: Vec<ScheduleEntry>,
+    outcomes: Vec<Outcome>,
+    /// The index of the next entry with a tick.
+    next: usize,
+    /// How many messages there were from a sender to a receiver, if an entry names these two.
+    counts: BTreeMap<(NodeId, NodeId), u32>,
+    /// Delayed messages that have not arrived yet.
+    delayed: Vec<u32>,
+    /// The Byzantine nodes at the start, and the nodes that changed sides, with whether they are Byzantine nodes
+    /// now.
+    initially_byzantine: Vec<NodeId>,
+    toggled: BTreeMap<NodeId, bool>,
+    crashed: BTreeMap<NodeId, Crash>,
+    /// The adversary crashes a node only once, so that it can restart.
+    crashed_by_adversary: Vec<NodeId>,
+    cut_links: Vec<(NodeId, NodeId)>,
+    /// One side of each partition.
+    partitions: Vec<Vec<NodeId>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Crash {
+    /// Whether the schedule has no restart after it.
+    permanent: bool,
+    /// Whether it happened at a message. Then all messages before that one still depart.
+    while_sending: bool,
+}
+
+/// What makes a node crash at a message.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum CrashSource {
+    /// The entry of the schedule with this index.
+    Entry(usize),
+    Adversary,
+}
+
+/// What a crashed node catches up on when it restarts.
+#[derive(Debug)]
+pub(super) enum Deferred {
+    /// Its start, a timer or the end of a round.
+    Input(Input),
+    /// The rest of the handler in which it crashed, without the messages.
+    Effect(Effect),
+}
+
+/// These nodes by id, each once.
+fn in_order(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+    let mut nodes: Vec<NodeId> = nodes.collect();
+    nodes.sort_unstable();
+    nodes.dedup();
+    nodes
+}
+
+fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
+    condition.then_some(()).ok_or(otherwise)
+}
+
+impl Faults {
+    /// The state before a run, from the sorted schedule and the ascending ids of Byzantine nodes.
+    pub fn new(all: Vec<ScheduleEntry>, initially_byzantine: Vec<NodeId>) -> Self {
+        let mut new = Self { all, initially_byzantine, ..Self::default() };
+        for entry in &new.all {
+            if let ScheduleEntry::On(message, _) = entry {
+                new.counts.insert((message.from, message.to), 0);
+                new.outcomes.push(Err(Missed::NoMessage));
+            } else {
+                new.outcomes.push(Err(Missed::Unreached));
+            }
+        }
+        new
+    }
+
+    /// The next entry with a tick.
+    #[inline]
+    fn next_action(&self) -> Option<(Tick, &Action)> {
+        let ScheduleEntry::At(tick, action) = self.all.get(self.next)? else { return None };
+        Some((*tick, action))
+    }
+
+    /// The indices of the entries on the next message from one node to another.
+    #[inline]
+    fn on_next(&self, from: NodeId, to: NodeId) -> Range<usize> {
+        let Some(sent) = self.counts.get(&(from, to)) else { return 0..0 };
+        let message = Some(MessageId { from, to, count: sent + 1 });
+        let start = self.all.partition_point(|entry| entry.order().0 < message);
+        start..self.all.partition_point(|entry| entry.order().0 <= message)
+    }
+
+    /// Counts a message. Returns the indices of the entries on it.
+    #[inline]
+    pub(super) fn count(&mut self, from: NodeId, to: NodeId) -> Range<usize> {
+        let entries = self.on_next(from, to);
+        if let Some(sent) = self.counts.get_mut(&(from, to)) {
+            *sent += 1;
+        }
+        entries
+    }
+
+    /// Whether a node has crashed and not restarted.
+    #[inline]
+    pub(super) fn crashed(&self, node: NodeId) -> bool {
+        self.crashed.contains_key(&node)
+    }
+
+    /// Whether the messages that still wait at their sender are lost.
+    #[inline]
+    pub(super) fn loses_waiting(&self, sender: NodeId) -> bool {
+        self.crashed.get(&sender).is_some_and(|crash| !crash.while_sending)
+    }
+
+    /// Whether a crashed node is still to restart, or a partition to heal.
+    pub(super) fn awaits_recovery(&self) -> bool {
+        let heals = |entry: &ScheduleEntry| matches!(entry, ScheduleEntry::At(_, Action::Heal));
+        self.crashed.values().any(|crash| !crash.permanent)
+            || (self.is_partitioned() && self.all[self.next..].iter().any(heals))
+    }
+
+    fn is_partitioned(&self) -> bool {
+        !self.partitions.is_empty() || !self.cut_links.is_empty()
+    }
+
+    /// Whether nothing passes between two nodes.
+    #[inline]
+    pub(super) fn is_cut(&self, one: NodeId, two: NodeId) -> bool {
+        let separates = |side: &Vec<NodeId>| {
+            side.binary_search(&one).is_ok() != side.binary_search(&two).is_ok()
+        };
+        self.cut_links.contains(&(one.min(two), one.max(two)))
+            || self.partitions.iter().any(separates)
+    }
+
+    /// Whether a node that changed sides is a Byzantine node now.
+    pub(super) fn is_byzantine_now(&self, node: NodeId) -> Option<bool> {
+        self.toggled.get(&node).copied()
+    }
+
+    /// The nodes that count as faulty if the run ends now: they changed sides or are crashed.
+    pub fn made_faulty(&self) -> Vec<NodeId> {
+        in_order(self.toggled.keys().chain(self.crashed.keys()).copied())
+    }
+
+    /// The same without those that are still to restart.
+    pub fn permanently_faulty(&self) -> Vec<NodeId> {
+        self.made_faulty().into_iter().filter(|&node| !self.is_correct(node)).collect()
+    }
+
+    /// The Byzantine nodes now.
+    pub fn byzantine(&self) -> Vec<NodeId> {
+        let now = |node: &NodeId| self.is_byzantine_now(*node).unwrap_or(true);
+        let changed =
+            self.toggled.iter().filter(|(_, byzantine)| **byzantine).map(|(node, _)| *node);
+        in_order(self.initially_byzantine.iter().copied().filter(now).chain(changed))
+    }
+
+    /// Each fault with its effect.
+    pub fn outcomes(&self) -> impl Iterator<Item = (&ScheduleEntry, Outcome)> {
+        self.all.iter().zip(self.outcomes.iter().copied())
+    }
+
+    /// Whether the run waits for the decision of a node.
+    pub(super) fn is_correct(&self, node: NodeId) -> bool {
+        !self.toggled.contains_key(&node)
+            && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
+            && self.initially_byzantine.binary_search(&node).is_err()
+    }
+}
+
+/// Entries with a tick.
+impl Engine {
+    /// Applies the entries that come before the nodes start.
+    pub(super) fn apply_before_start(&mut self) {
+        for node in in_order(self.world.faults.crashed.keys().copied()) {
+            for (it, id) in self.copies_of(node) {
+                self.stop(it, id, Vec::new());
+            }
+        }
+        let early = |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
+        while self.world.faults.next_action().is_some_and(early) {
+            self.apply_next_action();
+        }
+    }
+
+    /// Whether an entry comes before the next event.
+    #[inline]
+    pub(super) fn action_is_due(&self) -> bool {
+        let Some((tick, _)) = self.world.faults.next_action() else { return false };
+        let first = match self.queue.earliest() {
+            Some(next) => tick < next,
+            None => tick <= self.world.now || self.instances.iter().all(Instance::rounds_are_over),
+        };
+        first && self.open && self.timeout.is_none_or(|timeout| tick < timeout)
+    }
+
+    pub(super) fn apply_next_action(&mut self) {
+        let schedule = &mut self.world.faults;
+        let index = schedule.next;
+        let ScheduleEntry::At(tick, action) = schedule.all[index].clone() else { return };
+        schedule.next += 1;
+        let before = self.world.now;
+        self.world.now = tick.max(before);
+        let row = match action {
+            Action::Crash(node) => self.crash(node, None),
+            Action::Restart(node) => self.restart(node),
+            Action::ToggleFaulty(node) => self.toggle_faulty(node),
+            Action::Partition(side) => self.partition(side),
+            Action::Cut(one, two) => self.cut_link(one, two),
+            Action::Heal => self.heal(),
+            Action::Inject(key, to, value, fields) => self.inject(key, to, value, &fields),
+            Action::Fire(node, name) => self.fire(node, &name),
+            Action::Request(node, command) => self.request(node, &command),
+        };
+        self.record_outcome(index, row);
+        if row.is_err() {
+            self.world.now = before;
+        }
+    }
+
+    fn record_outcome(&mut self, index: usize, row: Result<u32, Missed>) {
+        self.world.faults.outcomes[index] = row.map(|row| (row, self.world.now));
+        if row.is_ok() {
+            self.instances.iter_mut().for_each(Instance::forget_history);
+        }
+    }
+
+    fn node_row(&mut self, kind: EventKind, node: NodeId) -> u32 {
+        self.world.trace.fault_on_node(self.world.now, kind, node, NONE)
+    }
+
+    /// The instances in which a node takes part, with its id there.
+    fn copies_of(&self, node: NodeId) -> Vec<(usize, NodeId)> {
+        let instances = self.instances.iter().enumerate();
+        instances.filter_map(|(it, instance)| Some((it, instance.local_id(node)?))).collect()
+    }
+
+    /// `unfinished` is an instance, and the rest of the handler that the node runs there.
+    fn crash(
+        &mut self,
+        node: NodeId,
+        mut unfinished: Option<(usize, Vec<Effect>)>,
+    ) -> Result<u32, Missed> {
+        let schedule = &mut self.world.faults;
+        require(!schedule.crashed(node), Missed::Already)?;
+        let counted = schedule.is_correct(node);
+        let restarts = |entry: &ScheduleEntry| match entry {
+            ScheduleEntry::At(_, action) => *action == Action::Restart(node),
+            ScheduleEntry::On(..) => false,
+        };
+        let permanent = !schedule.all[schedule.next..].iter().any(restarts);
+        schedule.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
+        let row = self.node_row(EventKind::CRASH, node);
+        for (it, id) in self.copies_of(node) {
+            let rest = unfinished.take_if(|(running, _)| *running == it);
+            self.stop(it, id, rest.unwrap_or_default().1);
+            if permanent {
+                self.mark_faulty(it, (node, id), counted);
+            }
+        }
+        Ok(row)
+    }
+
+    /// Tells a node that it has crashed. If it loses its state, it loses its timers, too.
+    fn stop(&mut self, it: usize, id: NodeId, unfinished: Vec<Effect>) {
+        if self.nodes.crash((it, id), self.world.now, &unfinished) {
+            self.cancel_timers((it, id), |nodes, timer| nodes.has_timer((it, id), timer, ""));
+        } else {
+            let deferred = self.instances[it].deferred.entry(id).or_default();
+            deferred.extend(unfinished.into_iter().map(Deferred::Effect));
+        }
+    }
+
+    /// A crashed node gets an event. It misses messages, and catches up on the rest at a restart.
+    pub(super) fn defer(&mut self, it: usize, id: NodeId, input: Input) {
+        let node = self.instances[it].world_id(id);
+        if let Input::Receive(slot) = input {
+            self.nodes.discard(slot);
+        } else if !self.world.faults.crashed[&node].permanent {
+            self.instances[it].deferred.entry(id).or_default().push(Deferred::Input(input));
+        }
+    }
+
+    fn restart(&mut self, node: NodeId) -> Result<u32, Missed> {
+        self.world.faults.crashed.remove(&node).ok_or(Missed::Running)?;
+        let row = self.node_row(EventKind::RESTART, node);
+        if !self.world.online(node) {
+            self.world.trace.happen(self.world.now, EventKind::OFFLINE, node);
+        }
+        for (it, id) in self.copies_of(node) {
+            self.enter(it);
+            for deferred in self.instances[it].deferred.remove(&id).unwrap_or_default() {
+                match deferred {
+                    Deferred::Input(input) => self.run_node(it, id, row, input),
+                    Deferred::Effect(effect) => _ = self.apply_effect(it, id, effect, row),
+                }
+            }
+            self.run_node(it, id, row, Input::Recover);
+        }
+        Ok(row)
+    }
+
+    fn toggle_faulty(&mut self, node: NodeId) -> Result<u32, Missed> {
+        let faults = &mut self.world.faults;
+        require(!faults.crashed(node), Missed::Crashed)?;
+        let byzantine = !faults
+            .is_byzantine_now(node)
+            .unwrap_or(faults.initially_byzantine.binary_search(&node).is_ok());
+        let counted = faults.is_correct(node);
+        faults.toggled.insert(node, byzantine);
+        let row =
+            self.node_row(if byzantine { EventKind::CORRUPT } else { EventKind::RESTORE }, node);
+        for (it, id) in self.copies_of(node) {
+            self.nodes.set_byzantine((it, id), byzantine);
+            self.mark_faulty(it, (node, id), counted);
+        }
+        Ok(row)
+    }
+
+    /// From now on a node counts as faulty: nobody waits for it, and the observer ignores it.
+    fn mark_faulty(&mut self, it: usize, (node, local): (NodeId, NodeId), counted: bool) {
+        let tally = if self.stands_apart(it) { it + 1 } else { 0 };
+        let tally = self.world.trace.tallies().get(tally);
+        let decided = tally.is_some_and(|tally| tally.decided[node as usize].is_some());
+        let instance = &mut self.instances[it];
+        if let Some(observer) = &mut instance.observer {
+            observer.honest.retain(|&id| id != local);
+            observer.repeats &=
+                observer.constant_lies || self.world.faults.is_byzantine_now(node) != Some(true);
+        }
+        if counted {
+            instance.decided -= u32::from(decided);
+            instance.stop_waiting_for(local);
+        }
+    }
+
+    fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, Missed> {
+        require(!self.world.faults.partitions.contains(&side), Missed::Already)?;
+        let row = self.node_row(EventKind::PARTITION, side[0]);
+        self.world.trace.detail(row, &side, "");
+        self.world.faults.partitions.push(side);
+        Ok(row)
+    }
+
+    fn cut_link(&mut self, one: NodeId, two: NodeId) -> Result<u32, Missed> {
+        require(!self.world.faults.is_cut(one, two), Missed::Already)?;
+        self.world.faults.cut_links.push((one, two));
+        Ok(self.world.trace.fault_on_node(self.world.now, EventKind::CUT_LINK, one, two))
+    }
+
+    fn heal(&mut self) -> Result<u32, Missed> {
+        require(self.world.faults.is_partitioned(), Missed::Already)?;
+        self.world.faults.partitions.clear();
+        self.world.faults.cut_links.clear();
+        Ok(self.node_row(EventKind::HEAL, NONE))
+    }
+
+    /// The message bypasses the adversary. It cannot say to which of several instances it belongs.
+    fn inject(
+        &mut self,
+        key: MessageKey,
+        to: NodeId,
+        value: Value,
+        fields: &str,
+    ) -> Result<u32, Missed> {
+        let from = key.sender();
+        require(self.instances.len() == 1 && !self.stands_apart(0), Missed::NotInjectable)?;
+        require(self.world.online(from), Missed::Crashed)?;
+        require(self.may_send(0, from), Missed::Unreached)?;
+        let slot = self.nodes.forge((0, from), key, value, fields).ok_or(Missed::NotInjectable)?;
+        let view = self.nodes.view(slot);
+        let route = self.route(0, (from, to), to, &view);
+        let delivery = self.record_send((from, to), (slot, &view), Some((value, route)), NONE);
+        self.launch(0, delivery, route);
+        Ok(self.message_row(EventKind::INJECT, delivery, fields))
+    }
+
+    fn fire(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
+        require(!self.world.faults.crashed(node), Missed::Crashed)?;
+        let (nodes, instances) = (&self.nodes, &self.instances);
+        let timer_of =
+            |tick, &(it, event): &(u32, Event)| -> Option<(Tick, usize, NodeId, Timer)> {
+                let (it, Event::Wake(id, timer)) = (it as usize, event) else { return None };
+                let named =
+                    instances[it].world_id(id) == node && nodes.has_timer((it, id), timer, name);
+                named.then_some((tick, it, id, timer))
+            };
+        let mut next = self.queue.all().filter_map(|(tick, event)| timer_of(tick, event)).min();
+        let (_, it, id, timer) = next.ok_or(Missed::NoTimer)?;
+        self.queue.remove(|tick, event| {
+            next.take_if(|next| Some(*next) == timer_of(tick, event)).is_some()
+        });
+        self.instances[it].pending -= 1;
+        let row = self.node_row(EventKind::FIRE_EARLY, node);
+        self.world.trace.detail(row, &[], name);
+        self.enter(it);
+        self.run_node(it, id, row, Input::Wake(timer));
+        Ok(row)
+    }
+
+    fn request(&mut self, node: NodeId, command: &str) -> Result<u32, Missed> {
+        require(self.world.online(node), Missed::Crashed)?;
+        let mut copies = self.copies_of(node);
+        copies.retain(|&address| self.nodes.takes_requests(address));
+        require(!copies.is_empty(), Missed::NoRequests)?;
+        let row = self.node_row(EventKind::REQUEST, node);
+        self.world.trace.detail(row, &[], command);
+        for (it, id) in copies {
+            if !self.world.faults.crashed(node) {
+                self.enter(it);
+                self.run_node(it, id, row, Input::Request(command.into()));
+            }
+        }
+        Ok(row)
+    }
+}
+
+/// Entries on messages.
+impl Engine {
+    /// What makes a node crash when it asks for this effect, if anything.
+    #[inline]
+    pub(super) fn crash_at(&self, it: usize, id: NodeId, effect: &Effect) -> Option<CrashSource> {
+        let (schedule, instance) = (&self.world.faults, &self.instances[it]);
+        let possible = !schedule.counts.is_empty() || instance.adversary.crashes();
+        let (&Effect::Send(to, slot), true) = (effect, possible) else { return None };
+        let from = instance.world_id(id);
+        if to == id || !(self.open && instance.open && self.world.online(from)) {
+            return None;
+        }
+        // A message that was not sent does not count, so after a restart another one has its name.
+        let crashes = |&index: &usize| {
+            matches!(schedule.all[index], ScheduleEntry::On(_, MessageFault::Crash(_)))
+                && schedule.outcomes[index].is_err()
+        };
+        if let Some(index) = schedule.on_next(from, instance.world_id(to)).find(crashes) {
+            return Some(CrashSource::Entry(index));
+        }
+        let crashes = instance.adversary.crashes()
+            && self.is_faulty(it, from, id)
+            && instance.adversary.has_crashed(&self.nodes.view(slot).key, to)
+            && !schedule.crashed_by_adversary.contains(&from);
+        crashes.then_some(CrashSource::Adversary)
+    }
+
+    /// A node crashes with these effects of its handler left.
+    pub(super) fn crash_while_sending(
+        &mut self,
+        (it, id): (usize, NodeId),
+        source: CrashSource,
+        effects: Vec<Effect>,
+        cause: u32,
+    ) {
+        let mut reached = Vec::new();
+        if let CrashSource::Entry(index) = source
+            && let ScheduleEntry::On(_, MessageFault::Crash(ids)) = &self.world.faults.all[index]
+        {
+            reached.clone_from(ids);
+        }
+        let mut unfinished = Vec::new();
+        for effect in effects {
+            let Effect::Send(to, slot) = effect else {
+                unfinished.push(effect);
+                continue;
+            };
+            let to = self.instances[it].world_id(to);
+            if unfinished.is_empty() && reached.contains(&to) {
+                reached.retain(|&other| other != to);
+                self.apply_effect(it, id, effect, cause);
+            } else {
+                self.nodes.discard(slot);
+            }
+        }
+        let node = self.instances[it].world_id(id);
+        let row = self.crash(node, Some((it, unfinished)));
+        match source {
+            CrashSource::Entry(index) => self.record_outcome(index, row),
+            CrashSource::Adversary => self.world.faults.crashed_by_adversary.push(node),
+        }
+    }
+
+    /// Applies the entry at `index` to a message that has just been sent.
+    pub(super) fn change_message(
+        &mut self,
+        it: usize,
+        index: usize,
+        delivery: &mut Delivery,
+        route: &mut Route,
+    ) {
+        let ScheduleEntry::On(id, fault) = self.world.faults.all[index].clone() else {
+            return;
+        };
+        let row = match fault {
+            MessageFault::Crash(_) => return,
+            MessageFault::Alter(value, fields) => self.alter(*delivery, value, &fields),
+            MessageFault::Duplicate(_) if self.world.trace.sent() >= self.world.limit => {
+                Err(Missed::Unreached)
+            }
+            MessageFault::Duplicate(ticks) => {
+                let slot = self.nodes.duplicate(delivery.slot);
+                let (view, route) =
+                    (self.nodes.view(slot), Route { arrives: route.arrives + ticks, ..*route });
+                let sent = Some((view.value, route));
+                let copy = self.record_send((id.from, id.to), (slot, &view), sent, delivery.cause);
+                self.world.faults.delayed.push(copy.number(&self.world.trace));
+                self.launch(it, copy, route);
+                Ok(self.message_row(EventKind::DUPLICATE, copy, ""))
+            }
+            MessageFault::Delay(ticks) => {
+                let number = delivery.number(&self.world.trace);
+                route.arrives += ticks;
+                self.world.trace.delay(number, ticks);
+                self.world.faults.delayed.push(number);
+                Ok(self.message_row(EventKind::DELAY, *delivery, ""))
+            }
+            MessageFault::Drop if delivery.lost => Err(Missed::Already),
+            MessageFault::Drop => {
+                delivery.lost = true;
+                Ok(self.message_row(EventKind::DROP, *delivery, ""))
+            }
+        };
+        self.record_outcome(index, row);
+    }
+
+    fn alter(
+        &mut self,
+        delivery: Delivery,
+        value: Option<Value>,
+        fields: &str,
+    ) -> Result<u32, Missed> {
+        let before = self.nodes.view(delivery.slot).value;
+        require(value.is_none() || before != NOTHING, Missed::NoValue)?;
+        let value = value.filter(|&value| value != before);
+        let changed = !fields.is_empty()
+            && self.nodes.alter_fields(delivery.slot, fields).ok_or(Missed::NoField)?;
+        require(changed || value.is_some(), Missed::Already)?;
+        if let Some(value) = value {
+            self.nodes.alter(delivery.slot, value);
+            self.world.trace.say(delivery.number(&self.world.trace), value);
+        }
+        if changed && self.world.trace.observes() {
+            let Delivery { sequence, slot, .. } = delivery;
+            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
+        }
+        Ok(self.message_row(EventKind::ALTER, delivery, fields))
+    }
+
+    fn message_row(&mut self, kind: EventKind, delivery: Delivery, fields: &str) -> u32 {
+        let trace = &mut self.world.trace;
+        let row = trace.fault_on_message(kind, delivery.number(trace), delivery.cause);
+        trace.detail(row, &[], fields);
+        row
+    }
+
+    /// A message has arrived. If it was delayed, the next rounds may still differ from the past.
+    pub(super) fn settle_delay(&mut self, message: u32) {
+        if self.forget_delay(message) {
+            self.instances.iter_mut().for_each(Instance::forget_history);
+        }
+    }
+
+    /// Removes a message from the delayed ones, and says whether it was one. Without a trace, a
+    /// later message may get its number.
+    pub(super) fn forget_delay(&mut self, message: u32) -> bool {
+        let delayed = &mut self.world.faults.delayed;
+        let before = delayed.len();
+        delayed.retain(|&other| other != message);
+        delayed.len() < before
+    }
+}

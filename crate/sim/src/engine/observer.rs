@@ -1,0 +1,148 @@
+//! An observer outside the nodes. At the end of each round it sees the values of all honest nodes.
+//! It ends a run that has converged, will never converge, or has reached the limit of rounds.
+
+use crate::{NodeId, Round, Tick, Value};
+
+/// Stands for no value. No value has this number.
+const ABSENT: u8 = 252;
+
+/// An observer: what it waits for, and what it has seen so far.
+#[derive(Clone, Debug)]
+pub struct Observer {
+    /// The honest nodes that count.
+    pub honest: Vec<NodeId>,
+    /// The numbers of the values that they hold before the first round.
+    pub start: Vec<u8>,
+    /// When the first round is over.
+    pub first: Tick,
+    /// How long a round takes.
+    pub every: Tick,
+    /// The most rounds.
+    pub rounds: Round,
+    /// Whether the run ends when all honest nodes have decided, rather than when all hold one value.
+    pub until_decided: bool,
+    /// How many rounds to go on after that.
+    pub after: Round,
+    /// Whether each round follows from the one before. Then a state that occurs twice occurs again
+    /// and again.
+    pub repeats: bool,
+    /// Whether faulty nodes send the same in every round. Then rounds still repeat if more nodes
+    /// become faulty.
+    pub constant_lies: bool,
+    /// What it has seen.
+    pub observation: Observation,
+}
+
+/// What the observer has seen.
+#[derive(Clone, Debug, Default)]
+pub struct Observation {
+    /// How many rounds are over.
+    pub rounds: Round,
+    /// The first round after which all honest nodes held one value, and that value.
+    pub unanimous: Option<(Round, Value)>,
+    /// The round in which the honest converged or decided.
+    pub reached: Option<Round>,
+    /// In how many later rounds they did not hold that value.
+    pub lost: Round,
+    /// The period of a state that repeats without unanimity, and the round since which it does: 0
+    /// for the start. A period of 1 is a fixed point, 2 a cycle of two.
+    pub stuck: Option<(Round, Round)>,
+    /// The values after the last two rounds, the latest last.
+    past: Vec<Vec<u8>>,
+}
+
+/// The result of a look at the nodes.
+pub struct Look {
+    /// The value that all honest nodes hold for the first time, and the round.
+    pub unanimous: Option<(Value, Round)>,
+    /// How long until the next look. Nothing ends the run.
+    pub again: Option<Tick>,
+}
+
+impl Observer {
+    /// An observer that looks every `round_ticks`, until all honest nodes hold one value.
+    pub fn new(honest: Vec<NodeId>, inputs: &[Value], round_ticks: Tick, rounds: Round) -> Self {
+        Self {
+            start: honest.iter().map(|&node| inputs[node as usize].0).collect(),
+            honest,
+            first: round_ticks,
+            every: round_ticks,
+            rounds,
+            until_decided: false,
+            after: 0,
+            repeats: false,
+            constant_lies: false,
+            observation: Observation::default(),
+        }
+    }
+
+    /// When it looks first.
+    pub fn first(&self) -> Tick {
+        self.first
+    }
+
+    /// What it has seen so far.
+    pub fn observation(&self) -> &Observation {
+        &self.observation
+    }
+
+    /// Forgets the past, because it says nothing about the future any more.
+    pub(crate) fn forget_history(&mut self) {
+        self.observation.past.clear();
+    }
+
+    /// Looks at what all nodes hold at the end of a round.
+    pub fn look(&mut self, held: &[Option<Value>], decided: u32) -> Look {
+        let value = |&node: &NodeId| held[node as usize].map_or(ABSENT, |value| value.0);
+        let state: Vec<u8> = self.honest.iter().map(value).collect();
+        let seen = &mut self.observation;
+        seen.rounds += 1;
+        let round = seen.rounds;
+        let one =
+            state.first().filter(|&&one| one != ABSENT && state.iter().all(|&held| held == one));
+        let one = one.map(|&one| Value(one));
+        let first = one.filter(|_| seen.unanimous.is_none()).map(|value| (value, round));
+        match (seen.unanimous, one) {
+            (None, Some(value)) => seen.unanimous = Some((round, value)),
+            (Some((_, value)), now) if now != Some(value) => seen.lost += 1,
+            _ => {}
+        }
+        let goal = if self.until_decided {
+            decided as usize == self.honest.len()
+        } else {
+            seen.unanimous.is_some()
+        };
+        if goal && seen.reached.is_none() {
+            seen.reached = Some(round);
+        }
+        if self.repeats && !self.until_decided && seen.unanimous.is_none() {
+            seen.notice_repetition(&state, &self.start);
+        }
+        seen.past.push(state);
+        if seen.past.len() > 2 {
+            seen.past.remove(0);
+        }
+        Look { unanimous: first, again: (!self.over()).then_some(self.every) }
+    }
+
+    fn over(&self) -> bool {
+        let seen = &self.observation;
+        let enough = seen.reached.is_some_and(|reached| seen.rounds >= reached + self.after);
+        enough || seen.stuck.is_some() || seen.rounds >= self.rounds
+    }
+}
+
+impl Observation {
+    /// Notes whether the state is that of the last round or the one before.
+    fn notice_repetition(&mut self, state: &[u8], start: &[u8]) {
+        for (back, earlier) in self.past.iter().rev().enumerate() {
+            if earlier == state && self.stuck.is_none() {
+                let period = back as Round + 1;
+                // If the round before this one led back to the start, the start repeats already.
+                let first =
+                    self.rounds == period + 1 && self.past.last().is_some_and(|it| it == start);
+                self.stuck = Some((period, if first { 0 } else { self.rounds - period }));
+            }
+        }
+    }
+}

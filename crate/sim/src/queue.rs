@@ -1,0 +1,178 @@
+//! The queue of events. They are in the order of their ticks, and within a tick in the order in
+//! which they were added.
+//!
+//! The queue consists of hierarchical timing wheels (Varghese and Lauck 1987). A tick has eleven
+//! digits of six bits. An event that is not due yet waits in the list of the first digit in which
+//! its tick differs from the present one.
+
+use crate::Tick;
+use std::collections::VecDeque;
+
+/// How many bits a digit of a tick has, and how many digits a tick has.
+const BITS: u32 = 6;
+const DIGITS: usize = 11;
+/// An empty list keeps memory for at most this many events.
+const KEPT: usize = 1024;
+
+/// Events to come, in the total order (tick, sequence).
+#[derive(Debug)]
+pub struct Queue<E> {
+    /// The present tick: that of the next event, once it was asked for.
+    now: Tick,
+    /// The events at this tick.
+    due: VecDeque<E>,
+    /// The later events, by the place and the value of the digit.
+    later: Vec<Vec<(Tick, E)>>,
+    /// One bit mask for each wheel. A bit is set if its list has events.
+    filled: [u64; DIGITS],
+}
+
+impl<E> Queue<E> {
+    /// A queue without events.
+    pub fn new() -> Self {
+        let later = (0..DIGITS << BITS).map(|_| Vec::new()).collect();
+        Self { now: 0, due: VecDeque::new(), later, filled: [0; DIGITS] }
+    }
+
+    /// Adds an event; of two at one tick the one added first comes first. No event is added for a
+    /// tick before that of the last one taken.
+    #[inline]
+    pub fn push(&mut self, tick: Tick, event: E) {
+        let Some(bit) = (tick ^ self.now).checked_ilog2() else {
+            return self.due.push_back(event);
+        };
+        let index = bit / BITS;
+        let digit = tick >> (index * BITS) & ((1 << BITS) - 1);
+        self.later[(index << BITS) as usize | digit as usize].push((tick, event));
+        self.filled[index as usize] |= 1 << digit;
+    }
+
+    /// The tick of the next event. From now on no event is added for a tick before it.
+    #[inline]
+    pub(crate) fn next_tick(&mut self) -> Option<Tick> {
+        if self.due.is_empty() {
+            self.turn()?;
+        }
+        Some(self.now)
+    }
+
+    /// Goes on to the next tick with events. Later events of the same list move to finer wheels and
+    /// keep their order.
+    fn turn(&mut self) -> Option<()> {
+        let Some(index) = self.filled.iter().position(|&lists| lists != 0) else {
+            self.now = 0;
+            return None;
+        };
+        let list = index << BITS | self.filled[index].trailing_zeros() as usize;
+        self.filled[index] &= self.filled[index] - 1;
+        if self.later[list].len() == 1 {
+            let (tick, event) = self.later[list].pop()?;
+            self.now = tick;
+            self.due.push_back(event);
+            return Some(());
+        }
+        let mut events = std::mem::take(&mut self.later[list]);
+        self.now = events.iter().map(|&(tick, _)| tick).min()?;
+        for (tick, event) in events.drain(..) {
+            self.push(tick, event);
+        }
+        events.shrink_to(KEPT);
+        self.later[list] = events;
+        Some(())
+    }
+
+    /// The tick of the next event. Earlier events may still be added.
+    pub(crate) fn earliest(&self) -> Option<Tick> {
+        if !self.due.is_empty() {
+            return Some(self.now);
+        }
+        let wheel = self.filled.iter().position(|&lists| lists != 0)?;
+        let list = wheel << BITS | self.filled[wheel].trailing_zeros() as usize;
+        self.later[list].iter().map(|&(tick, _)| tick).min()
+    }
+
+    /// Takes the next event.
+    #[inline]
+    pub fn pop(&mut self) -> Option<(Tick, E)> {
+        Some((self.next_tick()?, self.due.pop_front()?))
+    }
+
+    /// Whether no event is left.
+    pub fn is_empty(&self) -> bool {
+        self.due.is_empty() && self.filled == [0; DIGITS]
+    }
+
+    /// All events that have not been taken, in any order.
+    pub fn all(&self) -> impl Iterator<Item = (Tick, &E)> {
+        let later = self.later.iter().flatten().map(|(tick, event)| (*tick, event));
+        self.due.iter().map(|event| (self.now, event)).chain(later)
+    }
+
+    /// Removes the events for which `unwanted` is true, and says how many.
+    pub fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) -> u32 {
+        let mut removed = 0;
+        let mut keep = |tick, event: &E| {
+            let goes = unwanted(tick, event);
+            removed += u32::from(goes);
+            !goes
+        };
+        self.due.retain(|event| keep(self.now, event));
+        for (index, list) in self.later.iter_mut().enumerate().filter(|(_, it)| !it.is_empty()) {
+            list.retain(|(tick, event)| keep(*tick, event));
+            if list.is_empty() {
+                self.filled[index >> BITS] &= !(1 << (index % (1 << BITS)));
+            }
+        }
+        removed
+    }
+
+    /// Takes all events, in order.
+    pub fn drain(&mut self) -> Vec<(Tick, E)> {
+        std::iter::from_fn(|| self.pop()).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rng::{Purpose, below, draw};
+    use std::collections::BTreeMap;
+
+    #[test]
+    fn events_come_by_tick_and_then_in_the_order_they_were_added() {
+        let mut queue = Queue::new();
+        for (tick, event) in [(5, 'c'), (3, 'b'), (5, 'a'), (3, 'd')] {
+            queue.push(tick, event);
+        }
+        assert_eq!(queue.next_tick(), Some(3));
+        assert_eq!(queue.drain(), [(3, 'b'), (3, 'd'), (5, 'c'), (5, 'a')]);
+        assert!(queue.is_empty());
+    }
+
+    /// Compares a queue that grows and shrinks with a sorted map.
+    #[test]
+    fn the_order_depends_neither_on_the_number_of_events_nor_on_how_far_they_are() {
+        for seed in 0..40 {
+            let (mut queue, mut map) = (Queue::new(), BTreeMap::new());
+            let mut now = seed * 37_449;
+            let random = |limit, step| below(limit, draw(seed, Purpose::TIMER, &[limit, step]));
+            for step in 0..20_000 {
+                let shrinks = step / 4_000 % 2 == 1;
+                if random(10, step) < if shrinks { 3 } else { 7 } {
+                    let far = [1, 40, 1_000, 1 << 18, 1 << 40][random(5, step) as usize];
+                    let tick = now + random(far, step);
+                    queue.push(tick, step);
+                    map.insert((tick, step), step);
+                } else {
+                    let next = map.pop_first().map(|((tick, _), event)| (tick, event));
+                    assert_eq!(queue.next_tick(), next.map(|(tick, _)| tick), "seed {seed}");
+                    assert_eq!(queue.pop(), next, "seed {seed}, step {step}");
+                    now = next.map_or(now, |(tick, _)| tick);
+                }
+                assert_eq!(queue.is_empty(), map.is_empty());
+            }
+            let rest = map.into_iter().map(|((tick, _), event)| (tick, event));
+            assert_eq!(queue.drain(), rest.collect::<Vec<_>>(), "seed {seed}");
+        }
+    }
+}

@@ -1,0 +1,248 @@
+//! All randomness comes from here.
+//!
+//! A draw is a hash of the seed, its purpose, and counters such as a path, a receiver or a round.
+//! It does not depend on other draws, so an additional draw changes no other one. Samplers that
+//! need many numbers have a stream of their own, for the same reason.
+
+use rand_chacha::ChaCha8Rng;
+use rand_chacha::rand_core::{Rng, SeedableRng, TryRng};
+use std::convert::Infallible;
+
+/// What a draw is for. Draws with different purposes are independent. Protocols have further
+/// purposes, with other numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Purpose(pub u64);
+
+impl Purpose {
+    /// How many Byzantine nodes there are (`t=random`).
+    pub const FAULTY_COUNT: Self = Self(1);
+    /// What a faulty node sends.
+    pub const LIE: Self = Self(3);
+    /// How much faster or slower a message is.
+    pub const JITTER: Self = Self(4);
+    /// Whether a message is lost.
+    pub const LOSS: Self = Self(5);
+    /// Which edges a random graph has.
+    pub const TOPOLOGY: Self = Self(6);
+    /// To which peers a client is linked.
+    pub const CLIENT_LINKS: Self = Self(7);
+    /// What a node holds at the start.
+    pub const INPUT: Self = Self(8);
+    /// A coin that a node tosses.
+    pub const COIN: Self = Self(10);
+    /// Which messages a receiver misses in a phase.
+    pub const MISS: Self = Self(12);
+    /// The seed of one run of a sweep.
+    pub const SWEEP: Self = Self(13);
+    /// Which ids the faulty have.
+    pub const FAULTY_IDS: Self = Self(14);
+    /// How long a message takes between two places.
+    pub const LATENCY: Self = Self(15);
+    /// Where a node is.
+    pub const LOCATION: Self = Self(16);
+    /// The bandwidth of a node.
+    pub const BANDWIDTH: Self = Self(17);
+    /// How long a receiver takes to validate a message.
+    pub const VALIDATION: Self = Self(18);
+    /// When a node is offline.
+    pub const DOWNTIME: Self = Self(19);
+    /// When a node's timers expire for the first time.
+    pub const TIMER: Self = Self(21);
+    /// The seed of one instance among several.
+    pub const INSTANCE: Self = Self(25);
+    /// The guesses of a search for the worst lie.
+    pub const SEARCH: Self = Self(100);
+}
+
+/// A draw of 64 fair bits, named by `purpose` and `counters`.
+pub fn draw(seed: u64, purpose: Purpose, counters: &[u64]) -> u64 {
+    start_draw(seed, purpose).by(counters).bits()
+}
+
+/// A draw without its counters.
+pub(crate) fn start_draw(seed: u64, purpose: Purpose) -> DrawState {
+    DrawState::new(seed, purpose.0)
+}
+
+/// A whole number in `0..limit`, from one draw.
+///
+/// Multiplying and shifting favours no value by more than `limit` in 2^64. For limits below 2^32 no
+/// 128-bit numbers are needed, which are slow in wasm.
+#[inline]
+pub fn below(limit: u64, bits: u64) -> u64 {
+    if limit >> 32 == 0 {
+        let (high, low) = (bits >> 32, bits & 0xffff_ffff);
+        return (high * limit + ((low * limit) >> 32)) >> 32;
+    }
+    ((u128::from(bits) * u128::from(limit)) >> 64) as u64
+}
+
+/// A sequence of draws that differ in their last counter, for samplers that need an unknown number
+/// of them.
+#[derive(Clone, Debug)]
+pub struct Draws {
+    state: u64,
+    next: u64,
+}
+
+impl Draws {
+    /// The draws of a purpose and counters.
+    pub fn new(seed: u64, purpose: Purpose, counters: &[u64]) -> Self {
+        Self { state: draw(seed, purpose, counters), next: 0 }
+    }
+
+    /// A number in `[0, 1)`, in steps of 2^-53.
+    pub fn fraction(&mut self) -> f64 {
+        (self.next_u64() >> 11) as f64 / (1_u64 << 53) as f64
+    }
+
+    /// The next 64 fair bits.
+    pub fn next_u64(&mut self) -> u64 {
+        self.next += 1;
+        mix(self.state ^ mix(self.next - 1))
+    }
+}
+
+impl TryRng for Draws {
+    type Error = Infallible;
+
+    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+        Ok((self.next_u64() >> 32) as u32)
+    }
+
+    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+        Ok(Draws::next_u64(self))
+    }
+
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+        for chunk in bytes.chunks_mut(8) {
+            chunk.copy_from_slice(&self.next_u64().to_le_bytes()[..chunk.len()]);
+        }
+        Ok(())
+    }
+}
+
+/// A generator of one purpose. It gives the same numbers on every machine.
+pub fn generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
+    let mut key = [0; 32];
+    for (index, chunk) in key.chunks_exact_mut(8).enumerate() {
+        chunk.copy_from_slice(&draw(seed, purpose, &[index as u64]).to_le_bytes());
+    }
+    ChaCha8Rng::from_seed(key)
+}
+
+/// A stream of random numbers for one sampler.
+#[derive(Debug)]
+pub struct Stream(ChaCha8Rng);
+
+impl Stream {
+    /// The stream of one purpose.
+    pub fn new(seed: u64, purpose: Purpose) -> Self {
+        Self(generator(seed, purpose))
+    }
+
+    /// A whole number in `0..limit`.
+    pub fn below(&mut self, limit: u64) -> u64 {
+        below(limit, self.0.next_u64())
+    }
+
+    /// Puts a list in random order (Fisher and Yates).
+    pub fn shuffle<T>(&mut self, list: &mut [T]) {
+        for last in (1..list.len()).rev() {
+            list.swap(last, self.below(last as u64 + 1) as usize);
+        }
+    }
+}
+
+/// A draw to which counters can be added. If many draws differ only in their last counter, the
+/// others are mixed in once.
+#[derive(Clone, Copy, Debug)]
+pub struct DrawState(u64);
+
+/// A counter that was mixed beforehand.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Counter(u64);
+
+impl Counter {
+    /// The counter with this number.
+    #[inline]
+    pub fn new(counter: u64) -> Self {
+        Self(mix(counter))
+    }
+}
+
+impl DrawState {
+    /// A draw with a seed and the number of its purpose.
+    #[inline]
+    pub fn new(seed: u64, purpose: u64) -> Self {
+        Self(mix(seed ^ mix(purpose)))
+    }
+
+    /// The draw with one more counter.
+    #[inline]
+    #[must_use]
+    pub fn then(self, counter: Counter) -> Self {
+        Self(mix(self.0 ^ counter.0))
+    }
+
+    /// The draw with more counters.
+    #[inline]
+    #[must_use]
+    pub fn by(self, counters: &[u64]) -> Self {
+        counters.iter().fold(self, |draw_state, &counter| draw_state.then(Counter::new(counter)))
+    }
+
+    /// The bits of the draw.
+    #[inline]
+    pub fn bits(self) -> u64 {
+        self.0
+    }
+}
+
+/// The finaliser of `SplitMix64` (Steele, Lea, Flood 2014), preceded by its increment so that zero
+/// is no fixed point.
+#[inline]
+pub(crate) fn mix(word: u64) -> u64 {
+    let mut bits = word.wrapping_add(0x9e37_79b9_7f4a_7c15);
+    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    bits ^ (bits >> 31)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_draw_depends_on_seed_purpose_and_every_counter() {
+        let base = draw(1, Purpose::LIE, &[2, 3]);
+        assert_eq!(base, draw(1, Purpose::LIE, &[2, 3]));
+        let others = [
+            draw(2, Purpose::LIE, &[2, 3]),
+            draw(1, Purpose::LOSS, &[2, 3]),
+            draw(1, Purpose::LIE, &[3, 2]),
+            draw(1, Purpose::LIE, &[2]),
+        ];
+        assert!(others.iter().all(|&other| other != base));
+    }
+
+    #[test]
+    fn below_is_the_upper_half_of_the_product_whatever_the_limit() {
+        for step in 0..2_000 {
+            let (bits, limit) = (draw(7, Purpose::COIN, &[step]), draw(7, Purpose::LOSS, &[step]));
+            let limit = limit >> (step % 64);
+            let product = u128::from(bits) * u128::from(limit);
+            assert_eq!(below(limit, bits), (product >> 64) as u64, "{bits} below {limit}");
+        }
+        assert_eq!(below(u32::MAX.into(), u64::MAX), u64::from(u32::MAX) - 1);
+    }
+
+    #[test]
+    fn below_covers_its_range_evenly() {
+        let mut counts = [0_u32; 5];
+        for i in 0..50_000 {
+            counts[below(5, draw(7, Purpose::JITTER, &[i])) as usize] += 1;
+        }
+        assert!(counts.iter().all(|&count| (9_500..10_500).contains(&count)), "{counts:?}");
+    }
+}

@@ -1,0 +1,305 @@
+//! The trace: one row for each event of a run, with the row that caused it.
+//!
+//! It is the only record of a run. Verdicts, answers and all pictures are read from it. If only
+//! sums are asked for, it keeps the digest, the sums, and the messages that are on their way.
+
+mod changes;
+mod columns;
+mod descriptions;
+mod digest;
+
+mod event_kinds;
+mod rounds;
+mod ticks;
+
+mod verdicts;
+mod write;
+
+pub use changes::{CHANGE_NAMES, Changes};
+pub(crate) use changes::{Change, Owner};
+pub use columns::{MessageDetails, Messages, Rows, Texts};
+pub use descriptions::Descriptions;
+pub use event_kinds::{EventKind, Missed, OUTCOME_NAMES, Outcome};
+pub use rounds::RoundSpan;
+pub use ticks::Ticks;
+pub use write::InterventionDetail;
+
+use crate::{NodeId, Round, VALUES_MAX, Value};
+use std::any::Any;
+pub use verdicts::{Status, VerdictEvent, VerdictLog};
+use write::Event;
+pub(crate) use write::Sent;
+
+use crate::message_key::Path;
+use crate::{SubjectId, Tick};
+use digest::Digest;
+use std::rc::Rc;
+
+/// Stands for no value in a column of numbers.
+pub const NONE: u32 = u32::MAX;
+/// Stands for no value in a column of bytes.
+pub const NO_VALUE: u8 = u8::MAX;
+
+/// How much of a run is kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Record {
+    /// Every row and every message, and all that only describes the run to a reader.
+    Everything,
+    /// Every row and every message.
+    Rows,
+    /// The digest and the sums.
+    Sums,
+    /// The sums. This is the fastest, for sweeps.
+    SumsOnly,
+}
+
+/// The record of a run.
+#[derive(Debug)]
+pub struct Trace {
+    record: Record,
+    /// How many rows there are, and the tick of the last one.
+    length: u32,
+    ticks: Tick,
+    faults: Vec<InterventionDetail>,
+    /// How many messages were sent, and how many with those that were withheld.
+    sent: u32,
+    numbered: u32,
+    /// The sums of each instance, and the instance to which the next rows belong.
+    tallies: Vec<Tally>,
+    at: usize,
+    /// What the rows of this instance are about, or [`NONE`].
+    subject_id: u32,
+    /// Whether there are subjects and details of messages.
+    network_columns: bool,
+    /// The paths of all messages, one after another. A path equal to the one before it is not
+    /// written again.
+    hops: Vec<u16>,
+    last_path: usize,
+    rows: Rows,
+    messages: Messages,
+    /// The rows in which a node noticed silence, and the path whose report is missing.
+    silences: Vec<(u32, Path)>,
+    /// The subjects in messages that can contain several, one message after another.
+    contents: Vec<(SubjectId, Value)>,
+    /// The messages that are signed, and who signed them, in the order of signing.
+    signatures: (Vec<u32>, Vec<NodeId>),
+    descriptions: Descriptions,
+    changes: Changes,
+    attachments: Vec<(Tick, Rc<dyn Any>)>,
+    /// When the nodes were told that each round is over.
+    announced_ends: Vec<Tick>,
+    digest: Digest,
+}
+
+impl Trace {
+    /// An empty trace.
+    pub fn new(record: Record, nodes: u32) -> Self {
+        Self {
+            record,
+            length: 0,
+            ticks: 0,
+            faults: Vec::new(),
+            sent: 0,
+            numbered: 0,
+            tallies: vec![Tally::new(nodes)],
+            at: 0,
+            subject_id: NONE,
+            network_columns: false,
+            hops: Vec::new(),
+            last_path: 0,
+            rows: Rows::default(),
+            messages: Messages::default(),
+            silences: Vec::new(),
+            contents: Vec::new(),
+            signatures: Default::default(),
+            descriptions: Descriptions::default(),
+            changes: Changes::default(),
+            attachments: Vec::new(),
+            announced_ends: Vec::new(),
+            digest: Digest::new(),
+        }
+    }
+
+    /// The same, with subjects and details of messages.
+    pub(crate) fn with_network_columns(mut self) -> Self {
+        self.network_columns = true;
+        self
+    }
+
+    /// The next rows belong to this instance. They are about `subject_id`, unless a row has its
+    /// own.
+    pub fn enter(&mut self, instance: usize, subject_id: u32) {
+        while self.tallies.len() <= instance {
+            let nodes = self.tallies[0].decided.len() as u32;
+            self.tallies.push(Tally::new(nodes));
+        }
+        self.at = instance;
+        self.subject_id = subject_id;
+    }
+
+    /// The same, with memory for this many messages. Without that, a table that doubles its size
+    /// would for a moment need three times as much.
+    pub fn with_capacity(mut self, messages: usize) -> Self {
+        if self.keeps_all() {
+            self.rows.reserve(3 * messages + self.tallies[0].decided.len());
+            self.messages.reserve(messages);
+        }
+        self
+    }
+
+    /// The rows so far.
+    pub fn rows(&self) -> &Rows {
+        &self.rows
+    }
+
+    /// The kind and the index of each row that has one of these kinds.
+    pub fn rows_of(&self, kinds: &[EventKind]) -> impl Iterator<Item = (EventKind, usize)> {
+        let wanted = |number: u8| kinds.iter().copied().find(|&kind| kind.0 == number);
+        self.rows.kind.iter().enumerate().filter_map(move |(row, &kind)| Some((wanted(kind)?, row)))
+    }
+
+    /// The messages so far.
+    pub fn messages(&self) -> &Messages {
+        &self.messages
+    }
+
+    /// The rows in which a node noticed silence, and the path whose report is missing.
+    pub fn silences(&self) -> &[(u32, Path)] {
+        &self.silences
+    }
+
+    /// The paths of all messages, one after another.
+    pub fn hops(&self) -> &[u16] {
+        &self.hops
+    }
+
+    /// The path of a message.
+    pub fn path(&self, message: u32) -> &[u16] {
+        let index = message as usize;
+        let start = self.messages.path[index] as usize;
+        &self.hops[start..start + usize::from(self.messages.round[index])]
+    }
+
+    /// The sums so far, of the first instance if there are several.
+    pub fn tally(&self) -> &Tally {
+        &self.tallies[0]
+    }
+
+    /// The sums so far, one for each instance.
+    pub fn tallies(&self) -> &[Tally] {
+        &self.tallies
+    }
+
+    /// How many messages were sent, of all instances.
+    pub fn sent(&self) -> u32 {
+        self.sent
+    }
+
+    /// The subjects in messages that can contain several, one message after another.
+    pub fn contents(&self) -> &[(SubjectId, Value)] {
+        &self.contents
+    }
+
+    /// The messages that are signed, and who signed them, in the order of signing.
+    pub fn signatures(&self) -> (&[u32], &[NodeId]) {
+        (&self.signatures.0, &self.signatures.1)
+    }
+
+    /// The data of one type that nodes attached, and when.
+    pub fn attachments<T: Any>(&self) -> impl Iterator<Item = (Tick, &T)> + Clone {
+        self.attachments.iter().filter_map(|(tick, data)| Some((*tick, data.downcast_ref()?)))
+    }
+
+    pub(crate) fn attach(&mut self, now: Tick, data: Rc<dyn Any>) {
+        self.attachments.push((now, data));
+    }
+
+    /// Details of the rows of the fault schedule.
+    pub fn details(&self) -> &[InterventionDetail] {
+        &self.faults
+    }
+
+    /// How many messages there are, including those that were withheld.
+    pub fn numbered(&self) -> u32 {
+        self.numbered
+    }
+
+    /// Whether every row and message is kept.
+    pub fn keeps_all(&self) -> bool {
+        matches!(self.record, Record::Everything | Record::Rows)
+    }
+
+    /// Whether it also keeps what only describes the run to a reader.
+    pub(crate) fn observes(&self) -> bool {
+        self.record == Record::Everything
+    }
+
+    /// Whether there are subjects and details of messages.
+    pub fn has_network_columns(&self) -> bool {
+        self.network_columns
+    }
+
+    /// How many rows there are.
+    pub fn length(&self) -> u32 {
+        self.length
+    }
+
+    /// The tick of the last event.
+    pub fn ticks(&self) -> Tick {
+        self.ticks
+    }
+
+    /// The digest of all rows so far, as sixteen hexadecimal digits.
+    pub fn digest(&self) -> String {
+        self.digest.text()
+    }
+}
+
+/// The sums of a run, or of one of its instances.
+#[derive(Clone, Debug)]
+pub struct Tally {
+    /// Messages that entered a queue.
+    pub sent: u32,
+    /// Messages that arrived.
+    pub delivered: u32,
+    /// Messages lost or cut off.
+    pub dropped: u32,
+    /// The last round of any message.
+    pub rounds: Round,
+    /// How many messages with each value reached each node. Messages without a proposal do not
+    /// count.
+    pub heard: Vec<[u32; VALUES_MAX as usize]>,
+    /// What each node decided, and in which round.
+    pub decided: Vec<Option<(Value, Round)>>,
+    /// How many coins each node tossed.
+    pub tosses: Vec<u32>,
+    /// How many messages each node handled, and their bytes.
+    pub handled: Vec<(u32, u64)>,
+}
+
+impl Tally {
+    /// The sums of this many nodes at the start.
+    pub fn new(nodes: u32) -> Self {
+        let nodes = nodes as usize;
+        Self {
+            sent: 0,
+            delivered: 0,
+            dropped: 0,
+            rounds: 0,
+            heard: vec![[0; VALUES_MAX as usize]; nodes],
+            decided: vec![None; nodes],
+            tosses: vec![0; nodes],
+            handled: vec![(0, 0); nodes],
+        }
+    }
+
+    /// A message of this many bytes reaches a node.
+    pub fn count_delivery(&mut self, node: NodeId, value: Value, bytes: u32) {
+        self.delivered += 1;
+        let handled = &mut self.handled[node as usize];
+        *handled = (handled.0 + 1, handled.1 + u64::from(bytes));
+        if value.0 < VALUES_MAX {
+            self.heard[node as usize][usize::from(value.0)] += 1;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! The kind and the fields of each message. They only describe a run, and are not in its digest.
+
+use super::Trace;
+use super::columns::{Texts, append};
+use crate::fields::{Fields, MessageKind};
+
+/// The most bytes of all fields together. Later messages have only their kind.
+const BYTES_MAX: usize = 4_000_000;
+/// The most kinds, and the number of every further one.
+const KINDS_MAX: usize = u8::MAX as usize;
+
+/// The kinds and fields of the messages.
+#[derive(Debug, Default)]
+pub struct Descriptions {
+    /// The kinds in the order in which they first occur.
+    pub kinds: Vec<MessageKind>,
+    /// By message, the index of its kind.
+    pub kind: Vec<u8>,
+    /// By message, its fields as a JSON object; up to the last message that has any.
+    pub fields: Texts,
+    /// The first message whose fields were beyond the limit.
+    pub truncated: Option<u32>,
+    cost: usize,
+}
+
+impl Descriptions {
+    /// The name of a message's kind; empty if it has none.
+    pub fn kind(&self, message: usize) -> &str {
+        let kind = self.kind.get(message).and_then(|&kind| self.kinds.get(usize::from(kind)));
+        kind.map_or("", |kind| &kind.name)
+    }
+}
+
+impl Trace {
+    /// The kinds and fields of the messages so far.
+    pub fn descriptions(&self) -> &Descriptions {
+        &self.descriptions
+    }
+
+    /// Records the kind and the fields of the next message, or replaces those of an earlier one.
+    pub fn describe(&mut self, message: u32, kind: MessageKind, fields: impl FnOnce() -> Fields) {
+        let all = &mut self.descriptions;
+        let index = all.kinds.iter().position(|known| *known == kind).unwrap_or(all.kinds.len());
+        if index == all.kinds.len() && index < KINDS_MAX {
+            all.kinds.push(kind);
+        }
+        match all.kind.get_mut(message as usize) {
+            Some(known) => *known = index as u8,
+            None => append(&mut all.kind, index as u8),
+        }
+        if all.truncated.is_some_and(|first| message >= first) {
+            return;
+        }
+        let fields = fields();
+        let json = fields.to_json();
+        all.cost += fields.cost.max(json.len());
+        if all.cost > BYTES_MAX && message as usize >= all.fields.count() {
+            all.truncated = Some(message);
+        } else if !json.is_empty() {
+            all.fields.set(message as usize, &json);
+        }
+    }
+}

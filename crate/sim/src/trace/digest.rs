@@ -1,0 +1,95 @@
+//! The digest of a run: 64 bits that follow from all its events, whatever the format of the trace.
+//!
+//! It is FNV-1a-64 over the little-endian bytes of each event: tick (8 bytes), kind (1), from (4),
+//! to (4), value (1), round (2) and, if the event is about a subject, its number (4).
+
+use super::{Event, NONE};
+
+/// The powers of the prime of FNV-1a-64.
+const POWERS: [u64; 8] = {
+    let mut powers = [1_u64; 8];
+    let mut power = 1;
+    while power < 8 {
+        powers[power] = powers[power - 1].wrapping_mul(0x0000_0100_0000_01b3);
+        power += 1;
+    }
+    powers
+};
+
+/// The digest of the events so far.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Digest(u64);
+
+impl Digest {
+    pub(super) fn new() -> Self {
+        Self(0xcbf2_9ce4_8422_2325)
+    }
+
+    #[inline]
+    pub(super) fn add(&mut self, event: &Event) {
+        self.number(event.time, 8);
+        self.byte(event.kind.0.into(), 1);
+        self.number(event.from.into(), 4);
+        self.number(event.to.into(), 4);
+        self.byte(event.value.into(), 1);
+        self.number(event.round.into(), 2);
+        if event.subject_id != NONE {
+            self.number(event.subject_id.into(), 4);
+        }
+    }
+
+    /// The bytes of a number, the lowest first, two at a time until the rest is 0.
+    #[inline]
+    fn number(&mut self, mut number: u64, mut bytes: usize) {
+        while number >> 16 != 0 {
+            self.byte(number & 0xff, 1);
+            self.byte(number >> 8 & 0xff, 1);
+            number >>= 16;
+            bytes -= 2;
+        }
+        self.byte(number & 0xff, 1);
+        self.byte(number >> 8, bytes - 1);
+    }
+
+    /// Adds a byte and zeros after it, `bytes` in all. A zero only multiplies, so all zeros take
+    /// one multiplication.
+    #[inline]
+    fn byte(&mut self, byte: u64, bytes: usize) {
+        self.0 = (self.0 ^ byte).wrapping_mul(POWERS[bytes]);
+    }
+
+    /// Sixteen hexadecimal digits.
+    pub(super) fn text(self) -> String {
+        format!("{:016x}", self.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::trace::EventKind;
+
+    /// Compares with plain FNV-1a-64, byte by byte.
+    #[test]
+    fn the_digest_is_that_of_single_bytes() {
+        for step in 0..64 {
+            let (time, round) = (u64::MAX >> step, u16::MAX >> (step % 16));
+            let (from, to, subject_id) =
+                (7 << (step % 29), u32::MAX >> (step % 32), step * 1_000_003);
+            let (kind, value) = (EventKind::SEND, step as u8);
+            let event = Event { time, kind, from, to, value, round, subject_id };
+            let mut bytes = time.to_le_bytes().to_vec();
+            bytes.push(kind.0);
+            bytes.extend([from.to_le_bytes(), to.to_le_bytes()].concat());
+            bytes.push(value);
+            bytes.extend(round.to_le_bytes());
+            bytes.extend(subject_id.to_le_bytes());
+            let fnv = bytes.iter().fold(0xcbf2_9ce4_8422_2325, |digest: u64, &byte| {
+                (digest ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
+            });
+            let mut digest = Digest::new();
+            digest.add(&event);
+            assert_eq!(digest.0, fnv, "step {step}");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! When the rounds of a recorded run begin and end. Nodes may be in different rounds at one moment;
+//! the run is in the round of the slowest.
+
+use super::{EventKind, Trace};
+use crate::{Round, Tick};
+use serde::Serialize;
+use std::collections::BTreeSet;
+
+/// The period of one round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct RoundSpan {
+    /// Its number, from 1.
+    pub round: Round,
+    /// The end of the round before it.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub from: Tick,
+    /// Its end.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub to: Tick,
+    /// When its first message departs, if that is before `from`; else `from`.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub earliest: Tick,
+}
+
+impl Trace {
+    /// The engine tells the nodes that their next round is over.
+    pub(crate) fn announce_round_end(&mut self, now: Tick) {
+        if self.keeps_all() && self.at == 0 {
+            self.announced_ends.push(now);
+        }
+    }
+
+    /// Whether the end of a round was announced, or a message is of a later round than the first.
+    pub fn has_rounds(&self) -> bool {
+        !self.announced_ends.is_empty() || self.tally().rounds > 1
+    }
+
+    /// The rounds of nodes that relay each message at once: a round ends with its last message.
+    pub fn rounds_of_relays(&self) -> Vec<RoundSpan> {
+        let mut ends = vec![0; usize::from(self.tally().rounds) + 1];
+        for (&round, arrived) in self.messages.round.iter().zip(self.messages.arrived.iter()) {
+            if let Some(end) = ends.get_mut(usize::from(round)) {
+                *end = arrived.max(*end);
+            }
+        }
+        self.spans(&ends[1..])
+    }
+
+    /// The rounds of nodes that go from round to round. A round ends when that is announced, or
+    /// when the last node has sent its first message of the next one. `sends_ahead` says that the
+    /// last messages belong to a round that does not take place.
+    pub fn rounds_of_nodes(&self, sends_ahead: bool) -> Vec<RoundSpan> {
+        let messages = &self.messages;
+        let kinds = [EventKind::HOLD, EventKind::DECIDE, EventKind::TOSS, EventKind::UNANIMOUS];
+        let sent = messages.round.iter().map(|round| round.saturating_sub(sends_ahead.into()));
+        let rounds = self.rows_of(&kinds).map(|(_, row)| self.rows.round[row]).chain(sent);
+        let mut entered = vec![None; usize::from(rounds.fold(1, Round::max)) + 1];
+        let mut seen = BTreeSet::new();
+        for (id, &round) in messages.round.iter().enumerate() {
+            if usize::from(round) < entered.len() && seen.insert((round, messages.from[id])) {
+                entered[usize::from(round)] = Some(messages.queued.at(id));
+            }
+        }
+        let ends = entered[2..].iter().enumerate().map(|(index, next)| {
+            next.iter().chain(self.announced_ends.get(index)).copied().min().unwrap_or(0)
+        });
+        self.spans(&ends.chain([self.ticks]).collect::<Vec<_>>())
+    }
+
+    fn spans(&self, ends: &[Tick]) -> Vec<RoundSpan> {
+        let mut spans: Vec<RoundSpan> = Vec::new();
+        for (&end, round) in ends.iter().zip(1..=Round::MAX) {
+            let from = spans.last().map_or(0, |before| before.to);
+            spans.push(RoundSpan { round, from, to: end.clamp(from, self.ticks), earliest: from });
+        }
+        for (_, row) in self.rows_of(&[EventKind::DEPART]) {
+            let index = usize::from(self.rows.round[row]).checked_sub(1);
+            if let Some(span) = index.and_then(|index| spans.get_mut(index)) {
+                span.earliest = span.earliest.min(self.rows.time.at(row));
+            }
+        }
+        spans
+    }
+}

@@ -1,0 +1,345 @@
+//! Adds rows and messages to a trace. No other code does.
+
+use super::columns::append;
+use super::{EventKind, NO_VALUE, NONE, Outcome, Record, Trace};
+use crate::message_key::Path;
+use crate::network::Route;
+use crate::node::{MessageView, NodeEvent};
+use crate::{NOTHING, NodeId, Round, SubjectId, Tick, Value};
+use serde::Serialize;
+
+/// An event with all that the digest depends on.
+pub(crate) struct Event {
+    pub time: Tick,
+    pub kind: EventKind,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub value: u8,
+    pub round: Round,
+    pub subject_id: u32,
+}
+
+/// A message that is added to the trace.
+pub struct Sent<'a> {
+    pub now: Tick,
+    pub from: NodeId,
+    pub to: NodeId,
+    /// The message as the protocol asks for it.
+    pub(crate) view: &'a MessageView,
+    pub value: Option<Value>,
+    pub cause: u32,
+    pub contents: Vec<(SubjectId, Value)>,
+    pub signers: Vec<NodeId>,
+    /// The index of its content. No other message on its way has the same one.
+    pub slot: u32,
+}
+
+impl Trace {
+    /// The number of a message: how many there were before it. If only sums are kept, it is the
+    /// place of its content.
+    #[inline]
+    pub fn number(&self, sequence: u32, slot: u32) -> u32 {
+        if self.keeps_all() { sequence } else { slot }
+    }
+
+    /// A message enters its sender's queue. Returns its row.
+    pub fn send(&mut self, sent: &Sent, route: Route) -> u32 {
+        let message = self.message(sent, route, Outcome::Pending);
+        let tally = &mut self.tallies[self.at];
+        tally.sent += 1;
+        self.sent += 1;
+        tally.rounds = tally.rounds.max(sent.view.key.round());
+        self.message_row(sent.now, EventKind::SEND, message, sent.cause)
+    }
+
+    /// A faulty node does not send a message that the protocol asks for.
+    pub(crate) fn withhold(&mut self, sent: &Sent) -> u32 {
+        let never = Route { departs: sent.now, arrives: sent.now, lost: false };
+        let message = self.message(sent, never, Outcome::Withheld);
+        self.message_row(sent.now, EventKind::WITHHOLD, message, sent.cause)
+    }
+
+    /// A message departs.
+    pub(crate) fn depart(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
+        self.message_row(now, EventKind::DEPART, message, cause)
+    }
+
+    /// A message reaches its receiver's inbox, where it has to wait.
+    pub(crate) fn arrive(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
+        if self.keeps_all() {
+            self.messages.arrived.set(message as usize, now);
+        }
+        self.message_row(now, EventKind::ARRIVE, message, cause)
+    }
+
+    /// A message leaves the inbox in which it waited: its receiver handles it, misses it or rejects
+    /// it.
+    pub(crate) fn handle(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
+        let kind = if outcome == Outcome::Delivered { EventKind::HANDLE } else { outcome.kind() };
+        self.conclude(now, message, outcome);
+        self.message_row(now, kind, message, cause)
+    }
+
+    /// A message arrives, is lost or is cut off.
+    pub fn end(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
+        if self.keeps_all() {
+            let (messages, index) = (&mut self.messages, message as usize);
+            messages.arrived.set(index, now);
+            if outcome == Outcome::Cut {
+                let departed = messages.departed.at(index).min(now);
+                messages.departed.set(index, departed);
+            }
+        }
+        self.conclude(now, message, outcome);
+        self.message_row(now, outcome.kind(), message, cause)
+    }
+
+    fn conclude(&mut self, now: Tick, message: u32, outcome: Outcome) {
+        let index = message as usize;
+        let tally = &mut self.tallies[self.at];
+        if outcome == Outcome::Delivered {
+            let bytes = self.messages.details.bytes.get(index).copied().unwrap_or(0);
+            tally.count_delivery(self.messages.to[index], Value(self.messages.value[index]), bytes);
+        } else {
+            tally.dropped += 1;
+        }
+        if self.keeps_all() {
+            self.messages.outcome[index] = outcome as u8;
+            if self.network_columns {
+                self.messages.details.handled.set(index, now);
+            }
+        }
+    }
+
+    /// A node notices that the report of a path is missing.
+    pub fn silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
+        let (round, from) = (path.round(), path.sender());
+        let (kind, subject_id) = (EventKind::SILENCE, self.subject_id);
+        let event = Event { time: now, kind, from, to: node, value: NO_VALUE, round, subject_id };
+        let row = self.row(&event, node, from, NONE, NONE);
+        if self.keeps_all() {
+            self.silences.push((row, *path));
+        }
+        row
+    }
+
+    /// A node does something with a value: it holds, tosses or decides.
+    pub fn note(
+        &mut self,
+        now: Tick,
+        kind: EventKind,
+        node: NodeId,
+        (value, round): (Value, Round),
+        cause: u32,
+    ) {
+        let tally = &mut self.tallies[self.at];
+        match kind {
+            EventKind::DECIDE => tally.decided[node as usize] = Some((value, round)),
+            EventKind::TOSS => tally.tosses[node as usize] += 1,
+            _ => {}
+        }
+        let (value, subject_id) = (value.0, self.subject_id);
+        let event = Event { time: now, kind, from: node, to: NONE, value, round, subject_id };
+        self.row(&event, node, NONE, NONE, cause);
+    }
+
+    /// Something happens to a node, or to the network.
+    pub fn happen(&mut self, now: Tick, kind: EventKind, node: NodeId) {
+        self.note(now, kind, node, (NOTHING, 0), NONE);
+    }
+
+    /// A node reports an event.
+    pub fn report(&mut self, now: Tick, node: NodeId, reported: &NodeEvent, cause: u32) {
+        let to = reported.peer.unwrap_or(NONE);
+        let event = Event {
+            time: now,
+            kind: reported.kind,
+            from: node,
+            to,
+            value: reported.value.unwrap_or(NOTHING).0,
+            round: reported.round,
+            subject_id: reported.subject_id.unwrap_or(self.subject_id),
+        };
+        self.row(&event, node, to, NONE, cause);
+    }
+
+    fn message(&mut self, sent: &Sent, route: Route, outcome: Outcome) -> u32 {
+        let number = self.number(self.numbered, sent.slot);
+        self.numbered += 1;
+        while self.messages.from.len() <= number as usize {
+            self.messages.lengthen(self.network_columns);
+        }
+        let (messages, index) = (&mut self.messages, number as usize);
+        messages.from[index] = sent.from;
+        messages.to[index] = sent.to;
+        messages.value[index] = sent.value.map_or(NO_VALUE, |value| value.0);
+        messages.round[index] = sent.view.key.round();
+        messages.arrived.set(index, route.arrives);
+        if self.network_columns {
+            let details = &mut messages.details;
+            details.subject_id[index] = sent.view.meta.subject_id.unwrap_or(self.subject_id);
+            details.bytes[index] = sent.view.meta.bytes;
+        }
+        if self.keeps_all() {
+            self.write_details(index, sent, route, outcome);
+        }
+        number
+    }
+
+    /// Writes the columns of a message that are needed only if the whole trace is kept.
+    fn write_details(&mut self, index: usize, sent: &Sent, route: Route, outcome: Outcome) {
+        let path = self.intern(sent.view.key.hops());
+        let messages = &mut self.messages;
+        messages.held[index] = sent.view.value.0;
+        messages.phase[index] = sent.view.key.phase();
+        messages.queued.set(index, sent.now);
+        messages.departed.set(index, route.departs);
+        messages.outcome[index] = outcome as u8;
+        messages.cause[index] = sent.cause;
+        messages.path[index] = path;
+        for &signer in &sent.signers {
+            append(&mut self.signatures.0, index as u32);
+            append(&mut self.signatures.1, signer);
+        }
+        if !self.network_columns {
+            return;
+        }
+        let details = &mut messages.details;
+        details.handled.set(index, Tick::MAX);
+        details.contents[index] = self.contents.len() as u32;
+        details.count[index] = sent.contents.len() as u16;
+        for &content in &sent.contents {
+            append(&mut self.contents, content);
+        }
+    }
+
+    /// Where a path starts among the hops. It is added unless it equals the last one.
+    fn intern(&mut self, path: &[u16]) -> u32 {
+        if self.hops[self.last_path..] != *path {
+            self.last_path = self.hops.len();
+            for &hop in path {
+                append(&mut self.hops, hop);
+            }
+        }
+        self.last_path as u32
+    }
+
+    pub(super) fn message_row(
+        &mut self,
+        time: Tick,
+        kind: EventKind,
+        message: u32,
+        cause: u32,
+    ) -> u32 {
+        if self.record == Record::SumsOnly {
+            return self.count_row(time);
+        }
+        let index = message as usize;
+        let (from, to) = (self.messages.from[index], self.messages.to[index]);
+        let (value, round) = (self.messages.value[index], self.messages.round[index]);
+        let reaches = matches!(
+            kind,
+            EventKind::ARRIVE
+                | EventKind::HANDLE
+                | EventKind::REFUSE
+                | EventKind::MISS
+                | EventKind::REJECT
+        );
+        let (node, peer) = if reaches { (to, from) } else { (from, to) };
+        let details = self.messages.details.subject_id.get(index);
+        let subject_id = details.copied().unwrap_or(self.subject_id);
+        let event = Event { time, kind, from, to, value, round, subject_id };
+        self.row(&event, node, peer, message, cause)
+    }
+
+    fn count_row(&mut self, time: Tick) -> u32 {
+        self.ticks = time;
+        self.length += 1;
+        self.length - 1
+    }
+
+    pub(super) fn row(
+        &mut self,
+        event: &Event,
+        node: NodeId,
+        peer: NodeId,
+        message: u32,
+        cause: u32,
+    ) -> u32 {
+        let number = self.count_row(event.time);
+        if self.record == Record::SumsOnly {
+            return number;
+        }
+        self.digest.add(event);
+        if self.record == Record::Sums {
+            return number;
+        }
+        let rows = &mut self.rows;
+        rows.time.push(event.time);
+        append(&mut rows.kind, event.kind.0);
+        append(&mut rows.node, node);
+        append(&mut rows.peer, peer);
+        append(&mut rows.message, message);
+        append(&mut rows.cause, cause);
+        append(&mut rows.value, event.value);
+        append(&mut rows.round, event.round);
+        if self.network_columns {
+            append(&mut rows.subject_id, event.subject_id);
+        }
+        number
+    }
+}
+
+/// What the row of a fault has no columns for.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct InterventionDetail {
+    /// The row.
+    pub row: u32,
+    /// One side of a partition.
+    pub side: Vec<NodeId>,
+    /// Fields of a message, the name of a timer, or a command.
+    pub payload: String,
+}
+
+impl Trace {
+    /// Adds details to the row of a fault.
+    pub(crate) fn detail(&mut self, row: u32, side: &[NodeId], payload: &str) {
+        if self.keeps_all() && !(side.is_empty() && payload.is_empty()) {
+            self.faults.push(InterventionDetail {
+                row,
+                side: side.into(),
+                payload: payload.into(),
+            });
+        }
+    }
+
+    /// Changes the value of a message.
+    pub(crate) fn say(&mut self, message: u32, value: Value) {
+        self.messages.value[message as usize] = value.0;
+    }
+
+    /// Lets a message arrive this many ticks later.
+    pub fn delay(&mut self, message: u32, ticks: Tick) {
+        let (arrived, index) = (&mut self.messages.arrived, message as usize);
+        arrived.set(index, arrived.at(index) + ticks);
+    }
+
+    /// Adds the row of a fault on a message.
+    pub(crate) fn fault_on_message(&mut self, kind: EventKind, message: u32, cause: u32) -> u32 {
+        self.message_row(self.ticks, kind, message, cause)
+    }
+
+    /// Adds the row of a fault on a node, or on its link with another node.
+    pub(crate) fn fault_on_node(
+        &mut self,
+        time: Tick,
+        kind: EventKind,
+        node: NodeId,
+        to: NodeId,
+    ) -> u32 {
+        let (value, subject_id) = (NO_VALUE, NONE);
+        let event = Event { time, kind, from: node, to, value, round: 0, subject_id };
+        self.row(&event, node, to, NONE, NONE)
+    }
+}
