@@ -24,7 +24,7 @@ const OWN_SCRIPT = [
   'axe',
   'conceal',
   'idle',
-  'interventions',
+  'faults',
   'map',
   'network',
   'path-messages',

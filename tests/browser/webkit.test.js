@@ -8,7 +8,7 @@ import { longestProgram } from '../web/longest-program.js';
 import { sabotaged, serve } from './site.js';
 import { goldenLinks, otherDigests, programGroups, steps, walk } from './hostile-links.js';
 import { launch } from './webkit.js';
-import { interventionTests } from './webkit-interventions.js';
+import { faultTests } from './webkit-faults.js';
 import { embedTests } from './webkit-embed.js';
 
 /** @type {Awaited<ReturnType<typeof serve>>} */
@@ -70,7 +70,7 @@ embedTests(
   () => browser,
   () => site.url,
 );
-interventionTests(
+faultTests(
   () => browser,
   () => site.url,
 );

@@ -94,7 +94,7 @@ test('successive changes share one entry, and Back adds none', () => {
   const { store, written, ring } = watched();
   open(store, 'v=1&n=4', 'settings');
   open(store, 'v=1&n=5', 'settings');
-  open(store, 'v=1&n=6', 'intervention');
+  open(store, 'v=1&n=6', 'faults');
   ring();
   assert.deepEqual(written, [`${PAGE}#${TEXT}`, `new ${PAGE}#v=1&n=4`, `${PAGE}#v=1&n=6`]);
   open(store, TEXT, 'link');

@@ -55,7 +55,7 @@ test('a case keeps the shared parameters and drops those that fit only one run',
   assert.equal(caseText(scenario, { n: '9', t: '3' }), 'v=1&alg=om&rule=flat&seed=5&n=9&t=3');
 });
 
-test('many runs do not keep the lies and interventions that were made for one run', () => {
+test('many runs do not keep the lies and faults that were made for one run', () => {
   const found = 'v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b&do=9-crash-1';
   assert.equal(caseText(found, { n: '4', t: '1' }), 'v=1&alg=program&n=4&t=1');
   const chosen = 'v=1&alg=program&n=4&bad=3&adv=equivocate&say=1-1-3-0-b';

@@ -121,12 +121,12 @@ test('for a node without a decision the question is why it holds its value now',
 
 test('a question stays while something else is selected, and ends when nothing is', () => {
   const asked = [
-    { type: 'select', pick: { kind: 'node', id: 3 } },
+    { type: 'select', target: { kind: 'node', id: 3 } },
     { type: 'why', row: 40 },
   ];
   const state = /** @type {any[]} */ (asked).reduce(reduce, START);
   assert.equal(state.why, 40);
-  const other = reduce(state, { type: 'select', pick: { kind: 'message', id: 2 } });
+  const other = reduce(state, { type: 'select', target: { kind: 'message', id: 2 } });
   assert.equal(other.why, 40);
-  assert.equal(reduce(other, { type: 'select', pick: null }).why, null);
+  assert.equal(reduce(other, { type: 'select', target: null }).why, null);
 });

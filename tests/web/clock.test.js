@@ -11,7 +11,7 @@ import { createStore } from '../../www/store/store.js';
 import { rateCounter, PER_SECOND } from '../../www/embed/port.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { createSpeaker, STAND_MS } from '../../www/ui/speaker.js';
+import { createAnnouncer, READING_MS } from '../../www/ui/live-region.js';
 import { run } from './core.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
@@ -70,9 +70,9 @@ test('while it plays, at most one sentence in a second and a half is read aloud'
   const region = { textContent: '' };
   /** @type {[() => void, number][]} */
   const timers = [];
-  const say = createSpeaker(region, (task, ms) => timers.push([task, ms]));
+  const say = createAnnouncer(region, (task, ms) => timers.push([task, ms]));
   for (const text of ['one', 'two', 'three']) say(text);
-  assert.deepEqual([region.textContent, timers.length, timers[0][1]], ['one', 1, STAND_MS]);
+  assert.deepEqual([region.textContent, timers.length, timers[0][1]], ['one', 1, READING_MS]);
   timers[0][0]();
   assert.deepEqual([region.textContent, timers.length], ['three', 2]);
   timers[1][0]();

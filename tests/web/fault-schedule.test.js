@@ -74,12 +74,12 @@ function branch(now, { text }) {
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
   const turned = branch(now, toggleFaulty(now, 3));
-  const { traitor } = turned.run.index.interventions;
+  const { traitor } = turned.run.index.faults;
   assert.deepEqual([traitor(0, 3), traitor(25000, 3), traitor(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].loyal, false);
   assert.deepEqual(turned.run.trace.header.bad, [3, 5]);
   const back = branch(turned, toggleFaulty(turned, 3));
-  assert.equal(back.run.index.interventions.traitor(25000, 3), false);
+  assert.equal(back.run.index.faults.traitor(25000, 3), false);
   assert.equal(paramsOf(back.scenario).do?.split('.').length, 2);
 });
 
@@ -112,7 +112,7 @@ test('two faults at one moment have the same result in either order', () => {
     } = both.run;
     assert.equal(header.outcomes[messages.outcome[one]], 'lost');
     assert.deepEqual(
-      index.interventions.to(two).map(({ kind }) => kind),
+      index.faults.to(two).map(({ kind }) => kind),
       ['alter'],
     );
     assert.equal(index.isLie(two), false);
@@ -133,7 +133,7 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
   const crashed = branch(now, addFault(now, { kind: 'crash', node: 2 }));
   assert.equal(crashed.run.index.network?.offline(2000000, 2), true);
   const cut = branch(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
-  assert.deepEqual(cut.run.index.interventions.cutLinks(1200000), [[1, 4]]);
+  assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, t: 600000 };
   const forked = branch(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
   assert.equal(paramsOf(forked.scenario).do?.split('.').length, 1);
@@ -188,7 +188,7 @@ test('a crash lasts until the restart, and a partition until it heals', () => {
     0,
   ).run;
   for (const t of [9, 10, 19, 20]) {
-    const { crashed, isCut, cutLinks } = index.interventions;
+    const { crashed, isCut, cutLinks } = index.faults;
     const now = [crashed(t, 2), index.network?.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
     assert.deepEqual(now, Array(4).fill(t === 10 || t === 19), `tick ${t}`);
     assert.equal(isCut(t, 0, 1), false);
@@ -202,7 +202,7 @@ test('duplicates and injected messages do not change the names of later messages
   const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
   const { text } = addFault({ ...now, t: queued[id] }, { kind: 'drop', message: id });
   assert.match(text, /drop-0-1-2/);
-  assert.equal(at(text, 0).run.index.interventions.to(id)[0].kind, 'drop');
+  assert.equal(at(text, 0).run.index.faults.to(id)[0].kind, 'drop');
 });
 
 test('a command reaches the program as it was typed, also after another change', () => {
@@ -225,6 +225,6 @@ test('a command reaches the program as it was typed, also after another change',
 
 test('a faulty node that crashes is shown as crashed, unless the faulty are hidden', () => {
   const { trace, index } = at('v=1&alg=majority&n=5&t=1&adv=crash&after=6', 0).run;
-  assert.equal(index.interventions.crashed(trace.header.ticks, 4), true);
-  assert.equal(indexTrace(concealed(trace)).interventions.crashed(trace.header.ticks, 4), false);
+  assert.equal(index.faults.crashed(trace.header.ticks, 4), true);
+  assert.equal(indexTrace(concealed(trace)).faults.crashed(trace.header.ticks, 4), false);
 });

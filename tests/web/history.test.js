@@ -19,10 +19,10 @@ import { createStore } from '../../www/store/store.js';
 import { createHistoryCommands } from '../../www/store/commands/history.js';
 import { call } from './core.js';
 
-/** @import { Intervention } from '../../www/store/fault-schedule.js' */
+/** @import { FaultEdit } from '../../www/store/fault-schedule.js' */
 /** @import { OpenRun } from '../../www/store/commands/open-run.js' */
 
-/** @type {Intervention} */
+/** @type {FaultEdit} */
 const CRASH = { kind: 'crash', node: 1, t: 5 };
 
 test('steps are undone and redone one by one, and a new step ends redo', () => {
@@ -40,9 +40,9 @@ test('steps are undone and redone one by one, and a new step ends redo', () => {
 test('repeating a step adds none, and an earlier branch with the same change is reused', () => {
   const one = withStep(NO_HISTORY, { text: 'a' });
   assert.equal(withStep(one, { text: 'a' }), one);
-  const two = withStep(one, { text: 'b', intervention: CRASH });
+  const two = withStep(one, { text: 'b', edit: CRASH });
   const back = movedTo(two, one.at ?? 0);
-  assert.deepEqual(withStep(back, { text: 'b', intervention: CRASH }).at, two.at);
+  assert.deepEqual(withStep(back, { text: 'b', edit: CRASH }).at, two.at);
 });
 
 test('successive changes of one control are one step', () => {
@@ -58,9 +58,9 @@ test('successive changes of one control are one step', () => {
 
 test('branches are the changes of one run', () => {
   const opened = withStep(withStep(NO_HISTORY, { text: 'other' }), { text: 'trunk' });
-  const one = withStep(opened, { text: 'one', intervention: CRASH });
-  const two = withStep(movedTo(one, opened.at ?? 0), { text: 'two', intervention: CRASH });
-  const deeper = withStep(two, { text: 'deeper', intervention: CRASH });
+  const one = withStep(opened, { text: 'one', edit: CRASH });
+  const two = withStep(movedTo(one, opened.at ?? 0), { text: 'two', edit: CRASH });
+  const deeper = withStep(two, { text: 'deeper', edit: CRASH });
   assert.deepEqual(
     branchesOf(deeper).map(({ step, depth }) => [step.text, depth]),
     [
@@ -75,10 +75,7 @@ test('branches are the changes of one run', () => {
 
 test('a history has a limit, and the oldest steps are dropped', () => {
   const texts = Array.from({ length: 200 }, (_, place) => String(place));
-  const history = texts.reduce(
-    (all, text) => withStep(all, { text, intervention: CRASH }),
-    NO_HISTORY,
-  );
+  const history = texts.reduce((all, text) => withStep(all, { text, edit: CRASH }), NO_HISTORY);
   assert.equal(history.steps.length, 60);
   assert.equal(current(history)?.text, '199');
   assert.equal(branchesOf(history).length, 60);
@@ -116,12 +113,12 @@ function page() {
   return { store, openRun, ...createHistoryCommands(store, client, openRun) };
 }
 
-test('an intervention forks the run at the playhead, and undo and redo leave it there', async () => {
+test('an edit of the faults forks the run at the playhead, and undo and redo leave it there', async () => {
   const { store, openRun, openBranch, undo, redo } = page();
   openRun('alg=om&n=4');
   store.dispatch({ type: 'seek', t: 40 });
-  store.dispatch({ type: 'select', pick: { kind: 'node', id: 1 } });
-  await openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', intervention: CRASH });
+  store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
+  await openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', edit: CRASH });
   const forked = store.state();
   assert.deepEqual(
     [forked.scenario, forked.t, forked.selection, forked.playing],
@@ -153,10 +150,10 @@ test('an edited scenario is a step of the same history and has its own playhead'
 test('a changed run loses its title, unless the reader wrote it', async () => {
   const { store, openRun, openBranch } = page();
   openRun('alg=om&n=4&title=Four');
-  await openBranch({ text: 'alg=om&n=4&title=Four&do=9-crash-1', intervention: CRASH });
+  await openBranch({ text: 'alg=om&n=4&title=Four&do=9-crash-1', edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4&do=9-crash-1');
   openRun('alg=om&n=4&do=9-crash-1&title=Mine', { from: 'settings' });
-  await openBranch({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', intervention: CRASH });
+  await openBranch({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&do=9-crash-2');
 });
 
@@ -164,7 +161,7 @@ test('a fault schedule that the core refuses leaves the run as it is, and says w
   const { store, openRun, openBranch } = page();
   openRun('alg=om&n=4');
   const crashes = Array.from({ length: 4097 }, (_, tick) => `${tick}-crash-1`);
-  await openBranch({ text: withParams('alg=om&n=4', { do: crashes }), intervention: CRASH });
+  await openBranch({ text: withParams('alg=om&n=4', { do: crashes }), edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4');
   assert.match(store.state().notices[0].message, /^do: .*4,?096/);
 });

@@ -84,7 +84,7 @@ test('cells keep the shared parameters, but no lies if all lies are tried', () =
   assert.equal(baseOf(scenario, depth, { n: 7, bad: [0, 3] }), 'v=1&alg=om&n=7&rule=flat&t=2');
 });
 
-test('no map keeps the lies and interventions that were made for one run', () => {
+test('no map keeps the lies and faults that were made for one run', () => {
   const found = 'v=1&alg=benor&n=6&bad=5&adv=scripted&say=1-1-5-0-b&do=9-crash-1';
   const runs = { ...OM, about: /** @type {const} */ ('runs') };
   const ofNetwork = {

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/colored-text.js';
 import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/link.js';
-import { reportOf } from '../../www/ui/problems.js';
+import { reportOf } from '../../www/ui/notices.js';
 import { qrPath } from '../../www/ui/qr-code.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';

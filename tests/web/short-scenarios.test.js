@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { citationOf } from '../../www/ui/dialogs/export.js';
-import { reportOf } from '../../www/ui/problems.js';
+import { reportOf } from '../../www/ui/notices.js';
 import { caption } from '../../www/views/map/view.js';
 import { storeAt } from './store.js';
 

@@ -21,7 +21,7 @@ const after = (state, ...actions) => actions.reduce(reduce, state);
 test('a state can be written as JSON and read again', () => {
   const state = after(
     READY,
-    { type: 'select', pick: { kind: 'node', id: 2 } },
+    { type: 'select', target: { kind: 'node', id: 2 } },
     { type: 'seek', t: 17 },
   );
   assert.deepEqual(JSON.parse(JSON.stringify(state)), state);
@@ -31,8 +31,8 @@ test('an action that changes nothing returns the same object', () => {
   assert.equal(reduce(READY, { type: 'seek', t: 0 }).t, 0);
   const sought = reduce(READY, { type: 'seek', t: 5 });
   assert.equal(reduce(sought, { type: 'seek', t: 5 }), sought);
-  const chosen = reduce(READY, { type: 'hover', pick: { kind: 'message', id: 1 } });
-  assert.equal(reduce(chosen, { type: 'hover', pick: { kind: 'message', id: 1 } }), chosen);
+  const chosen = reduce(READY, { type: 'hover', target: { kind: 'message', id: 1 } });
+  assert.equal(reduce(chosen, { type: 'hover', target: { kind: 'message', id: 1 } }), chosen);
 });
 
 test('the playhead is a whole tick inside the run', () => {

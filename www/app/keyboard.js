@@ -37,7 +37,7 @@ const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
  * @param {State} state @returns {Action} */
 function escapeAction({ why, selection }) {
   if (why !== null) return { type: 'why', row: null };
-  return selection ? { type: 'select', pick: null } : { type: 'settings', open: false };
+  return selection ? { type: 'select', target: null } : { type: 'settings', open: false };
 }
 
 /** @param {Store} store @param {Commands} commands

@@ -20,7 +20,7 @@ import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/node-names.js';
 import { mountWarning } from '../ui/drafts.js';
 import { setTimer, sleep } from '../platform/browser.js';
-import { createSpeaker } from '../ui/speaker.js';
+import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
@@ -98,7 +98,7 @@ function syncWindowTitle(store) {
  * @param {Pick<PageOptions, 'href' | 'thumbnails' | 'languageMenu'>} options
  * @returns {Record<string, () => void>} */
 function parts(store, commands, lessons, frame, documents, { href, thumbnails, languageMenu }) {
-  const say = createSpeaker(byId('live-region'), setTimer);
+  const say = createAnnouncer(byId('live-region'), setTimer);
   return {
     unsaved: () =>
       mountWarning(byId('unsaved'), { documents, unsavedAnswers: lessons.unsavedAnswers }),

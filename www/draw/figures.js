@@ -93,7 +93,7 @@ const liarsAmongCrashes = oncePer((/** @type {Pick<Run, 'trace' | 'index'>} */ {
  * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} node
  */
 export const wearsMask = (run, t, node) =>
-  run.index.interventions.traitor(t, node) && (liarsAmongCrashes(run)?.has(node) ?? true);
+  run.index.faults.traitor(t, node) && (liarsAmongCrashes(run)?.has(node) ?? true);
 
 /** @param {Pen} pen */
 export function mask(pen) {

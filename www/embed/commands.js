@@ -3,7 +3,7 @@
 
 import { t } from '../i18n/index.js';
 import { readPalette } from '../draw/palette.js';
-import { failureText } from '../ui/program-failure.js';
+import { failureText } from '../ui/notices.js';
 import { titleOf } from '../ui/node-names.js';
 import { asSvg } from '../ui/picture.js';
 import { csvOf } from '../trace/csv.js';
@@ -222,7 +222,10 @@ export function commandsFor(services) {
         return refused('node', String(node), `0–${n - 1}`);
       }
       return running(() =>
-        store.dispatch({ type: 'select', pick: node === null ? null : { kind: 'node', id: node } }),
+        store.dispatch({
+          type: 'select',
+          target: node === null ? null : { kind: 'node', id: node },
+        }),
       );
     },
     speed: ({ speed }) => {

@@ -27,9 +27,9 @@ export const errorText = (error) => t(`core-errors.${error.reason}`, fieldsOf(er
 /** @param {Notice} notice */
 export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));
 
-/** @param {InterventionReport} intervention @returns {string} why it changed nothing */
-export const missedText = (intervention) =>
-  t(`core-missed.${intervention.missed ?? 'unreached'}`, fieldsOf(intervention));
+/** @param {InterventionReport} fault @returns {string} why it changed nothing */
+export const missedText = (fault) =>
+  t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
 
 /** @param {SearchReport} report @returns {string} what is known of the lies */
 export const searchText = (report) =>

@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { fullName } from '../ui/node-names.js';
 import { pendingMessages } from '../store/fault-schedule.js';
-import { about } from '../ui/fault-menus.js';
+import { subjectOf } from '../ui/fault-menus.js';
 import { valueNumber, valueWord } from '../ui/value.js';
 import { answerButton, drawText, outcome } from './templates.js';
 import { listOf, withParams } from '../trace/scenario.js';
@@ -174,7 +174,7 @@ export function createLies(store, control) {
       );
     });
     return html`<fieldset class="lie-form">
-      <legend>${name(group.path[group.path.length - 1])} · ${about(now, group)}</legend>
+      <legend>${name(group.path[group.path.length - 1])} · ${subjectOf(now, group)}</legend>
       <ul class="answers">${buttons}</ul></fieldset>`;
   }
 

@@ -23,9 +23,9 @@ import { valueName } from '../trace/votes.js';
 /**
  * What made a branch, for its name. A message is from `node` to `peer`.
  * @typedef {{ kind: Fault['kind'] | 'corrupt' | 'restore' | 'say' | 'remove', t: number,
- *   node?: number, peer?: number, value?: number | string }} Intervention
+ *   node?: number, peer?: number, value?: number | string }} FaultEdit
  */
-/** @typedef {{ text: string, intervention: Intervention }} Branch `text` is its scenario */
+/** @typedef {{ text: string, edit: FaultEdit }} Branch `text` is its scenario */
 
 /** The name of a message in the fault schedule: sender, receiver and count.
  * @param {Run} run @param {number} message */
@@ -34,7 +34,7 @@ function messageName({ trace, index }, message) {
   let count = 0;
   for (let id = 0; id <= message; id++) {
     const same = from[id] === from[message] && to[id] === to[message];
-    if (same && !index.interventions.isExtra(id)) count += 1;
+    if (same && !index.faults.isExtra(id)) count += 1;
   }
   return `${from[message]}-${to[message]}-${count}`;
 }
@@ -64,7 +64,7 @@ export function addFault(now, fault) {
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   return {
     text: withParams(now.scenario, { do: [...pastEntries(now), entryOf(now, fault)] }),
-    intervention: { ...fault, ...ends, t: now.t },
+    edit: { ...fault, ...ends, t: now.t },
   };
 }
 
@@ -72,7 +72,7 @@ export function addFault(now, fault) {
 export function removeFault({ run, scenario, t }, index) {
   const entries = (run.report.interventions ?? []).map(({ text }) => text);
   entries.splice(index, 1);
-  return { text: withParams(scenario, { do: entries }), intervention: { kind: 'remove', t } };
+  return { text: withParams(scenario, { do: entries }), edit: { kind: 'remove', t } };
 }
 
 /** Whether a fault can still change a message.
@@ -106,13 +106,13 @@ export function toggledFromStart(text, valid, node) {
  * @param {RunMoment} now @param {number} node @returns {Branch} */
 export function toggleFaulty(now, node) {
   const { run, scenario, valid, t } = now;
-  const wasFaulty = run.index.interventions.traitor(t, node);
+  const wasFaulty = run.index.faults.traitor(t, node);
   const { m = null, f = null } = valid.values;
   const text =
     t === 0 && wasFaulty === valid.bad.includes(node)
       ? withParams(scenario, { pick: null, m, f, ...toggledFromStart(scenario, valid, node) })
       : addFault(now, { kind: 'turn', node }).text;
-  return { text, intervention: { kind: wasFaulty ? 'restore' : 'corrupt', node, t } };
+  return { text, edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, t } };
 }
 
 /** @param {string} lie an entry of `say` @returns {string} the name of its message */
@@ -129,7 +129,7 @@ export function setLies(now, node, targets, value) {
   const lies = value === null ? [] : targets.map((target) => `${target}-${value}`);
   return {
     text: withParams(now.scenario, { say: [...others, ...lies], do: pastEntries(now) }),
-    intervention: { kind: 'say', node, t: now.t },
+    edit: { kind: 'say', node, t: now.t },
   };
 }
 

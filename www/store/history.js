@@ -3,7 +3,7 @@
 
 import { paramsOf, withoutParams, changedKeys } from '../trace/scenario.js';
 
-/** @import { Intervention } from './fault-schedule.js' */
+/** @import { FaultEdit } from './fault-schedule.js' */
 
 /**
  * @typedef {object} Step
@@ -12,7 +12,7 @@ import { paramsOf, withoutParams, changedKeys } from '../trace/scenario.js';
  * @property {number} t the playhead when it was left
  * @property {number | null} parent the step before it
  * @property {number | null} next where a redo goes
- * @property {Intervention | null} intervention what made this branch of its parent; null for any
+ * @property {FaultEdit | null} edit what made this branch of its parent; null for any
  *   other change
  * @property {boolean} whileMoving it was made while a slider moved
  * @property {boolean} madeHere the reader made it on this page, and did not open it
@@ -87,7 +87,7 @@ function trimmed(history) {
   return {
     ...history,
     steps: steps.map((step) =>
-      step.parent === oldest.id ? { ...step, parent: null, intervention: null } : step,
+      step.parent === oldest.id ? { ...step, parent: null, edit: null } : step,
     ),
   };
 }
@@ -95,12 +95,12 @@ function trimmed(history) {
 /**
  * Adds a scenario that was opened, and makes it the current step.
  * @param {History} history
- * @param {{ text: string, intervention?: Intervention | null, whileMoving?: boolean,
+ * @param {{ text: string, edit?: FaultEdit | null, whileMoving?: boolean,
  *   madeHere?: boolean }} opened
  * @returns {History}
  */
 export function withStep(history, opened) {
-  const { text, intervention = null, whileMoving = false, madeHere = false } = opened;
+  const { text, edit = null, whileMoving = false, madeHere = false } = opened;
   const step = current(history);
   if (step?.text === text) return history;
   const known = history.steps.find((one) => one.parent === history.at && one.text === text);
@@ -115,7 +115,7 @@ export function withStep(history, opened) {
     t: 0,
     parent: history.at,
     next: null,
-    intervention,
+    edit,
     whileMoving,
     madeHere,
   };
@@ -124,14 +124,14 @@ export function withStep(history, opened) {
 }
 
 /**
- * The branches of the run on the page: the run without interventions, and one for each
- * intervention.
+ * The branches of the run on the page: the run without faults, and one for each
+ * edit.
  * @param {History} history
  * @returns {{ step: Step, depth: number }[]} each after the one that it forked from
  */
 export function branchesOf(history) {
   let root = current(history);
-  while (root?.intervention && root.parent !== null) root = stepOf(history, root.parent);
+  while (root?.edit && root.parent !== null) root = stepOf(history, root.parent);
   if (root === null) return [];
   return below(history, root, 0);
 }
@@ -139,6 +139,6 @@ export function branchesOf(history) {
 /** @param {History} history @param {Step} step @param {number} depth
  * @returns {{ step: Step, depth: number }[]} */
 function below(history, step, depth) {
-  const forks = history.steps.filter((one) => one.parent === step.id && one.intervention !== null);
+  const forks = history.steps.filter((one) => one.parent === step.id && one.edit !== null);
   return [{ step, depth }, ...forks.flatMap((one) => below(history, one, depth + 1))];
 }

@@ -2,39 +2,39 @@
 
 import { isolateName } from '../i18n/given-name.js';
 import { movedTo, withPlayhead, withStep } from './history.js';
-import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, samePick } from './state.js';
+import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, sameTarget } from './state.js';
 import { isWithheld, withLesson } from './lesson-state.js';
 
-/** @import { Action, Pick, State } from './state.js' */
+/** @import { Action, Target, State } from './state.js' */
 
 /** What stays selected when a run changes. Only a branch has the same messages.
  * @param {State} state */
 function selectionAfterEdit({ opened, selection }) {
   if (opened?.from === 'settings') return selection?.kind === 'node' ? selection : null;
-  return ['intervention', 'history'].includes(opened?.from ?? '') ? selection : null;
+  return ['faults', 'history'].includes(opened?.from ?? '') ? selection : null;
 }
 
 /** @param {State} state @param {string} text the scenario that was opened */
 function historyWith({ history, opened }, text) {
   if (!text || !opened) return history;
-  const { from, play, intervention } = opened;
+  const { from, play, edit } = opened;
   return withStep(history, {
     text,
-    intervention,
+    edit,
     whileMoving: from === 'settings' && !play,
-    madeHere: from === 'settings' || from === 'intervention',
+    madeHere: from === 'settings' || from === 'faults',
   });
 }
 
-/** The stage follows the item that was selected last. @param {Pick | null} pick */
-function followingItem(pick) {
-  return pick?.kind === 'item' ? { followedItem: pick.id } : {};
+/** The stage follows the item that was selected last. @param {Target | null} target */
+function followingItem(target) {
+  return target?.kind === 'item' ? { followedItem: target.id } : {};
 }
 
-/** @param {Pick | null} pick @param {number} n @param {number} messages */
-function ifInRun(pick, n, messages) {
+/** @param {Target | null} target @param {number} n @param {number} messages */
+function ifInRun(target, n, messages) {
   const counts = { node: n, message: messages, item: 0, block: 0 };
-  return pick !== null && pick.id < counts[pick.kind] ? pick : null;
+  return target !== null && target.id < counts[target.kind] ? target : null;
 }
 
 /**
@@ -43,12 +43,12 @@ function ifInRun(pick, n, messages) {
  *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
  */
 const CHANGES = {
-  open: (state, { text, from, play = false, intervention = null, step = null }) => {
+  open: (state, { text, from, play = false, edit = null, step = null }) => {
     const edited = from === 'settings';
     const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
     return {
       ...(from === 'lesson' ? {} : withLesson(state, null)),
-      opened: { text, from, play, intervention },
+      opened: { text, from, play, edit },
       playing: false,
       history: movedTo(withPlayhead(state.history, state.t), step),
       ...(edited
@@ -119,15 +119,15 @@ const CHANGES = {
     return { playing: true, notStarted: false, t: state.t >= state.ticks ? 0 : state.t };
   },
   speed: (_, { speed }) => ({ speed }),
-  select: (state, { pick }) =>
-    samePick(state.selection, pick)
+  select: (state, { target }) =>
+    sameTarget(state.selection, target)
       ? {}
       : {
-          selection: pick,
-          why: pick === null ? null : state.why,
-          ...followingItem(pick),
+          selection: target,
+          why: target === null ? null : state.why,
+          ...followingItem(target),
         },
-  hover: (state, { pick }) => (samePick(state.hover, pick) ? {} : { hover: pick }),
+  hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   followItem: (_, { item }) => ({ followedItem: item }),
   layout: (_, { layout }) => ({ layout }),
   why: (_, { row }) => ({ why: row }),

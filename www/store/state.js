@@ -6,13 +6,13 @@ import { decodeValue } from '../trace/scenario.js';
 
 /** @import { InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
 /** @import { MapCell, Plan, MapRequest } from './map.js' */
-/** @import { Intervention } from './fault-schedule.js' */
+/** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
 
 /** @typedef {'starting' | 'running' | 'ready' | 'asking' | 'refused' | 'stopped'
  *   | 'failed'} Phase */
-/** @typedef {{ kind: 'node' | 'message' | 'item' | 'block', id: number }} Pick what is selected or
+/** @typedef {{ kind: 'node' | 'message' | 'item' | 'block', id: number }} Target what is selected or
  *   hovered */
 /** @typedef {import('../trace/time-scale.js').By} By */
 /** @typedef {{ by: By, zoom: number, folded: number | null }} ViewSettings the time scale, the
@@ -30,10 +30,10 @@ import { decodeValue } from '../trace/scenario.js';
  * The scenario that was opened last.
  * @typedef {object} Opened
  * @property {string} text as it was written
- * @property {'link' | 'gallery' | 'settings' | 'intervention' | 'history' | 'file'
+ * @property {'link' | 'gallery' | 'settings' | 'faults' | 'history' | 'file'
  *   | 'lesson'} from
  * @property {boolean} play start playing as soon as the run is ready
- * @property {Intervention | null} intervention what makes this branch of a run
+ * @property {FaultEdit | null} edit what makes this branch of a run
  */
 
 /**
@@ -142,7 +142,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
  * @property {boolean} playing @property {number} speed
  * @property {boolean} notStarted nothing was played yet: the big Play button is shown
- * @property {Pick | null} selection @property {Pick | null} hover
+ * @property {Target | null} selection @property {Target | null} hover
  * @property {number | null} followedItem the item whose spread the stage shows
  * @property {Layout} layout
  * @property {boolean} hideTraitors
@@ -196,7 +196,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'answered', change: Details }
  *   | { type: 'tick', t: number } | { type: 'seek', t: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
- *   | { type: 'select', pick: Pick | null } | { type: 'hover', pick: Pick | null }
+ *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
  *   | { type: 'followItem', item: number | null } | { type: 'layout', layout: Layout }
  *   | { type: 'why', row: number | null }
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
@@ -372,8 +372,8 @@ export const showNotice = (code, message) => ({
   notice: { code, key: null, message },
 });
 
-/** @param {Pick | null} a @param {Pick | null} b */
-export function samePick(a, b) {
+/** @param {Target | null} a @param {Target | null} b */
+export function sameTarget(a, b) {
   return a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
 }
 

@@ -114,7 +114,7 @@ function isReturning(t, departed, arrived, never) {
 /**
  * @param {Trace} trace
  * @param {Uint32Array} left  messages, by departure
- * @param {Uint32Array} forged  messages that an intervention changed
+ * @param {Uint32Array} forged  messages that a fault changed
  * @returns {Provenance}
  */
 function provenance({ header, messages, hops, signatures }, left, forged) {

@@ -3,7 +3,7 @@
 // drags the playhead.
 
 import { chainOf } from './chain.js';
-import { interventionsOf } from './interventions.js';
+import { faultsOf } from './faults.js';
 import { itemsOf } from './items.js';
 import { ledgerOf } from './ledger.js';
 import { knowledge } from './knowledge.js';
@@ -15,7 +15,7 @@ import { trafficOf } from './message-types.js';
 import { voteHistory } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Interventions } from './interventions.js' */
+/** @import { Faults } from './faults.js' */
 /** @import { InTransit, Provenance } from './messages.js' */
 /** @import { Knowledge } from './knowledge.js' */
 /** @import { Network } from './network.js' */
@@ -33,7 +33,7 @@ import { voteHistory } from './votes.js';
  *   ledger: Ledger | null, traffic: Traffic | null, network: Network | null}} Parts
  */
 /** @typedef {InTransit & Knowledge & Timeline & Provenance & Parts
- *   & {interventions: Interventions}} Index */
+ *   & {faults: Faults}} Index */
 
 /**
  * @param {Trace} trace
@@ -96,6 +96,6 @@ function* build(trace) {
     network: net,
     ledger: ledgerOf(trace, kinds, items, chain),
     traffic: trafficOf(trace),
-    interventions: interventionsOf(trace, kinds),
+    faults: faultsOf(trace, kinds),
   };
 }

@@ -65,7 +65,7 @@ function variantsOf(run, event) {
   const relay = sourcesOf(run, event).length > 0;
   const proposal = index.votes && message !== null && trace.messages.phase[message] === 2;
   return [
-    index.interventions.detail(row)?.payload && 'payload',
+    index.faults.detail(row)?.payload && 'payload',
     generals && lie && (relay ? 'false-relay' : 'false-order'),
     relay && 'relay',
     message !== null && programKindOf(trace, message) && 'named',
@@ -131,7 +131,7 @@ function argumentsOf(run, event) {
   const letter = kind === 'withhold' ? held : event.letter;
   const value = markedValue(trace.header, letter);
   const sources = sourcesOf(run, event).map(name);
-  const detail = index.interventions.detail(row);
+  const detail = index.faults.detail(row);
   return {
     node: name(node),
     peer: peer === null || peer === node ? t('event-itself') : name(peer),
@@ -222,7 +222,7 @@ export function eventSentence(run, row, hideTraitors = false) {
 export function eventButton(store, run, row, { classes = '', isCurrent = false } = {}) {
   const { message, lie, tick } = eventOf(run, row);
   const hover = (/** @type {number | null} */ id) =>
-    store.dispatch({ type: 'hover', pick: id === null ? null : { kind: 'message', id } });
+    store.dispatch({ type: 'hover', target: id === null ? null : { kind: 'message', id } });
   return html`<button class="event ${lie ? 'event-lie' : ''} ${classes}" data-row=${row}
     aria-current=${isCurrent}
     @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}

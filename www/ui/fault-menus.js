@@ -25,7 +25,7 @@ import { nodeNamesOf } from './node-names.js';
 import { markedValue, voteWord } from './value.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Fault, Intervention, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
+/** @import { Fault, FaultEdit, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -84,8 +84,8 @@ function valueText(run, value) {
   return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
 }
 
-/** The name of a branch. @param {Intervention} edit @param {Run} run @param {boolean} hideTraitors */
-export function interventionName({ kind, node = 0, peer = 0, value }, run, hideTraitors) {
+/** The name of a branch. @param {FaultEdit} edit @param {Run} run @param {boolean} hideTraitors */
+export function branchName({ kind, node = 0, peer = 0, value }, run, hideTraitors) {
   if (hideTraitors && ['corrupt', 'restore', 'say'].includes(kind)) return t('fault-hidden');
   const { name, commander } = nodeNamesOf(run.trace.header);
   return t(`fault-branch.${kind}`, {
@@ -97,7 +97,7 @@ export function interventionName({ kind, node = 0, peer = 0, value }, run, hideT
 }
 
 /** What a group of messages is about. @param {Run} run @param {MessageGroup} group */
-export function about({ trace: { header }, index }, { path, round, phase }) {
+export function subjectOf({ trace: { header }, index }, { path, round, phase }) {
   const { name } = nodeNamesOf(header);
   if (header.commander === null) {
     if (header.traits.relays && round > 1)
@@ -147,7 +147,7 @@ function lieForms(menu, node) {
       continue;
     }
     forms.push(html`<fieldset class="lie-form" data-group=${key}>
-      <legend>${about(menu.run, group)}</legend>
+      <legend>${subjectOf(menu.run, group)}</legend>
       <ul>${lines.length > 1 ? lieSelect(menu, node, `all-${key}`, lines) : nothing}
         ${lines.map((line) => lieSelect(menu, node, line.target, [line]))}</ul></fieldset>`);
   }
@@ -162,7 +162,7 @@ function cutForm(menu, node) {
   const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
   const peers = [...Array(n).keys()]
     .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
-    .filter((peer) => !menu.run.index.interventions.isCut(menu.t, node, peer));
+    .filter((peer) => !menu.run.index.faults.isCut(menu.t, node, peer));
   if (peers.length === 0) return nothing;
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
   const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
@@ -196,7 +196,7 @@ function messagesInTransit({ run, t: tick, name, dispatch }, node) {
   const chips = ids.slice(0, IN_TRANSIT_MAX).map((id) => {
     const [direction, peer] = from[id] === node ? ['to', to[id]] : ['from', from[id]];
     return html`<li><button class="chip" data-under-way=${id}
-      @click=${() => dispatch({ type: 'select', pick: { kind: 'message', id } })}>
+      @click=${() => dispatch({ type: 'select', target: { kind: 'message', id } })}>
       ${contentOf(run, id)} <span>${t(`fault-direction.${direction}`, { node: name(peer) })}</span>
     </button></li>`;
   });
@@ -208,7 +208,7 @@ function messagesInTransit({ run, t: tick, name, dispatch }, node) {
 
 /** @param {Menu} menu @param {number} node */
 function nodeActions(menu, node) {
-  const faults = menu.run.index.interventions;
+  const faults = menu.run.index.faults;
   const { commander, timers, payments } = menu.run.trace.header.traits;
   if (faults.crashed(menu.t, node)) {
     return html`<p class="small">${t('fault-crashed')}</p>
@@ -236,7 +236,7 @@ function nodeActions(menu, node) {
 /** The faults that a node can get at the playhead.
  * @param {State} state @param {Store} store @param {Run} run @param {number} node
  * @param {Commands} commands */
-export function nodeInterventions(state, store, run, node, commands) {
+export function nodeFaultMenu(state, store, run, node, commands) {
   const menu = menuOf(state, store, run, commands);
   return menu ? section('node', t('fault-title'), nodeActions(menu, node)) : nothing;
 }
@@ -257,7 +257,7 @@ function alterButtons(menu, message) {
 /** @param {Menu} menu @param {number} message */
 function messageActions(menu, message) {
   const { run, dispatch } = menu;
-  if (run.index.interventions.isExtra(message)) return nothing;
+  if (run.index.faults.isExtra(message)) return nothing;
   const { queued, departed, arrived } = run.trace.messages;
   const sentAt = Math.max(queued[message], departed[message]);
   if (!isInTransit(run, message, menu.t)) {
@@ -281,10 +281,10 @@ function messageActions(menu, message) {
 /** The faults that a message has, and those that it can get at the playhead.
  * @param {State} state @param {Store} store @param {Run} run @param {number} message
  * @param {Commands} commands */
-export function messageInterventions(state, store, run, message, commands) {
+export function messageFaultMenu(state, store, run, message, commands) {
   const menu = menuOf(state, store, run, commands);
   if (!menu) return nothing;
-  const kinds = new Set(run.index.interventions.to(message).map(({ kind }) => kind));
+  const kinds = new Set(run.index.faults.to(message).map(({ kind }) => kind));
   const applied = [...kinds].map(
     (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
   );
@@ -293,7 +293,7 @@ export function messageInterventions(state, store, run, message, commands) {
 
 /** The fault schedule. Each entry can be removed. For one without effect, the list says why.
  * @param {State} state @param {Store} store @param {Run} run @param {Commands} commands */
-export function interventionList(state, store, run, commands) {
+export function faultList(state, store, run, commands) {
   const entries = run.report.interventions ?? [];
   const menu = entries.length > 0 && menuOf(state, store, run, commands);
   if (!menu) return nothing;

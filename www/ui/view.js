@@ -7,7 +7,7 @@ import { readPalette } from '../draw/palette.js';
 import { show, svgPen } from '../draw/svg.js';
 
 /** @import { Picture } from './picture.js' */
-/** @import { Pick as Selection, State } from '../store/state.js' */
+/** @import { Target, State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 
 /**
@@ -132,7 +132,7 @@ export function paintCanvas(canvas, { size, draw }, zoom = 1) {
 }
 
 /** Reads `data-node`, `data-message`, `data-item` or `data-block` under the pointer.
- * @param {Pick<Event, 'target'>} event @returns {Selection | null} */
+ * @param {Pick<Event, 'target'>} event @returns {Target | null} */
 export function selectionAt({ target }) {
   for (const kind of /** @type {const} */ (['node', 'message', 'item', 'block'])) {
     const id = /** @type {Element} */ (target)
@@ -151,16 +151,16 @@ export function selectClicked(store, event) {
   const { selection } = store.state();
   const isSelected = selection?.kind === clicked.kind && selection.id === clicked.id;
   const isButton = /** @type {Element} */ (event.target).closest('button') !== null;
-  store.dispatch({ type: 'select', pick: isSelected && isButton ? null : clicked });
+  store.dispatch({ type: 'select', target: isSelected && isButton ? null : clicked });
 }
 
 /** Highlights in all views what the pointer is over in this one.
- * @param {Host} host @param {(event: PointerEvent) => Selection | null} [hitTest] */
+ * @param {Host} host @param {(event: PointerEvent) => Target | null} [hitTest] */
 export function trackHover({ el, store, signal }, hitTest = selectionAt) {
-  /** @param {Selection | null} target */
+  /** @param {Target | null} target */
   const hover = (target) => {
     el.classList.toggle('points', target !== null);
-    store.dispatch({ type: 'hover', pick: target });
+    store.dispatch({ type: 'hover', target: target });
   };
   el.addEventListener('pointermove', (event) => hover(hitTest(event)), { signal });
   el.addEventListener('pointerleave', () => hover(null), { signal });

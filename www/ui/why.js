@@ -27,7 +27,7 @@ export function questionOf({ trace: { header, rows } }, row) {
 
 /** @param {Store} store @param {Run} run @param {number} row */
 export function ask(store, run, row) {
-  store.dispatch({ type: 'select', pick: { kind: 'node', id: run.trace.rows.node[row] } });
+  store.dispatch({ type: 'select', target: { kind: 'node', id: run.trace.rows.node[row] } });
   store.dispatch({ type: 'why', row });
 }
 
@@ -62,11 +62,11 @@ function pivots({ reportTree, preview, t: now }, store, run, row) {
   const items = ids.slice(0, REPORTS_MAX).map((id) => {
     const value = markedValue(trace.header, valueName(trace.header, trace.messages.value[id]));
     const path = [...run.index.path(id), trace.messages.to[id]].map(name).join(' › ');
-    const pick = /** @type {const} */ ({ kind: 'message', id });
+    const target = /** @type {const} */ ({ kind: 'message', id });
     return html`<li><button class="plain pivot"
-      @pointerenter=${() => store.dispatch({ type: 'hover', pick })}
-      @pointerleave=${() => store.dispatch({ type: 'hover', pick: null })}
-      @click=${() => store.dispatch({ type: 'select', pick })}>
+      @pointerenter=${() => store.dispatch({ type: 'hover', target })}
+      @pointerleave=${() => store.dispatch({ type: 'hover', target: null })}
+      @click=${() => store.dispatch({ type: 'select', target })}>
       <span>${capitalize(path)}: ${coloredText(value)}</span>
     </button></li>`;
   });

@@ -56,7 +56,7 @@ function otherStore(store) {
       };
     },
     dispatch: (action) => {
-      if (!('pick' in action) || action.pick?.kind !== 'message') store.dispatch(action);
+      if (!('target' in action) || action.target?.kind !== 'message') store.dispatch(action);
     },
   };
 }
@@ -190,7 +190,7 @@ function viewPart(store, here, there) {
       @change=${(/** @type {Event} */ event) =>
         store.dispatch({
           type: 'select',
-          pick: {
+          target: {
             kind: 'node',
             id: Number(inputValue(event)),
           },
@@ -305,7 +305,7 @@ function headOf(store, { openRun, endComparison }) {
 export const differInRule = (one, other) =>
   one?.traits.commander && other?.traits.commander && one.values.rule !== other.values.rule;
 
-/** The same with other chance. Interventions are left out: they fit only one run.
+/** The same with other chance. Faults are left out: they fit only one run.
  * @param {string} scenario @param {string} seed */
 export const withSeed = (scenario, seed) => withParams(scenario, { title: null, seed, do: null });
 

@@ -12,7 +12,7 @@ import { valueName } from '../trace/votes.js';
 import { defineView, paint, trackHover } from '../ui/view.js';
 
 /** @import { Pen, Size } from '../draw/pen.js' */
-/** @import { Pick, State } from '../store/state.js' */
+/** @import { Target, State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Cells } from '../trace/csv.js' */
 /** @import { Trace } from '../trace/decode.js' */
@@ -41,7 +41,8 @@ export const mount = defineView((host) => {
     const hit = hitTest(event);
     if (!hit) return;
     store.dispatch({ type: 'seek', t: hit.t });
-    if (hit.node !== null) store.dispatch({ type: 'select', pick: { kind: 'node', id: hit.node } });
+    if (hit.node !== null)
+      store.dispatch({ type: 'select', target: { kind: 'node', id: hit.node } });
   }
   /** @param {MouseEvent} event */
   function onDrag(event) {
@@ -172,8 +173,8 @@ export function votesAt({ t: tick, chart, stripTop, cell, nodes, left, step, eve
  * @property {Index} index
  * @property {VoteHistory} votes
  * @property {number} t
- * @property {Pick | null} selection
- * @property {Pick | null} hover
+ * @property {Target | null} selection
+ * @property {Target | null} hover
  * @property {boolean} hideTraitors
  */
 
@@ -380,7 +381,7 @@ function cellsOf(scene, layout) {
           round,
           box,
           later: round > over,
-          faulty: !hideTraitors && index.interventions.traitor(votes.endOf(round), node),
+          faulty: !hideTraitors && index.faults.traitor(votes.endOf(round), node),
         },
       ];
     }),
@@ -452,7 +453,7 @@ function drawRows(pen, scene, { nodes, cell, stripTop, left: side, size }) {
     const marked = [selection, hover].some(
       (target) => target?.kind === 'node' && target.id === node,
     );
-    const faulty = !hideTraitors && index.interventions.traitor(tick, node);
+    const faulty = !hideTraitors && index.faults.traitor(tick, node);
     if (faulty) pen.group({ x: side - 31, y: y + cell / 2, scale: 0.42 }, () => mask(pen));
     if (row % stride === 0 || marked) {
       pen.text(String(node), side - 5, y + cell / 2 + 4, marked ? 'axis-end-strong' : 'axis-end');

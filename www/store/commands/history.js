@@ -32,7 +32,7 @@ export function createHistoryCommands(store, client, openRun) {
     openStep: (id) => open(stepOf(store.state().history, id)),
     /** Opens the run with an edited fault schedule. If the core refuses it, for example because it
      * has too many entries, the run on the page stays. @param {Branch} branch */
-    async openBranch({ text, intervention }) {
+    async openBranch({ text, edit }) {
       const { history, opened, t } = store.state();
       const scenario = atTick(withoutStaleLabels(history, text), t);
       // If the worker is broken, the run says so.
@@ -40,7 +40,7 @@ export function createHistoryCommands(store, client, openRun) {
       if (store.state().opened !== opened) return;
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
       if (error) store.dispatch(showNotice(error.code, errorText(error)));
-      else await openRun(scenario, { from: 'intervention', intervention, confirmed: true });
+      else await openRun(scenario, { from: 'faults', edit, confirmed: true });
     },
   };
 }

@@ -99,7 +99,7 @@ function failureOf(cause) {
   return { type: 'failed', notice: { code, key: null, detail, message } };
 }
 
-/** Notices about a finished run: it is not the shared one, or an intervention changed nothing.
+/** Notices about a finished run: it is not the shared one, or a fault changed nothing.
  * @param {Request} request @param {Preview} preview @param {RunAnswer['report']} report
  * @returns {Action[]} */
 function noticesAfterRun(request, preview, { digest, interventions = [] }) {
@@ -162,7 +162,7 @@ export function createOpenRun(store, client, endOthers) {
   async function run(request, preview, signal) {
     const read = readAction(request, preview);
     // A branch takes the place of the run on the page at once, without an empty stage between them.
-    const isBranch = ['intervention', 'history'].includes(request.from);
+    const isBranch = ['faults', 'history'].includes(request.from);
     const replaces = isBranch && isQuick(preview) && store.state().phase === 'ready';
     if (!replaces) {
       store.attach(null);

@@ -1,11 +1,11 @@
-// The branches of a run. Every intervention starts a branch, which is a run of its own. The list
+// The branches of a run. Every edit starts a branch, which is a run of its own. The list
 // opens a branch or compares it; two buttons undo and redo changes.
 
 import { html, nothing } from 'lit';
 import { strings } from '../../i18n/strings.js';
 import { branchesOf, current, redoStep, undoStep } from '../../store/history.js';
 import { linkText } from '../../store/link.js';
-import { interventionName } from '../../ui/fault-menus.js';
+import { branchName } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
 import { defineView } from '../../ui/view.js';
 import { viewsOf } from '../index.js';
@@ -22,9 +22,7 @@ const words = strings.interventions;
 function nameOf(store, step) {
   const run = store.run();
   const { hideTraitors } = store.state();
-  return step.intervention && run
-    ? interventionName(step.intervention, run, hideTraitors)
-    : words.trunk;
+  return step.edit && run ? branchName(step.edit, run, hideTraitors) : words.trunk;
 }
 
 /** @param {Store} store @param {Commands} commands @param {Step} step */
@@ -42,7 +40,7 @@ function branch(state, store, commands, { step, depth }) {
   const others = !here && viewsOf(state).some((view) => view.name === 'compare');
   return html`<li class="branch" data-branch=${step.id} data-depth=${depth}>
     <button class="chip" aria-pressed=${here ? 'true' : 'false'} title=${
-      step.intervention ? words.at(name, step.intervention.t) : name
+      step.edit ? words.at(name, step.edit.t) : name
     }
       @click=${() => commands.openStep(step.id)}>${name}</button>
     ${

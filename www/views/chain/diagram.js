@@ -11,7 +11,7 @@ import { versionLetter } from '../../ui/item-names.js';
 import { formatTime } from '../payment-text.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Pick } from '../../store/state.js' */
+/** @import { Target } from '../../store/state.js' */
 /** @import { Block, Chain } from '../../trace/chain.js' */
 
 /**
@@ -160,8 +160,8 @@ function lastOf(blocks, main) {
  * @typedef {object} ChainScene
  * @property {Chain} chain
  * @property {number} t
- * @property {Pick | null} selection
- * @property {Pick | null} hover
+ * @property {Target | null} selection
+ * @property {Target | null} hover
  * @property {(node: number) => string} name
  * @property {number} top
  * @property {number} bottom  of the visible part
@@ -264,7 +264,7 @@ function drawBlock(pen, scene, { at, box }, block, clash) {
   const { x, y } = at(block.place);
   const [left, top] = [x - box.width / 2, y - box.height / 2];
   const isStale = chain.orphaned(tick, block.place);
-  const is = (/** @type {Pick | null} */ target) =>
+  const is = (/** @type {Target | null} */ target) =>
     target?.kind === 'block' && target.id === block.id;
   const mine =
     (selection?.kind === 'node' && selection.id === block.miner) ||

@@ -60,7 +60,7 @@ function moments({ number }, store, run) {
   /** @param {number} position */
   const go = (position) => () => {
     store.dispatch({ type: 'seek', t: all[position].t });
-    store.dispatch({ type: 'select', pick: { kind: 'node', id: all[position].node } });
+    store.dispatch({ type: 'select', target: { kind: 'node', id: all[position].node } });
   };
   const { name } = nodeNamesOf(run.trace.header);
   return html`<span role="status">${

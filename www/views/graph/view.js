@@ -13,7 +13,7 @@ import { defineView, paint, selectionAt, trackHover } from '../../ui/view.js';
 import { LABEL_SIZE, layOutGraph, layOutLabels } from './layout.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
-/** @import { Pick } from '../../store/state.js' */
+/** @import { Target } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -35,7 +35,7 @@ export const mount = defineView((host) => {
   // If the graph was painted during the click, the event's own target is the whole graph.
   const select = (/** @type {MouseEvent} */ { clientX, clientY }) => {
     const target = document.elementFromPoint(clientX, clientY);
-    store.dispatch({ type: 'select', pick: target && selectionAt({ target }) });
+    store.dispatch({ type: 'select', target: target && selectionAt({ target }) });
   };
   return {
     responsive: true,
@@ -87,8 +87,8 @@ function sizeFor({ clientWidth, clientHeight }) {
  * @property {Trace} trace
  * @property {Index} index
  * @property {number} t
- * @property {Pick | null} selection
- * @property {Pick | null} hover
+ * @property {Target | null} selection
+ * @property {Target | null} hover
  * @property {boolean} hideTraitors
  * @property {string[]} names given ones, by id
  * @property {CausalPast | null} [past]  the causes of an event, if the reader asked for them
@@ -121,7 +121,7 @@ export function drawGraph(pen, scene, layout) {
 /**
  * What the pointer is over comes before what is selected.
  * @param {GraphScene} scene
- * @returns {Pick | null}
+ * @returns {Target | null}
  */
 function focus({ hover, selection }) {
   return hover ?? selection;
@@ -176,7 +176,7 @@ function sentOn({ trace: { messages }, t: tick }, arc) {
  * @returns {boolean}  a lie that may be shown was sent by now
  */
 function liesOn(scene, arc) {
-  if (scene.hideTraitors || !scene.index.interventions.everTraitor(arc.from)) return false;
+  if (scene.hideTraitors || !scene.index.faults.everTraitor(arc.from)) return false;
   const first = arc.messages.findIndex(scene.index.isLie);
   return first >= 0 && first < sentOn(scene, arc);
 }
@@ -247,7 +247,7 @@ function drawNodes(pen, scene, { nodes, radius }) {
     const picked = [scene.selection, scene.hover].some(
       (one) => one?.kind === 'node' && one.id === id,
     );
-    const traitor = !scene.hideTraitors && scene.index.interventions.traitor(scene.t, id);
+    const traitor = !scene.hideTraitors && scene.index.faults.traitor(scene.t, id);
     const held = scene.index.valueHeld(scene.t, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
     pen.group({ opacity, data: { node: id } }, () => {

@@ -7,7 +7,7 @@ import { nodeName } from '../../ui/item-names.js';
 import { COMMANDER, timeText } from '../../ui/node-names.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Pick as Selection, State } from '../../store/state.js' */
+/** @import { Target, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @typedef {{ state: State, store: Store, run: Run, commands: Commands }} Context */
@@ -42,11 +42,11 @@ export const section = (title, ...content) =>
 /** @param {string | false} text */
 export const note = (text) => (text ? html`<p class="small quiet note">${text}</p>` : null);
 
-/** @param {Store} store @param {Selection | null} pick @returns {() => void} a listener */
-export const select = (store, pick) => () => store.dispatch({ type: 'select', pick });
+/** @param {Store} store @param {Target | null} target @returns {() => void} a listener */
+export const select = (store, target) => () => store.dispatch({ type: 'select', target });
 
-/** @param {Store} store @param {Selection | null} pick @returns {() => void} a listener */
-export const hover = (store, pick) => () => store.dispatch({ type: 'hover', pick });
+/** @param {Store} store @param {Target | null} target @returns {() => void} a listener */
+export const hover = (store, target) => () => store.dispatch({ type: 'hover', target });
 
 /** @param {Store} store @param {number} tick @returns {() => void} a listener */
 export const seek = (store, tick) => () => store.dispatch({ type: 'seek', t: tick });
@@ -71,7 +71,7 @@ export function roleOf({ t: tick, preview, hideTraitors }, run, node) {
   const { traits, n = 0, bad } = preview?.valid ?? {};
   const rank = node === COMMANDER ? 'commander' : 'general';
   const role = traits?.commander ? rank : node < n ? 'peer' : 'client';
-  const faults = run?.index.interventions;
+  const faults = run?.index.faults;
   const isFaulty = !hideTraitors && Boolean(faults?.traitor(tick, node) ?? bad?.includes(node));
   const health =
     role === 'peer' && faults?.crashed(tick, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
@@ -91,7 +91,7 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
     const label = html`${role === 'client' ? t('node-client', { name }) : name}
       ${role === 'commander' ? icons.crown : null} ${isFaulty ? icons.mask : null}
       <span class="unseen">${text}</span>`;
-    /** @type {Selection | null} */
+    /** @type {Target | null} */
     const node = run && { kind: 'node', id };
     const button = html`<button class="plain name" @click=${select(store, node)}>${label}</button>`;
     return html`<tr data-node=${id}

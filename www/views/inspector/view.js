@@ -11,7 +11,7 @@ import { hasLogs, hasStates, logOf, statesAt } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
 import { coloredText } from '../../ui/colored-text.js';
 import { eventButton, signersText } from '../../ui/events.js';
-import { interventionList, messageInterventions, nodeInterventions } from '../../ui/fault-menus.js';
+import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { itemName, nodeName } from '../../ui/item-names.js';
 import { fullName, messageName, nodeNamesOf, titleOf } from '../../ui/node-names.js';
 import { markedValue, valueLabel } from '../../ui/value.js';
@@ -62,7 +62,7 @@ function runCard(context, own) {
     ${replicatedLogs(context, nodes)} ${facts(own.facts ?? [])} ${own.sections}
     ${nodeTable(context, nodes, own.columns ?? [])}
     ${note(n > NODES_MAX && t('inspector-more-nodes', { count: n - NODES_MAX }))}
-    ${interventionList(state, store, run, commands)} ${own.tools}
+    ${faultList(state, store, run, commands)} ${own.tools}
   </article>`;
 }
 
@@ -101,7 +101,7 @@ function nodeCard(context, node, own) {
     ${cardHeader(context, fullName(state, node), roleOf(state, run, node).text, own.subtitle)}
     ${facts([...(own.facts ?? []), neighbours(context, node)])} ${own.sections}
     ${whyPart(state, store, run, node)} ${nodeState(context, node)}
-    ${nodeInterventions(state, store, run, node, commands)} ${latestMessages(context, node)}
+    ${nodeFaultMenu(state, store, run, node, commands)} ${latestMessages(context, node)}
   </article>`;
 }
 
@@ -182,7 +182,7 @@ function messageCard(context, id, own) {
     ${messageValue(context, id)} ${facts([...(own.facts ?? []), ...fields])}
     ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('inspector-message.truncated'))}
     ${note(signersText(run, id))} ${own.sections}
-    ${messageInterventions(state, store, run, id, commands)} ${messageTimes(context, id)}
+    ${messageFaultMenu(state, store, run, id, commands)} ${messageTimes(context, id)}
   </article>`;
 }
 
@@ -200,7 +200,7 @@ function messageValue({ state, run: { trace, index } }, id) {
     says,
     fact(t('inspector-message.held'), valueLabel(header, messages.held[id])),
   ]);
-  const { to, isExtra } = index.interventions;
+  const { to, isExtra } = index.faults;
   if (isExtra(id) || to(id).some(({ kind }) => kind === 'alter')) return both;
   const [value, held] = letters.map((letter) => markedValue(header, letter));
   const text = isLie ? t('inspector-message.lie', { value, held }) : t('inspector-message.honest');

@@ -7,7 +7,7 @@ import { paramsOf } from '../../trace/scenario.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/node-names.js';
-import { failureText } from '../../ui/program-failure.js';
+import { failureText } from '../../ui/notices.js';
 import { countsText, markedOrders, markedValue } from '../../ui/value.js';
 
 /** @import { Verdict } from '../../pkg/types.js' */

@@ -11,10 +11,10 @@ import { playbackSectionAt, playbackSpeedAt } from '../../trace/playback-speed.j
 import { settlementOf } from '../../trace/settlement.js';
 import { latestVotes, UNSURE, valueName } from '../../trace/votes.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
-import { interventionName } from '../../ui/fault-menus.js';
+import { branchName } from '../../ui/fault-menus.js';
 import { itemName } from '../../ui/item-names.js';
 import { faultyCount, namesIn, nodeNamesOf, timeText } from '../../ui/node-names.js';
-import { STAND_MS } from '../../ui/speaker.js';
+import { READING_MS } from '../../ui/live-region.js';
 import { countsText, markedOrders, markedValue } from '../../ui/value.js';
 import { chainsText, endingOf } from './ending.js';
 
@@ -85,19 +85,19 @@ export function narrate(state, run, hint) {
 /** While the run plays, a sentence stays long enough to be read. @param {State} state @param {Run} run */
 function narratedTick({ t: tick, playing, speed }, { trace }) {
   const { from, pace } = playbackSectionAt(trace, tick);
-  return playing ? tick - ((tick - from) % (STAND_MS * pace * speed)) : tick;
+  return playing ? tick - ((tick - from) % (READING_MS * pace * speed)) : tick;
 }
 
-/** The newest intervention, as long as the playhead is near it. @param {State} state @param {Run} run */
+/** The newest edit, as long as the playhead is near it. @param {State} state @param {Run} run */
 function recentChange({ history, t: tick, playing, hideTraitors, speed }, run) {
   const { interventions = [] } = run.report;
-  const made = current(history)?.intervention;
+  const made = current(history)?.edit;
   if (made?.t === tick && !playing && interventions.every(({ missed }) => missed === null)) {
-    return `${interventionName(made, run, hideTraitors)}.`;
+    return `${branchName(made, run, hideTraitors)}.`;
   }
-  const since = tick - STAND_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 1);
+  const since = tick - READING_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 1);
   const rows = new Set(interventions.map(({ row }) => row));
-  const last = run.index.interventions.all.findLast(
+  const last = run.index.faults.all.findLast(
     (one) => since < one.t && one.t <= tick && rows.has(one.row),
   );
   return last && tick > 0 ? eventText(run, last.row) : null;
@@ -295,7 +295,7 @@ function turnText(run, votes, tick) {
   if (run.index.inFlight(sent).some((id) => messages.from[id] !== sender)) return null;
   const node = nodeNamesOf(header).name(sender);
   if (sender >= votes.peers) return t('narration-turn.client', { node });
-  if (run.index.interventions.traitor(sent, sender)) return t('narration-turn.faulty', { node });
+  if (run.index.faults.traitor(sent, sender)) return t('narration-turn.faulty', { node });
   const [before, value] = [sent - 1, sent].map((at) =>
     markedValue(header, valueName(header, votes.held(at, sender))),
   );

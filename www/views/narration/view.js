@@ -8,7 +8,7 @@ import { keyed, coloredText, plainText } from '../../ui/colored-text.js';
 import { forecastOf, messageCount, refusalOf } from '../../ui/cost.js';
 import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
-import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/problems.js';
+import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/notices.js';
 import { defineView } from '../../ui/view.js';
 import { narrate } from './narrate.js';
 

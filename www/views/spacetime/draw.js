@@ -10,7 +10,7 @@ import { valueName } from '../../trace/votes.js';
 import { drawDensity } from './density.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
-/** @import { Pick } from '../../store/state.js' */
+/** @import { Target } from '../../store/state.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
@@ -21,8 +21,8 @@ import { drawDensity } from './density.js';
  * @property {Trace} trace
  * @property {Index} index
  * @property {number} t
- * @property {Pick | null} selection
- * @property {Pick | null} hover
+ * @property {Target | null} selection
+ * @property {Target | null} hover
  * @property {boolean} hideTraitors
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
  * @property {boolean} [many]     arrows are so close together that they must be thin
@@ -203,7 +203,7 @@ function drawHead(pen, scene, layout) {
     const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
     if (r < 7 && node % every !== 0 && !isFocused) continue;
     const held = index.valueHeld(tick, node);
-    const bad = !hideTraitors && index.interventions.traitor(tick, node);
+    const bad = !hideTraitors && index.faults.traitor(tick, node);
     const at = {
       x: layout.x(node),
       y,

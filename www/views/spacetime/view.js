@@ -11,7 +11,7 @@ import { drawSpacetime, lineOf, messagesIn } from './draw.js';
 import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js';
 
 /** @import { Size } from '../../draw/pen.js' */
-/** @import { Pick, State } from '../../store/state.js' */
+/** @import { Target, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -119,7 +119,7 @@ function onKey(event, store, box) {
   }
   const id = nextMessage(sceneOf(store, run), step ?? 1);
   if (id === null) return;
-  store.dispatch({ type: 'select', pick: { kind: 'message', id } });
+  store.dispatch({ type: 'select', target: { kind: 'message', id } });
   viewportOf(box, run, store.state()).scrollTo(run.trace.messages.departed[id]);
 }
 
@@ -155,7 +155,7 @@ export const mount = defineView((host) => {
   /** @param {MouseEvent} event */
   function onClick(event) {
     const hit = hitTest(event);
-    if (hit) store.dispatch({ type: 'select', pick: hit });
+    if (hit) store.dispatch({ type: 'select', target: hit });
     else if (painted && event.offsetY > painted.head) {
       store.dispatch({ type: 'seek', t: painted.moment(event.offsetY) });
     }
@@ -195,7 +195,7 @@ const REACH = 7;
  * @param {SpacetimeLayout} layout
  * @param {number} x
  * @param {number} y
- * @returns {Pick | null}
+ * @returns {Target | null}
  */
 export function whatIsAt(scene, layout, x, y) {
   const { n } = scene.trace.header;

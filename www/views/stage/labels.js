@@ -77,7 +77,7 @@ function pathText({ trace, index, names }, id) {
 
 /** @param {Frame} frame @param {number} id @param {boolean} isLie @returns {string[]} long to short */
 function faultTexts({ trace, index, generals }, id, isLie) {
-  const applied = index.interventions
+  const applied = index.faults
     .to(id)
     .map(({ kind }) => `stage-fault.${kind}`)
     .filter(has);

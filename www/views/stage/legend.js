@@ -99,7 +99,7 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 
 /** Which faults occur at any time of a run. */
 const faultsIn = oncePer((/** @type {Run} */ { trace: { header }, index }) => ({
-  crashes: index.interventions.all.some(({ t, node }) => index.interventions.crashed(t, node)),
+  crashes: index.faults.all.some(({ t, node }) => index.faults.crashed(t, node)),
   lies: index.lies.length > 0,
   withheld: !index.network && index.withheld(header.ticks, Infinity).length > 0,
   undelivered: Boolean(index.network?.undelivered(header.ticks, Infinity).length),
@@ -121,7 +121,7 @@ function faultEntries({ run, index, generals, hideTraitors, t: now }) {
   return [
     crashes && fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     Boolean(index.network?.parted(now)) && fault('stage-partition', cut),
-    index.interventions.partitioned(now) && fault('stage-cut', cut),
+    index.faults.partitioned(now) && fault('stage-cut', cut),
     lies && !hideTraitors && fault('stage-lie', (pen) => line(pen).paint('lie')),
     withheld && !hideTraitors && fault('stage-missing', (pen) => line(pen).paint('silence')),
     undelivered && fault('stage-undelivered', (pen) => cross(pen, 4).paint('undelivered'), 10),

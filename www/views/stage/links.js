@@ -45,7 +45,7 @@ function drawTopology(pen, frame) {
     pen.paint(style);
   }
   const listed = edges.length > 0 && edges.length <= LINKS_MAX;
-  const cut = listed ? styles.get('link-cut') : frame.index.interventions.cutLinks(frame.t);
+  const cut = listed ? styles.get('link-cut') : frame.index.faults.cutLinks(frame.t);
   if (!cut?.length) return;
   for (const link of cut) along(pen, route(...link));
   pen.paint('link-cut');
@@ -59,8 +59,8 @@ const isRelated = (scene, ends) => ends.some((id) => highlightOf(scene, 'node', 
 /** @param {Scene} scene @param {[number, number]} ends @returns {string} */
 function linkStyle(scene, [a, b]) {
   const { t, trace, followed } = scene;
-  const { network, interventions } = scene.index;
-  if (interventions.isCut(t, a, b)) return 'link-cut';
+  const { network, faults } = scene.index;
+  if (faults.isCut(t, a, b)) return 'link-cut';
   if (network) {
     const { part } = network.info;
     if (network.parted(t) && part.includes(a) !== part.includes(b)) return 'link-cut';

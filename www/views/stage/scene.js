@@ -86,12 +86,12 @@ export function highlightOf({ selection, hover }, kind, id) {
  * @returns {'byzantine' | 'crash' | null} how a node is faulty, if the reader may know
  */
 export function faultOf(scene, id) {
-  if (scene.hideTraitors || !scene.index.interventions.traitor(scene.t, id)) return null;
+  if (scene.hideTraitors || !scene.index.faults.traitor(scene.t, id)) return null;
   return wearsMask(scene.run, scene.t, id) ? 'byzantine' : 'crash';
 }
 
 /** @param {Scene} scene @param {number} id */
-export const isCrashed = ({ index, t }, id) => index.interventions.crashed(t, id);
+export const isCrashed = ({ index, t }, id) => index.faults.crashed(t, id);
 
 /** @param {Scene} scene @param {number} id */
 export const nodeOpacity = (scene, id) =>

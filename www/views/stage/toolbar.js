@@ -35,9 +35,9 @@ function arrangementButtons(store, run) {
 
 /** @param {Store} store @param {Item | undefined} item */
 function follow(store, item) {
-  if (item) return store.dispatch({ type: 'select', pick: { kind: 'item', id: item.id } });
+  if (item) return store.dispatch({ type: 'select', target: { kind: 'item', id: item.id } });
   store.dispatch({ type: 'followItem', item: null });
-  if (store.state().selection?.kind === 'item') store.dispatch({ type: 'select', pick: null });
+  if (store.state().selection?.kind === 'item') store.dispatch({ type: 'select', target: null });
 }
 
 /** @param {Store} store @param {Item[]} items */

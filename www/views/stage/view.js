@@ -96,7 +96,7 @@ function listBox(store, prefix, under) {
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
-  const select = (target) => store.dispatch({ type: 'select', pick: target });
+  const select = (target) => store.dispatch({ type: 'select', target: target });
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     const next = selectionAfter(event.key, n, store.state().selection);

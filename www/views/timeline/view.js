@@ -111,7 +111,7 @@ export function marks({ hideTraitors, compare, history }, { index }) {
     compare.phase === 'ready' && compare.first !== null
       ? [{ kind: /** @type {const} */ ('first-difference'), t: compare.first }]
       : [];
-  const forks = new Set(branchesOf(history).flatMap(({ step }) => step.intervention?.t ?? []));
+  const forks = new Set(branchesOf(history).flatMap(({ step }) => step.edit?.t ?? []));
   const forked = Array.from(forks, (t) => ({ kind: /** @type {const} */ ('fork'), t }));
   return [...index.milestones(), ...parts, ...forked]
     .filter(({ kind }) => kind in RANK && (!hideTraitors || NO_SPOILERS.includes(kind)))

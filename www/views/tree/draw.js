@@ -9,7 +9,7 @@ import { t } from '../../i18n/index.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { ReportTree } from '../../pkg/types.js' */
-/** @import { Pick } from '../../store/state.js' */
+/** @import { Target } from '../../store/state.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 /** @import { TreeLayout } from './layout.js' */
@@ -20,8 +20,8 @@ import { t } from '../../i18n/index.js';
  * @property {Index} index
  * @property {ReportTree} reportTree
  * @property {number} folded      the highest level whose majorities are shown; 0 is the root
- * @property {Pick | null} selection
- * @property {Pick | null} hover
+ * @property {Target | null} selection
+ * @property {Target | null} hover
  * @property {boolean} hideTraitors
  * @property {'alone' | 'flat' | null} why  the rule of the decision whose causes are shown
  * @property {string} rule        the name of the folding rule

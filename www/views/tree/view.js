@@ -12,7 +12,7 @@ import { layOutTree, nodeAt } from './layout.js';
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
-/** @import { Pick } from '../../store/state.js' */
+/** @import { Target } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -70,7 +70,7 @@ function tools(store) {
   );
   return html`<label class="whose"><span class="unseen">${t('tree-choose')}</span>
       <select class="field" @change=${(/** @type {Event} */ event) =>
-        store.dispatch({ type: 'select', pick: chosenNode(event) })}>${lieutenants.map(
+        store.dispatch({ type: 'select', target: chosenNode(event) })}>${lieutenants.map(
         (node) => html`
         <option value=${node} .selected=${node === reportTree.node}>${t('tree-of', { who: fullName(state, node) })}</option>`,
       )}</select></label>
@@ -83,7 +83,7 @@ function tools(store) {
         ?disabled=${folded === 0} @click=${fold(folded - 1)}>${icons.plus}</button></span>`;
 }
 
-/** @param {Event} event @returns {Pick} */
+/** @param {Event} event @returns {Target} */
 function chosenNode({ target }) {
   return { kind: 'node', id: Number(/** @type {HTMLSelectElement} */ (target).value) };
 }
@@ -94,7 +94,7 @@ export const mount = defineView((host, { commands }) => {
   /** @type {{ scene: TreeScene, layout: TreeLayout } | null} */
   let painted = null;
 
-  /** @param {MouseEvent} event @returns {Pick | null} */
+  /** @param {MouseEvent} event @returns {Target | null} */
   function hitTest({ target, offsetX, offsetY }) {
     if (!painted || target !== query('canvas')) return null;
     const treeNode = nodeAt(painted.layout, offsetX, offsetY);
@@ -105,7 +105,7 @@ export const mount = defineView((host, { commands }) => {
   /** @param {MouseEvent} event */
   function onClick(event) {
     const hit = hitTest(event);
-    if (hit) store.dispatch({ type: 'select', pick: hit });
+    if (hit) store.dispatch({ type: 'select', target: hit });
   }
   /** @param {KeyboardEvent} event */
   function onKey(event) {
@@ -115,7 +115,7 @@ export const mount = defineView((host, { commands }) => {
     if (id === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    if (id !== null) store.dispatch({ type: 'select', pick: { kind: 'message', id } });
+    if (id !== null) store.dispatch({ type: 'select', target: { kind: 'message', id } });
   }
 
   trackHover(host, hitTest);
@@ -158,7 +158,7 @@ const STEPS = {
   },
 };
 
-/** @param {ReportTree} reportTree @param {Pick | null} selection @returns {TreeNode | null} */
+/** @param {ReportTree} reportTree @param {Target | null} selection @returns {TreeNode | null} */
 export function selectedNode({ levels }, selection) {
   if (selection?.kind !== 'message') return null;
   for (const [depth, { message }] of levels.entries()) {
@@ -170,7 +170,7 @@ export function selectedNode({ levels }, selection) {
 
 /**
  * @param {ReportTree} reportTree
- * @param {Pick | null} selection
+ * @param {Target | null} selection
  * @param {'down' | 'right' | 'icicle'} form
  * @param {string} key
  * @returns {number | null | undefined}  a message, null if that node has none yet, undefined if the

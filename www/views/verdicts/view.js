@@ -14,7 +14,7 @@ import { plainText } from '../../ui/colored-text.js';
 import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 import { faultyCount, nodeNamesOf } from '../../ui/node-names.js';
-import { failureText } from '../../ui/program-failure.js';
+import { failureText } from '../../ui/notices.js';
 import { defineView } from '../../ui/view.js';
 import { inputsText, validityKindOf } from '../narration/ending.js';
 

@@ -1,4 +1,4 @@
-// Interventions with the mouse and by keyboard alone, and undo. The verdict changes, the events
+// Faults with the mouse and by keyboard alone, and undo. The verdict changes, the events
 // before stay, and every branch can be opened and compared.
 
 import { execFileSync } from 'node:child_process';
@@ -31,8 +31,8 @@ async function choose(page, node) {
   await expect(page.locator(`[data-node="${node}"]`)).toBeVisible();
 }
 
-/** @param {Page} page @param {string} intervention */
-const act = (page, intervention) => page.locator(`[data-fault="${intervention}"]`);
+/** @param {Page} page @param {string} fault */
+const act = (page, fault) => page.locator(`[data-fault="${fault}"]`);
 
 /** @param {Page} page */
 const branches = (page) => page.locator('[data-branch]');

@@ -2,30 +2,30 @@
 // but the newest.
 
 /** The least time for each sentence while the run plays, so that people can read it. */
-export const STAND_MS = 1500;
+export const READING_MS = 1500;
 
 /**
  * @param {{ textContent: string | null }} region a polite live region
  * @param {(task: () => void, ms: number) => unknown} setTimer
  * @returns {(text: string) => void}
  */
-export function createSpeaker(region, setTimer) {
+export function createAnnouncer(region, setTimer) {
   let newest = '';
-  let spoken = '';
-  let quiet = false;
+  let announced = '';
+  let isWaiting = false;
 
-  function speak() {
-    if (quiet || newest === spoken) return;
-    spoken = newest;
-    region.textContent = spoken;
-    quiet = true;
+  function announce() {
+    if (isWaiting || newest === announced) return;
+    announced = newest;
+    region.textContent = announced;
+    isWaiting = true;
     setTimer(() => {
-      quiet = false;
-      speak();
-    }, STAND_MS);
+      isWaiting = false;
+      announce();
+    }, READING_MS);
   }
   return (text) => {
     newest = text;
-    speak();
+    announce();
   };
 }

@@ -1,4 +1,4 @@
-// Interventions and the map in WebKit: a general becomes a traitor and loyal again, and a small map
+// Faults and the map in WebKit: a general becomes a traitor and loyal again, and a small map
 // is computed and opens a run. The other browsers test the details.
 
 import assert from 'node:assert/strict';
@@ -32,7 +32,7 @@ const fill = (selector, text) => `const field = document.querySelector('${select
   field.dispatchEvent(new Event("change", { bubbles: true }));`;
 
 /** @param {() => Browser} browser @param {() => string} url of the site */
-export function interventionTests(browser, url) {
+export function faultTests(browser, url) {
   /** @param {string} scenario */
   async function open(scenario) {
     await browser().open('about:blank');

@@ -1,15 +1,18 @@
-// Notices with buttons: for an engine that does not answer, for an error report, and for a draft
-// that was not run.
+// Notices: a worker that does not answer, an error report, a draft that was not run, and the error
+// of a program.
 
 import { html } from 'lit';
 import { shortened } from '../trace/scenario.js';
-import * as icons from './icons.js';
-import { t } from '../i18n/index.js';
+import { t, capitalize } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
+import * as icons from './icons.js';
+import { errorText } from '../i18n/core.js';
+import { nodeNamesOf } from './node-names.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */
 /** @import { Commands } from '../store/commands/index.js' */
+/** @import { Run } from '../trace/run.js' */
 
 /** Codes of errors of the engine. For these there is a report. */
 const FAILURES = ['NO_CORE', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
@@ -66,4 +69,12 @@ export function unsavedDraftNotice({ unsavedDraft, phase }, store, { openRun }) 
     ${action('bring-back', t('notice-restore-draft'), back)}</span>
     <button class="plain" aria-label=${t('notice-dismiss')}
       @click=${() => store.dispatch({ type: 'discardDraft' })}>${icons.close}</button></li>`;
+}
+
+/** @param {Run} run @returns {string} the node, the tick and the error; empty without an error */
+export function failureText({ report, trace }) {
+  const fault = report.output?.fault;
+  if (!fault) return '';
+  const node = capitalize(nodeNamesOf(trace.header).name(fault.node));
+  return `${t('notice-program-failed', { node, tick: fault.t })} ${errorText(fault.error)}`;
 }

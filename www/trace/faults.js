@@ -1,5 +1,5 @@
-// The interventions in a run: who changed sides or crashed, which links were cut, and what happened
-// to messages in transit. Each intervention is a row of the trace.
+// The faults in a run: who changed sides or crashed, which links were cut, and what happened
+// to messages in transit. Each fault is a row of the trace.
 
 import { present } from './decode.js';
 
@@ -7,10 +7,10 @@ import { present } from './decode.js';
 /** @import { Kind, Kinds } from './rows-by-kind.js' */
 
 /** @typedef {{row: number, t: number, kind: Kind, node: number, peer: number | null,
- *   message: number | null}} AppliedIntervention */
+ *   message: number | null}} AppliedFault */
 /**
- * @typedef {Object} Interventions
- * @property {AppliedIntervention[]} all  in order
+ * @typedef {Object} Faults
+ * @property {AppliedFault[]} all  in order
  * @property {(row: number) => { side: number[], payload: string } | undefined} detail
  * @property {(t: number, node: number) => boolean} traitor  at a moment
  * @property {(node: number) => boolean} everTraitor
@@ -20,7 +20,7 @@ import { present } from './decode.js';
  * @property {(t: number) => boolean} partitioned  whether a partition or a cut is in force
  * @property {(t: number, one: number, two: number) => boolean} isCut
  * @property {(message: number) => boolean} isExtra  it is a duplicate or injected
- * @property {(message: number) => AppliedIntervention[]} to  what happened to a message
+ * @property {(message: number) => AppliedFault[]} to  what happened to a message
  */
 
 /** @type {Kind[]} */
@@ -46,9 +46,9 @@ const LINKS_MAX = 300;
 /**
  * @param {Trace} trace
  * @param {Kinds} kinds
- * @returns {Interventions}
+ * @returns {Faults}
  */
-export function interventionsOf({ header, rows }, kinds) {
+export function faultsOf({ header, rows }, kinds) {
   const all = Array.from(kinds.rows(...KINDS), (row) => ({
     row,
     kind: /** @type {Kind} */ (header.kinds[rows.kind[row]]),
@@ -62,11 +62,9 @@ export function interventionsOf({ header, rows }, kinds) {
   const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
   const sides = all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore');
   const traitors = new Set(header.traitors);
-  /** @type {Interventions['traitor']} */
+  /** @type {Faults['traitor']} */
   const traitor = (t, node) => {
-    const last = sides.findLast(
-      (intervention) => intervention.node === node && intervention.t <= t,
-    );
+    const last = sides.findLast((fault) => fault.node === node && fault.t <= t);
     return last ? last.kind === 'corrupt' : traitors.has(node);
   };
   const ever = new Set([...header.traitors, ...sides.map(({ node }) => node)]);
@@ -80,15 +78,15 @@ export function interventionsOf({ header, rows }, kinds) {
       crashes.findLast((one) => one.node === node && one.t <= t)?.kind === 'crash_stop',
     ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),
     isExtra: (message) => extra.has(message),
-    to: (message) => all.filter((intervention) => intervention.message === message),
+    to: (message) => all.filter((fault) => fault.message === message),
   };
 }
 
 /**
  * @param {Trace['header']} header
- * @param {AppliedIntervention[]} all
+ * @param {AppliedFault[]} all
  * @param {(row: number) => number[]} sideOf
- * @returns {Pick<Interventions, 'partitioned' | 'isCut' | 'cutLinks'>}
+ * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'cutLinks'>}
  */
 function cutsOf({ n, edges }, all, sideOf) {
   const heals = all.filter(({ kind }) => kind === 'heal');
