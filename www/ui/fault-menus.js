@@ -6,7 +6,6 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { missedText } from '../i18n/core.js';
 import { capitalize, t } from '../i18n/index.js';
-import { strings } from '../i18n/strings.js';
 import {
   addFault,
   isInTransit,
@@ -184,7 +183,7 @@ function contentOf({ trace, index }, id) {
   const kind = programKindOf(trace, id);
   if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : voteWord(value)}`;
   if (value !== null) return voteWord(value);
-  return index.network ? strings.network.messageType(messageTypeOf(trace, id)) : nothing;
+  return index.network ? t(`inspector-type-${messageTypeOf(trace, id)}`) : nothing;
 }
 
 /** Buttons that select the messages from and to a node. @param {Menu} menu @param {number} node */
