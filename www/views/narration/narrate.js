@@ -34,8 +34,8 @@ const EVENT_WEIGHTS = {
   join: 17,
   reorganise: 16,
   mine: 15,
-  decide: 15,
-  unanimous: 15,
+  decide: 14,
+  unanimous: 14,
   reject: 14,
   produce: 13,
   skip: 13,
@@ -142,7 +142,7 @@ export function rowToNarrate({ trace: { header, rows }, index }, tick) {
     return (isLie ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind] ?? 0;
   };
   const end = upperBound(rows.time, tick);
-  let best = byMessage && end > 0 ? end - 1 : null;
+  let best = header.traits.commander && end > 0 ? end - 1 : null;
   let bestWeight = 0;
   for (let row = end - 1; row >= Math.max(end - reach, 0) && rows.time[row] > tick - span; row--) {
     const weight = weightOf(row);
