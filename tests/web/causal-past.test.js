@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { questionOf } from '../../www/ui/why.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { indexTrace } from '../../www/trace/trace-index.js';

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { GENESIS, GENESIS_ID } from '../../www/trace/chain.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { layOutChain } from '../../www/views/chain/diagram.js';
 import { blockStatus, paymentResult } from '../../www/views/chain/view.js';
 import { run } from './core.js';

@@ -9,8 +9,8 @@ import { serialize, svgPen } from '../../www/draw/svg.js';
 import { viewNamed } from '../../www/views/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { marks } from '../../www/views/timeline/view.js';
-import { verdicts } from '../../www/views/verdicts/view.js';
-import { titleOf } from '../../www/ui/node-names.js';
+import { verdicts } from '../../www/views/verdicts.js';
+import { titleOf } from '../../www/ui/names.js';
 import { storeAt, inspect } from './store.js';
 import { markupOf } from './template.js';
 

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { rowToNarrate } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { itemName } from '../../www/ui/item-names.js';
+import { itemName } from '../../www/ui/names.js';
 import { START } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
 import { tableModel } from '../../www/views/table/model.js';

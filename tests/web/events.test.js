@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventText } from '../../www/ui/events.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { findEvent } from '../../www/views/events/view.js';

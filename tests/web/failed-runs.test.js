@@ -10,7 +10,7 @@ import { encodeValue } from '../../www/trace/scenario.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { sweepCells } from '../../www/views/sweep.js';
 import { itemResults } from '../../www/views/table/item-results.js';
-import { verdicts } from '../../www/views/verdicts/view.js';
+import { verdicts } from '../../www/views/verdicts.js';
 import { run, sample } from './core.js';
 import { load, storeAt } from './store.js';
 import { markupOf } from './template.js';

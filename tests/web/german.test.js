@@ -10,7 +10,7 @@ import { load } from './store.js';
 
 await loadLanguage('de');
 const { tellEverything } = await import('./sentences.js');
-const { coloredText, plainText } = await import('../../www/ui/colored-text.js');
+const { coloredText, plainText } = await import('../../www/ui/values.js');
 
 /** @param {string} scenario */
 function eventsOf(scenario) {

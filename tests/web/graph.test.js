@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { overlap } from '../../www/draw/text-layout.js';
-import { namesIn } from '../../www/ui/node-names.js';
+import { namesIn } from '../../www/ui/names.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { layOutGraph, layOutLabels } from '../../www/views/graph/layout.js';

@@ -3,16 +3,15 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { plainText } from '../../www/ui/colored-text.js';
+import { fullName, titleOf } from '../../www/ui/names.js';
+import { plainText } from '../../www/ui/values.js';
 import { START } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/text-layout.js';
 import { rowToNarrate } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { playbackSpeedAt, playbackSections } from '../../www/trace/playback-speed.js';
-import { titleOf } from '../../www/ui/node-names.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { fullName } from '../../www/ui/node-names.js';
 import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
 import { windowOf } from '../../www/views/events/view.js';
 import { parse, run as compute } from './core.js';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/given-name.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/link.js';
 import { reportOf } from '../../www/ui/notices.js';
 import { qrPath } from '../../www/ui/qr-code.js';

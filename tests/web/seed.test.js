@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { endingOf } from '../../www/views/narration/ending.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { eventText } from '../../www/ui/events.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run as compute } from './core.js';

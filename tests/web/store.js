@@ -6,7 +6,7 @@ import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { parse, reportTree, run } from './core.js';
 import { markupOf } from './template.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { card } from '../../www/views/inspector/view.js';
 import { narrate } from '../../www/views/narration/narrate.js';
 
@@ -66,7 +66,8 @@ export function storeAt(text, share = 0.5, change = {}, other = null) {
 export const inspect = (store, selection) =>
   markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({})));
 
-/** The narration of a run at a tick. @param {Run} known @param {number} t @param {Partial<State>} [change] */
+/** The narration of a run at a tick.
+ * @param {Run} known @param {number} t @param {Partial<State>} [change] */
 export function narrationAt(known, t, change) {
   const { ticks } = known.trace.header;
   const { kicker, sentence } = narrate({ ...START, t, ticks, ...change }, known, null);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { strings } from '../../www/i18n/strings.js';
 import { describe } from './core.js';
 import { tellEverything } from './sentences.js';

@@ -10,7 +10,7 @@ import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { narrationOf } from '../../www/views/narration/view.js';
 import { ask, parse, run as compute } from './core.js';
 import { describeNode } from '../../www/views/stage/frame.js';

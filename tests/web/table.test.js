@@ -9,7 +9,7 @@ import { START } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
 import { settlementOf } from '../../www/trace/settlement.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { wilsonInterval } from '../../www/ui/wilson-interval.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { boundText, verdicts } from '../../www/views/verdicts/view.js';
+import { boundText, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './core.js';
 import { storeAt } from './store.js';
 import { markupOf } from './template.js';

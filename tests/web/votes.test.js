@@ -7,7 +7,7 @@ import { forAlgorithm, settingsOf } from '../../www/store/algorithms.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
-import { plainText } from '../../www/ui/colored-text.js';
+import { plainText } from '../../www/ui/values.js';
 import { endingOf } from '../../www/views/narration/ending.js';
 import { layOutVotes, votesAt } from '../../www/views/votes.js';
 import { describe, parse, run as compute } from './core.js';

@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { linkTo } from '../store/link.js';
 import * as icons from '../ui/icons.js';
-import { titleOf } from '../ui/node-names.js';
+import { titleOf } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { t } from '../i18n/index.js';
 

@@ -7,7 +7,7 @@ import { canPrint } from '../lessons/index.js';
 import { hasPart } from '../store/state.js';
 import { options, valueIn } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
-import { titleOf } from '../ui/node-names.js';
+import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
 import { defineView } from '../ui/view.js';
 import { wholePageLink } from './frame-header.js';

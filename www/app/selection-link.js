@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import * as icons from '../ui/icons.js';
-import { fullName, messageName } from '../ui/node-names.js';
+import { fullName, messageName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { scrollToPanel } from './panel.js';
 import { t } from '../i18n/index.js';

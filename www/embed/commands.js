@@ -4,7 +4,7 @@
 import { t } from '../i18n/index.js';
 import { readPalette } from '../draw/palette.js';
 import { failureText } from '../ui/notices.js';
-import { titleOf } from '../ui/node-names.js';
+import { titleOf } from '../ui/names.js';
 import { asSvg } from '../ui/picture.js';
 import { csvOf } from '../trace/csv.js';
 import { stepFrom } from '../views/narration/step.js';

@@ -4,7 +4,7 @@
 import { html, render } from 'lit';
 import { t } from '../i18n/index.js';
 import { hasPart } from '../store/state.js';
-import { fullName } from '../ui/node-names.js';
+import { fullName } from '../ui/names.js';
 import { drawText } from './templates.js';
 
 /** @import { Store } from '../store/store.js' */

@@ -2,10 +2,10 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { fullName } from '../ui/node-names.js';
+import { fullName } from '../ui/names.js';
+import { orderLabel, orderNumber } from '../ui/values.js';
 import { pendingMessages } from '../store/fault-schedule.js';
 import { subjectOf } from '../ui/fault-menus.js';
-import { valueNumber, valueWord } from '../ui/value.js';
 import { answerButton, drawText, outcome } from './templates.js';
 import { listOf, withParams } from '../trace/scenario.js';
 
@@ -168,7 +168,7 @@ export function createLies(store, control) {
   function messages(now, lies, group) {
     const name = (/** @type {number} */ node) => fullName(store.state(), node);
     const buttons = group.lines.map((line) => {
-      const label = html`<span>${name(line.to)}</span> ${valueWord(valueNumber(line.says))}`;
+      const label = html`<span>${name(line.to)}</span> ${orderLabel(orderNumber(line.says))}`;
       return answerButton(label, { value: line.target, isChosen: line.scripted }, () =>
         flip(lies, line),
       );

@@ -7,7 +7,7 @@ import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
 import { hasPart } from '../store/state.js';
-import { fullName } from '../ui/node-names.js';
+import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, MISSING_LINE } from './tasks.js';
 import { accusePart, createLies } from './games.js';

@@ -1,12 +1,11 @@
 // The card that says, before a run starts, how many messages it needs and which conditions hold.
 
 import { html } from 'lit';
-import { coloredText } from './colored-text.js';
+import { COMMANDER } from './names.js';
+import { coloredText, markedValue } from './values.js';
 import { errorText } from '../i18n/core.js';
 import * as icons from './icons.js';
-import { COMMANDER } from './node-names.js';
 import { formatNumber, t } from '../i18n/index.js';
-import { markedValue } from './value.js';
 
 /** @import { Valid, Condition, Nearest, Preview } from '../pkg/types.js' */
 
@@ -29,7 +28,8 @@ const formatCount = (count) => (/^\d+$/.test(count) ? formatNumber(BigInt(count)
 /** @param {string} count */
 const countArgs = (count) => ({ count: formatCount(count), single: count === '1' });
 
-/** A condition `left >= right` of an algorithm, and whether it holds. @param {Condition} condition */
+/** A condition `left >= right` of an algorithm, and whether it holds.
+ * @param {Condition} condition */
 export function condition({ name, left, right, holds }) {
   const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / 1000));
   const args = { left, right, leftMs, rightMs, below: right - 1 };

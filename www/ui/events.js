@@ -9,10 +9,8 @@ import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js
 import { oncePer } from '../trace/memoize.js';
 import { itemsIn, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
-import { coloredText } from './colored-text.js';
-import { itemName } from './item-names.js';
-import { namesIn, nodeNamesOf, timeText } from './node-names.js';
-import { markedValue, shape } from './value.js';
+import { itemName, namesIn, nodeNamesOf, timeText } from './names.js';
+import { coloredText, markedValue, shape } from './values.js';
 
 /** @import { Printed } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -123,7 +121,8 @@ function networkArguments(run, { kind, tick, node, message, type, about }, lette
   };
 }
 
-/** The arguments that every sentence about an event can use. @param {Run} run @param {RunEvent} event */
+/** The arguments that every sentence about an event can use.
+ * @param {Run} run @param {RunEvent} event */
 function argumentsOf(run, event) {
   const { trace, index } = run;
   const { row, kind, node, peer, message, held } = event;
@@ -206,7 +205,8 @@ export function eventWithOutput(run, row, hideTraitors = false) {
   );
 }
 
-/** The shape of an event's value, its time and its sentence. @param {Run} run @param {number} row */
+/** The shape of an event's value, its time and its sentence.
+ * @param {Run} run @param {number} row */
 export function eventSentence(run, row, hideTraitors = false) {
   const { letter, tick } = eventOf(run, row);
   const text = coloredText(eventWithOutput(run, row, hideTraitors));

@@ -17,11 +17,10 @@ import {
 import { programKindOf } from '../trace/fields.js';
 import { messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
-import { plainText } from './colored-text.js';
+import { nodeNamesOf } from './names.js';
+import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
 import { valueIn } from './fields.js';
-import { nodeNamesOf } from './node-names.js';
-import { markedValue, voteWord } from './value.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Fault, FaultEdit, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
@@ -181,8 +180,8 @@ function requestForm(menu, node) {
 function contentOf({ trace, index }, id) {
   const value = valueName(trace.header, trace.messages.value[id]);
   const kind = programKindOf(trace, id);
-  if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : voteWord(value)}`;
-  if (value !== null) return voteWord(value);
+  if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : letterLabel(value)}`;
+  if (value !== null) return letterLabel(value);
   return index.network ? t(`inspector-type-${messageTypeOf(trace, id)}`) : nothing;
 }
 
@@ -248,7 +247,7 @@ function alterButtons(menu, message) {
   if (others.length === 0) return note(t('fault-no-value'));
   const button = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
     @click=${() => menu.openBranch(addFault(menu, { kind: 'alter', message, value }))}>
-    ${voteWord(value)}</button>`;
+    ${letterLabel(value)}</button>`;
   return html`<div class="fault-row" role="group" aria-label=${t('fault-label.alter')}>
     <span>${t('fault-label.alter')}</span>${others.map(button)}</div>`;
 }

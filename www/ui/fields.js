@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { t, has } from '../i18n/index.js';
 import * as icons from './icons.js';
-import { keyed } from './colored-text.js';
+import { withKeyAsCode } from './values.js';
 import { errorText, helpOf } from '../i18n/core.js';
 
 /** @import { InputError, Param, Preview, RunTraits } from '../pkg/types.js' */
@@ -114,7 +114,7 @@ function control(form, param) {
 const errorOf = ({ preview }, key) => preview?.errors.find((error) => error.key === key);
 
 /** @param {InputError} error */
-export const errorLine = (error) => html`<b>${keyed(errorText(error), error.key)}</b>`;
+export const errorLine = (error) => html`<b>${withKeyAsCode(errorText(error), error.key)}</b>`;
 
 /** @param {SettingsForm} form @param {Param} param */
 export function fieldFor(form, param) {

@@ -7,7 +7,7 @@ import { t, capitalize } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import * as icons from './icons.js';
 import { errorText } from '../i18n/core.js';
-import { nodeNamesOf } from './node-names.js';
+import { nodeNamesOf } from './names.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice, State } from '../store/state.js' */

@@ -7,7 +7,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { costCard } from './cost.js';
 import { fieldFor, errorLine, options, valueIn } from './fields.js';
-import { nodeNamesOf } from './node-names.js';
+import { nodeNamesOf } from './names.js';
 import { LINK_MAX } from '../store/link.js';
 import { defineView } from './view.js';
 import { paramsOf, withParams } from '../trace/scenario.js';

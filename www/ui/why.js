@@ -2,9 +2,8 @@
 // decision, and a button that ends it.
 
 import { html } from 'lit';
-import { nodeNamesOf } from './node-names.js';
-import { coloredText, plainText } from './colored-text.js';
-import { markedValue } from './value.js';
+import { nodeNamesOf } from './names.js';
+import { coloredText, markedValue, plainText } from './values.js';
 import { decisionRow, causalPastOf } from '../trace/causal-past.js';
 import { valueName } from '../trace/votes.js';
 import { capitalize, t } from '../i18n/index.js';
@@ -34,7 +33,7 @@ export function ask(store, run, row) {
 /** The question about a node, or the messages that can change its decision. @param {State} state
  * @param {Store} store
  * @param {Run} run @param {number} node */
-export function whyPart(state, store, run, node) {
+export function whySection(state, store, run, node) {
   const asked = state.why !== null && run.trace.rows.node[state.why] === node ? state.why : null;
   const row = asked ?? decisionRow(run, node, state.t);
   if (row === null || node === run.trace.header.commander) return null;
@@ -93,7 +92,7 @@ export function whyBar(store) {
 
 /** The button “Why?” in the list of events, if the row is a decision.
  * @param {Store} store @param {Run} run @param {number} row */
-export function whyOfRow(store, run, row) {
+export function whyButton(store, run, row) {
   const { header, rows } = run.trace;
   const kind = header.kinds[rows.kind[row]];
   const asks = kind === 'decide' || (kind === 'hold' && rows.round[row] > 0);

@@ -10,8 +10,8 @@ import { shortened, withParams, changedKeys, paramsOf } from '../trace/scenario.
 import { valueName } from '../trace/votes.js';
 import { eventSentence } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { nodeNamesOf, titleOf } from '../ui/node-names.js';
-import { voteWord } from '../ui/value.js';
+import { nodeNamesOf, titleOf } from '../ui/names.js';
+import { letterLabel } from '../ui/values.js';
 import { defineView, inputValue } from '../ui/view.js';
 import * as stage from './stage/view.js';
 
@@ -228,13 +228,13 @@ function viewPart(store, here, there) {
 
 /** @param {Run} run @param {number} tick @param {number} node */
 function held({ trace: { header }, index }, tick, node) {
-  return voteWord(valueName(header, index.valueHeld(tick, node)), t('compare-nothing'));
+  return letterLabel(valueName(header, index.valueHeld(tick, node)), t('compare-nothing'));
 }
 
 /** @param {MessagePair} pair */
 function pairRow({ way: path, round, here, there }) {
   const value = (/** @type {string | null} */ one) =>
-    one === null ? html`<span class="quiet">${t('compare-nothing')}</span>` : voteWord(one);
+    one === null ? html`<span class="quiet">${t('compare-nothing')}</span>` : letterLabel(one);
   return html`<tr class=${here === there ? '' : 'unlike'}><th scope="row">${
     path.length > 1 ? path.join(' › ') : `${path[0]} · ${t('compare-round')} ${round}`
   }</th>

@@ -4,7 +4,7 @@ import { html } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { t } from '../../i18n/index.js';
 import { LINK_MAX } from '../../store/link.js';
-import { titleOf } from '../../ui/node-names.js';
+import { titleOf } from '../../ui/names.js';
 import { frameAddress, snippet } from '../../ui/embed-snippet.js';
 import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';

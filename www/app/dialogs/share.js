@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { addressOf, LINK_MAX, linkText, viewOptionsOf } from '../../store/link.js';
 import { programOf, hasPart } from '../../store/state.js';
 import { atTick } from '../../trace/scenario.js';
-import { titleOf } from '../../ui/node-names.js';
+import { titleOf } from '../../ui/names.js';
 import { QR_MAX, qrPicture } from '../../ui/qr-code.js';
 import { fileName, copyText, download } from '../../platform/browser.js';
 import { shareText } from '../../store/share-link.js';

@@ -9,7 +9,7 @@ import { programOf } from '../../store/state.js';
 import { csvOf, csvOfCells } from '../../trace/csv.js';
 import { shortened } from '../../trace/scenario.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
-import { titleOf } from '../node-names.js';
+import { titleOf } from '../names.js';
 import { asPng, asSvg } from '../picture.js';
 import { fileName, copyText, download, sleep } from '../../platform/browser.js';
 

@@ -7,7 +7,7 @@ import { valueStyle } from '../../draw/values.js';
 import { formatNumber, t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { GENESIS } from '../../trace/chain.js';
-import { versionLetter } from '../../ui/item-names.js';
+import { versionLetter } from '../../ui/values.js';
 import { formatTime } from '../payment-text.js';
 
 /** @import { Pen } from '../../draw/pen.js' */

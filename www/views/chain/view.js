@@ -7,9 +7,9 @@ import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { GENESIS } from '../../trace/chain.js';
 import { keepLast } from '../../trace/memoize.js';
-import { coloredText } from '../../ui/colored-text.js';
+import { itemName, nodeName } from '../../ui/names.js';
+import { coloredText, versionLabel, versionLetter } from '../../ui/values.js';
 import { book } from '../../ui/icons.js';
-import { itemName, nodeName, versionLetter, versionWord } from '../../ui/item-names.js';
 import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';
 import { formatTime, versionMarkup } from '../payment-text.js';
 import { drawChain, layOutChain } from './diagram.js';
@@ -158,7 +158,7 @@ function payments({ names }, { index: { items, chain } }, block) {
     const known = items?.item(item);
     return html`<li><button class="plain" data-item=${item}>${
       known ? itemName(names, known) : item
-    }</button> ${versionWord(value)}${
+    }</button> ${versionLabel(value)}${
       clash
         ? html`
       <b class="wrong">${t('chain-both', { height: chain?.heightOf(clash.earlier) ?? 0 })}</b>`
@@ -256,7 +256,7 @@ export function paymentResult({ seen, inBlock, depth, holds, shipped, lost }, sh
 /** @param {Store} store @param {Moment | null} moment @param {boolean} [versioned] */
 function momentCell(store, moment, versioned = false) {
   if (!moment) return html`<td class="quiet">—</td>`;
-  return html`<td>${versioned ? versionWord(moment.value) : null} <button class="plain link"
+  return html`<td>${versioned ? versionLabel(moment.value) : null} <button class="plain link"
     @click=${() => store.dispatch({ type: 'seek', t: moment.t })}>${formatTime(
       moment.t,
     )}</button></td>`;

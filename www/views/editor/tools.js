@@ -9,7 +9,7 @@ import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { paramsOf, sameRun, withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
-import { nodeNamesOf } from '../../ui/node-names.js';
+import { nodeNamesOf } from '../../ui/names.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */

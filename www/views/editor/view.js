@@ -5,7 +5,7 @@ import { html, nothing, render } from 'lit';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
-import { nodeNamesOf } from '../../ui/node-names.js';
+import { nodeNamesOf } from '../../ui/names.js';
 import { defineView } from '../../ui/view.js';
 
 /** @import { InputError } from '../../pkg/types.js' */

@@ -5,7 +5,7 @@ import { textWidth } from '../../draw/pen.js';
 import { valueStyle } from '../../draw/values.js';
 import { formatNumber, t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
-import { plainText } from '../../ui/colored-text.js';
+import { plainText } from '../../ui/values.js';
 import { eventOf, eventWithOutput } from '../../ui/events.js';
 
 /** @import { Size, Pen } from '../../draw/pen.js' */

@@ -6,11 +6,11 @@ import { t } from '../../i18n/index.js';
 import { hasPart } from '../../store/state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { causalPastOf } from '../../trace/causal-past.js';
-import { plainText } from '../../ui/colored-text.js';
+import { plainText } from '../../ui/values.js';
 import { eventButton, eventWithOutput } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, inputValue, isHovered } from '../../ui/view.js';
-import { whyOfRow } from '../../ui/why.js';
+import { whyButton } from '../../ui/why.js';
 
 export { text, picture } from './picture.js';
 
@@ -111,7 +111,7 @@ function eventRow(store, run, row, match) {
   ];
   const options = { classes: classes.filter(Boolean).join(' '), isCurrent: row === current };
   return html`<li aria-setsize=${run.trace.rows.length} aria-posinset=${row + 1}>
-    ${eventButton(store, run, row, options)}${whyOfRow(store, run, row)}
+    ${eventButton(store, run, row, options)}${whyButton(store, run, row)}
   </li>`;
 }
 

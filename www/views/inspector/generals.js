@@ -7,11 +7,10 @@ import { formatNumber, t } from '../../i18n/index.js';
 import { hasPart, SEARCH_BUDGET, SEARCH_BUDGET_MAX } from '../../store/state.js';
 import { oncePer } from '../../trace/memoize.js';
 import { sameRun, withParams } from '../../trace/scenario.js';
-import { coloredText } from '../../ui/colored-text.js';
+import { COMMANDER, nodeNamesOf } from '../../ui/names.js';
+import { coloredText, markedOrders, orderNumber, valueLabel } from '../../ui/values.js';
 import { sentences } from '../../ui/events.js';
 import { mapLink } from '../../ui/map-link.js';
-import { COMMANDER, nodeNamesOf } from '../../ui/node-names.js';
-import { markedOrders, valueLabel, valueNumber } from '../../ui/value.js';
 import { fact, note, section } from './parts.js';
 
 /** @import { Goal, Reply } from '../../pkg/types.js' */
@@ -171,7 +170,7 @@ export const generals = {
     });
     const plan =
       isOver || index.verdict(state.t, 'agreement').status === 'held'
-        ? valueLabel(trace.header, valueNumber(report.plan), t('inspector-generals.no-plan'))
+        ? valueLabel(trace.header, orderNumber(report.plan), t('inspector-generals.no-plan'))
         : t('inspector-not-yet');
     return {
       facts: [!state.hideTraitors && fact(t('inspector-generals.plan'), plan)],

@@ -9,8 +9,8 @@ import { heldAt, madeBy, offlineAt } from '../../trace/network-counts.js';
 import { SECOND } from '../../trace/network.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { blockText } from '../../ui/events.js';
-import { itemName, versionWord } from '../../ui/item-names.js';
-import { nodeNamesOf, timeText } from '../../ui/node-names.js';
+import { itemName, nodeNamesOf, timeText } from '../../ui/names.js';
+import { versionLabel } from '../../ui/values.js';
 import {
   cardHeader,
   fact,
@@ -66,7 +66,8 @@ function trafficTable({ state, run }) {
   );
 }
 
-/** Whether a node is online, and how long it was not. @param {Context} context @param {number} node */
+/** Whether a node is online, and how long it was not.
+ * @param {Context} context @param {number} node */
 function outageFacts(context, node) {
   const now = context.state.t;
   const time = (/** @type {number} */ ticks) => timeText(context.run.trace.header, ticks);
@@ -98,9 +99,9 @@ function followedFacts(context, node) {
   if (!wave) return [];
   const label = t('inspector-network.version', { item: itemName(state.names, wave) });
   const decided = networkOf(context).decided(state.t, node, wave.id);
-  const decision = decided !== null && fact(t('inspector-decision'), versionWord(decided));
+  const decision = decided !== null && fact(t('inspector-decision'), versionLabel(decided));
   const stored = wave.by[node];
-  if (!stored || stored.t > state.t) return [fact(label, versionWord(null)), decision];
+  if (!stored || stored.t > state.t) return [fact(label, versionLabel(null)), decision];
   const source =
     stored.from === null
       ? t('inspector-network.own')
@@ -110,7 +111,7 @@ function followedFacts(context, node) {
           hop: stored.hop,
         });
   return [
-    fact(label, versionWord(stored.value)),
+    fact(label, versionLabel(stored.value)),
     fact(t('inspector-network.received'), source),
     decision,
   ];
@@ -140,7 +141,7 @@ function contentFact({ state, store, run }, id) {
     const payment = index.items?.item(item);
     const name = payment ? itemName(state.names, payment) : String(item);
     return html`${link(name, select(store, { kind: 'item', id: item }))}
-      ${versions[i] && versionWord(versions[i].value)} `;
+      ${versions[i] && versionLabel(versions[i].value)} `;
   });
   const label = versions.length > 0 ? 'inspector-message.contains' : 'inspector-message.lists';
   const more = items.length > ITEMS_MAX ? `+${items.length - ITEMS_MAX}` : null;
@@ -240,7 +241,7 @@ export function itemCard(context, id) {
     const text = t('inspector-item.arrival', { node: name(node), time, hop });
     return html`<li><button class="event" @click=${seek(store, tick)}
       @pointerenter=${hover(store, { kind: 'node', id: node })} @pointerleave=${hover(store, null)}>
-      <span class="event-text">${versionWord(value)} ${text}</span>
+      <span class="event-text">${versionLabel(value)} ${text}</span>
     </button></li>`;
   });
   const hasAmounts = wave.versions.some(({ diff }) => diff !== 0);
@@ -249,7 +250,7 @@ export function itemCard(context, id) {
     const text = hasAmounts
       ? t('inspector-item.amount', { diff, overdrawn, balance: Math.abs(balance) })
       : '';
-    return fact(versionWord(value), html`<span class=${overdrawn ? 'lie' : ''}>${text}</span>`);
+    return fact(versionLabel(value), html`<span class=${overdrawn ? 'lie' : ''}>${text}</span>`);
   });
   const holders = t('inspector-item.count', {
     count: received.length,
@@ -262,7 +263,7 @@ export function itemCard(context, id) {
       fact(t('inspector-item.client'), name(wave.client)),
       fact(t('inspector-item.time'), timeLink(context, wave.tick)),
       versions,
-      versions.length > 1 && fact(t('inspector-item.record'), versionWord(wave.record)),
+      versions.length > 1 && fact(t('inspector-item.record'), versionLabel(wave.record)),
       fact(t('inspector-item.holders'), holders),
     ])}
     ${arrivals.length > 0 ? section(t('inspector-item.arrivals'), list) : null}

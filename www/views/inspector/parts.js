@@ -3,8 +3,7 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
-import { nodeName } from '../../ui/item-names.js';
-import { COMMANDER, timeText } from '../../ui/node-names.js';
+import { COMMANDER, nodeName, timeText } from '../../ui/names.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Target, State } from '../../store/state.js' */

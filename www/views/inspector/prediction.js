@@ -3,10 +3,8 @@
 
 import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
-import { coloredText } from '../../ui/colored-text.js';
-import { nodeName } from '../../ui/item-names.js';
-import { COMMANDER, fullName, titleOf } from '../../ui/node-names.js';
-import { markedValue, valueNumber, valueWord } from '../../ui/value.js';
+import { COMMANDER, fullName, nodeName, titleOf } from '../../ui/names.js';
+import { coloredText, markedValue, orderLabel, orderNumber } from '../../ui/values.js';
 import { ruleColumns } from './generals.js';
 import { nodeTable, note } from './parts.js';
 
@@ -28,7 +26,7 @@ function result(context, { forecast, loyal_decisions: lemma, cost }) {
   if (!lemma) return html`<p class="quiet">${t('inspector-no-run')}</p>`;
   const { decisions, paths } = lemma;
   const loyal = [...decisions.keys()].filter((node) => decisions[node] !== null);
-  const cell = (/** @type {number} */ node) => valueWord(valueNumber(decisions[node]));
+  const cell = (/** @type {number} */ node) => orderLabel(orderNumber(decisions[node]));
   const text = t('inspector-predicted.lemma', { paths, all: countText(cost.messages) });
   return html`<p class="role">${text}</p>
     ${nodeTable(context, loyal, [{ head: t('inspector-generals.decides'), cell }])}`;
@@ -48,11 +46,11 @@ function pathMessages(context, { path, heard, rows, first, messages, goes_on: co
     const follow = html`<button class="ghost" @click=${load([...path, to])}
       aria-label=${t('inspector-path.follow', { node: fullName(state, to) })}>→</button>`;
     return html`${isLie ? html`<span class="small quiet">${t('inspector-path.lie')}</span>` : null}
-      ${valueWord(valueNumber(values.get(to)), t('value-none'))} ${continues ? follow : null}`;
+      ${orderLabel(orderNumber(values.get(to)), t('value-none'))} ${continues ? follow : null}`;
   };
   const sender = t('inspector-path.sender', {
     node: fullName(state, path[path.length - 1]),
-    value: markedValue({ commander: COMMANDER }, valueNumber(heard) === null ? null : heard),
+    value: markedValue({ commander: COMMANDER }, orderNumber(heard) === null ? null : heard),
   });
   const range = t('inspector-path.range', {
     first: countText(first),

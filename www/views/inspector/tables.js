@@ -3,7 +3,7 @@
 
 import { changeCells } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
-import { nodeName } from '../../ui/item-names.js';
+import { nodeName } from '../../ui/names.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */

@@ -9,14 +9,12 @@ import { clipped, dataText, fieldsOf, kindOf, programKindOf } from '../../trace/
 import { messageTypeOf } from '../../trace/message-types.js';
 import { hasLogs, hasStates, logOf, statesAt } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
-import { coloredText } from '../../ui/colored-text.js';
+import { fullName, itemName, messageName, nodeName, nodeNamesOf, titleOf } from '../../ui/names.js';
+import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { eventButton, signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
-import { itemName, nodeName } from '../../ui/item-names.js';
-import { fullName, messageName, nodeNamesOf, titleOf } from '../../ui/node-names.js';
-import { markedValue, valueLabel } from '../../ui/value.js';
 import { defineView } from '../../ui/view.js';
-import { whyPart } from '../../ui/why.js';
+import { whySection } from '../../ui/why.js';
 import { generals } from './generals.js';
 import { itemCard, network } from './network.js';
 import {
@@ -100,7 +98,7 @@ function nodeCard(context, node, own) {
   return html`<article class="card" data-node=${node}>
     ${cardHeader(context, fullName(state, node), roleOf(state, run, node).text, own.subtitle)}
     ${facts([...(own.facts ?? []), neighbours(context, node)])} ${own.sections}
-    ${whyPart(state, store, run, node)} ${nodeState(context, node)}
+    ${whySection(state, store, run, node)} ${nodeState(context, node)}
     ${nodeFaultMenu(state, store, run, node, commands)} ${latestMessages(context, node)}
   </article>`;
 }
@@ -234,7 +232,8 @@ function messageTimes(context, id) {
   return section(t('inspector-times'), facts(times), html`<p class="small">${text}</p>`);
 }
 
-/** The card for the selection. @param {State} state @param {Store} store @param {Commands} commands */
+/** The card for the selection.
+ * @param {State} state @param {Store} store @param {Commands} commands */
 export function card(state, store, commands) {
   const { phase, preview, selection } = state;
   const run = store.run();

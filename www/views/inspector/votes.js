@@ -4,8 +4,8 @@ import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import { latestVotes } from '../../trace/votes.js';
 import { mapLink } from '../../ui/map-link.js';
-import { fullName, nodeNamesOf } from '../../ui/node-names.js';
-import { countValues, valueLabel, voteWord } from '../../ui/value.js';
+import { fullName, nodeNamesOf } from '../../ui/names.js';
+import { countValues, letterLabel, valueLabel } from '../../ui/values.js';
 import { fact, facts, note, roleOf, section } from './parts.js';
 
 /** @import { VoteHistory } from '../../trace/votes.js' */
@@ -18,7 +18,7 @@ const historyOf = ({ run }) => /** @type {VoteHistory} */ (run.index.votes);
 function countBars(counts) {
   const most = Math.max(1, ...counts.map(({ count }) => count));
   const bars = counts.map(
-    ({ letter, count }) => html`<span>${voteWord(letter)}</span>
+    ({ letter, count }) => html`<span>${letterLabel(letter)}</span>
       <svg class="count-bar" aria-hidden="true">
         <rect class="fill-${letter}" height="100%" width="${(100 * count) / most}%" />
       </svg>
@@ -66,7 +66,7 @@ function reports(context, node) {
   const lines = byOrigin.map((values, origin) => {
     const counts = countValues(header, values)
       .sort((a, b) => b.count - a.count)
-      .map(({ letter, count }) => html` ${voteWord(letter)} ${count}`);
+      .map(({ letter, count }) => html` ${letterLabel(letter)} ${count}`);
     return fact(fullName(state, origin), counts);
   });
   return section(t('inspector-reports'), facts(lines), note(t('inspector-reports.help')));

@@ -6,9 +6,9 @@ import { confirmedAt, countItems, headsAt, heldAt, settling } from '../../trace/
 import { paramsOf } from '../../trace/scenario.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
-import { nodeNamesOf } from '../../ui/node-names.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { failureText } from '../../ui/notices.js';
-import { countsText, markedOrders, markedValue } from '../../ui/value.js';
 
 /** @import { Verdict } from '../../pkg/types.js' */
 /** @import { Network } from '../../trace/network.js' */

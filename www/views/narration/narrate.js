@@ -12,10 +12,9 @@ import { settlementOf } from '../../trace/settlement.js';
 import { latestVotes, UNSURE, valueName } from '../../trace/votes.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
 import { branchName } from '../../ui/fault-menus.js';
-import { itemName } from '../../ui/item-names.js';
-import { faultyCount, namesIn, nodeNamesOf, timeText } from '../../ui/node-names.js';
+import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
+import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
-import { countsText, markedOrders, markedValue } from '../../ui/value.js';
 import { chainsText, endingOf } from './ending.js';
 
 /** @import { State } from '../../store/state.js' */
@@ -82,7 +81,8 @@ export function narrate(state, run, hint) {
   };
 }
 
-/** While the run plays, a sentence stays long enough to be read. @param {State} state @param {Run} run */
+/** While the run plays, a sentence stays long enough to be read.
+ * @param {State} state @param {Run} run */
 function narratedTick({ t: tick, playing, speed }, { trace }) {
   const { from, pace } = playbackSectionAt(trace, tick);
   return playing ? tick - ((tick - from) % (READING_MS * pace * speed)) : tick;

@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { withParams } from '../../trace/scenario.js';
-import { keyed, coloredText, plainText } from '../../ui/colored-text.js';
+import { coloredText, plainText, withKeyAsCode } from '../../ui/values.js';
 import { forecastOf, messageCount, refusalOf } from '../../ui/cost.js';
 import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
@@ -119,7 +119,7 @@ function notices(state, store, { commands }) {
   if (state.notices.length === 0 && others.every((one) => one === null)) return null;
   const items = state.notices.map(
     (notice) => html`<li class="notice" data-code=${notice.code}>
-      <span>${keyed(notice.message, notice.key)}
+      <span>${withKeyAsCode(notice.message, notice.key)}
         ${errorReport(state, store, notice)}</span>
       <button class="plain" aria-label=${t('narration-button.dismiss')}
         @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button>

@@ -3,7 +3,7 @@
 
 import { cross } from '../../draw/figures.js';
 import { t } from '../../i18n/index.js';
-import { nodeName } from '../../ui/item-names.js';
+import { nodeName } from '../../ui/names.js';
 import { camps } from './camps/skin.js';
 import { dots } from './dots/skin.js';
 import { drawLabels } from './labels.js';

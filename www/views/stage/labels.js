@@ -5,7 +5,7 @@ import { textWidth } from '../../draw/pen.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
 import { has, t } from '../../i18n/index.js';
-import { nodeName } from '../../ui/item-names.js';
+import { nodeName } from '../../ui/names.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
 /** @import { Frame } from './scene.js' */
@@ -34,7 +34,8 @@ export function drawLabels(pen, frame) {
   }
 }
 
-/** The labels, the most important first, each with its texts from long to short. @param {Frame} frame */
+/** The labels, the most important first, each with its texts from long to short.
+ * @param {Frame} frame */
 function labelsOf(frame) {
   const { messages, paused, skin, layout } = frame;
   const detailed = skin.detailed && frame.form === 'figures';

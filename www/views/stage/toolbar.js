@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
-import { itemName } from '../../ui/item-names.js';
+import { itemName } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { arrangementsOf } from './dots/layout.js';
 

@@ -3,7 +3,7 @@
 
 import { VERSION } from '../../trace/items.js';
 import { settlementOf } from '../../trace/settlement.js';
-import { versionLetter } from '../../ui/item-names.js';
+import { versionLetter } from '../../ui/values.js';
 
 /** @import { State, TableSettings } from '../../store/state.js' */
 /** @import { Item, Items } from '../../trace/items.js' */

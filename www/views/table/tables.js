@@ -2,7 +2,8 @@
 // item, and all items.
 
 import { settlementOf } from '../../trace/settlement.js';
-import { itemName, nodeName, versionLetter } from '../../ui/item-names.js';
+import { itemName, nodeName } from '../../ui/names.js';
+import { versionLetter } from '../../ui/values.js';
 import { itemResults } from './item-results.js';
 import { storeOf, storesShown, tableModel } from './model.js';
 

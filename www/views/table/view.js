@@ -6,11 +6,9 @@ import { valueStyle } from '../../draw/values.js';
 import { formatShortPercent, t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { settlementOf } from '../../trace/settlement.js';
-import { coloredText } from '../../ui/colored-text.js';
+import { itemName, nodeName, nodeNamesOf } from '../../ui/names.js';
+import { coloredText, shape, versionLabel, versionLetter } from '../../ui/values.js';
 import * as icons from '../../ui/icons.js';
-import { itemName, nodeName, versionLetter, versionWord } from '../../ui/item-names.js';
-import { nodeNamesOf } from '../../ui/node-names.js';
-import { shape } from '../../ui/value.js';
 import { defineView, selectClicked, selectionAt, trackHover } from '../../ui/view.js';
 import { formatAmount, formatTime, versionMarkup } from '../payment-text.js';
 import { itemResults } from './item-results.js';
@@ -409,7 +407,7 @@ function entryCells({ names, selection }, entry) {
     names,
     item,
   )}</button></td>
-    <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionWord(value)}</td>
+    <td class=${chosen} data-letter=${versionLetter(value) ?? ''}>${versionLabel(value)}</td>
     <td class="small">${formatTime(since)}</td>
     <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
 }

@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
-import { fullName } from '../../ui/node-names.js';
+import { fullName } from '../../ui/names.js';
 import { defineView, paint, trackHover } from '../../ui/view.js';
 import { drawTree } from './draw.js';
 import { layOutTree, nodeAt } from './layout.js';

@@ -2,7 +2,7 @@
 // or the time axis of a race.
 
 import { textWidth } from '../../../draw/pen.js';
-import { itemName } from '../../../ui/item-names.js';
+import { itemName } from '../../../ui/names.js';
 import { MS } from '../../../trace/network.js';
 import { t } from '../../../i18n/index.js';
 import { niceStep } from '../scene.js';

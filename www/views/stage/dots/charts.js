@@ -12,7 +12,7 @@ import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
 import { SECOND } from '../../../trace/network.js';
 import { settlementOf } from '../../../trace/settlement.js';
 import { valueName } from '../../../trace/votes.js';
-import { itemName } from '../../../ui/item-names.js';
+import { itemName } from '../../../ui/names.js';
 import { LEGEND_HEIGHT, MARGIN } from '../legend.js';
 import { sum } from '../scene.js';
 

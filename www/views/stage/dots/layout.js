@@ -6,7 +6,7 @@ import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { settingOf } from '../../../programs/index.js';
 import { oncePer } from '../../../trace/memoize.js';
-import { nodeName } from '../../../ui/item-names.js';
+import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
 import {
   asSquares,

@@ -9,7 +9,7 @@ import { t } from '../../../i18n/index.js';
 import { programKindOf } from '../../../trace/fields.js';
 import { carriedBy } from '../../../trace/message-types.js';
 import { valueName } from '../../../trace/votes.js';
-import { nodeName } from '../../../ui/item-names.js';
+import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
 import { drawBackground } from './background.js';
@@ -111,7 +111,8 @@ function drawItems(pen, { trace }, id) {
     pen.text(`+${carried.length - ITEMS_MAX}`, half + 9, 4, 'pack-more');
 }
 
-/** Who signed a message, beside its flag, where there is space. @param {Pen} pen @param {DotFrame} frame */
+/** Who signed a message, beside its flag, where there is space.
+ * @param {Pen} pen @param {DotFrame} frame */
 function drawSignatures(pen, { layout, messages, index, names }) {
   const taken = [...dots.obstacles(layout), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { id, box: figure, opacity } of messages) {
@@ -127,7 +128,8 @@ function drawSignatures(pen, { layout, messages, index, names }) {
   }
 }
 
-/** The symbols of the legend by the id of their text. @satisfies {Record<string, (pen: Pen) => void>} */
+/** The symbols of the legend by the id of their text.
+ * @satisfies {Record<string, (pen: Pen) => void>} */
 const SYMBOLS = {
   'stage-offline': (pen) => drawOffline(pen, 8),
   'stage-byzantine': (pen) => {
@@ -155,7 +157,8 @@ function legend(frame) {
   const { trace, index, followed, layout, hideTraitors } = frame;
   const { network, votes, chain, traffic } = index;
   const faults = trace.header.bad.map((id) => faultOf(frame, id));
-  /** Which symbols occur, the most important first. @type {Record<keyof typeof SYMBOLS, unknown>} */
+  /** Which symbols occur, the most important first.
+   * @type {Record<keyof typeof SYMBOLS, unknown>} */
   const occurs = {
     'stage-offline': index.milestones().some(({ kind }) => kind === 'first-crash'),
     'stage-byzantine': faults.includes('byzantine'),

@@ -1,4 +1,4 @@
-// The names of generals and peers in sentences and headings.
+// The names of runs, nodes, messages, items and times in sentences and headings.
 
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
@@ -7,6 +7,7 @@ import { oncePer } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
+/** @import { Item } from '../trace/items.js' */
 /** @import { Trace } from '../trace/decode.js' */
 /** @typedef {{ name: (node: number) => string, commander: number | null }} NodeNames */
 
@@ -96,3 +97,9 @@ export function timeText({ network }, tick) {
   const ms = formatNumber(tick / 1000, { maximumFractionDigits: tick < 100_000 ? 1 : 0 });
   return t('name-milliseconds', { ms });
 }
+
+/** @param {string[]} names @param {number} node @returns {string} */
+export const nodeName = (names, node) => names[node] || String(node);
+
+/** @param {string[]} names @param {Item} item @returns {string} such as 26_3 */
+export const itemName = (names, { client, counter }) => `${nodeName(names, client)}_${counter}`;

@@ -1,8 +1,10 @@
-// Shows a value with its colour, shape and name, so that nobody needs to see colours.
+// Shows a value with its colour, shape and name, so that nobody needs to see colours. A
+// sentence gets a value as markup, which coloredText and plainText read.
 
 import { html } from 'lit';
 import { CORNERS, valueStyle } from '../draw/values.js';
 import { formatNumber, t } from '../i18n/index.js';
+import { VERSION } from '../trace/items.js';
 import { valueName } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
@@ -15,7 +17,7 @@ function outline(letter) {
 }
 
 /** @param {number | null} value */
-export function letterOf(value) {
+function letterOf(value) {
   return value === 1 ? 'a' : value === 0 ? 'r' : null;
 }
 
@@ -26,19 +28,19 @@ export function shape(letter) {
 }
 
 /** @param {number | null} value @param {string} [otherwise] when there is none */
-export function valueWord(value, otherwise = '—') {
+export function orderLabel(value, otherwise = '—') {
   const letter = letterOf(value);
   if (!letter) return html`<span class="quiet">${otherwise}</span>`;
   return html`<b class="value value-${letter}">${shape(letter)} ${t(`value-${letter}`)}</b>`;
 }
 
 /** @param {string | null | undefined} letter as the core's reports write it */
-export function valueNumber(letter) {
+export function orderNumber(letter) {
   return letter === 'a' ? 1 : letter === 'r' ? 0 : null;
 }
 
 /** A value in a vote. @param {string | null} letter @param {string} [otherwise] */
-export function voteWord(letter, otherwise = '—') {
+export function letterLabel(letter, otherwise = '—') {
   if (letter === null) return html`<span class="quiet">${otherwise}</span>`;
   return html`<b class="value value-${letter}">${shape(letter)} ${valueStyle(letter).letter}</b>`;
 }
@@ -47,7 +49,8 @@ export function voteWord(letter, otherwise = '—') {
  * its letter. @param {{ commander: number | null }} header @param {string | null} letter */
 export function markedValue({ commander }, letter) {
   if (letter === null) return t('value-none');
-  return `{${letter}:${commander === null ? valueStyle(letter).letter : t(`value-${letter}.inline`)}}`;
+  const text = commander === null ? valueStyle(letter).letter : t(`value-${letter}.inline`);
+  return `{${letter}:${text}}`;
 }
 
 /** Both values of generals, as arguments of a sentence. */
@@ -56,11 +59,12 @@ export const markedOrders = () => ({
   retreat: markedValue({ commander: 0 }, 'r'),
 });
 
-/** A value of a run. @param {Header} header @param {number | null} value @param {string} [otherwise] */
+/** A value of a run.
+ * @param {Header} header @param {number | null} value @param {string} [otherwise] */
 export const valueLabel = (header, value, otherwise) =>
   header.commander === null
-    ? voteWord(valueName(header, value), otherwise)
-    : valueWord(value, otherwise);
+    ? letterLabel(valueName(header, value), otherwise)
+    : orderLabel(value, otherwise);
 
 /** How often each value occurs, in the order of values.
  * @param {Header} header @param {(number | null)[]} values */
@@ -77,3 +81,50 @@ export const countsText = (header, values) =>
   countValues(header, values)
     .map(({ letter, count }) => `${markedValue(header, letter)} ${formatNumber(count)}`)
     .join(' · ') || t('value-none');
+
+/** @param {number | null | undefined} value a version by number @returns {string | null} */
+export function versionLetter(value) {
+  if (value === VERSION.a) return 'a';
+  if (value === VERSION.b) return 'b';
+  return value === VERSION.tampered ? 't' : null;
+}
+
+/** A version in its colour, with its shape. @param {number | null | undefined} value */
+export const versionLabel = (value) => letterLabel(versionLetter(value));
+
+/** A value in a sentence: {a}, {r} or {c:C}. Everything else is text and stays text. */
+const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;
+
+/** @param {string} sentence */
+function segments(sentence) {
+  const found = [];
+  let rest = sentence;
+  for (let hit = MARK.exec(rest); hit; hit = MARK.exec(rest)) {
+    const letter = hit[1];
+    found.push({ text: rest.slice(0, hit.index), letter: null });
+    found.push({ text: hit[2] ?? ('ar'.includes(letter) ? t(`value-${letter}`) : hit[0]), letter });
+    rest = rest.slice(hit.index + hit[0].length);
+  }
+  return [...found, { text: rest, letter: null }].filter((piece) => piece.text);
+}
+
+/** @param {string} sentence */
+export function coloredText(sentence) {
+  return segments(sentence).map(({ text, letter }) =>
+    letter ? html`<b class="value value-${letter}">${text}</b>` : text,
+  );
+}
+
+/** A sentence about a key. If the sentence begins with the key, the key is shown as code.
+ * @param {string} sentence @param {string | null} key */
+export function withKeyAsCode(sentence, key) {
+  if (!key || !sentence.startsWith(key) || !' :'.includes(sentence[key.length])) return sentence;
+  return html`<code>${key}</code>${sentence.slice(key.length)}`;
+}
+
+/** @param {string} sentence @returns {string} */
+export function plainText(sentence) {
+  return segments(sentence)
+    .map((piece) => piece.text)
+    .join('');
+}

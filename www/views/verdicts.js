@@ -1,7 +1,7 @@
 // The verdicts of the core up to the playhead, and a line of key figures.
 
 import { html, nothing } from 'lit';
-import { formatPercent, has, t } from '../../i18n/index.js';
+import { formatPercent, has, t } from '../i18n/index.js';
 import {
   confirmedAt,
   countItems,
@@ -9,18 +9,18 @@ import {
   heldAt,
   madeBy,
   settling,
-} from '../../trace/network-counts.js';
-import { plainText } from '../../ui/colored-text.js';
-import { sentences } from '../../ui/events.js';
-import * as icons from '../../ui/icons.js';
-import { faultyCount, nodeNamesOf } from '../../ui/node-names.js';
-import { failureText } from '../../ui/notices.js';
-import { defineView } from '../../ui/view.js';
-import { inputsText, validityKindOf } from '../narration/ending.js';
+} from '../trace/network-counts.js';
+import { faultyCount, nodeNamesOf } from '../ui/names.js';
+import { plainText } from '../ui/values.js';
+import { sentences } from '../ui/events.js';
+import * as icons from '../ui/icons.js';
+import { failureText } from '../ui/notices.js';
+import { defineView } from '../ui/view.js';
+import { inputsText, validityKindOf } from './narration/ending.js';
 
-/** @import { Status, Valid } from '../../pkg/types.js' */
-/** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
+/** @import { Status, Valid } from '../pkg/types.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Run } from '../trace/run.js' */
 /** @typedef {{ name: string, status: Status, label: string, help: string }} Badge */
 
 const CONSENSUS = ['agreement', 'validity', 'termination'];
