@@ -63,6 +63,17 @@ fn all_subcommands_run_an_algorithm_of_the_library_by_its_name() {
 }
 
 #[test]
+fn rounds_are_only_printed_for_algorithms_that_have_them() {
+    for (alg, has_rounds) in
+        [("raft", false), ("paxos", false), ("floodset", true), ("majority", true), ("benor", true)]
+    {
+        let out = call(&["run", "--alg", alg, "n=4"], "").out;
+        let verdict = out.lines().find(|line| line.starts_with("agreement")).expect(&out);
+        assert_eq!(verdict.contains(" round"), has_rounds, "{out}");
+    }
+}
+
+#[test]
 fn all_subcommands_take_the_same_arguments() {
     for verb in VERBS {
         let out = |words: &[&str]| {

@@ -3,6 +3,8 @@
 
 #[path = "support/command.rs"]
 mod command;
+#[path = "support/folder.rs"]
+mod folder;
 
 use bivouac::questions::answer;
 use bivouac::scenario::escape;
@@ -65,6 +67,14 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
     let said = format!("in {errors} of 100 runs; first: seed={}, node 0, tick 0: ", seeds[0]);
     assert!(cells.err.contains(&said) && each.err == cells.err, "{}", cells.err);
     assert!(sweep(&["--format=table"]).out.starts_with("runs  errors"));
+    assert_eq!((cells.code, each.code), (1, 1));
+
+    let folder = folder::Folder::new("failed-runs");
+    let (shard, table) = (folder.file("shard"), folder.file("table"));
+    assert_eq!(sweep(&["--each=run", "--shard=1/1", "--out", &shard]).code, 0);
+    let merged = call(&["merge", &shard, "--out", &table], "");
+    assert_eq!((merged.code, merged.err), (1, each.err));
+    assert_eq!(folder.names().len(), 2, "the table is written all the same");
 
     let parts = [50..100, 0..50].map(|runs| bivouac::sweep::sample(&sometimes(), runs));
     let outcome = bivouac::sweep::outcome(&sometimes(), &parts);

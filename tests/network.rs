@@ -226,7 +226,7 @@ fn nothing_passes_a_partition() {
 #[test]
 fn the_earliest_half_of_the_links_hears_the_first_version() {
     use bivouac::Run;
-    
+
     for seed in 0..20 {
         let text = format!("v=1&alg=gossip&n=12&loc=course&produce_count=1&seed={seed}");
         let run = Run::begin(&text).expect("a valid scenario").finish();

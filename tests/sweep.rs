@@ -44,9 +44,9 @@ fn merged_shards_equal_an_undivided_sweep() {
         assert_eq!(merge(&names).out, whole);
         let missing = merge(&names[..2]);
         assert_eq!(missing.code, 2);
-        assert!(missing.err.contains("blocks are missing"), "{}", missing.err);
+        assert!(missing.err.contains("shard 1/3 is missing"), "{}", missing.err);
         let twice = merge(&[names[0], names[0]]);
-        assert!(twice.err.contains("occurs twice"), "{}", twice.err);
+        assert!(twice.err.contains("is given twice"), "{}", twice.err);
         for path in &files {
             fs::remove_file(path).expect("the file can go");
         }

@@ -89,21 +89,19 @@ fn the_rows_of_a_cell_add_up_to_its_row() {
     }
 }
 
-/// Merging reads the shards, which are Arrow files. So this also shows that they are read as they
-/// were written.
 #[test]
 fn merged_shards_of_runs_equal_an_undivided_table() {
     let folder = Folder::new("runs");
     let grid = ["--vary", "n-t=3-1.6-2", "--vary", "adv=flip.random.silent", "--seeds", "150"];
     let shard = |part: usize| {
-        let path = folder.file(&format!("{part}.arrow"));
+        let path = folder.file(&format!("{part}.jsonl"));
         let shard = format!("{part}/4");
         sweep(GENERALS, &[&grid[..], &["--shard", &shard, "--out", &path]].concat());
         path
     };
     let files: Vec<String> = (1..=4).rev().map(shard).collect();
     let files: Vec<&str> = files.iter().map(String::as_str).collect();
-    for format in ["csv", "json", "arrow"] {
+    for format in ["csv", "json"] {
         let (whole, merged) = (folder.file("whole"), folder.file("merged"));
         sweep(GENERALS, &[&grid[..], &["--format", format, "--out", &whole]].concat());
         let merge = ["merge", "--format", format, "--out", &merged];
@@ -122,24 +120,6 @@ fn merged_shards_of_runs_equal_an_undivided_table() {
     }
 }
 
-/// These tables have more rows than one batch of an Arrow file.
-#[test]
-fn batches_do_not_depend_on_the_shards() {
-    let folder = Folder::new("batches");
-    let grid = ["--vary", "t=0..1", "--seeds", "70000"];
-    let whole = folder.file("whole");
-    sweep(GENERALS, &[&grid[..], &["--format", "arrow", "--out", &whole]].concat());
-    let part = |part: &str| {
-        let path = folder.file(&part.replace('/', "-"));
-        sweep(GENERALS, &[&grid[..], &["--shard", part, "--out", &path]].concat());
-        path
-    };
-    let merged = folder.file("merged");
-    let merge = ["merge", &part("1/2"), &part("2/2"), "--format", "arrow", "--out", &merged];
-    assert_eq!(call(&merge, "").code, 0);
-    assert!(fs::read(whole).unwrap() == fs::read(merged).unwrap());
-}
-
 /// A shard that was cut off is refused. One with a changed byte is refused or, if only a value
 /// changed, read. The command never panics.
 #[test]
@@ -154,9 +134,20 @@ fn damaged_shards_are_refused() {
         fs::write(&broken, &bytes[..length]).expect("it can be written");
         let answer = call(&["merge", &broken], "");
         assert_eq!(answer.code, 2, "cut at {length}: {}", answer.err);
-        assert!(answer.err.contains("not a shard"), "{}", answer.err);
+        let expected = ["not a shard", "the shard is incomplete"];
+        assert!(expected.iter().any(|it| answer.err.contains(it)), "{}", answer.err);
     }
-    for place in places().chain(bytes.len() - 200..bytes.len()) {
+    let text = fs::read_to_string(&shard).expect("JSON lines");
+    for (changed, expected) in [
+        (text.repeat(2), "line 6: the shard has more lines"),
+        (text.replace("\"from\":64", "\"from\":0"), "line 3: this is not the next block"),
+        (text.replace("held", "hold"), "line 2: this is not the next block"),
+    ] {
+        fs::write(&broken, changed).expect("it can be written");
+        let answer = call(&["merge", &broken], "");
+        assert!(answer.code == 2 && answer.err.contains(expected), "{}", answer.err);
+    }
+    for place in places() {
         let mut bytes = bytes.clone();
         bytes[place] ^= 0x55;
         fs::write(&broken, &bytes).expect("it can be written");

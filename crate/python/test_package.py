@@ -33,6 +33,16 @@ class ThePackage(unittest.TestCase):
         agreed = (runs.agreement == "held").groupby(runs.t).sum()
         self.assertEqual(agreed.tolist(), table.agreed.tolist())
 
+    def test_a_table_of_runs_has_exact_seeds_categories_and_missing_values(self):
+        with self.assertWarnsRegex(UserWarning, "2 of 4 runs were refused"):
+            runs = bivouac.sweep(SPLIT, vary={"t": [0, 7]}, seeds=2, each="run")
+        types = ["int64", "int64", "int64", "category", "uint64", "bool", "category"]
+        self.assertEqual(list(map(str, runs.dtypes))[:7], types)
+        self.assertEqual(runs.seed.tolist()[0], 16885718550908929278)  # As in docs/sweeps.md.
+        self.assertEqual(list(runs.agreement.cat.categories), ["held", "violated", "undecided"])
+        for column in (runs.agreement, runs.messages):
+            self.assertEqual(column.isna().tolist(), [False, False, True, True])
+
     def test_a_run_has_its_verdict_and_its_trace(self):
         run = bivouac.run("v=1&alg=om&n=4&t=1")
         self.assertEqual(run.verdict["agreement"], "held")
@@ -81,6 +91,7 @@ class ThePackage(unittest.TestCase):
         self.assertEqual(raised.exception.__notes__, ["node 0 printed at tick 0: 1"])
         with self.assertWarnsRegex(UserWarning, "failed in 5 of 5 runs"):
             self.assertEqual(bivouac.sweep(scenario, seeds=5).errors.tolist(), [5])
+            self.assertEqual(bivouac.sweep(scenario, seeds=5, each="run").error.sum(), 5)
         self.assertIn("No verdict", outputs_of(bivouac.Scene(scenario))[0]["image/svg+xml"])
 
     def test_each_value_that_varies_is_one_cell(self):

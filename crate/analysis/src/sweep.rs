@@ -12,7 +12,7 @@ mod sample;
 mod table;
 
 pub use bivouac_protocols::protocol::run_result::{Generals, RunResult};
-pub use columns::{Columns, Entry, Form, Heading, column_names, csv, quoted};
+pub use columns::{Columns, column_names, csv, quoted};
 pub use grid::{Block, Cell, Grid};
 pub use partial::{Partial, verdicts};
 pub(crate) use sample::sample_by;

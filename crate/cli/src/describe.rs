@@ -1,12 +1,10 @@
 //! `bivouac describe`: everything that a scenario can contain, and the columns of a sweep's tables.
 
-use crate::arrow::{Column, ColumnType};
-use crate::run::print;
-use crate::runs::columns::{KnownColumn, outcome, place};
+use crate::runs::{Column, ColumnType, identity_columns, result_columns};
 use crate::sentences;
 use serde::Serialize;
 use serde_json::{Value, json};
-use std::process::ExitCode;
+use std::io::{self, Write};
 
 /// The columns of both tables.
 #[derive(Serialize)]
@@ -28,12 +26,12 @@ struct Family {
 
 #[derive(Serialize)]
 struct RunColumn {
-    name: String,
+    name: &'static str,
     #[serde(rename = "type")]
     kind: &'static str,
     /// The words that the column can have, if they are the same in every table.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    words: Vec<String>,
+    words: Vec<&'static str>,
     unit: &'static str,
     help: &'static str,
     /// The algorithms whose runs may have it; empty for all.
@@ -73,23 +71,23 @@ const VERDICTS: [Family; 10] = [
 ];
 
 /// Prints the description.
-pub(crate) fn describe() -> ExitCode {
+pub(crate) fn describe() -> io::Result<u8> {
     let described = bivouac::describe();
     let mut json = json!(described);
-    for (place, algorithm) in described.algorithms.iter().enumerate() {
+    for (index, algorithm) in described.algorithms.iter().enumerate() {
         let title = described.library.get(algorithm.name).copied();
-        json["algorithms"][place]["title"] =
+        json["algorithms"][index]["title"] =
             title.unwrap_or_else(|| sentences::text("algorithms", algorithm.name)).into();
     }
-    for (place, param) in described.params.iter().enumerate() {
-        explain(&mut json["params"][place], sentences::help(param), param.unit);
+    for (index, param) in described.params.iter().enumerate() {
+        explain(&mut json["params"][index], sentences::help(param), param.unit);
     }
-    for (place, measure) in described.measures.iter().enumerate() {
+    for (index, measure) in described.measures.iter().enumerate() {
         let help = sentences::text("measures", measure.name);
-        explain(&mut json["measures"][place], help, measure.unit);
+        explain(&mut json["measures"][index], help, measure.unit);
     }
     json["columns"] = json!(tables());
-    print(&format!("{json:#}"))
+    writeln!(io::stdout(), "{json:#}").map(|()| 0)
 }
 
 fn explain(described: &mut Value, help: &str, unit: &str) {
@@ -117,17 +115,14 @@ fn tables() -> Tables {
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \
                key, after key_ if another column has this name.";
-    let kind = ColumnType::Whole;
-    let column = Column { name: "KEY".into(), kind, unit: "", help: key };
-    let key =
-        RunColumn { kind: "int64 or dictionary of strings", ..run_column(column, Vec::new()) };
-    let known = |known: KnownColumn| run_column(known.column, known.algorithms);
-    let run = place().into_iter().map(known).chain([key]).chain(outcome().into_iter().map(known));
-    Tables { cell, run: run.collect() }
+    let key = run_column(Column::new("KEY", ColumnType::Int, key));
+    let key = RunColumn { kind: "int64 or dictionary of strings", ..key };
+    let [first, second, scenario, seed] = identity_columns().map(run_column);
+    let results = result_columns().into_iter().map(|(column, _)| run_column(column));
+    Tables { cell, run: [first, second, key, scenario, seed].into_iter().chain(results).collect() }
 }
 
-fn run_column(column: Column, algorithms: Vec<&'static str>) -> RunColumn {
-    let Column { name, kind, unit, help } = column;
-    let words = if let ColumnType::Word(words) = &kind { words.clone() } else { Vec::new() };
+fn run_column(Column { name, kind, unit, help, algorithms }: Column) -> RunColumn {
+    let words = if let ColumnType::Text(words) = kind { words.to_vec() } else { Vec::new() };
     RunColumn { name, kind: kind.name(), words, unit, help, algorithms }
 }

@@ -1,12 +1,15 @@
-//! The arguments that name a scenario. `run`, `sweep` and `search` read and check them in the same
-//! way.
+//! Scenarios from arguments, share links and standard input. `run`, `sweep` and `search` read and
+//! check them in the same way.
 
-use crate::{link, sentences};
-use bivouac::scenario::escape;
-use bivouac::{Notice, Preview, Scenario};
+use crate::output::{file_error, invalid_input};
+use crate::sentences;
+use bivouac::scenario::{Allowed, Reason, SCENARIO, escape};
+use bivouac::{InputError, Notice, Preview, Scenario};
+use std::borrow::Cow;
 use std::ffi::OsString;
+use std::fs;
+use std::io::{self, BufRead};
 use std::path::Path;
-use std::{fs, io};
 
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(clap::Args)]
@@ -40,7 +43,7 @@ impl Input {
 
     /// A scenario for people, without the text of its program. If that is in a file, these are the
     /// arguments that repeat the run.
-    pub(crate) fn shown(&self, scenario: &str) -> String {
+    pub(crate) fn display(&self, scenario: &str) -> String {
         let pairs = scenario.split('&');
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
             let short = pairs.map(|pair| if key(pair) == "py" { "py=…" } else { pair });
@@ -58,7 +61,7 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     {
         let advice =
             format!("{file} is a file. To run the scenario in it, write \"$(cat {file})\"");
-        return Err(io::Error::new(io::ErrorKind::InvalidInput, advice));
+        return Err(invalid_input(advice));
     }
     let mut others = others.into_iter().peekable();
     let scenario = others.next_if(|word| word.contains(['&', '#', '?'])).unwrap_or_default();
@@ -68,19 +71,19 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
 /// A scenario or a link with further settings, and with a program if one of the words is its file.
 fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> io::Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
-    let text = with_settings(&link::scenario(scenario), &settings.join("&"));
+    let text = with_settings(&scenario_in_link(scenario), &settings.join("&"));
     match programs[..] {
         [] => Ok(text),
         [file] => with_program(&text, file),
         _ => {
             let error = format!("{}: only one program is allowed", programs.join(", "));
-            Err(io::Error::new(io::ErrorKind::InvalidInput, error))
+            Err(invalid_input(error))
         }
     }
 }
 
 fn with_program(text: &str, file: &str) -> io::Result<String> {
-    let named = |error: io::Error| io::Error::new(error.kind(), format!("{file}: {error}"));
+    let named = |error| file_error(Path::new(file), &error);
     let program = fs::read_to_string(file).map_err(named)?;
     let mut text = with_settings(text, &format!("py={}", escape(&program)));
     // If the settings name an algorithm that is not in Python, the program runs after it.
@@ -106,8 +109,9 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
         let Ok(scenario) = Scenario::parse(text) else { return unpacked };
         unpacked = scenario.text();
     }
-    let is_kept = |pair: &&str| !["", "c", "d"].contains(&key(pair)) && !has(settings, key(pair));
-    unpacked.split('&').filter(is_kept).chain([settings]).collect::<Vec<_>>().join("&")
+    let is_unchanged =
+        |pair: &&str| !["", "c", "d"].contains(&key(pair)) && !has(settings, key(pair));
+    unpacked.split('&').filter(is_unchanged).chain([settings]).collect::<Vec<_>>().join("&")
 }
 
 fn key(pair: &str) -> &str {
@@ -169,4 +173,105 @@ fn without_faulty(preview: &Preview) -> impl Iterator<Item = Notice> {
             key,
             needs: needs.iter().map(|&it| it.into()).collect(),
         })
+}
+
+/// The scenario of an argument or a line. In a share link it is the part after `#` or, for tools
+/// that remove that part, the value of `?s=`.
+///
+/// A link may name the moment that the page shows, such as `at=first-lie`. The command always shows
+/// the whole run, so it leaves the name out.
+fn scenario_in_link(text: &str) -> Cow<'_, str> {
+    let text = in_address(text);
+    if !text.split('&').any(names_moment) {
+        return text;
+    }
+    // The checksum included the name of the moment, so it would not match any more.
+    let pairs = text.split('&').filter(|pair| !names_moment(pair) && !pair.starts_with("c="));
+    pairs.collect::<Vec<_>>().join("&").into()
+}
+
+/// Whether a pair names a moment in words with hyphens between them.
+fn names_moment(pair: &str) -> bool {
+    let is_word =
+        |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
+    pair.strip_prefix("at=").is_some_and(|name| name.contains('-') && name.split('-').all(is_word))
+}
+
+fn in_address(text: &str) -> Cow<'_, str> {
+    let (address, fragment) = text.split_once('#').unwrap_or((text, ""));
+    if !fragment.is_empty() && (address.is_empty() || address.contains("://")) {
+        return fragment.into();
+    }
+    let query = address.split_once('?').filter(|(page, _)| page.contains("://"));
+    query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
+}
+
+/// The value of `s`. It may be escaped as a whole; if not, the pairs after it belong to the
+/// scenario.
+fn of_query(query: &str) -> Option<Cow<'_, str>> {
+    let start = query.strip_prefix("s=").or_else(|| Some(query.split_once("&s=")?.1))?;
+    let (value, others) = start.split_once('&').unwrap_or((start, ""));
+    let escaped = value.to_ascii_lowercase().contains("%26") || others.is_empty();
+    Some(if escaped { unescaped(value).map_or(value.into(), Cow::from) } else { start.into() })
+}
+
+fn unescaped(value: &str) -> Option<String> {
+    let mut pieces = value.split('%');
+    let mut bytes = pieces.next()?.as_bytes().to_vec();
+    for piece in pieces {
+        bytes.push(u8::from_str_radix(piece.get(..2)?, 16).ok()?);
+        bytes.extend_from_slice(&piece.as_bytes()[2..]);
+    }
+    String::from_utf8(bytes).ok()
+}
+
+/// How long the address of the page before the scenario may be.
+const ADDRESS_MAX: usize = 4_096;
+
+/// How many bytes are shown before the first invalid one.
+const BEFORE: usize = 20;
+
+/// The text of a line, or what is wrong with it.
+pub(crate) type Line = Result<String, InputError>;
+
+/// The next line, without its line end; `None` at the end of the input. A line that is too long for
+/// a scenario is measured, but not stored.
+///
+/// # Errors
+/// The input cannot be read.
+pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
+    let limit = bivouac::TEXT_MAX;
+    let (mut buffer, mut length) = (Vec::new(), 0);
+    loop {
+        let chunk = input.fill_buf()?;
+        if chunk.is_empty() && length == 0 {
+            return Ok(None);
+        }
+        let end = chunk.iter().position(|&byte| byte == b'\n');
+        let text = &chunk[..end.unwrap_or(chunk.len())];
+        let capacity = (limit + ADDRESS_MAX).saturating_sub(length);
+        buffer.extend_from_slice(&text[..text.len().min(capacity)]);
+        length += text.len();
+        let (ended, used) = (end.is_some() || chunk.is_empty(), text.len());
+        input.consume(used + usize::from(end.is_some()));
+        if ended {
+            let long = buffer.len() < length;
+            let line = if long {
+                Err(InputError::too_long(SCENARIO, length, limit))
+            } else {
+                decode(buffer)
+            };
+            return Ok(Some(line));
+        }
+    }
+}
+
+/// The text, without the byte order mark that some editors put before it.
+fn decode(bytes: Vec<u8>) -> Line {
+    let text = String::from_utf8(bytes);
+    text.map(|text| text.trim_start_matches('\u{feff}').to_owned()).map_err(|error| {
+        let (bytes, at) = (error.as_bytes(), error.utf8_error().valid_up_to());
+        let got = String::from_utf8_lossy(&bytes[at.saturating_sub(BEFORE)..]).into_owned();
+        InputError::new(Reason::Unreadable, SCENARIO, &got, Allowed::Utf8)
+    })
 }

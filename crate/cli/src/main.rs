@@ -1,16 +1,12 @@
 //! The command `bivouac`. It uses the same core as the page, so it gives the same digests and
 //! numbers.
 
-mod arrow;
-mod csv;
+mod cells;
 mod describe;
 mod input;
-mod lines;
-mod link;
-mod merge;
 mod output;
-mod plain;
-mod readable;
+mod pool;
+mod report;
 mod run;
 mod runs;
 mod search;
@@ -18,9 +14,9 @@ mod sentences;
 mod shard;
 mod sweep;
 mod table;
-mod work;
 
 use clap::{Parser, Subcommand};
+use std::io::ErrorKind;
 use std::process::ExitCode;
 
 /// The meaning of the exit codes, for the help.
@@ -34,18 +30,18 @@ Ctrl+C. With several scenarios, the highest code counts.";
 #[command(name = "bivouac", version, after_help = EXIT_CODES)]
 struct Arguments {
     #[command(subcommand)]
-    verb: Verb,
+    command: Command,
 }
 
 #[derive(Subcommand)]
-enum Verb {
+enum Command {
     /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]
     Run(run::Arguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
     Sweep(sweep::Arguments),
     /// Put the shards of a sweep together.
-    Merge(merge::Arguments),
+    Merge(shard::Arguments),
     /// Find the lies of a scenario's traitors that do the most harm, in as few lies as possible.
     Search(search::Arguments),
     /// Print the parameters, the measures and the columns of tables as JSON.
@@ -53,13 +49,22 @@ enum Verb {
 }
 
 fn main() -> ExitCode {
-    match Arguments::parse_from(input::with_options_as_settings(std::env::args_os())).verb {
-        Verb::Run(arguments) => run::run(&arguments),
-        Verb::Sweep(arguments) => sweep::sweep(&arguments),
-        Verb::Merge(arguments) => merge::merge(&arguments),
-        Verb::Search(arguments) => search::search(&arguments),
-        Verb::Describe => describe::describe(),
-    }
+    let result =
+        match Arguments::parse_from(input::with_options_as_settings(std::env::args_os())).command {
+            Command::Run(arguments) => run::run(&arguments),
+            Command::Sweep(arguments) => sweep::sweep(&arguments),
+            Command::Merge(arguments) => shard::merge(&arguments),
+            Command::Search(arguments) => search::search(&arguments),
+            Command::Describe => describe::describe(),
+        };
+    ExitCode::from(result.unwrap_or_else(|error| {
+        // The reader of the output may stop early.
+        if error.kind() == ErrorKind::BrokenPipe {
+            return 0;
+        }
+        eprintln!("bivouac: {error}");
+        if error.kind() == ErrorKind::InvalidInput { output::EXIT_INPUT } else { 1 }
+    }))
 }
 
 #[cfg(test)]
@@ -69,8 +74,8 @@ mod tests {
 
     #[test]
     fn no_option_of_the_command_is_taken_for_a_setting() {
-        for verb in super::Arguments::command().get_subcommands() {
-            for option in verb.get_arguments().filter_map(clap::Arg::get_long) {
+        for command in super::Arguments::command().get_subcommands() {
+            for option in command.get_arguments().filter_map(clap::Arg::get_long) {
                 let words = ["a.py", &format!("--{option}")].map(OsString::from);
                 assert_eq!(super::input::with_options_as_settings(words.iter().cloned()), words);
             }

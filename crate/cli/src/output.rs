@@ -1,4 +1,5 @@
 //! The output of a subcommand: standard output, or a file that gets its name when it is complete.
+//! Also its errors and exit codes.
 
 use std::ffi::OsString;
 use std::fs::{self, File};
@@ -6,16 +7,35 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process;
 
+/// The exit code if the program of a run fails.
+pub(crate) const EXIT_PROGRAM: u8 = 1;
+/// The exit code if a scenario is not valid.
+pub(crate) const EXIT_INPUT: u8 = 2;
+/// The exit code if a run would have too many messages.
+pub(crate) const EXIT_COST: u8 = 3;
+/// The exit code after Ctrl+C.
+pub(crate) const EXIT_STOPPED: u8 = 130;
+
+/// An error that ends the command with [`EXIT_INPUT`].
+pub(crate) fn invalid_input(message: impl Into<String>) -> io::Error {
+    io::Error::new(ErrorKind::InvalidInput, message.into())
+}
+
+/// The error with the name of its file.
+pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {
+    io::Error::new(error.kind(), format!("{}: {error}", path.display()))
+}
+
 /// Standard output, or a file.
 pub(crate) struct Output {
     sink: BufWriter<Box<dyn Write>>,
-    draft: Option<Draft>,
+    temp: Option<TempFile>,
 }
 
 /// An incomplete file. It is beside the one that was asked for, and its name says that it is
 /// incomplete.
-struct Draft {
-    draft: PathBuf,
+struct TempFile {
+    temp: PathBuf,
     path: PathBuf,
 }
 
@@ -26,20 +46,19 @@ impl Output {
     /// The file cannot be written; the message names it.
     pub(crate) fn open(path: Option<&Path>) -> io::Result<Self> {
         let Some(path) = path else {
-            return Ok(Self { sink: BufWriter::new(Box::new(io::stdout().lock())), draft: None });
+            return Ok(Self { sink: BufWriter::new(Box::new(io::stdout().lock())), temp: None });
         };
-        let named =
-            |error: io::Error| io::Error::new(error.kind(), format!("{}: {error}", path.display()));
+        let named = |error| file_error(path, &error);
         // A device or a pipe must not be replaced by a file, nor a symbolic link by its target.
-        let (file, draft) = match fs::metadata(path) {
+        let (file, temp) = match fs::metadata(path) {
             Ok(found) if !found.is_file() => (File::create(path).map_err(named)?, None),
             found => {
                 let target = found.and_then(|_| fs::canonicalize(path)).unwrap_or(path.into());
-                let (file, draft) = begin(&target).map_err(named)?;
-                (file, Some(Draft { draft, path: target }))
+                let (file, temp) = create_beside(&target).map_err(named)?;
+                (file, Some(TempFile { temp, path: target }))
             }
         };
-        Ok(Self { sink: BufWriter::new(Box::new(file)), draft })
+        Ok(Self { sink: BufWriter::new(Box::new(file)), temp })
     }
 
     /// Gives the complete file its name.
@@ -48,8 +67,8 @@ impl Output {
     /// The last bytes cannot be written, or the file cannot be named.
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        match self.draft.take() {
-            Some(Draft { draft, path }) => fs::rename(draft, path),
+        match self.temp.take() {
+            Some(TempFile { temp, path }) => fs::rename(temp, path),
             None => Ok(()),
         }
     }
@@ -60,12 +79,12 @@ impl Output {
     /// The last bytes cannot be written.
     pub(crate) fn keep(mut self) -> io::Result<Option<PathBuf>> {
         self.flush()?;
-        Ok(self.draft.take().map(|draft| draft.draft))
+        Ok(self.temp.take().map(|temp| temp.temp))
     }
 }
 
 /// Creates a new file beside the path. No other process uses it.
-fn begin(path: &Path) -> io::Result<(File, PathBuf)> {
+fn create_beside(path: &Path) -> io::Result<(File, PathBuf)> {
     for number in 0.. {
         let mut name = OsString::from(path);
         name.push(format!(".incomplete-{}-{number}", process::id()));
@@ -90,8 +109,8 @@ impl Write for Output {
 /// Removes the incomplete file after an error.
 impl Drop for Output {
     fn drop(&mut self) {
-        if let Some(draft) = &self.draft {
-            let _ = fs::remove_file(&draft.draft);
+        if let Some(temp) = &self.temp {
+            let _ = fs::remove_file(&temp.temp);
         }
     }
 }

@@ -1,14 +1,12 @@
 //! `bivouac run`: runs scenarios and prints their results.
 
 use crate::input::{self, Input};
-use crate::output::Output;
-use crate::table::failed;
-use crate::{csv, lines, plain, sentences};
+use crate::output::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Output};
+use crate::{report, sentences};
 use bivouac::{InputError, InterventionReport, Report, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, Write};
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 /// What to run and how to print it.
 #[derive(clap::Args)]
@@ -37,38 +35,20 @@ enum Format {
     Trace,
 }
 
-/// The exit code if the program of a run fails.
-pub(crate) const EXIT_PROGRAM: u8 = 1;
-/// The exit code if a scenario is not valid.
-pub(crate) const EXIT_INPUT: u8 = 2;
-/// The exit code if a run would have too many messages.
-const EXIT_COST: u8 = 3;
-
 /// Runs all scenarios that the arguments name. Returns the highest exit code.
-pub(crate) fn run(arguments: &Arguments) -> ExitCode {
-    print_all(arguments).map_or_else(|error| failed(&error), ExitCode::from)
-}
-
-/// Writes a line to standard output.
-pub(crate) fn print(text: &str) -> ExitCode {
-    let mut out = io::stdout().lock();
-    let printed = writeln!(out, "{text}").and_then(|()| out.flush());
-    printed.map_or_else(|error| failed(&error), |()| ExitCode::SUCCESS)
-}
-
-fn print_all(arguments: &Arguments) -> io::Result<u8> {
+pub(crate) fn run(arguments: &Arguments) -> io::Result<u8> {
     let mut out = Output::open(arguments.out.as_deref())?;
     let mut worst = 0;
     if arguments.input.is_list() {
         let mut input = io::stdin().lock();
         let mut number = 0;
-        while let Some(line) = lines::next(&mut input).map_err(|error| named(&error))? {
+        while let Some(line) = input::read_line(&mut input).map_err(|error| stdin_error(&error))? {
             number += 1;
             let code = match line.as_deref().map(str::trim) {
                 Ok("") => continue,
                 Ok(line) => {
                     let text = seeded(arguments.input.text_of_line(line)?, arguments)?;
-                    one(&text, Some(number), arguments, &mut out)?
+                    run_one(&text, Some(number), arguments, &mut out)?
                 }
                 Err(error) => unreadable(error, number, arguments.format, &mut out)?,
             };
@@ -77,7 +57,7 @@ fn print_all(arguments: &Arguments) -> io::Result<u8> {
             worst = worst.max(code);
         }
     } else {
-        worst = one(&seeded(arguments.input.text()?, arguments)?, None, arguments, &mut out)?;
+        worst = run_one(&seeded(arguments.input.text()?, arguments)?, None, arguments, &mut out)?;
         if worst >= EXIT_INPUT {
             // Nothing was printed, so a file that exists already stays as it is.
             return Ok(worst);
@@ -97,12 +77,12 @@ fn seeded(text: String, arguments: &Arguments) -> io::Result<String> {
     Ok(input::with_settings(&text, &format!("seed={seed}")))
 }
 
-fn named(error: &io::Error) -> io::Error {
+fn stdin_error(error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("standard input: {error}"))
 }
 
 /// Runs and prints one scenario. In a list, a wrong one has its errors in place of a report.
-fn one(
+fn run_one(
     text: &str,
     line: Option<usize>,
     arguments: &Arguments,
@@ -110,14 +90,16 @@ fn one(
 ) -> io::Result<u8> {
     let label = line.map_or_else(String::new, |line| format!("line {line}: "));
     let preview = preview(text, Source::File);
-    let is_meant = input::check(&preview, &label);
-    if preview.ok && is_meant {
+    let is_accepted = input::check(&preview, &label);
+    if preview.ok && is_accepted {
         let run = Run::begin(text).expect("a previewed scenario begins").finish();
         let report = run.report();
         write_run(&run, &report, arguments, out)?;
         out.flush()?;
         let fault = report.fault().map(sentences::fault);
-        for sentence in difference(&run, &report).into_iter().chain(missed(&report)).chain(fault) {
+        for sentence in
+            digest_mismatch(&run, &report).into_iter().chain(missed(&report)).chain(fault)
+        {
             eprintln!("bivouac: {label}{sentence}");
         }
         return Ok(report.fault().map_or(0, |_| EXIT_PROGRAM));
@@ -131,10 +113,10 @@ fn one(
         writeln!(out, "{}", errors_json(errors.chain(notices.map(sentences::notice_json))))?;
     }
     let only_cost = preview.errors.iter().all(|error| error.code == "E_COST");
-    if !only_cost || !is_meant {
+    if !only_cost || !is_accepted {
         return Ok(EXIT_INPUT);
     }
-    plain::forecast(&preview, &mut io::stderr())?;
+    report::forecast(&preview, &mut io::stderr())?;
     Ok(EXIT_COST)
 }
 
@@ -159,7 +141,7 @@ fn errors_json(errors: impl IntoIterator<Item = serde_json::Value>) -> serde_jso
 }
 
 /// A sentence if the run has another digest than its text expects.
-fn difference(run: &Run, report: &Report) -> Option<String> {
+fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
     let expected = run.scenario().expected_digest.as_ref()?;
     let digest = &report.digest;
     (!digest.starts_with(expected))
@@ -179,13 +161,13 @@ fn write_run(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     match arguments.format {
-        Format::Text => plain::run(&arguments.input.shown(&report.scenario), report, out),
+        Format::Text => report::text(&arguments.input.display(&report.scenario), report, run, out),
         Format::Json => {
             serde_json::to_writer(&mut *out, report)?;
             writeln!(out)
         }
-        Format::States => csv::changes(run.trace().changes(), out),
-        Format::Csv => csv::rows(run.trace(), run.scenario().alphabet(), out),
+        Format::States => report::changes_csv(run.trace().changes(), out),
+        Format::Csv => report::events_csv(run.trace(), run.scenario().alphabet(), out),
         Format::Trace => out.write_all(&run.take()),
     }
 }

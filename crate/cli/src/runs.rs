@@ -1,123 +1,258 @@
 //! The table of runs: a row for each run, with its cell, its seed and its result. The columns
 //! follow from the grid alone, so all shards have the same ones.
 
-pub(crate) mod columns;
-mod sink;
+use crate::sentences;
+use bivouac::MEASURES;
+use bivouac::protocols::PARAMS;
+use bivouac::sweep::{Block, Grid, RunResult, quoted};
+use serde::Serializer;
+use serde_json::{Value, json};
+use std::io::{self, Write};
 
-pub(crate) use sink::Sink;
+/// A column of the table. `bivouac describe` lists them.
+pub(crate) struct Column {
+    pub(crate) name: &'static str,
+    pub(crate) kind: ColumnType,
+    pub(crate) unit: &'static str,
+    pub(crate) help: &'static str,
+    /// The algorithms whose runs may have it; empty for all.
+    pub(crate) algorithms: Vec<&'static str>,
+}
 
-use crate::arrow::{Column, ColumnType, Rows};
-use bivouac::sweep::{Block, Grid, RunResult};
-use columns::{ColumnSource, KnownColumn};
-use std::collections::BTreeMap;
+impl Column {
+    pub(crate) fn new(name: &'static str, kind: ColumnType, help: &'static str) -> Self {
+        Self { name, kind, unit: "", help, algorithms: Vec::new() }
+    }
+}
 
-/// The table of the runs of a grid.
-pub(crate) struct Runs<'a> {
-    grid: &'a Grid,
-    pub(crate) columns: Vec<Column>,
-    of: Vec<ColumnSource>,
-    /// The numbers of the words of each key that varies.
-    words: Vec<BTreeMap<String, u64>>,
+/// The type of a column's values. Any of them may be missing.
+#[derive(Clone, Copy)]
+pub(crate) enum ColumnType {
+    /// Signed, so that differences may be negative.
+    Int,
+    Seed,
+    Bool,
+    /// With its possible values, if they are the same in every table.
+    Text(&'static [&'static str]),
+}
+
+impl ColumnType {
+    /// The type that the Python package gives to the column.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Int => "int64",
+            Self::Seed => "uint64",
+            Self::Bool => "bool",
+            Self::Text(_) => "dictionary of strings",
+        }
+    }
+
+    fn allows(self, value: &Value) -> bool {
+        match self {
+            _ if value.is_null() => true,
+            Self::Int | Self::Seed => value.is_u64(),
+            Self::Bool => value.is_boolean(),
+            Self::Text(words) => words.iter().any(|word| value == word),
+        }
+    }
+}
+
+/// Where the value of a column comes from.
+#[derive(Clone, Copy)]
+pub(crate) enum Field {
+    Refused,
+    Error,
+    Result(fn(&RunResult) -> Option<Value>),
+    Measure(&'static str),
+}
+
+impl Field {
+    fn of(self, result: Option<&RunResult>) -> Option<Value> {
+        let successful = result.filter(|result| result.verdict.is_ok());
+        match self {
+            Self::Refused => Some(result.is_none().into()),
+            Self::Error => Some(result?.verdict.is_err().into()),
+            Self::Result(read) => read(successful?),
+            Self::Measure(name) => Some(json!(successful?.measures.get(name))),
+        }
+    }
+}
+
+/// The columns that identify a run. The keys that vary come after the second.
+pub(crate) fn identity_columns() -> [Column; 4] {
+    let cell = "The number of the cell, from 0; the last key varies fastest.";
+    let run = "The number of the run within its cell, from 0.";
+    let scenario = "The scenario of the cell. To repeat the run, add &seed= and the run's seed.";
+    [
+        Column::new("cell", ColumnType::Int, cell),
+        Column::new("run", ColumnType::Int, run),
+        Column::new("scenario", ColumnType::Text(&[]), scenario),
+        Column::new("seed", ColumnType::Seed, "The seed of the run."),
+    ]
+}
+
+/// The columns after them.
+pub(crate) fn result_columns() -> Vec<(Column, Field)> {
+    let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
+                   the other columns are empty.";
+    let rounds = "How many rounds the run took, or after how many it was stopped.";
+    let error = "Whether the program failed. Then the verdicts and measures are empty.";
+    let programs = PARAMS.all().iter().filter(|param| param.key == "py");
+    let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();
+    let count = |name, help| Column { unit: name, ..Column::new(name, ColumnType::Int, help) };
+    let mut columns = vec![
+        (Column::new("refused", ColumnType::Bool, refused), Field::Refused),
+        (Column { algorithms, ..Column::new("error", ColumnType::Bool, error) }, Field::Error),
+    ];
+    columns.extend(verdict_columns());
+    columns.extend([
+        (count("rounds", rounds), Field::Result(|run| Some(run.rounds.into()))),
+        (
+            count("messages", "How many messages were sent."),
+            Field::Result(|run| Some(run.sent.into())),
+        ),
+    ]);
+    columns.extend(MEASURES.iter().map(|measure| {
+        let column = count(measure.name, sentences::text("measures", measure.name));
+        let (unit, algorithms) = (sentences::unit(measure.unit), measure.algorithms.to_vec());
+        (Column { unit, algorithms, ..column }, Field::Measure(measure.name))
+    }));
+    columns
+}
+
+fn verdict_columns() -> [(Column, Field); 8] {
+    let agreement = ColumnType::Text(&["held", "violated", "undecided"]);
+    let validity = ColumnType::Text(&["held", "violated", "vacuous"]);
+    let termination = ColumnType::Text(&["reached", "capped"]);
+    let algorithms = bivouac::describe().algorithms.into_iter();
+    let commander = algorithms.filter(|algorithm| algorithm.traits.commander);
+    let generals: Vec<&str> = commander.map(|algorithm| algorithm.name).collect();
+    let plan = "The decision of all loyal lieutenants, if it is the same.";
+    let terminates = "Whether all loyal nodes decide before the run ends at a limit.";
+    let all = |name, kind, help, read| (Column::new(name, kind, help), Field::Result(read));
+    let om = |name, kind, help, read| {
+        let algorithms = generals.clone();
+        (Column { algorithms, ..Column::new(name, kind, help) }, Field::Result(read))
+    };
+    [
+        all("agreement", agreement, "Whether all loyal nodes decide the same value.", |run| {
+            Some(json!(run.verdict.as_ref().ok()?.agreement))
+        }),
+        all("validity", validity, "Whether this value is valid.", |run| {
+            Some(json!(run.verdict.as_ref().ok()?.validity))
+        }),
+        all("termination", termination, terminates, |run| {
+            Some(json!(run.verdict.as_ref().ok()?.termination))
+        }),
+        om("flat_agreement", agreement, "Agreement if every report counts as a vote.", |run| {
+            Some(json!(run.generals?.flat.0))
+        }),
+        om("flat_validity", validity, "Validity if every report counts as a vote.", |run| {
+            Some(json!(run.generals?.flat.1))
+        }),
+        om("recursive_agreement", agreement, "Agreement by OM(m).", |run| {
+            Some(json!(run.generals?.recursive.0))
+        }),
+        om("recursive_validity", validity, "Validity by OM(m).", |run| {
+            Some(json!(run.generals?.recursive.1))
+        }),
+        om("plan", ColumnType::Text(&["r", "a"]), plan, |run| Some(json!(run.generals?.plan))),
+    ]
 }
 
 /// Keys with the same name as another column. If such a key varies, its column gets `key_` before
 /// its name.
-pub(crate) const NAMESAKES: [&str; 5] = ["blocks", "delay", "overdraft", "rounds", "seed"];
+const RESERVED: [&str; 5] = ["blocks", "delay", "overdraft", "rounds", "seed"];
 
 /// The name of a key's column.
 fn name_of(key: &str) -> String {
-    if NAMESAKES.contains(&key) { format!("key_{key}") } else { key.into() }
+    if RESERVED.contains(&key) { format!("key_{key}") } else { key.into() }
 }
 
-/// The type of a key's column: numbers if all values are whole numbers without leading zeros, else
-/// words.
-pub(crate) fn column_type_of(values: &[&str]) -> ColumnType {
-    let number = |text: &&str| text.parse().is_ok_and(|number: i64| number.to_string() == **text);
-    if values.iter().all(number) {
-        return ColumnType::Whole;
-    }
-    let mut words: Vec<String> = Vec::new();
-    for &value in values {
-        if !words.iter().any(|word| word == value) {
-            words.push(value.into());
-        }
-    }
-    ColumnType::Word(words)
+/// Whether the column of a key has numbers: all its values are integers without leading zeros.
+fn is_numeric(values: &[&str]) -> bool {
+    values.iter().all(|text| text.parse().is_ok_and(|number: i64| number.to_string() == *text))
 }
 
-impl<'a> Runs<'a> {
-    /// The table of a grid, without rows.
+/// The values of one run in the [`result_columns`] of its table.
+pub(crate) type Row = Vec<Value>;
+
+/// The columns of the runs of a grid.
+pub(crate) struct Schema<'a> {
+    grid: &'a Grid,
+    pub(crate) names: Vec<String>,
+    /// For each key that varies, whether it has numbers.
+    numeric: Vec<bool>,
+    results: Vec<(Column, Field)>,
+}
+
+impl<'a> Schema<'a> {
     pub(crate) fn of(grid: &'a Grid) -> Self {
-        let algorithms = grid.algorithms();
-        let applies = |known: &KnownColumn| {
-            known.algorithms.is_empty()
-                || known.algorithms.iter().any(|&name| algorithms.contains(name))
-        };
-        let keys = grid.keys().into_iter().enumerate().map(|(place, (key, values))| {
-            let (unit, help) = ("", "A key that varies.");
-            (
-                Column { name: name_of(key), kind: column_type_of(&values), unit, help },
-                ColumnSource::Key(place),
-            )
+        let (used, keys, mut results) = (grid.algorithms(), grid.keys(), result_columns());
+        results.retain(|(Column { algorithms, .. }, _)| {
+            algorithms.is_empty() || algorithms.iter().any(|&name| used.contains(name))
         });
-        let scenarios = || grid.cells().iter().map(|cell| cell.text().to_owned()).collect();
-        let known = |KnownColumn { column, of, .. }| match of {
-            ColumnSource::Scenario => {
-                (Column { kind: ColumnType::Word(scenarios()), ..column }, of)
-            }
-            _ => (column, of),
-        };
-        let outcome = columns::outcome().into_iter().filter(applies);
-        let all = columns::place().into_iter().map(known).chain(keys).chain(outcome.map(known));
-        let (columns, of): (Vec<_>, Vec<_>) = all.unzip();
-        let words = columns.iter().zip(&of).filter(|(_, of)| matches!(of, ColumnSource::Key(_)));
-        let words = words.map(|(column, _)| numbered(&column.kind)).collect();
-        Self { grid, columns, of, words }
+        let mut names = identity_columns().map(|column| column.name.to_owned()).to_vec();
+        names.splice(2..2, keys.iter().map(|(key, _)| name_of(key)));
+        names.extend(results.iter().map(|(column, _)| column.name.to_owned()));
+        let numeric = keys.iter().map(|(_, values)| is_numeric(values)).collect();
+        Self { grid, names, numeric, results }
     }
 
-    /// The rows of a block.
-    pub(crate) fn rows(&self, block: &Block, results: &[Option<RunResult>]) -> Rows {
+    /// The row of a run. One that was refused has no result.
+    pub(crate) fn row(&self, result: Option<&RunResult>) -> Row {
+        self.results.iter().map(|(_, field)| field.of(result).unwrap_or_default()).collect()
+    }
+
+    /// Whether a row that was read has the right columns.
+    pub(crate) fn allows(&self, row: &Row) -> bool {
+        row.len() == self.results.len()
+            && self.results.iter().zip(row).all(|((column, _), value)| column.kind.allows(value))
+    }
+
+    /// Whether a row has the value `true` in this column.
+    pub(crate) fn is_set(&self, row: &Row, name: &str) -> bool {
+        self.results
+            .iter()
+            .zip(row)
+            .any(|((column, _), value)| column.name == name && value == true)
+    }
+
+    /// Writes the rows of a block as JSON lines or as CSV.
+    pub(crate) fn write(
+        &self,
+        block: &Block,
+        rows: &[Row],
+        as_json: bool,
+        out: &mut impl Write,
+    ) -> io::Result<()> {
         let cell = &self.grid.cells()[block.cell];
-        let runs = || block.seeds.clone();
-        let all = |value: u64| vec![Some(value); results.len()];
-        let column = |&of: &ColumnSource| match of {
-            ColumnSource::Cell | ColumnSource::Scenario => all(block.cell as u64),
-            ColumnSource::Run => runs().map(Some).collect(),
-            ColumnSource::Key(place) => all(self.key(place, &cell.values[place].1)),
-            ColumnSource::Seed => runs().map(|run| Some(self.grid.seed(cell, run))).collect(),
-            ColumnSource::Refused => {
-                results.iter().map(|results| Some(results.is_none().into())).collect()
+        let keys = cell.values.iter().zip(&self.numeric).map(|((_, text), &numeric)| {
+            if numeric { json!(text.parse::<i64>().ok()) } else { json!(text) }
+        });
+        let of_cell: Vec<Value> = keys.chain([json!(cell.text())]).collect();
+        for (run, row) in block.seeds.clone().zip(rows) {
+            let (numbers, seed) =
+                ([json!(block.cell), json!(run)], json!(self.grid.seed(cell, run)));
+            let values = numbers.iter().chain(&of_cell).chain([&seed]).chain(row);
+            if as_json {
+                serde_json::Serializer::new(&mut *out)
+                    .collect_map(self.names.iter().zip(values))?;
+            } else {
+                out.write_all(values.map(csv_field).collect::<Vec<_>>().join(",").as_bytes())?;
             }
-            ColumnSource::ResultField(fact) => {
-                results.iter().map(|results| fact.of(results.as_ref()?)).collect()
-            }
-        };
-        self.of.iter().map(column).collect()
-    }
-
-    /// The value of a key as 64 bits: the number of a word, or the number itself.
-    fn key(&self, place: usize, value: &str) -> u64 {
-        let word = self.words[place].get(value).copied();
-        word.or_else(|| value.parse().ok()).expect("a value of the grid")
-    }
-
-    /// How many of these runs were possible.
-    pub(crate) fn possible(&self, rows: &Rows) -> u64 {
-        let refused = self.of.iter().position(|of| matches!(of, ColumnSource::Refused));
-        let refused = refused.expect("every table of runs has this column");
-        rows[refused].iter().filter(|refused| **refused == Some(0)).count() as u64
+            writeln!(out)?;
+        }
+        Ok(())
     }
 }
 
-/// Whether rows that were read belong to this block.
-pub(crate) fn are_of(rows: &Rows, block: &Block) -> bool {
-    rows[0].iter().all(|cell| *cell == Some(block.cell as u64))
-        && rows[1].iter().copied().eq(block.seeds.clone().map(Some))
-}
-
-fn numbered(kind: &ColumnType) -> BTreeMap<String, u64> {
-    let ColumnType::Word(words) = kind else { return BTreeMap::new() };
-    words.iter().cloned().zip(0..).collect()
+fn csv_field(value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::String(text) => quoted(text),
+        other => other.to_string(),
+    }
 }
 
 #[cfg(test)]
@@ -128,20 +263,18 @@ mod tests {
 
     /// If a new column gets the name of a key, the key must be added to the list.
     #[test]
-    fn the_namesakes_are_the_keys_with_the_name_of_a_column() {
-        let columns = columns::place().into_iter().chain(columns::outcome());
-        let columns: BTreeSet<String> = columns.map(|known| known.column.name).collect();
+    fn the_reserved_names_are_the_keys_with_the_name_of_a_column() {
+        let columns =
+            identity_columns().into_iter().chain(result_columns().into_iter().map(|it| it.0));
+        let columns: BTreeSet<&str> = columns.map(|column| column.name).collect();
         let keys = describe().params.iter().map(|param| param.key);
         let both: BTreeSet<&str> = keys.filter(|key| columns.contains(*key)).collect();
-        assert_eq!(both.into_iter().collect::<Vec<_>>(), NAMESAKES);
+        assert_eq!(both.into_iter().collect::<Vec<_>>(), RESERVED);
     }
 
     #[test]
     fn a_key_is_a_number_only_if_all_its_values_are() {
-        assert_eq!(column_type_of(&["4", "16"]), ColumnType::Whole);
-        let words =
-            |words: &[&str]| ColumnType::Word(words.iter().map(ToString::to_string).collect());
-        assert_eq!(column_type_of(&["4", "random", "4"]), words(&["4", "random"]));
-        assert_eq!(column_type_of(&["04"]), words(&["04"]));
+        assert!(is_numeric(&["4", "16"]));
+        assert!(!is_numeric(&["4", "random"]) && !is_numeric(&["04"]));
     }
 }

@@ -1,13 +1,12 @@
 //! `bivouac search`: finds the lies that do the most harm, and prints them as a scenario.
 
 use crate::input::{self, Input};
-use crate::run::{EXIT_INPUT, EXIT_PROGRAM, print};
+use crate::output::{EXIT_INPUT, EXIT_PROGRAM};
 use crate::sentences::{self, filled};
-use crate::table::failed;
 use bivouac::search::{self, BUDGET, Search, SearchReport};
 use bivouac::{InputError, Scenario, Source, preview};
 use clap::ValueEnum;
-use std::process::ExitCode;
+use std::io::{self, Write};
 
 /// What to search.
 #[derive(clap::Args)]
@@ -55,13 +54,10 @@ enum Format {
 const SLICE: u64 = 1 << 20;
 
 /// Searches for lies. The exit code is 0 even if there are none.
-pub(crate) fn search(arguments: &Arguments) -> ExitCode {
-    let text = match arguments.input.text() {
-        Ok(text) => text,
-        Err(error) => return failed(&error),
-    };
+pub(crate) fn search(arguments: &Arguments) -> io::Result<u8> {
+    let text = arguments.input.text()?;
     if !input::check(&preview(&text, Source::File), "") {
-        return ExitCode::from(EXIT_INPUT);
+        return Ok(EXIT_INPUT);
     }
     let begun = Scenario::parse(&text).and_then(|scenario| {
         Search::begin(&scenario, arguments.goal.into(), arguments.budget)
@@ -75,26 +71,26 @@ pub(crate) fn search(arguments: &Arguments) -> ExitCode {
                 Format::Text => sentences(&report, &arguments.input),
                 Format::Json => serde_json::to_string(&report).expect("a report is plain data"),
             };
-            let code = print(&text);
-            let Some(fault) = &report.fault else { return code };
+            writeln!(io::stdout(), "{text}")?;
+            let Some(fault) = &report.fault else { return Ok(0) };
             eprintln!("bivouac: {}", sentences::fault(fault));
-            ExitCode::from(EXIT_PROGRAM)
+            Ok(EXIT_PROGRAM)
         }
-        Err(errors) => refuse(&errors),
+        Err(errors) => Ok(print_errors(&errors)),
     }
 }
 
-fn refuse(errors: &[InputError]) -> ExitCode {
+fn print_errors(errors: &[InputError]) -> u8 {
     for sentence in errors.iter().map(sentences::error) {
         eprintln!("bivouac: {sentence}");
     }
-    ExitCode::from(EXIT_INPUT)
+    EXIT_INPUT
 }
 
 /// The scenario with the lies, if there are any, and sentences about them.
 fn sentences(report: &SearchReport, input: &Input) -> String {
     let given = serde_json::to_value(report).expect("a report is plain data");
     let sentences = report.says.iter().map(|code| filled("search", code, &given));
-    let scenario = report.scenario.iter().map(|scenario| input.shown(scenario) + "\n");
+    let scenario = report.scenario.iter().map(|scenario| input.display(scenario) + "\n");
     scenario.chain([sentences.collect::<Vec<_>>().join(" ")]).collect()
 }

@@ -1,37 +1,42 @@
-//! Writes the table of a sweep's cells in one of its formats, and ends a sweep.
+//! The table of a sweep, with a row for each cell or for each run. `sweep` and `merge` both fill it
+//! block by block.
 
-use crate::arrow::{Bits, Column, ColumnType, Writer};
-use crate::output::Output;
-use crate::readable;
-use crate::run::EXIT_INPUT;
-use crate::runs::column_type_of;
+use crate::cells;
+use crate::output::{EXIT_PROGRAM, Output, invalid_input};
+use crate::runs::{Row, Schema};
 use crate::sentences::{self, text};
-use crate::shard::Header;
-use crate::work::{Done, EXIT_STOPPED};
-use bivouac::sweep::{
-    Columns, Entry, Form, Grid, Partial, Row, RunResult, column_names, csv, rows,
-};
+use bivouac::sweep::{Block, Columns, Grid, Partial, RunResult, column_names, csv, rows};
 use bivouac::{Scenario, Source, preview};
 use clap::ValueEnum;
+use serde::{Deserialize, Serialize};
 use std::io::{self, IsTerminal, Write};
-use std::path::Path;
-use std::process::ExitCode;
+use std::path::PathBuf;
+
+/// Where a table goes, and in which format.
+#[derive(clap::Args)]
+pub(crate) struct Destination {
+    /// The format of the table. Without it, cells in a terminal are a table for people, and
+    /// everything else is csv.
+    #[arg(long, value_enum)]
+    format: Option<Format>,
+    /// Write to this file instead of standard output. It appears when it is complete.
+    #[arg(long)]
+    pub(crate) out: Option<PathBuf>,
+}
 
 /// The format of a table.
 #[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug)]
-pub(crate) enum Format {
+enum Format {
     /// The most important columns, for people.
     Table,
     /// A line for each row.
     Csv,
     /// For cells one list with their histograms, for runs an object in each line.
     Json,
-    /// Arrow's file format, for programs.
-    Arrow,
 }
 
 /// What a table has a row for.
-#[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
+#[derive(Clone, Copy, ValueEnum, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Each {
     /// Each cell, with the sums of its runs.
@@ -40,72 +45,126 @@ pub(crate) enum Each {
     Run,
 }
 
-/// The format of a table of cells if none was chosen: for people in a terminal, else for programs.
-pub(crate) fn usual_format(out: Option<&Path>) -> Format {
-    if out.is_none() && io::stdout().is_terminal() { Format::Table } else { Format::Csv }
-}
-
 /// The name of a verdict or a measure, for `--measures`.
 pub(crate) fn measure(name: &str) -> Result<String, String> {
     let known = || column_names().any(|known| known == name);
     known().then(|| name.into()).ok_or_else(|| text("sweep", "unknown_measure").into())
 }
 
-/// Opens the output of a table.
-///
-/// # Errors
-/// It cannot be written, or an Arrow file would go to a terminal.
-pub(crate) fn open(path: Option<&Path>, format: Format) -> io::Result<Output> {
-    if format == Format::Arrow && path.is_none() && io::stdout().is_terminal() {
-        let advice = "a terminal cannot show arrow: use --out FILE, or --format csv";
-        return Err(io::Error::new(io::ErrorKind::InvalidInput, advice));
-    }
-    Output::open(path)
+/// The result of a block of runs.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum BlockResult {
+    /// For a table of cells.
+    Sums(Partial),
+    /// For a table of runs.
+    Rows(Vec<Row>),
 }
 
-/// Writes the table of cells, and returns how many runs were possible. Cells that a stopped sweep
-/// did not reach are left out. With `measures` the table has no other verdicts and measures.
-///
-/// # Errors
-/// It cannot be written.
-pub(crate) fn write(
-    grid: &Grid,
-    cells: &[Partial],
+/// A table that is being written. Runs are written at once, cells at the end.
+pub(crate) struct Table<'a> {
+    grid: &'a Grid,
+    schema: Schema<'a>,
+    each: Each,
     format: Format,
-    measures: &[String],
-    out: Output,
-) -> io::Result<(Output, u64)> {
-    let mut rows = rows(grid, cells);
-    rows.retain(|row| row.runs + row.refused > 0);
-    let runs = rows.iter().map(|row| row.runs).sum();
-    if runs > 0 {
-        print_refused(grid, cells, runs);
-    }
-    let first_error =
-        cells.iter().zip(0..).find_map(|(sums, cell)| Some((cell, sums.first_error?)));
-    print_errors(grid, first_error, cells.iter().map(|cell| cell.errors).sum(), runs);
-    let mut out = out;
-    let mut columns = Columns::of(grid, &rows);
-    if !measures.is_empty() {
-        columns = columns.only(measures);
-    }
-    match format {
-        Format::Table => readable::write(&columns, &rows, measures, &mut out)?,
-        Format::Csv => out.write_all(csv(&columns, &rows).as_bytes())?,
-        Format::Json => {
-            serde_json::to_writer(&mut out, &rows)?;
-            writeln!(out)?;
+    /// The sums of each cell. A table of runs only counts runs, refusals and errors.
+    cells: Vec<Partial>,
+    pub(crate) out: Output,
+}
+
+impl<'a> Table<'a> {
+    pub(crate) fn open(grid: &'a Grid, each: Each, to: &Destination) -> io::Result<Self> {
+        let for_people = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
+        let format = to.format.unwrap_or(if for_people { Format::Table } else { Format::Csv });
+        let (schema, mut out) = (Schema::of(grid), Output::open(to.out.as_deref())?);
+        match (each, format) {
+            (Each::Run, Format::Table) => {
+                return Err(invalid_input(text("sweep", "table_of_runs")));
+            }
+            (Each::Run, Format::Csv) => writeln!(out, "{}", schema.names.join(","))?,
+            _ => {}
         }
-        Format::Arrow => out = arrow(grid, &columns, &rows, out)?,
+        let cells = vec![Partial::default(); grid.cells().len()];
+        Ok(Self { grid, schema, each, format, cells, out })
     }
-    Ok((out, runs))
+
+    /// Whether a result that was read fits the table and the block.
+    pub(crate) fn allows(&self, block: &Block, result: &BlockResult) -> bool {
+        let runs = match (self.each, result) {
+            (Each::Cell, BlockResult::Sums(sums)) => sums.runs.saturating_add(sums.refused),
+            (Each::Run, BlockResult::Rows(rows))
+                if rows.iter().all(|row| self.schema.allows(row)) =>
+            {
+                rows.len() as u64
+            }
+            _ => return false,
+        };
+        runs == block.seeds.end - block.seeds.start
+    }
+
+    /// Adds the next block.
+    pub(crate) fn push(&mut self, block: &Block, result: &BlockResult) -> io::Result<()> {
+        let cell = &mut self.cells[block.cell];
+        match result {
+            BlockResult::Sums(sums) => cell.merge(sums),
+            BlockResult::Rows(rows) => {
+                for (run, row) in block.seeds.clone().zip(rows) {
+                    let refused = self.schema.is_set(row, "refused");
+                    cell.refused += u64::from(refused);
+                    cell.runs += u64::from(!refused);
+                    if self.schema.is_set(row, "error") {
+                        cell.errors += 1;
+                        cell.first_error.get_or_insert(run);
+                    }
+                }
+                self.schema.write(block, rows, self.format == Format::Json, &mut self.out)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Writes the cells, if it is a table of cells. Those that a stopped sweep did not reach are
+    /// left out. With `measures` the table has no other verdicts and measures.
+    pub(crate) fn write_cells(&mut self, measures: &[String]) -> io::Result<()> {
+        if self.each == Each::Run {
+            return Ok(());
+        }
+        let mut rows = rows(self.grid, &self.cells);
+        rows.retain(|row| row.runs + row.refused > 0);
+        let mut columns = Columns::of(self.grid, &rows);
+        if !measures.is_empty() {
+            columns = columns.only(measures);
+        }
+        match self.format {
+            Format::Table => cells::write(&columns, &rows, measures, &mut self.out),
+            Format::Csv => self.out.write_all(csv(&columns, &rows).as_bytes()),
+            Format::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
+        }
+    }
+
+    /// Ends a complete table and returns the exit code. It is an error if no run was possible.
+    pub(crate) fn finish(self) -> io::Result<u8> {
+        let Self { grid, cells, out, .. } = self;
+        let runs = cells.iter().map(|cell| cell.runs).sum();
+        if runs == 0 {
+            let text = grid.cells().first().map_or("", |cell| cell.text());
+            for error in &preview(text, Source::File).errors {
+                eprintln!("bivouac: {}", sentences::error(error));
+            }
+            return Err(invalid_input("no cell of the sweep is a scenario that runs"));
+        }
+        out.finish()?;
+        print_refused(grid, &cells, runs);
+        print_errors(grid, &cells, runs);
+        Ok(if cells.iter().any(|cell| cell.errors > 0) { EXIT_PROGRAM } else { 0 })
+    }
 }
 
 /// If some runs were refused, prints how many, and the reason for the first one.
 fn print_refused(grid: &Grid, cells: &[Partial], runs: u64) {
     let refused: u64 = cells.iter().map(|cell| cell.refused).sum();
-    let Some(place) = cells.iter().position(|cell| cell.refused > 0) else { return };
-    let cell = &grid.cells()[place];
+    let Some(index) = cells.iter().position(|cell| cell.refused > 0) else { return };
+    let cell = &grid.cells()[index];
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let why = preview(&grid.text(cell, 0), Source::File).errors.first().map(sentences::error);
     let where_and_why: Vec<String> = values.chain(why).collect();
@@ -113,105 +172,16 @@ fn print_refused(grid: &Grid, cells: &[Partial], runs: u64) {
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
 }
 
-/// If the program failed in some runs, prints in how many, and the error of the first one. That run
-/// is given by its cell and its number.
-pub(crate) fn print_errors(grid: &Grid, first: Option<(usize, u64)>, errors: u64, runs: u64) {
+/// If the program failed in some runs, prints in how many, and the error of the first one.
+fn print_errors(grid: &Grid, cells: &[Partial], runs: u64) {
+    let errors: u64 = cells.iter().map(|cell| cell.errors).sum();
+    let first =
+        grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
     let Some((cell, run)) = first else { return };
-    let cell = &grid.cells()[cell];
     let result = Scenario::parse(&grid.text(cell, run)).ok().and_then(RunResult::of);
     let why = result.and_then(|it| it.verdict.err()).map(|fault| sentences::fault(&fault));
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));
     let first = values.chain([seed]).chain(why).collect::<Vec<_>>().join(", ");
     eprintln!("bivouac: the program failed in {errors} of {runs} runs; first: {first}");
-}
-
-fn arrow(grid: &Grid, of_rows: &Columns, rows: &[Row], out: Output) -> io::Result<Output> {
-    let keys = grid.keys();
-    let column = |heading: bivouac::sweep::Heading| {
-        let kind = match heading.form {
-            Form::Key(place) => column_type_of(&keys[place].1),
-            Form::Whole => ColumnType::Whole,
-            Form::Real => ColumnType::Real,
-        };
-        Column { name: heading.name, kind, unit: "", help: "" }
-    };
-    let columns: Vec<Column> = of_rows.headings().into_iter().map(column).collect();
-    let note = Header::of(grid, Each::Cell, None).note();
-    let mut writer = Writer::begin(out, &columns, &note)?;
-    for row in rows {
-        let entries = of_rows.entries(row);
-        let bits = columns.iter().zip(&entries).map(|(column, entry)| vec![bits(column, entry)]);
-        writer.push(bits.collect())?;
-    }
-    writer.finish()
-}
-
-fn bits(column: &Column, entry: &Entry) -> Bits {
-    match (entry, &column.kind) {
-        (Entry::Nothing, _) => None,
-        (Entry::Whole(number), _) => Some(*number),
-        (Entry::Real(number), _) => Some(number.to_bits()),
-        (Entry::Text(text), ColumnType::Word(words)) => {
-            words.iter().position(|word| word == text).map(|place| place as u64)
-        }
-        (Entry::Text(text), _) => text.parse().ok(),
-    }
-}
-
-/// Prints an error about the input, and returns its exit code.
-pub(crate) fn refuse(message: &str) -> ExitCode {
-    eprintln!("bivouac: {message}");
-    ExitCode::from(EXIT_INPUT)
-}
-
-/// Ends a sweep: if the output is complete, the file gets its name. It is an error if no run was
-/// possible, except in a shard.
-pub(crate) fn finish(
-    written: io::Result<(Output, u64)>,
-    grid: &Grid,
-    shard: bool,
-    done: Option<Done>,
-) -> ExitCode {
-    let (out, runs) = match written {
-        Ok(written) => written,
-        Err(error) => return failed(&error),
-    };
-    if let Some(done) = done.filter(|done| done.stopped()) {
-        return match out.keep() {
-            Ok(kept) => {
-                let kept = kept.map(|path| format!(" in {}", path.display())).unwrap_or_default();
-                let Done { blocks, of } = done;
-                eprintln!("bivouac: stopped; {blocks} of {of} blocks are complete{kept}");
-                ExitCode::from(EXIT_STOPPED)
-            }
-            Err(error) => failed(&error),
-        };
-    }
-    if runs == 0 && !shard {
-        return nothing_ran(grid);
-    }
-    out.finish().map_or_else(|error| failed(&error), |()| ExitCode::SUCCESS)
-}
-
-fn nothing_ran(grid: &Grid) -> ExitCode {
-    let text = grid.cells().first().map_or("", |cell| cell.text());
-    let preview = preview(text, Source::File);
-    for error in &preview.errors {
-        eprintln!("bivouac: {}", sentences::error(error));
-    }
-    refuse("no cell of the sweep is a scenario that runs")
-}
-
-/// Prints an error, and returns its exit code. It is no error if the reader of the output stops
-/// early.
-pub(crate) fn failed(error: &io::Error) -> ExitCode {
-    match error.kind() {
-        io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
-        io::ErrorKind::InvalidInput => refuse(&error.to_string()),
-        _ => {
-            eprintln!("bivouac: {error}");
-            ExitCode::FAILURE
-        }
-    }
 }

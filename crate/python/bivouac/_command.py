@@ -14,7 +14,7 @@ from functools import cached_property
 from pathlib import Path
 
 import pandas
-import pyarrow.ipc
+import pyarrow.json
 
 
 class BivouacError(ValueError):
@@ -50,13 +50,15 @@ def _call(*words, warn=True):
     """What the command prints on standard output, as bytes. What else it says becomes warnings."""
     done = subprocess.run([_executable(), *words], capture_output=True, check=False)
     lines = [line.removeprefix("bivouac: ") for line in done.stderr.decode(errors="replace").splitlines()]
-    if done.returncode == 1 and done.stdout.startswith(b"{"):
+    program_failed = done.returncode == 1 and done.stdout
+    # A sweep has a column for failed runs, so they are only a warning.
+    if program_failed and words[0] != "sweep":
         error = ProgramError("\n".join(lines))
         error.report = _report(done.stdout)
         for printed in error.report.get("output", {}).get("printed", []):
             error.add_note("node {node} printed at tick {t}: {text}".format(**printed))
         raise error
-    if done.returncode:
+    if done.returncode and not program_failed:
         raise BivouacError("\n".join(lines))
     if warn:
         for line in lines:
@@ -114,6 +116,23 @@ def _text(value):
     return ".".join(map(str, _items(value))).replace(",", "%2C")
 
 
+def _read_runs(lines):
+    """JSON lines as a DataFrame, with the types that `describe` names. Texts are categorical."""
+    described = {column["name"]: column for column in describe()["columns"]["run"]}
+    types, categories = {}, {}
+    for name, value in json.loads(io.BytesIO(lines).readline()).items():
+        # A key that varies has numbers in all rows, or texts in all rows.
+        column = described.get(name, {"type": "int64" if isinstance(value, int) else "string"})
+        types[name] = column["type"].replace("dictionary of strings", "string")
+        if types[name] == "string":
+            categories[name] = column.get("words")
+    options = pyarrow.json.ParseOptions(explicit_schema=pyarrow.schema(types))
+    table = pyarrow.json.read_json(io.BytesIO(lines), parse_options=options)
+    frame = table.to_pandas(strings_to_categorical=True)
+    fixed = {name: frame[name].cat.set_categories(words) for name, words in categories.items() if words}
+    return frame.assign(**fixed)
+
+
 def sweep(scenario, vary=None, seeds=100, each="cell"):
     """Runs a grid of scenarios with many seeds and returns a DataFrame.
 
@@ -125,8 +144,7 @@ def sweep(scenario, vary=None, seeds=100, each="cell"):
     options = [f"--vary={key}=" + "".join(f"{text}," for text in texts) for key, texts in grid.items()]
     words = ["sweep", scenario, *options, "--seeds", str(seeds), "--each", each]
     if each == "run":
-        with pyarrow.ipc.open_file(_call(*words, "--format", "arrow")) as table:
-            return table.read_pandas()
+        return _read_runs(_call(*words, "--format", "json"))
     # The ids 0.1 and 0.10 are different texts, not the same number.
     as_text = {key: str for keys in grid for key in keys.split("-")}
     table = pandas.read_csv(io.BytesIO(_call(*words, "--format", "csv")), dtype=as_text)

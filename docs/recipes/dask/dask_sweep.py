@@ -30,8 +30,8 @@ def shard(command: str, words: list[str], part: int, parts: int, folder: str) ->
     """
     path = Path(folder) / f"shard-{part}-of-{parts}"
     if not path.exists():
-        place = ["--shard", f"{part}/{parts}", "--threads", "1", "--out", str(path)]
-        call(command, "sweep", *words, *place)
+        options = ["--shard", f"{part}/{parts}", "--threads", "1", "--out", str(path)]
+        call(command, "sweep", *words, *options)
     return str(path)
 
 
@@ -42,7 +42,7 @@ def sweep(
     out: str,
     folder: str,
     shards: int,
-    form: str = "arrow",
+    form: str = "csv",
     command: str = "bivouac",
 ) -> None:
     """Runs `bivouac sweep` with the arguments in `words` and writes the table to `out`.
@@ -73,7 +73,7 @@ def main() -> None:
     parser.add_argument("--shards", type=int, default=16, help="number of tasks")
     parser.add_argument("--folder", required=True, help="a folder that all workers share")
     parser.add_argument("--out", required=True, help="file for the table")
-    parser.add_argument("--format", default="arrow", choices=["arrow", "csv", "json"])
+    parser.add_argument("--format", default="csv", choices=["csv", "json"])
     parser.add_argument("--command", default="bivouac", help="path of bivouac on the workers")
     parser.add_argument("words", nargs="+", help="after --: arguments of bivouac sweep")
     given = parser.parse_args()

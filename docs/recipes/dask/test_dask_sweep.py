@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pandas
 import polars
-import pyarrow
+import pyarrow.csv
 from dask_sweep import sweep
 from distributed import Client, LocalCluster
 
@@ -83,17 +83,15 @@ class OnACluster(unittest.TestCase):
         self.assertEqual(self.on_cluster("cell", 300, 5, "csv"), whole)
 
     def test_the_table_of_runs_is_read_by_pyarrow_pandas_and_polars(self):
-        path = self.folder / "runs.arrow"
-        whole = alone("run", 300, "arrow", path)
-        self.assertEqual(self.on_cluster("run", 300, 5, "arrow"), whole)
-        table = pyarrow.ipc.open_file(path).read_all()
-        table.validate(full=True)
+        path = self.folder / "runs.csv"
+        whole = alone("run", 300, "csv", path)
+        self.assertEqual(self.on_cluster("run", 300, 5, "csv"), whole)
+        table = pyarrow.csv.read_csv(path)
         self.assertEqual(table.num_rows, 4 * 300)
-        self.assertEqual(table.schema.field("tosses").metadata[b"unit"], b"coins")
-        frame = pandas.read_feather(path)
+        frame = pandas.read_csv(path)
         agreed = (frame.agreement == "held").groupby([frame.t, frame.adv], observed=True).sum()
         self.assertEqual(len(agreed), 4)
-        again = polars.read_ipc(path)
+        again = polars.read_csv(path, schema_overrides={"seed": polars.UInt64})
         again = again.group_by("t", "adv").agg((polars.col("agreement") == "held").sum())
         for t, adv, count in again.iter_rows():
             self.assertEqual(agreed[t, adv], count)
@@ -103,7 +101,7 @@ class OnACluster(unittest.TestCase):
         killed = []
 
         def kill():
-            folder = self.folder / f"run-{seeds}-arrow"
+            folder = self.folder / f"run-{seeds}-csv"
             # In the middle: a shard is whole, and others are being written.
             while not any(folder.glob("shard-*-of-*[0-9]")):
                 time.sleep(0.02)
@@ -114,11 +112,11 @@ class OnACluster(unittest.TestCase):
 
         killer = threading.Thread(target=kill)
         killer.start()
-        merged = self.on_cluster("run", seeds, shards, "arrow")
+        merged = self.on_cluster("run", seeds, shards, "csv")
         killer.join()
         self.assertEqual(len(killed), 1)
         self.assertNotIn(killed[0], self.client.run(os.getpid).values())
-        self.assertEqual(merged, alone("run", seeds, "arrow", self.folder / "whole.arrow"))
+        self.assertEqual(merged, alone("run", seeds, "csv", self.folder / "whole.csv"))
 
     def test_the_examples_of_the_readme_run(self):
         """On this cluster, in the folder of this test, and with fewer seeds."""
@@ -126,7 +124,7 @@ class OnACluster(unittest.TestCase):
         for old, new in {
             "tcp://HOST:8786": self.cluster.scheduler_address,
             "/shared": str(self.folder),
-            "runs.arrow": f"{self.folder}/readme.arrow",
+            "runs.csv": f"{self.folder}/readme-runs.csv",
             "cells.csv": f"{self.folder}/readme.csv",
             "100000": "100",
         }.items():
@@ -134,7 +132,7 @@ class OnACluster(unittest.TestCase):
             text = text.replace(old, new)
         (command,) = re.findall(r"^python (dask_sweep.py .*?)^```", text, re.DOTALL | re.MULTILINE)
         subprocess.run(["sh", "-ec", f"{sys.executable} {command}"], check=True)
-        self.assertEqual(len(pandas.read_feather(self.folder / "readme.arrow")), 300)
+        self.assertEqual(len(pandas.read_csv(self.folder / "readme-runs.csv")), 300)
         shutil.rmtree(self.folder / "my-sweep")
         (program,) = re.findall(r"```python\n(.*?)```", text, re.DOTALL)
         subprocess.run([sys.executable, "-c", program], check=True)

@@ -1,5 +1,4 @@
-//! The table of a sweep as columns of plain values, and as CSV, for other programs. The values come
-//! from `table`.
+//! The table of a sweep as CSV. The values come from `table`.
 
 use super::grid::Grid;
 use super::partial::verdicts;
@@ -7,39 +6,6 @@ use super::table::{Row, Share, Summary};
 use bivouac_protocols::MEASURES;
 use bivouac_protocols::protocol::rounding;
 use std::collections::BTreeSet;
-
-/// A column of the table.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Heading {
-    /// Its name.
-    pub name: String,
-    /// The type of its entries.
-    pub form: Form,
-}
-
-/// The type of the entries of a column.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
-    /// The value of the key that varies with this number.
-    Key(usize),
-    /// Whole numbers.
-    Whole,
-    /// Reals: shares and means.
-    Real,
-}
-
-/// One entry of the table.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Entry {
-    /// The column does not apply to the row.
-    Nothing,
-    /// A value of a key.
-    Text(String),
-    /// A whole number.
-    Whole(u64),
-    /// A real.
-    Real(f64),
-}
 
 /// The table as columns: the keys that vary, counts, shares with their intervals, and
 /// distributions.
@@ -62,22 +28,9 @@ pub fn column_names() -> impl Iterator<Item = &'static str> {
 }
 
 /// The columns of a share, by the ends of their names.
-const SHARE: [(&str, Form); 5] = [
-    ("", Form::Whole),
-    ("_of", Form::Whole),
-    ("_share", Form::Real),
-    ("_low", Form::Real),
-    ("_high", Form::Real),
-];
+const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
 /// The columns of a distribution, by the ends of their names.
-const DISTRIBUTION: [(&str, Form); 6] = [
-    ("_n", Form::Whole),
-    ("_mean", Form::Real),
-    ("_p50", Form::Whole),
-    ("_p90", Form::Whole),
-    ("_p99", Form::Whole),
-    ("_max", Form::Whole),
-];
+const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 impl<'a> Columns<'a> {
     /// The columns that these rows of a grid need.
@@ -104,76 +57,51 @@ impl<'a> Columns<'a> {
         }
     }
 
-    /// Their names, in order.
-    pub fn headings(&self) -> Vec<Heading> {
-        let keys = self.keys.iter().enumerate();
-        let mut headings: Vec<Heading> = keys
-            .map(|(index, &key)| Heading { name: key.into(), form: Form::Key(index) })
-            .collect();
-        let mut add = |name: &str, ends: &[(&str, Form)]| {
-            let named =
-                |&(end, form): &(&str, Form)| Heading { name: format!("{name}{end}"), form };
-            headings.extend(ends.iter().map(named));
-        };
-        for name in ["runs", "refused", "errors"] {
-            add(name, &SHARE[..1]);
-        }
-        for name in &self.verdicts {
-            add(name, &SHARE);
-        }
-        for name in self.lengths.iter().chain(&self.measures) {
-            add(name, &DISTRIBUTION);
-        }
-        headings
+    /// The keys that vary.
+    pub fn keys(&self) -> &[&str] {
+        &self.keys
     }
 
-    /// The entries of one row.
-    pub fn entries(&self, row: &Row) -> Vec<Entry> {
-        let mut entries: Vec<Entry> =
-            self.keys.iter().map(|&key| Entry::Text(row.cell[key].clone())).collect();
-        entries.extend([row.runs, row.refused, row.errors].map(Entry::Whole));
-        for &name in &self.verdicts {
-            let Share { count, of, share, low, high } = row.share(name);
-            entries.extend([count, of].map(Entry::Whole));
-            let real = |number| if of == 0 { Entry::Nothing } else { Entry::Real(number) };
-            entries.extend([share, low, high].map(real));
+    fn names(&self) -> Vec<String> {
+        let first = self.keys.iter().chain(&["runs", "refused", "errors"]);
+        let mut names: Vec<String> = first.map(ToString::to_string).collect();
+        for name in &self.verdicts {
+            names.extend(SHARE.map(|end| format!("{name}{end}")));
         }
-        entries.extend(self.lengths.iter().flat_map(|&name| summary(row.summary(name))));
-        entries.extend(self.measures.iter().flat_map(|&name| summary(row.summary(name))));
-        entries
+        for name in self.lengths.iter().chain(&self.measures) {
+            names.extend(DISTRIBUTION.map(|end| format!("{name}{end}")));
+        }
+        names
+    }
+
+    fn fields(&self, row: &Row) -> Vec<String> {
+        let mut fields: Vec<String> = self.keys.iter().map(|&key| quoted(&row.cell[key])).collect();
+        fields.extend([row.runs, row.refused, row.errors].map(|count| count.to_string()));
+        for name in &self.verdicts {
+            let Share { count, of, share, low, high } = row.share(name);
+            fields.extend([count.to_string(), of.to_string()]);
+            fields.extend([share, low, high].map(|number| real((of > 0).then_some(number))));
+        }
+        for name in self.lengths.iter().chain(&self.measures) {
+            fields.extend(row.summary(name).map(summary).unwrap_or_default());
+        }
+        fields
     }
 }
 
-fn summary(summary: Option<&Summary>) -> [Entry; 6] {
-    let Some(summary) = summary else { return [const { Entry::Nothing }; 6] };
-    let whole = |number: Option<u64>| number.map_or(Entry::Nothing, Entry::Whole);
-    let mean = summary.mean.map_or(Entry::Nothing, Entry::Real);
-    let Summary { p50, p90, p99, max, .. } = *summary;
-    [Entry::Whole(summary.n), mean, whole(p50), whole(p90), whole(p99), whole(max)]
+fn summary(&Summary { n, mean, p50, p90, p99, max, .. }: &Summary) -> [String; 6] {
+    let int = |number: Option<u64>| number.map(|it| it.to_string()).unwrap_or_default();
+    [n.to_string(), real(mean), int(p50), int(p90), int(p99), int(max)]
+}
+
+fn real(number: Option<f64>) -> String {
+    number.map(|it| rounding::decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
 }
 
 /// The table as CSV, reals with at least six places. What does not apply is empty.
 pub fn csv(columns: &Columns, rows: &[Row]) -> String {
-    let head = columns.headings().into_iter().map(|heading| heading.name);
-    let mut text = head.collect::<Vec<_>>().join(",") + "\n";
-    for row in rows {
-        let entries = columns.entries(row);
-        let fields: Vec<String> = entries.iter().map(Entry::csv).collect();
-        text += &fields.join(",");
-        text.push('\n');
-    }
-    text
-}
-
-impl Entry {
-    fn csv(&self) -> String {
-        match self {
-            Self::Nothing => String::new(),
-            Self::Text(text) => quoted(text),
-            Self::Whole(number) => number.to_string(),
-            Self::Real(number) => rounding::decimal(*number, 6, &[0.0, 1.0]),
-        }
-    }
+    let lines = std::iter::once(columns.names()).chain(rows.iter().map(|row| columns.fields(row)));
+    lines.map(|fields| fields.join(",") + "\n").collect()
 }
 
 /// A text as one field of CSV. If a spreadsheet would take it for a formula, it gets an apostrophe

@@ -115,7 +115,7 @@ impl Node for General {
 }
 
 impl General {
-    /// Records the report of a path, relays it (step 2), and decides when no report is missing (step
+    /// Stores the report of a path, relays it (step 2), and decides when no report is missing (step
     /// 3).
     fn record(&mut self, path: Path, report: Received, cx: &mut Context<Report>) {
         if !self.tree.record(path.hops(), report) {

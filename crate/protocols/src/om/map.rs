@@ -59,7 +59,7 @@ impl Cell<'_> {
         Finding { ground, tried, lies: 0, scenario: None }
     }
 
-    /// Whether the theorem guarantees both conditions. It is about OM(m) and about messages that all
+    /// Whether the theorem guarantees both conditions. It is about OM(m) and messages that all
     /// arrive unchanged.
     fn theorem_applies(&self) -> bool {
         let network = &self.scenario.network;

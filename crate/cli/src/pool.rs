@@ -1,6 +1,7 @@
 //! Computes the blocks of a sweep on all cores. They are computed in any order, and their results
 //! are returned in the order of the blocks. Ctrl+C stops the work.
 
+use crate::output::EXIT_STOPPED;
 use bivouac::sweep::{Block, Grid};
 use indicatif::{HumanCount, ProgressBar, ProgressDrawTarget, ProgressStyle};
 use signal_hook::consts::{SIGINT, SIGTERM};
@@ -13,7 +14,7 @@ use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread;
 
 /// Which blocks of a grid, on how many threads.
-pub(crate) struct Work<'a> {
+pub(crate) struct Pool<'a> {
     pub(crate) grid: &'a Grid,
     /// The first block, and the distance from one block to the next.
     pub(crate) first: u64,
@@ -24,14 +25,14 @@ pub(crate) struct Work<'a> {
 
 /// How the work ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Done {
+pub(crate) struct Progress {
     /// How many blocks were done.
     pub(crate) blocks: u64,
     /// How many there are in all.
     pub(crate) of: u64,
 }
 
-impl Done {
+impl Progress {
     /// Whether the work was stopped before its end.
     pub(crate) fn stopped(self) -> bool {
         self.blocks < self.of
@@ -40,8 +41,6 @@ impl Done {
 
 /// How many blocks may be begun before the next result is taken. This limits the memory.
 const AHEAD: u64 = 1024;
-/// The exit code of a program that was stopped with Ctrl+C.
-pub(crate) const EXIT_STOPPED: u8 = 130;
 
 /// No code that holds the lock can panic.
 const NO_PANIC: &str = "no thread panics while it holds the lock";
@@ -118,7 +117,7 @@ impl<T> Drop for Worker<'_, T> {
     }
 }
 
-impl Work<'_> {
+impl Pool<'_> {
     /// How many blocks it has.
     fn count(&self) -> u64 {
         self.grid.block_count().saturating_sub(self.first).div_ceil(self.step)
@@ -131,9 +130,9 @@ impl Work<'_> {
     /// The first error of `take`, which ends the work.
     pub(crate) fn run<T: Send>(
         &self,
-        count: impl Fn(&Block) -> T + Sync,
+        compute: impl Fn(&Block) -> T + Sync,
         mut take: impl FnMut(&Block, T) -> io::Result<()>,
-    ) -> io::Result<Done> {
+    ) -> io::Result<Progress> {
         let all = self.count();
         let cores = || thread::available_parallelism().map_or(1, NonZero::get);
         let threads = self.threads.map_or_else(cores, usize::from);
@@ -147,13 +146,13 @@ impl Work<'_> {
             closed: false,
         };
         let queue = BlockQueue { state: Mutex::new(state), changed: Condvar::new() };
-        let stop = stop()?;
+        let stop = stop_flag()?;
         let block = |number| self.grid.block(self.first + number * self.step);
         let progress_bar = progress_bar(all);
         let worker = || {
             let worker = Worker(&queue);
             while let Some(number) = worker.0.next(all, &stop) {
-                worker.0.put(number, count(&block(number)));
+                worker.0.put(number, compute(&block(number)));
             }
         };
         let (mut blocks, mut runs) = (0, 0);
@@ -175,12 +174,12 @@ impl Work<'_> {
             Ok(())
         });
         progress_bar.finish_and_clear();
-        result.map(|()| Done { blocks, of: all })
+        result.map(|()| Progress { blocks, of: all })
     }
 }
 
 /// A flag that is set by Ctrl+C. A second Ctrl+C ends the command at once.
-fn stop() -> io::Result<Arc<AtomicBool>> {
+fn stop_flag() -> io::Result<Arc<AtomicBool>> {
     let stop = Arc::new(AtomicBool::new(false));
     for signal in [SIGINT, SIGTERM] {
         flag::register_conditional_shutdown(signal, EXIT_STOPPED.into(), Arc::clone(&stop))?;

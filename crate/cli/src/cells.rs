@@ -2,18 +2,18 @@
 
 use crate::sentences::{filled, text};
 use bivouac::rounding::{decimal, scaled};
-use bivouac::sweep::{Columns, Form, Row, Share, Summary};
+use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;
 use std::io::{self, Write};
 
 /// The columns that are shown if none are named.
-const USUAL: [&str; 4] = ["agreed", "valid", "rounds", "messages"];
+const DEFAULTS: [&str; 4] = ["agreed", "valid", "rounds", "messages"];
 /// The length of a bar that stands for all runs.
 const BAR: usize = 5;
 /// Stands for a missing value.
-const NOTHING: &str = "–";
+const MISSING: &str = "–";
 
-/// Writes the rows with these verdicts and measures; with the usual ones if none are given.
+/// Writes the rows with these verdicts and measures; with the default ones if none are given.
 ///
 /// # Errors
 /// They cannot be written.
@@ -23,11 +23,9 @@ pub(crate) fn write(
     names: &[String],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let usual = USUAL.map(String::from);
-    let names = if names.is_empty() { &usual[..] } else { names };
-    let headings = columns.headings().into_iter();
-    let keys = headings.filter(|heading| matches!(heading.form, Form::Key(_)));
-    let keys: Vec<String> = keys.map(|heading| heading.name).collect();
+    let defaults = DEFAULTS.map(String::from);
+    let names = if names.is_empty() { &defaults[..] } else { names };
+    let keys: Vec<String> = columns.keys().iter().map(ToString::to_string).collect();
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());
     let errors = rows.iter().any(|row| row.errors > 0).then(|| "errors".to_owned());
     let head = keys.iter().cloned().chain([String::from("runs")]).chain(refused.clone());
@@ -56,17 +54,17 @@ fn cell(row: &Row, name: &str) -> String {
     if is_verdict(name) { share(row.share(name), row.runs) } else { mean(row.summary(name)) }
 }
 
-/// A bar, the share with its interval, and how many runs could be judged if not all could.
+/// A bar, the share with its interval, and how many runs it applies to if not to all.
 fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     if of == 0 {
-        return NOTHING.into();
+        return MISSING.into();
     }
     let full = scaled(count, of, BAR as u64) as usize;
     let bar = "█".repeat(full) + &"░".repeat(BAR - full);
     let [share, low, high] = [share, low, high].map(|part| decimal(part * 100.0, 0, &[0.0, 100.0]));
-    let judged = filled("sweep", "judged", &json!({ "count": of }));
-    let judged = if of < runs { format!(" {judged}") } else { String::new() };
-    format!("{bar} {share:>3} % ({low}–{high}){judged}")
+    let total = filled("sweep", "judged", &json!({ "count": of }));
+    let total = if of < runs { format!(" {total}") } else { String::new() };
+    format!("{bar} {share:>3} % ({low}–{high}){total}")
 }
 
 /// The mean, and what nine in ten runs do not exceed.
@@ -77,7 +75,7 @@ fn mean(summary: Option<&Summary>) -> String {
             let mean = decimal(*mean, usize::from(*mean < 100.0), &[0.0, 1.0, 1_000.0]);
             format!("{mean} ({most})")
         }
-        _ => NOTHING.into(),
+        _ => MISSING.into(),
     }
 }
 
