@@ -1,7 +1,9 @@
 //! The simulated network that a scenario describes: delays, missed messages, downtimes and graphs.
 
 use bivouac::topology::Neighbours;
-use bivouac::{MessageKey, Network, NodeId, Path, Route, Scenario, Step, Tick, Transfer};
+use bivouac::{
+    MessageKey, Network, NodeId, Omissions, Path, Route, Run, Scenario, Step, Tick, Transfer,
+};
 
 fn order() -> MessageKey {
     MessageKey::Path(Path::from_origin(0))
@@ -36,10 +38,10 @@ fn a_messenger_for_each_message_departs_at_once() {
 /// Seed row 58.
 #[test]
 fn a_receiver_misses_exactly_as_many_messages_of_a_phase_as_asked_for() {
-    let network = network("alg=benor&n=11&miss=3");
+    let omissions = Scenario::parse("alg=benor&n=11&miss=3").expect("a scenario").omissions();
     for round in 1..50 {
         let key = |from| MessageKey::Step(Step { round, phase: 2, from });
-        let missed = (0..11).filter(|&from| network.misses(&key(from), 4)).count();
+        let missed = (0..11).filter(|&from| omissions.misses(&key(from), 4)).count();
         assert_eq!(missed, 3);
     }
 }
@@ -59,9 +61,9 @@ fn jitter_stays_within_its_limits_and_depends_on_the_message() {
     assert_eq!(route_message(&mut network, 0, 3).arrives, times[2]);
 }
 
-fn downtimes(keys: &str) -> Network {
+fn downtimes(keys: &str) -> Omissions {
     let scenario = Scenario::parse(&format!("alg=gossip&n=25{keys}")).expect("a valid scenario");
-    scenario.network()
+    scenario.omissions()
 }
 
 #[test]
@@ -175,4 +177,15 @@ fn peers_are_in_a_group_if_there_is_a_path_between_them() {
 fn a_graph_with_too_many_draws_is_not_examined() {
     assert!(groups_of("n=100&topo=er&p_pm=0").is_some());
     assert_eq!(groups_of("n=1000&topo=er&p_pm=0"), None);
+}
+
+#[test]
+fn healing_ends_a_partition_of_the_settings_like_its_own_end() {
+    let messages = |keys: &str| {
+        let run = Run::begin(&format!("alg=gossip&n=8&topo=complete&part=0.1.2&{keys}"));
+        let counts = run.expect("a valid scenario").finish().report().messages;
+        (counts.sent, counts.dropped)
+    };
+    assert_eq!(messages("part_to=4000000&do=1700001-heal"), messages("part_to=1700001"));
+    assert_ne!(messages("part_to=4000000"), messages("part_to=1700001"));
 }

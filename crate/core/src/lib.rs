@@ -44,6 +44,7 @@ pub use bivouac_sim::node::{
     Context, Effect, Message, MessageMeta, MessageView, Node, NodeEvent, Randomness, Timer,
     Validated,
 };
+pub use bivouac_sim::omissions::Omissions;
 pub use bivouac_sim::rng::{Draws, Purpose, Stream, below, draw};
 pub use bivouac_sim::{
     NO_PROPOSAL, NOTHING, NodeId, Round, SubjectId, TAMPERED, Tick, VALUES_MAX, Value,

@@ -55,7 +55,7 @@ impl World {
 
     /// Whether a node is online now.
     fn online(&self, node: NodeId) -> bool {
-        self.network.online(node, self.now) && !self.faults.crashed(node)
+        self.faults.omissions.online(node, self.now) && !self.faults.crashed(node)
     }
 }
 
@@ -125,10 +125,10 @@ impl Engine {
     /// Ends the run at a tick. Until then nodes go offline and a partition may happen, as the
     /// scenario says.
     pub fn end_at(&mut self, until: Tick) {
-        for (tick, node, recovered) in self.world.network.changes() {
+        for (tick, node, recovered) in self.world.faults.omissions.changes() {
             self.queue.push(tick, (0, Event::Online(node, recovered)));
         }
-        if let Some(partition) = self.world.network.partition().cloned() {
+        if let Some(partition) = &self.world.faults.omissions.partition {
             self.queue.push(partition.from, (0, Event::Partition(true)));
             self.queue.push(partition.to, (0, Event::Partition(false)));
         }
@@ -244,7 +244,7 @@ impl Engine {
             Event::Partition(begins) => {
                 let kind =
                     if begins { EventKind::PARTITION_START } else { EventKind::PARTITION_END };
-                self.world.trace.happen(tick, kind, NONE);
+                self.world.trace.add_event(tick, kind, NONE);
             }
             Event::Until => self.cut(),
         }
@@ -257,7 +257,7 @@ impl Engine {
             return;
         }
         let kind = if recovered { EventKind::ONLINE } else { EventKind::OFFLINE };
-        self.world.trace.happen(self.world.now, kind, id);
+        self.world.trace.add_event(self.world.now, kind, id);
         if recovered {
             self.run_node(it, id, NONE, Input::Recover);
         }

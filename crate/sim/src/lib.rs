@@ -9,6 +9,7 @@ pub mod fields;
 pub mod message_key;
 pub mod network;
 pub mod node;
+pub mod omissions;
 pub mod queue;
 pub mod rng;
 pub mod schedule;

@@ -1,4 +1,4 @@
-//! The network: when a message departs, when it arrives, and whether it does.
+//! The network: when a message departs and when it arrives. Only faults make it lose one.
 //!
 //! Nodes with messengers lie on a circle, so a message takes as long as the
 //! straight line between two nodes. Peers are equally far apart, or have places with their own
@@ -6,7 +6,7 @@
 //! but not on its value.
 
 mod config;
-mod downtime;
+
 mod inbox;
 pub mod latency;
 
@@ -14,13 +14,13 @@ pub mod topology;
 
 use crate::message_key::MessageKey;
 use crate::node::MessageMeta;
-use crate::rng::{DrawState, Draws, Purpose, below, draw, start_draw};
+use crate::rng::{DrawState, Draws, Purpose, below, start_draw};
 use crate::{NodeId, Tick, Value};
 pub use config::{
     Bandwidth, Channels, Downtime, Locations, Messengers, NetworkConfig, Normal, Partition,
     RoundTrip, Validation,
 };
-use downtime::Downtimes;
+
 use inbox::Inboxes;
 
 /// The way of a message. It is known when the message is sent.
@@ -48,6 +48,15 @@ pub struct Transfer {
     pub instance: u64,
 }
 
+impl Transfer {
+    /// The counters of draws about its message, and how many of them are used.
+    #[inline]
+    pub(crate) fn counters(&self, key: &MessageKey, to: NodeId) -> ([u64; 4], usize) {
+        let [one, two] = key.counters();
+        ([one, two, u64::from(to), self.instance], if self.instance == 0 { 3 } else { 4 })
+    }
+}
+
 /// The network of a run.
 #[derive(Debug)]
 pub struct Network {
@@ -55,9 +64,7 @@ pub struct Network {
     /// The draw of the time of a message, without its counters.
     travel: DrawState,
     jitter_pm: u64,
-    loss_pm: u64,
-    miss: u32,
-    n: u32,
+
     /// The time between two nodes, by the difference of their ids.
     base_delays: Vec<Tick>,
     messengers: MessengerPool,
@@ -69,8 +76,6 @@ pub struct Network {
 struct PeerNetwork {
     places: Option<Locations>,
     inboxes: Inboxes,
-    downtimes: Downtimes,
-    partition: Option<Partition>,
 }
 
 impl Network {
@@ -79,7 +84,7 @@ impl Network {
         network: &Channels,
         peers: Option<&NetworkConfig>,
         (n, nodes): (u32, u32),
-        faulty: &[NodeId],
+
         seed: u64,
     ) -> Self {
         let base_delays = match network.messengers {
@@ -90,9 +95,7 @@ impl Network {
             seed,
             travel: start_draw(seed, Purpose::JITTER),
             jitter_pm: network.jitter_pm,
-            loss_pm: network.loss_pm,
-            miss: network.miss,
-            n,
+
             base_delays,
             messengers: MessengerPool::new(network.messengers, n),
             peers: peers.map(|peers| PeerNetwork {
@@ -103,8 +106,6 @@ impl Network {
                     &peers.bandwidth,
                     (peers.validation, peers.signed),
                 ),
-                downtimes: Downtimes::new(peers, n, faulty, seed),
-                partition: peers.partition.clone(),
             }),
         }
     }
@@ -112,30 +113,6 @@ impl Network {
     /// Whether messages wait in inboxes.
     pub fn has_inboxes(&self) -> bool {
         self.peers.is_some()
-    }
-
-    /// Whether a node is online.
-    pub fn online(&self, node: NodeId, now: Tick) -> bool {
-        self.peers.as_ref().is_none_or(|peers| peers.downtimes.online(node, now))
-    }
-
-    /// When nodes go offline or come back: the flag says that a node comes back.
-    pub fn changes(&self) -> Vec<(Tick, NodeId, bool)> {
-        self.peers.as_ref().map(|peers| peers.downtimes.all().collect()).unwrap_or_default()
-    }
-
-    /// The partition, if there is one.
-    pub fn partition(&self) -> Option<&Partition> {
-        self.peers.as_ref().and_then(|peers| peers.partition.as_ref())
-    }
-
-    /// From now on every peer is online, no message is lost, and there is no partition.
-    pub fn heal(&mut self) {
-        self.loss_pm = 0;
-        if let Some(peers) = &mut self.peers {
-            peers.downtimes.end();
-            peers.partition = None;
-        }
     }
 
     /// Puts a message into its receiver's inbox. Returns when the receiver has handled it.
@@ -164,42 +141,16 @@ impl Network {
         to: NodeId,
         transfer: &Transfer,
     ) -> Route {
-        let [one, two] = key.counters();
-        let counters = [one, two, u64::from(to), transfer.instance];
-        let counters = &counters[..if transfer.instance == 0 { 3 } else { 4 }];
+        let (counters, length) = transfer.counters(key, to);
+        let counters = &counters[..length];
         let travel_time =
             self.travel_time(transfer.from, transfer.to, counters) + self.upload(transfer);
         let departs = self.messengers.dispatch(transfer.from, now, travel_time);
-        let lost = self.loss_pm > 0
-            && below(1_000, draw(self.seed, Purpose::LOSS, counters)) < self.loss_pm;
-        let parted =
-            self.partition().is_some_and(|it| it.separates(transfer.from, transfer.to, now));
-        Route {
-            departs,
-            arrives: departs + travel_time,
-            lost: lost || parted || self.misses(key, to),
-        }
+        Route { departs, arrives: departs + travel_time, lost: false }
     }
 
     fn upload(&self, transfer: &Transfer) -> Tick {
         self.peers.as_ref().map_or(0, |peers| peers.inboxes.upload(transfer.from, transfer.bytes))
-    }
-
-    /// Whether the message is one of the `miss` messages that never reach `to` in its phase. Their
-    /// senders are drawn for each receiver, round and phase (Floyd's sampling).
-    pub fn misses(&self, key: &MessageKey, to: NodeId) -> bool {
-        if self.miss == 0 {
-            return false;
-        }
-        let index = [u64::from(to), u64::from(key.round()), u64::from(key.phase())];
-        let mut missed: Vec<u64> = Vec::with_capacity(self.miss as usize);
-        for last in u64::from(self.n - self.miss)..u64::from(self.n) {
-            let [to, round, phase] = index;
-            let bits = draw(self.seed, Purpose::MISS, &[to, round, phase, last]);
-            let sender = below(last + 1, bits);
-            missed.push(if missed.contains(&sender) { last } else { sender });
-        }
-        missed.contains(&u64::from(key.sender()))
     }
 
     /// How long a message takes, at least one tick.

@@ -44,7 +44,7 @@ pub enum Action {
     Partition(Vec<NodeId>),
     /// No message passes between these two, the smaller id first.
     Cut(NodeId, NodeId),
-    /// All partitions and cuts of the schedule end.
+    /// All partitions and cuts end.
     Heal,
     /// A message that no node asked for is sent to this receiver, with this value and these fields.
     Inject(MessageKey, NodeId, Value, Payload),

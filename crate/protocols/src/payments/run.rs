@@ -16,6 +16,7 @@ use crate::protocol::{
 };
 use bivouac_sim::adversary::Script;
 use bivouac_sim::engine::{Engine, Nodes, World};
+use bivouac_sim::omissions::Omissions;
 use bivouac_sim::trace::{NONE, Record, Trace, VerdictLog};
 use bivouac_sim::{Round, TAMPERED};
 
@@ -153,8 +154,8 @@ impl NetworkRun {
         let mut scenario = following_scenario(&self.scenario);
         let contested = contested(&self.scenario, &peers, &world.trace);
         let messages = world.trace.sent();
-        world.network.heal();
-        world.trace.happen(world.now, ledger::PHASE, NONE);
+        world.faults.omissions = Omissions::default();
+        world.trace.add_event(world.now, ledger::PHASE, NONE);
         let nothing = contested.is_empty();
         self.stage = match then {
             Then::Votes(protocol, _) => {

@@ -16,6 +16,7 @@ use bivouac_sim::engine::{Engine, Faults, Instance, Nodes, Observer, World};
 use bivouac_sim::network::topology::{self, Graph};
 use bivouac_sim::network::{Channels, Network, NetworkConfig};
 use bivouac_sim::node::Node;
+use bivouac_sim::omissions::Omissions;
 use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
@@ -402,7 +403,7 @@ impl Scenario {
         let cost = Cost::of(self);
         let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
         let trace = Trace::new(record, self.nodes()).with_capacity(capacity);
-        let faults = Faults::new(self.schedule.clone(), self.faulty.clone());
+        let faults = Faults::new(self.schedule.clone(), self.faulty.clone(), self.omissions());
         let world = World::new(self.network(), faults, trace, limit(self) as u32);
         Engine::new(world, instance, nodes, self.network.timeout)
     }
@@ -414,13 +415,12 @@ impl Scenario {
 
     /// The network at the start.
     pub fn network(&self) -> Network {
-        Network::new(
-            &self.network,
-            self.network_config.as_ref(),
-            (self.n, self.nodes()),
-            &self.faulty,
-            self.seed,
-        )
+        Network::new(&self.network, self.network_config.as_ref(), (self.n, self.nodes()), self.seed)
+    }
+
+    /// Its random losses, its partition and its downtimes.
+    pub fn omissions(&self) -> Omissions {
+        Omissions::new(&self.network, self.network_config.as_ref(), self.n, &self.faulty, self.seed)
     }
 
     /// What chooses the messages of its faulty nodes.

@@ -183,7 +183,7 @@ impl Engine {
         let view = self.nodes.view(slot);
         let MessageView { key, value: held, .. } = &view;
         if to == id {
-            let comes = !self.world.network.misses(key, to);
+            let comes = !self.world.faults.omissions.misses(key, to);
             if comes {
                 self.push(now, it, Event::Own(id, slot, cause));
             }
@@ -221,7 +221,10 @@ impl Engine {
         let instance = if self.instances.len() > 1 { it as u64 + 1 } else { 0 };
         let transfer = Transfer { from, to, bytes: view.meta.bytes, instance };
         let route = self.world.network.route_message(self.world.now, &view.key, local, &transfer);
-        Route { lost: route.lost || self.world.faults.is_cut(from, to), ..route }
+        let faults = &self.world.faults;
+        let lost = faults.is_cut(from, to)
+            || faults.omissions.drops(self.world.now, &view.key, local, &transfer);
+        Route { lost, ..route }
     }
 
     /// Adds a message to the trace, with its value and its way. Without them it is withheld.

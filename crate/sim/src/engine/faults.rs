@@ -7,6 +7,7 @@ use super::{Engine, Input, Instance};
 use crate::message_key::MessageKey;
 use crate::network::Route;
 use crate::node::{Effect, Timer};
+use crate::omissions::Omissions;
 use crate::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Tick, Value};
@@ -19,6 +20,8 @@ pub(super) type Outcome = Result<(u32, Tick), Missed>;
 /// The fault schedule of a run and its effects so far.
 #[derive(Debug, Default)]
 pub struct Faults {
+    /// The faults that follow from a rule.
+    pub omissions: Omissions,
     /// Sorted by [`ScheduleEntry::order`].
     all: Vec<ScheduleEntry>,
     outcomes: Vec<Outcome>,
@@ -79,8 +82,12 @@ fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
 
 impl Faults {
     /// The state before a run, from the sorted schedule and the ascending ids of Byzantine nodes.
-    pub fn new(all: Vec<ScheduleEntry>, initially_byzantine: Vec<NodeId>) -> Self {
-        let mut new = Self { all, initially_byzantine, ..Self::default() };
+    pub fn new(
+        all: Vec<ScheduleEntry>,
+        initially_byzantine: Vec<NodeId>,
+        omissions: Omissions,
+    ) -> Self {
+        let mut new = Self { omissions, all, initially_byzantine, ..Self::default() };
         for entry in &new.all {
             if let ScheduleEntry::On(message, _) = entry {
                 new.counts.insert((message.from, message.to), 0);
@@ -304,7 +311,7 @@ impl Engine {
         self.world.faults.crashed.remove(&node).ok_or(Missed::Running)?;
         let row = self.node_row(EventKind::RESTART, node);
         if !self.world.online(node) {
-            self.world.trace.happen(self.world.now, EventKind::OFFLINE, node);
+            self.world.trace.add_event(self.world.now, EventKind::OFFLINE, node);
         }
         for (it, id) in self.copies_of(node) {
             self.enter(it);
@@ -368,7 +375,14 @@ impl Engine {
     }
 
     fn heal(&mut self) -> Result<u32, Missed> {
-        require(self.world.faults.is_partitioned(), Missed::Already)?;
+        let now = self.world.now;
+        let timed = &mut self.world.faults.omissions.partition;
+        if timed.take_if(|it| (it.from..it.to).contains(&now)).is_some() {
+            self.queue.remove(|_, (_, event)| matches!(event, Event::Partition(_)));
+            self.world.trace.add_event(now, EventKind::PARTITION_END, NONE);
+        } else {
+            require(self.world.faults.is_partitioned(), Missed::Already)?;
+        }
         self.world.faults.partitions.clear();
         self.world.faults.cut_links.clear();
         Ok(self.node_row(EventKind::HEAL, NONE))

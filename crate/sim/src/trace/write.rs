@@ -144,7 +144,7 @@ impl Trace {
     }
 
     /// Something happens to a node, or to the network.
-    pub fn happen(&mut self, now: Tick, kind: EventKind, node: NodeId) {
+    pub fn add_event(&mut self, now: Tick, kind: EventKind, node: NodeId) {
         self.note(now, kind, node, (NOTHING, 0), NONE);
     }
 

@@ -6,6 +6,7 @@ use crate::protocol::{Scenario, purposes};
 use bivouac_sim::NodeId;
 use bivouac_sim::network::latency::mean;
 use bivouac_sim::rng::{below, draw};
+use bivouac_sim::trace::EventKind;
 use bivouac_sim::trace::{Ticks, Trace};
 
 /// Payments and blocks, column by column.
@@ -127,6 +128,8 @@ pub(super) fn network(scenario: &Scenario, trace: &Trace) -> Option<Network> {
     let places = network_config.places.as_ref();
     let part = network_config.partition.as_ref();
     let phase = trace.rows().kind.iter().position(|&kind| kind == ledger::PHASE.0);
+    let healed =
+        trace.rows_of(&[EventKind::PARTITION_END]).next().map(|(_, row)| trace.rows().time.at(row));
     Some(Network {
         places: places.map(|places| places.names.clone()).unwrap_or_default(),
         place: places.map(|places| places.of.clone()).unwrap_or_default(),
@@ -141,6 +144,6 @@ pub(super) fn network(scenario: &Scenario, trace: &Trace) -> Option<Network> {
         balance: terms.balance,
         part: part.map(|part| part.peers.clone()).unwrap_or_default(),
         part_from: part.map_or(0, |part| part.from),
-        part_to: part.map_or(0, |part| part.to),
+        part_to: part.map_or(0, |part| healed.unwrap_or(part.to)),
     })
 }
