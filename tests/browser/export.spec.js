@@ -101,10 +101,8 @@ for (const [kind, scenario] of sampleOf(Object.entries(RUNS), 3)) {
       const { bytes } = await take(page, name);
       readsAsData(name, bytes.toString(), plain, bytes);
     }
-    for (const words of ['link', 'digest', 'citation']) {
-      await page.locator(`[data-copy=${words}]`).click();
-      await expect(page.locator('.export-said')).not.toBeEmpty();
-    }
+    await page.locator('[data-copy=citation]').click();
+    await expect(page.locator('.export-said')).toContainText(/cop(y|ied)/i);
   });
 }
 

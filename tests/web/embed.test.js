@@ -158,10 +158,11 @@ test('a dialog, a panel or a tab that a frame does not show cannot be opened', (
   assert.equal(reduce(full, { type: 'dialog', dialog: 'share' }).dialog, null);
   assert.equal(reduce(full, { type: 'dialog', dialog: 'help' }).dialog, 'help');
   assert.equal(reduce(full, { type: 'view', view: 'map' }).view, 'inspector');
-  assert.deepEqual(
-    viewsOf(full).map(({ name }) => name),
-    ['stage', 'inspector', 'graph', 'spacetime', 'tree', 'log', 'compare'],
-  );
+  const offered = viewsOf(full).map(({ name }) => name);
+  for (const name of ['inspector', 'graph', 'spacetime', 'tree', 'log', 'compare']) {
+    assert.ok(offered.includes(name), name);
+  }
+  for (const name of ['map', 'sweep', 'algorithm']) assert.ok(!offered.includes(name), name);
 });
 
 test('with few controls another view takes the place of the stage', () => {

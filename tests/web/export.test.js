@@ -14,8 +14,8 @@ import { fileName } from '../../www/platform/browser.js';
 import { VIEWS, viewsOf } from '../../www/views/index.js';
 import * as log from '../../www/views/events/picture.js';
 import * as spacetime from '../../www/views/spacetime/view.js';
-import { sweepCells } from '../../www/views/sweep.js';
 import { load, storeAt } from './store.js';
+import { outcomeTable } from '../../www/ui/many-runs.js';
 
 /** @import { Cells } from '../../www/trace/csv.js' */
 /** @import { Run } from '../../www/trace/run.js' */
@@ -163,7 +163,7 @@ test('every table of every kind of run is a rectangle that reads back', () => {
       }
     }
   }
-  const expected = Object.keys(all).filter((name) => name !== 'map');
+  const expected = Object.keys(all).filter((name) => name !== 'map' && name !== 'sweep');
   assert.deepEqual([...seen].sort(), expected.sort());
 });
 
@@ -227,21 +227,16 @@ test('the table of many runs has a column for each measure', () => {
       },
     });
   const rows = [row('4', {}), { cell: { n: '5' }, outcome: null }, row('9', { tosses: spread })];
-  assert.deepEqual(sweepCells(rows), [
+  const [head, ...body] = outcomeTable(rows);
+  const columns = ['n', 'runs', 'errors', 'agreed', 'agreed_low', 'rounds_p90', 'tosses_mean'];
+  assert.deepEqual(
+    body.map((line) => columns.map((name) => line[head.indexOf(name)])),
     [
-      'n',
-      'runs',
-      'refused',
-      'errors',
-      'agreed',
-      'rounds_mean',
-      'rounds_p90',
-      'rounds_max',
-      'tosses_mean',
+      ['4', 3, 0, 3, 0.4, 2, null],
+      ['5', null, null, null, null, null, null],
+      ['9', 3, 0, 3, 0.4, 2, 2],
     ],
-    ['4', 3, 0, 0, 3, 2, 2, 2, null],
-    ['9', 3, 0, 0, 3, 2, 2, 2, 2],
-  ]);
+  );
 });
 
 test('the log as text has every event once, in its order', () => {

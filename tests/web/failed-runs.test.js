@@ -8,12 +8,12 @@ import { emitEvents } from '../../www/embed/events.js';
 import { runState } from '../../www/store/map.js';
 import { encodeValue } from '../../www/trace/scenario.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { sweepCells } from '../../www/views/sweep.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { run, sample } from './core.js';
 import { load, storeAt } from './store.js';
 import { markupOf } from './template.js';
+import { outcomeTable } from '../../www/ui/many-runs.js';
 
 const PROGRAM = encodeValue("def start(me):\n    me.decide('a')\n    1//0\n");
 const ALONE = `v=1&alg=program&n=1&py=${PROGRAM}`;
@@ -50,7 +50,7 @@ test('a frame reports an error instead of a result', async () => {
 
 test('many runs count their errors, and a cell of the map opens the first', () => {
   const outcome = sample(ALONE, 5);
-  const [head, row] = sweepCells([{ cell: {}, outcome }]);
+  const [head, row] = outcomeTable([{ cell: {}, outcome, scenario: outcome.scenario }]);
   assert.equal(row[head.indexOf('errors')], 5);
   assert.ok(!head.includes('agreed'));
   const { kind, shows } = runState({ outcome, judgement: null, refused: false }, 'agreed');

@@ -6,11 +6,11 @@ import { test } from 'node:test';
 import { methodsOf, methodText, settledOf, withoutMethod } from '../../www/store/commands/sweep.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
+import { wilsonInterval } from '../../www/store/wilson-interval.js';
 import { decode } from '../../www/trace/decode.js';
 import { settlementOf } from '../../www/trace/settlement.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { plainText } from '../../www/ui/values.js';
-import { wilsonInterval } from '../../www/ui/wilson-interval.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import {
   COLUMNS_MAX,

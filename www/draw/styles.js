@@ -19,19 +19,6 @@ import { valueStyle } from './values.js';
  * @property {string} [halo]     a token: the colour of the outline behind text
  */
 
-/**
- * Styles of cells that are darker the longer something took.
- * @param {number} count
- * @returns {Record<string, Style>}
- */
-const heats = (count) =>
-  Object.fromEntries(
-    Array.from({ length: count }, (_, i) => [
-      `table-heat-${i + 1}`,
-      { fill: 'accent', opacity: [0.06, 0.13, 0.21, 0.3, 0.4][i] },
-    ]),
-  );
-
 /** @type {Record<string, Style>} */
 const TABLE = {
   // ground
@@ -215,7 +202,6 @@ const TABLE = {
   heading: { fill: 'ink', size: 13, weight: 650, anchor: 'start' },
   note: { fill: 'ink-2', size: 11.5, anchor: 'start' },
   // the table of peers and items
-  ...heats(5),
   // the log
   'log-text': { fill: 'ink', size: 13, anchor: 'start' },
   'log-lie': { fill: 'violated', size: 13, anchor: 'start' },

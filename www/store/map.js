@@ -3,7 +3,7 @@
 // theorem or a complete search may say that it holds.
 
 import { forManyRuns, LISTED, withParams } from '../trace/scenario.js';
-import { wilsonInterval } from '../ui/wilson-interval.js';
+import { wilsonInterval } from './wilson-interval.js';
 
 /** @import { Algorithm, Description, Distribution, Finding, InputError, Judgement, Outcome, Param, Valid } from '../pkg/types.js' */
 
@@ -28,7 +28,7 @@ import { wilsonInterval } from '../ui/wilson-interval.js';
  */
 
 /** The most values of an axis, and the most runs of a cell. */
-export const VALUES_MAX = 40;
+const VALUES_MAX = 40;
 export const SEEDS_MAX = 10_000;
 
 /** Parameters that belong to one run or to one reader. */

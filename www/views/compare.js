@@ -6,7 +6,7 @@ import { capitalize, t } from '../i18n/index.js';
 import { linkText, readLink } from '../store/link.js';
 import { firstDifference, inboxes } from '../trace/compare.js';
 import { keepLast } from '../trace/memoize.js';
-import { shortened, withParams, changedKeys, paramsOf } from '../trace/scenario.js';
+import { changedKeys, paramsOf, shortened, withParams } from '../trace/scenario.js';
 import { valueName } from '../trace/votes.js';
 import { eventSentence } from '../ui/events.js';
 import * as icons from '../ui/icons.js';

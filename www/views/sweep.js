@@ -21,17 +21,17 @@ import {
   fewHonest,
   formatDecimal,
   formatShare,
+  outcomeTable,
   programFault,
   settingsText,
 } from '../ui/many-runs.js';
 import { defineView, inputValue } from '../ui/view.js';
-import { wilsonInterval } from '../ui/wilson-interval.js';
+import { wilsonInterval } from '../store/wilson-interval.js';
 
 /** @import { Distribution, Outcome, Valid } from '../pkg/types.js' */
 /** @import { Sweep, SweepRow, State } from '../store/state.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
-/** @import { Cells } from '../trace/csv.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { ExportTable } from './index.js' */
 
@@ -137,7 +137,9 @@ function resultCells({ outcome, preview }, columns) {
 /** @param {SweepRow} row @param {Column[]} columns @param {Commands} commands */
 function resultRow(row, columns, { openRun }) {
   const { cell, scenario, preview } = row;
-  const name = cell.then ? t(`sweep-algorithm.${cell.then}`) : settingsText(cell);
+  const name = cell.then
+    ? t(`sweep-algorithm.${cell.then}`)
+    : settingsText(cell).replaceAll(' ', '\u00a0');
   const label = t('sweep-methods-open', { name });
   const note = cell.then === 'neighbours' ? t('sweep-methods-sure.neighbours') : null;
   const conditions =
@@ -225,45 +227,7 @@ export const mount = defineView(({ store }, { commands }) => ({
   render: () => sweepView(store, commands),
 }));
 
-/**
- * One line for each setting: how many runs came to each verdict, and how far measures spread.
- * @param {{ cell: Record<string, string>, outcome: Outcome | null }[]} all
- * @returns {Cells}
- */
-export function sweepCells(all) {
-  const rows = all.flatMap(({ cell, outcome }) => (outcome ? [{ ...outcome, cell }] : []));
-  const keys = (/** @type {'cell' | 'verdicts' | 'distributions'} */ part) => [
-    ...new Set(rows.flatMap((row) => Object.keys(row[part]))),
-  ];
-  const [cell, verdicts] = [keys('cell'), keys('verdicts')];
-  const measures = keys('distributions').filter((key) => !['rounds', 'messages'].includes(key));
-  return [
-    [
-      ...cell,
-      'runs',
-      'refused',
-      'errors',
-      ...verdicts,
-      'rounds_mean',
-      'rounds_p90',
-      'rounds_max',
-      ...measures.map((key) => `${key}_mean`),
-    ],
-    ...rows.map((row) => [
-      ...cell.map((key) => row.cell[key] ?? null),
-      row.runs,
-      row.refused,
-      row.errors,
-      ...verdicts.map((key) => row.verdicts[key]?.count ?? null),
-      row.distributions.rounds?.mean ?? null,
-      row.distributions.rounds?.p90 ?? null,
-      row.distributions.rounds?.max ?? null,
-      ...measures.map((key) => row.distributions[key]?.mean ?? null),
-    ]),
-  ];
-}
-
 /** @type {Record<string, ExportTable>} */
 export const tables = {
-  sweep: { has: (_, state) => hasResults(state), cells: ({ sweep }) => sweepCells(sweep.rows) },
+  sweep: { has: (_, state) => hasResults(state), cells: ({ sweep }) => outcomeTable(sweep.rows) },
 };

@@ -182,7 +182,7 @@ export function votesAt({ t: tick, chart, stripTop, cell, nodes, left, step, eve
 const LETTER = { high: 13, wide: 14 };
 
 /** @param {Pen} pen @param {VotesScene} scene @param {VotesLayout} layout */
-export function drawChart(pen, scene, layout) {
+function drawChart(pen, scene, layout) {
   const { chart, x, size } = layout;
   pen.text(t('votes-chart-chart', { loyal: scene.votes.loyal.length }), 12, 20, 'heading');
   drawCounts(pen, scene);
@@ -304,7 +304,7 @@ const PROPOSAL_MIN = 26;
 const LATER = 0.34;
 
 /** @param {Pen} pen @param {VotesScene} scene @param {VotesLayout} layout */
-export function drawStrip(pen, scene, layout) {
+function drawStrip(pen, scene, layout) {
   pen.text(t('votes-chart-strip'), 12, layout.stripTop - 53, 'heading');
   wrapText(noteOf(scene, layout), layout.size.width - 24, 11, ' · ')
     .slice(0, 3)

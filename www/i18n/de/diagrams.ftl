@@ -115,7 +115,6 @@ chain-heading = Die Kette
 chain-none = In diesem Lauf werden keine Blöcke geschürft.
 chain-genesis = Anfang
 chain-by = von { $name }
-chain-height = { $height }
 chain-more = +{ $count }
 chain-heads-at = ×{ $count }
 chain-reorganisation-mark = ↺ { $count }

@@ -35,3 +35,16 @@ panel-load-failed = Diese Ansicht konnte nicht geladen werden. Lade die Seite ne
 
 digest-label = Digest des Laufs:
 digest-note = Läufe mit demselben Digest haben dieselben Ereignisse.
+
+## The branches of a run.
+
+branches-list = Versionen dieses Laufs
+branches-undo = Rückgängig
+branches-redo = Wiederholen
+branches-trunk = Ohne Eingriffe
+branches-compare = Vergleichen mit „{ $name }“
+branches-at =
+    { $tick ->
+        [0] { $name }, von Anfang an
+       *[other] { $name }, Tick { $tick }
+    }

@@ -110,7 +110,6 @@ chain-heading = The chain
 chain-none = No blocks are mined in this run.
 chain-genesis = start
 chain-by = by { $name }
-chain-height = { $height }
 chain-more = +{ $count }
 chain-heads-at = ×{ $count }
 chain-reorganisation-mark = ↺ { $count }

@@ -35,3 +35,16 @@ panel-load-failed = This view could not be loaded. Reload the page to try again.
 
 digest-label = Digest of the run:
 digest-note = Runs with the same digest have the same events.
+
+## The branches of a run.
+
+branches-list = Versions of this run
+branches-undo = Undo
+branches-redo = Redo
+branches-trunk = Without changes
+branches-compare = Compare with “{ $name }”
+branches-at =
+    { $tick ->
+        [0] { $name }, from the start
+       *[other] { $name }, tick { $tick }
+    }

@@ -2,13 +2,13 @@
 // opens a branch or compares it; two buttons undo and redo changes.
 
 import { html, nothing } from 'lit';
-import { strings } from '../../i18n/strings.js';
 import { branchesOf, current, redoStep, undoStep } from '../../store/history.js';
 import { linkText } from '../../store/link.js';
 import { branchName } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
 import { defineView } from '../../ui/view.js';
 import { viewsOf } from '../index.js';
+import { t } from '../../i18n/index.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { History, Step } from '../../store/history.js' */
@@ -16,13 +16,11 @@ import { viewsOf } from '../index.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Mount } from '../../ui/view.js' */
 
-const words = strings.interventions;
-
 /** @param {Store} store @param {Step} step @returns {string} */
 function nameOf(store, step) {
   const run = store.run();
   const { hideTraitors } = store.state();
-  return step.edit && run ? branchName(step.edit, run, hideTraitors) : words.trunk;
+  return step.edit && run ? branchName(step.edit, run, hideTraitors) : t('branches-trunk');
 }
 
 /** @param {Store} store @param {Commands} commands @param {Step} step */
@@ -40,23 +38,24 @@ function branch(state, store, commands, { step, depth }) {
   const others = !here && viewsOf(state).some((view) => view.name === 'compare');
   return html`<li class="branch" data-branch=${step.id} data-depth=${depth}>
     <button class="chip" aria-pressed=${here ? 'true' : 'false'} title=${
-      step.edit ? words.at(name, step.edit.t) : name
+      step.edit ? t('branches-at', { name, tick: step.edit.t }) : name
     }
       @click=${() => commands.openStep(step.id)}>${name}</button>
     ${
       others
         ? html`<button class="chip-tool" data-compare=${step.id}
-      aria-label=${words.compare(name)} title=${words.compare(name)}
+      aria-label=${t('branches-compare', { name })} title=${t('branches-compare', { name })}
       @click=${() => compare(store, commands, step)}>${icons.split}</button>`
         : nothing
     }</li>`;
 }
 
-/** @param {string} label @param {unknown} icon @param {boolean} on @param {() => void} act
+/** @param {'undo' | 'redo'} action @param {boolean} enabled @param {() => void} onClick
  * @param {string} keys */
-function button(label, icon, on, act, keys) {
-  return html`<button class="tool" data-action=${label.toLowerCase()} aria-label=${label}
-    aria-keyshortcuts=${keys} title=${label} ?disabled=${!on} @click=${act}>${icon}</button>`;
+function button(action, enabled, onClick, keys) {
+  const label = t(`branches-${action}`);
+  return html`<button class="tool" data-action=${action} aria-label=${label} title=${label}
+    aria-keyshortcuts=${keys} ?disabled=${!enabled} @click=${onClick}>${icons[action]}</button>`;
 }
 
 /** Shown once the reader has changed something. Scenarios that were only opened can be undone with
@@ -72,18 +71,12 @@ function bar(state, store, commands) {
   if (!isShown(history)) return nothing;
   const branches = branchesOf(history);
   return html`<div class="branch-tools">
-      ${button(words.undo, icons.undo, undoStep(history) !== null, commands.undo, 'Control+Z')}
-      ${button(
-        words.redo,
-        icons.redo,
-        redoStep(history) !== null,
-        commands.redo,
-        'Control+Shift+Z',
-      )}</div>
+      ${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
+      ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}</div>
     ${
       branches.length < 2
         ? nothing
-        : html`<ul class="branch-list" aria-label=${words.branches}>${branches.map((one) =>
+        : html`<ul class="branch-list" aria-label=${t('branches-list')}>${branches.map((one) =>
             branch(state, store, commands, one),
           )}</ul>`
     }`;

@@ -7,9 +7,9 @@ import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { GENESIS } from '../../trace/chain.js';
 import { keepLast } from '../../trace/memoize.js';
+import { book } from '../../ui/icons.js';
 import { itemName, nodeName } from '../../ui/names.js';
 import { coloredText, versionLabel, versionLetter } from '../../ui/values.js';
-import { book } from '../../ui/icons.js';
 import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';
 import { formatTime, versionMarkup } from '../payment-text.js';
 import { drawChain, layOutChain } from './diagram.js';
@@ -115,7 +115,7 @@ export function blockStatus(chain, tick, position) {
 }
 
 /** @param {State} state @param {Chain} chain */
-export function summary({ t: tick, names }, chain) {
+function summary({ t: tick, names }, chain) {
   const heads = chain.heads(tick);
   const best = chain.best(tick);
   const peers = [...heads.values()].reduce((sum, { length }) => sum + length, 0);
@@ -168,7 +168,7 @@ function payments({ names }, { index: { items, chain } }, block) {
 }
 
 /** @param {State} state @param {Run} run */
-export function blockCard(state, run) {
+function blockCard(state, run) {
   const { chain } = run.index;
   const { selection, t: tick, names } = state;
   const position = selection?.kind === 'block' && chain ? chain.placeOf(selection.id) : null;
@@ -214,7 +214,7 @@ function pays({ payments: all }) {
 }
 
 /** The same tree as a list, for screen readers. @param {State} state @param {Chain} chain */
-export function blockList({ t: tick, names }, chain) {
+function blockList({ t: tick, names }, chain) {
   const made = chain.minedBy(tick);
   const shown = chain.blocks.slice(Math.max(0, made - LIST_MAX), made).toReversed();
   const heads = chain.heads(tick);
@@ -279,7 +279,7 @@ function line({ names, selection }, store, entry, ship) {
 }
 
 /** @param {State} state @param {Store} store @param {Run} run */
-export function ledgerSection(state, store, { index: { ledger } }) {
+function ledgerSection(state, store, { index: { ledger } }) {
   if (!ledger) return null;
   const entries = ledger.entries(state.t);
   const sent = entries.filter(({ shipped }) => shipped);

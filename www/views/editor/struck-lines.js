@@ -37,7 +37,7 @@ function takenTogether(doc, number) {
 /** The innermost statement on a line with its block, or the branch that begins there.
  * @param {EditorState} state @param {number} number
  * @returns {{ first: number, last: number, isBranch: boolean } | null} null: there is none */
-export function statementAt(state, number) {
+function statementAt(state, number) {
   const { doc } = state;
   const { from, text } = doc.line(number);
   const tree = ensureSyntaxTree(state, doc.length, PARSE_MS);

@@ -148,7 +148,7 @@ function resultOf({ search: { text, report, message }, scenario }) {
 
 /** @param {Store} store @param {Commands} commands
  * @param {boolean} isRun whether the run has the program that is in the editor */
-export function counterexampleSearch(store, commands, isRun) {
+function counterexampleSearch(store, commands, isRun) {
   async function begin() {
     if (!isRun) await commands.runProgram();
     if (isRun || !store.state().program.error) commands.search(TRIES);
@@ -194,7 +194,7 @@ function outcome({ verdict: { agreement, validity, termination } }) {
 }
 
 /** @param {State} state @param {Run | null} run @param {Commands} commands */
-export function ring({ scenario, preview }, run, { openRun }) {
+function ring({ scenario, preview }, run, { openRun }) {
   const valid = preview?.valid;
   const pairs = run?.report.output?.pairs;
   if (run && pairs) {

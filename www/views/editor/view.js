@@ -26,7 +26,7 @@ export function uncalledIn(program) {
 }
 
 /** A sentence for each of them. @param {string} program */
-export const uncalled = (program) =>
+const uncalled = (program) =>
   uncalledIn(program).map((name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`);
 
 /** How many printed lines are shown. */

@@ -28,7 +28,7 @@ import { overlap } from '../../draw/text-layout.js';
  * @property {boolean} bundled
  */
 
-export const ARROWS_MAX = 60;
+const ARROWS_MAX = 60;
 const FOOT = 40;
 
 /**
@@ -169,7 +169,7 @@ function edge(node, towards, distance) {
  * @param {number} u  0 at its start, 1 at its end
  * @returns {Point}
  */
-export function arcAt({ start, bend, end }, u) {
+function arcAt({ start, bend, end }, u) {
   const [a, b, c] = [(1 - u) * (1 - u), 2 * u * (1 - u), u * u];
   return { x: a * start.x + b * bend.x + c * end.x, y: a * start.y + b * bend.y + c * end.y };
 }

@@ -70,7 +70,7 @@ function layOutLegend(texts, width, top) {
 }
 
 /** @param {MapLayout} layout @param {number} index @returns {{x: number, y: number}} its corner */
-export function cornerOf({ left, top, cellWidth, cellHeight, columns }, index) {
+function cornerOf({ left, top, cellWidth, cellHeight, columns }, index) {
   return {
     x: left + (index % columns) * cellWidth,
     y: top + Math.floor(index / columns) * cellHeight,
@@ -241,7 +241,7 @@ const HATCH = 6;
  * @param {Pen} pen @param {string} kind @param {Box} box
  * @param {'sign' | 'none'} detail @param {string} [figure]  beside the sign
  */
-export function drawSign(pen, kind, box, detail, figure = '') {
+function drawSign(pen, kind, box, detail, figure = '') {
   const look = CELL_STYLES[kind] ?? CELL_STYLES.none;
   pen.rect(box.x, box.y, box.width, box.height).paint(look.ground);
   if (look.hatch) hatch(pen, box);

@@ -120,7 +120,7 @@ export const mount = defineView(({ store, query }, { commands }) => {
 });
 
 /** @param {MapRequest} request @returns {string} what is wrong with it, or nothing */
-export function formError({ across, down, seeds }) {
+function formError({ across, down, seeds }) {
   if (across.key === down.key) return t('map-same-keys');
   if (!readValues(across.values) || !readValues(down.values)) return t('map-no-values');
   const fits = /^\d+$/.test(seeds) && Number(seeds) >= 1 && Number(seeds) <= SEEDS_MAX;
@@ -300,7 +300,7 @@ export function cellAfter(key, at, { columns, rows }) {
  * @param {HTMLElement} el
  * @param {MapScene} scene @param {MapLayout} layout @param {Handlers} handlers
  */
-export function drawGrid(el, scene, layout, { describe, choose, open }) {
+function drawGrid(el, scene, layout, { describe, choose, open }) {
   const { columns, rows, left, top, cellWidth, cellHeight } = layout;
   const measures = { left, top, wide: cellWidth, high: cellHeight };
   for (const [name, value] of Object.entries(measures)) {
@@ -340,7 +340,7 @@ export function drawGrid(el, scene, layout, { describe, choose, open }) {
 
 /** Shows a run of the map, beside which the map needs no full width.
  * @param {Store} store @param {Commands} commands @param {string | null} text */
-export function showRun(store, commands, text) {
+function showRun(store, commands, text) {
   if (text === null) return;
   store.dispatch({ type: 'map', change: { fullWidth: false } });
   commands.openRun(text);

@@ -29,7 +29,7 @@ import { drawDensity } from './density.js';
  */
 
 /** With more arrows in the window, nobody could tell them apart. */
-export const ARROWS_MAX = 700;
+const ARROWS_MAX = 700;
 /** Narrower lanes have no lifeline. */
 const LANE_MIN = 3;
 const BANDS_MAX = 400;
@@ -60,7 +60,7 @@ export function drawSpacetime(pen, scene, layout) {
 
 /** @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @returns {number} about how many messages are
  *   under way in the window */
-export function countIn({ index }, { from, until }) {
+function countIn({ index }, { from, until }) {
   return Math.max(0, index.counts(until).departed - index.counts(from).arrived);
 }
 
@@ -319,7 +319,7 @@ function opacityOf(scene, id) {
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number[]} ids
  */
-export function drawMessages(pen, scene, layout, ids) {
+function drawMessages(pen, scene, layout, ids) {
   const isEmphasized = (/** @type {number} */ id) => isVisibleLie(scene, id) || isNear(scene, id);
   const ordered = [...ids.filter((id) => !isEmphasized(id)), ...ids.filter(isEmphasized)];
   for (const id of ordered) {
@@ -383,7 +383,7 @@ function failureOf({ trace: { header, messages } }, id) {
 
 /** Draws a dotted arrow for each message that a traitor did not send. @param {Pen} pen
  * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
-export function drawWithheld(pen, scene, layout) {
+function drawWithheld(pen, scene, layout) {
   const {
     trace: { messages },
     index,
@@ -412,7 +412,7 @@ export function drawWithheld(pen, scene, layout) {
 
 /** Writes the value beside the selected messages. @param {Pen} pen @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout @param {number[]} ids */
-export function drawLabels(pen, scene, layout, ids) {
+function drawLabels(pen, scene, layout, ids) {
   if (!hasFocus(scene)) return;
   const near = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter(

@@ -14,7 +14,7 @@ import { storeOf, storesShown, tableModel } from './model.js';
 /** @import { Cell, TableModel } from './model.js' */
 
 const WHOLE = { columns: Infinity, rows: Infinity };
-/** @type {Record<Cell['truth'], string>}  the notebook's words */
+/** @type {Record<Cell['truth'], string>} as in Python */
 const TRUTH = { true: 'True', false: 'False', tampered: 'tampered', none: '', unmade: '' };
 
 /** @param {number | null | undefined} value @returns {string} */

@@ -358,7 +358,7 @@ function shareCell(share, made) {
 }
 
 /** @param {State} state @param {TableModel} model */
-export function grid(state, model) {
+function grid(state, model) {
   const { heads, rows, record } = model;
   const { show } = state.table;
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
@@ -429,7 +429,7 @@ function chooser({ names }, store, items, side, pair) {
 }
 
 /** @param {State} state @param {Store} store @param {Run} run */
-export function twoStores(state, store, run) {
+function twoStores(state, store, run) {
   const items = /** @type {Items} */ (run.index.items);
   const { rows, header } = run.trace;
   const { t: tick, names } = state;
@@ -478,7 +478,7 @@ export function verdictSentence({ item, state, value, held, after }, over) {
 }
 
 /** @param {State} state @param {Run} run */
-export function verdicts({ t: tick, names, selection }, run) {
+function verdicts({ t: tick, names, selection }, run) {
   const found = itemResults(run, tick);
   if (found.length === 0) return null;
   const over = tick >= run.trace.header.ticks;

@@ -31,7 +31,7 @@ import { t } from '../../i18n/index.js';
 
 /** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether its message is
  * selected */
-export function isFocused({ reportTree, selection, hover }, { depth, position }) {
+function isFocused({ reportTree, selection, hover }, { depth, position }) {
   const message = reportTree.levels[depth].message[position];
   return (
     message !== null &&
@@ -40,20 +40,20 @@ export function isFocused({ reportTree, selection, hover }, { depth, position })
 }
 
 /** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether it is drawn as a lie */
-export function isVisibleLie({ reportTree, index, hideTraitors }, { depth, position }) {
+function isVisibleLie({ reportTree, index, hideTraitors }, { depth, position }) {
   const message = reportTree.levels[depth].message[position];
   return !hideTraitors && message !== null && index.isLie(message);
 }
 
 /** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether this report alone would
  * change the decision */
-export function isPivotal({ reportTree, why }, { depth, position }) {
+function isPivotal({ reportTree, why }, { depth, position }) {
   return why !== null && reportTree.levels[depth][why][position] === '1';
 }
 
 /** Whether a report in this subtree would change the decision. @param {TreeScene} scene
  * @param {TreeNode} treeNode */
-export function hasPivotalReport(scene, treeNode) {
+function hasPivotalReport(scene, treeNode) {
   const { reportTree, why } = scene;
   if (why === null || !anyPivotal(scene)) return true;
   return (
@@ -77,7 +77,7 @@ function anyPivotal({ reportTree, why }) {
  * @param {TreeScene} scene @param {TreeNode} treeNode
  * @returns {{value: string | null, sure: boolean}}
  */
-export function resolvedAt({ reportTree, folded }, { depth, position }) {
+function resolvedAt({ reportTree, folded }, { depth, position }) {
   const level = reportTree.levels[depth];
   const leaf = depth === reportTree.levels.length - 1;
   const answer = level.answer[position];
@@ -292,7 +292,7 @@ const CELL_MIN = 2;
 const SIDE = 12;
 
 /** @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout */
-export function drawCells(pen, scene, layout) {
+function drawCells(pen, scene, layout) {
   const available = layout.size.width - 2 * SIDE;
   layout.counts.forEach((count, depth) => {
     const wide = available / count;

@@ -25,7 +25,7 @@ const HEAD = 40;
 const SIDE = 30;
 
 /** @param {Pick<ReportTree, 'levels'>} reportTree @returns {Counts} */
-export function countsOf({ levels }) {
+function countsOf({ levels }) {
   return levels.map(({ from }) => from.length);
 }
 
