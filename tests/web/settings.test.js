@@ -12,7 +12,7 @@ import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
 import { formFor, GROUPS } from '../../www/ui/settings.js';
 import { sweepView } from '../../www/views/sweep.js';
 import { describe, parse } from './core.js';
-import { storeAt } from './store.js';
+import { load, storeAt } from './store.js';
 import { markupOf } from './template.js';
 
 /** @param {string} text @returns {string[]} the keys that the drawer shows for a scenario */
@@ -160,4 +160,11 @@ test('an algorithm that cannot decide after gossip has a reason beside the condi
     assert.match(table, reason);
     assert.equal(table.match(/condition-holds/g)?.length, 2);
   }
+});
+
+test('a run has its settings with the defaults of its algorithm, and the names of its nodes', () => {
+  const { header } = load('v=1&alg=chang-roberts&n=3&seed=7&names=Dr%2E%20No.100%25').trace;
+  assert.doesNotMatch(header.scenario, /topo/);
+  assert.deepEqual([header.settings.topo, header.settings.seed], ['ring', '7']);
+  assert.deepEqual(header.names, ['Dr. No', '100%']);
 });

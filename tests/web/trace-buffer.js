@@ -148,6 +148,8 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
     JSON.stringify({
       version: 1,
       scenario: 'v=1',
+      settings: {},
+      names: [],
       digest: '00',
       n: 4,
       algorithm: 'om',

@@ -2,7 +2,6 @@
 // with its feet at the origin; a group moves it to its position.
 
 import { CORNERS, valueStyle } from './values.js';
-import { settingOf } from '../programs/index.js';
 import { oncePer } from '../trace/memoize.js';
 
 /** @import { Pen } from './pen.js' */
@@ -83,7 +82,7 @@ export function crown(pen) {
 
 /** The nodes that lie although faulty nodes are set to crash; null if they are set otherwise. */
 const liarsAmongCrashes = oncePer((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
-  settingOf(trace.header.scenario, 'adv') === 'crash'
+  trace.header.settings.adv === 'crash'
     ? new Set(Array.from(index.lies, (id) => trace.messages.from[id]))
     : null,
 );

@@ -10,7 +10,6 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {string} name of its folder, and in links
  * @property {string} program
  * @property {string[]} sources
- * @property {Record<string, string>} [defaults] of settings, which a canonical text leaves out
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
@@ -25,12 +24,7 @@ export const scenarioOf = ({ name, scenarios }, key = Object.keys(scenarios)[0])
 
 /** @param {string} scenario @returns {string} the program that it contains or names, or nothing */
 export const programIn = (scenario) =>
-  (paramsOf(scenario).py ?? '') || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');
-
-/** @param {string} scenario @param {string} key
- * @returns {string | null} the value in the text, or else the default in the algorithm's folder */
-export const settingOf = (scenario, key) =>
-  paramsOf(scenario)[key] ?? libraryAlgorithm(paramsOf(scenario).alg)?.defaults?.[key] ?? null;
+  paramsOf(scenario).py || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');
 
 /** The scenarios that have a card in the gallery. */
 export const CARDS = LIBRARY.flatMap((algorithm) =>

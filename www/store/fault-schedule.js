@@ -152,7 +152,7 @@ export function setLies(now, node, targets, value) {
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
 export function pendingMessages({ trace: { header, messages }, index }, node, t) {
-  const scripted = new Set(listOf(paramsOf(header.scenario).say).map(targetOf));
+  const scripted = new Set(listOf(header.settings.say).map(targetOf));
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
   for (let id = 0; id < messages.length; id++) {

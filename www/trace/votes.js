@@ -63,7 +63,7 @@ export function voteHistory(trace, kinds) {
   const hasOrder = header.traits.valid === 'order';
   const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
   // In the ring of six, peer 3 is a copy of peer 0.
-  const commanders = !hasOrder ? [] : header.scenario.includes('&copies=2') ? [0, 3] : [0];
+  const commanders = !hasOrder ? [] : header.settings.copies === '2' ? [0, 3] : [0];
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
   const { holds, rounds } = hasOrder

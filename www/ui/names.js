@@ -15,19 +15,9 @@ import { oncePer } from '../trace/memoize.js';
 export const COMMANDER = 0;
 
 /** The names that a scenario gives to its nodes. */
-export const namesIn = oncePer((/** @type {{ scenario: string }} */ { scenario }) => {
-  const names = /&names=([^&]*)/.exec(scenario)?.[1].split('.') ?? [];
-  return names.map((name) => isolateName(decoded(name)));
-});
-
-/** @param {string} text */
-function decoded(text) {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
+export const namesIn = oncePer((/** @type {{ names: string[] }} */ { names }) =>
+  names.map(isolateName),
+);
 
 /**
  * Names for sentences: General 3, peer 5, client 26, the commander. A given name replaces the
@@ -47,7 +37,7 @@ function namesOf({ commander, peers, given }) {
   };
 }
 
-/** @param {Pick<Header, 'commander' | 'n' | 'clients' | 'scenario'>} header @returns {NodeNames} */
+/** @param {Pick<Header, 'commander' | 'n' | 'clients' | 'names'>} header @returns {NodeNames} */
 export const nodeNamesOf = (header) =>
   namesOf({
     commander: header.commander,

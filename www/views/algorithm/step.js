@@ -2,7 +2,6 @@
 // that belongs to one, or a more important step shortly before. Each algorithm declares its steps;
 // the language files describe them.
 
-import { paramsOf } from '../../trace/scenario.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { present } from '../../trace/decode.js';
 import { messageTypeOf } from '../../trace/message-types.js';
@@ -32,7 +31,7 @@ function belongingTo({ trace }, row) {
     step.rounds[0] <= round &&
     round <= step.rounds[1] &&
     (step.phase === 0 || step.phase === phase) &&
-    (!step.only_with || paramsOf(header.scenario)[step.only_with[0]] === step.only_with[1]);
+    (!step.only_with || header.settings[step.only_with[0]] === step.only_with[1]);
 }
 
 /**

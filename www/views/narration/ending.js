@@ -1,9 +1,7 @@
 // How a run ended and why, in a few sentences. The verdicts are those of the core.
 
 import { formatPercent, t } from '../../i18n/index.js';
-import { settingOf } from '../../programs/index.js';
 import { confirmedAt, countItems, headsAt, heldAt, settling } from '../../trace/network-counts.js';
-import { paramsOf } from '../../trace/scenario.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
@@ -61,7 +59,7 @@ function receivedText({ trace: { header }, report }, loyal) {
   });
   const expected = m === 0 ? 1 : header.n - 1;
   if (m > 1 || header.rounds > m + 1 || counts.some(({ a, r }) => a + r !== expected)) return '';
-  const isTie = paramsOf(header.scenario).tie !== 'first' && counts.some(({ a, r }) => a === r);
+  const isTie = header.settings.tie !== 'first' && counts.some(({ a, r }) => a === r);
   return sentences(
     ...counts.map(({ node, a, r }) =>
       a > 0 && r > 0
@@ -74,7 +72,7 @@ function receivedText({ trace: { header }, report }, loyal) {
 
 /** The result under the other rule, if it differs. @param {Run} run @param {number} loyal a node */
 function otherRuleText({ trace: { header }, report }, loyal) {
-  const flat = paramsOf(header.scenario).rule === 'flat';
+  const flat = header.settings.rule === 'flat';
   const other = flat ? report.recursive : report.flat;
   const plan = other?.agreement === 'held' ? other.decisions[loyal] : null;
   if (plan === (report.plan ?? null)) return '';
@@ -117,7 +115,7 @@ function undecidedText({ trace: { header }, report }, { loyal, deciders, held })
 export function validityKindOf({ trace: { header } }) {
   if (!header.traits.editable)
     return header.traits.valid === 'unanimous' ? 'unanimous' : 'majority';
-  const kind = settingOf(header.scenario, 'promise') ?? 'unanimous';
+  const kind = header.settings.promise ?? 'unanimous';
   return kind === 'order' ? 'sender' : kind;
 }
 

@@ -32,6 +32,11 @@ pub struct Header {
     pub version: u32,
     /// The canonical text of the scenario.
     pub scenario: String,
+    /// The value of every key that has one, as in the text, with the defaults filled in.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
+    pub settings: BTreeMap<&'static str, String>,
+    /// The names that the scenario gives to the first nodes.
+    pub names: Vec<String>,
     /// The digest of the run, sixteen hexadecimal digits.
     pub digest: String,
     /// How many nodes.
@@ -235,6 +240,8 @@ fn header(
     Header {
         version: VERSION,
         scenario: scenario.text(),
+        settings: scenario.values_by_key(),
+        names: scenario.names.clone(),
         digest: trace.digest(),
         n: scenario.nodes(),
         algorithm: scenario.algorithm_name(),

@@ -4,7 +4,6 @@ import { banner, city, crown, flag, glyph, mask, rider, tents } from '../../../d
 import { textWidth } from '../../../draw/pen.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { paramsOf } from '../../../trace/scenario.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, nodeOpacity } from '../scene.js';
@@ -239,7 +238,7 @@ function drawNames(pen, frame) {
 function legend(frame) {
   const { header } = frame.trace;
   const { figure } = frame.layout;
-  const sharesRiders = paramsOf(header.scenario).messengers !== 'each' && header.n > 2;
+  const sharesRiders = header.settings.messengers !== 'each' && header.n > 2;
   const hasQueues = sharesRiders && frame.form === 'figures' && figure === 'tents';
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>

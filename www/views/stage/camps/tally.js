@@ -1,7 +1,6 @@
 // Draws what stands beside a camp: blocks for the reports it heard, and scrolls for the messages
 // that wait for its messenger.
 
-import { paramsOf } from '../../../trace/scenario.js';
 import { glyph } from '../../../draw/figures.js';
 import { CAMP } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -36,7 +35,7 @@ export function brickWorth({ index }) {
  * @param {Trace['header']} header
  * @returns {boolean}
  */
-export const isDeep = ({ rounds, scenario }) => rounds > 2 && paramsOf(scenario).rule !== 'flat';
+export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 'flat';
 
 /**
  * What the blocks beside a camp count: messages, and once a general decided, the votes it decided

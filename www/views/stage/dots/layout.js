@@ -4,7 +4,6 @@
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { settingOf } from '../../../programs/index.js';
 import { oncePer } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
@@ -87,8 +86,8 @@ export function layOut(scene, size) {
   };
 }
 
-const byLinksOf = oncePer((/** @type {Run['trace']} */ { header: { n, edges, scenario } }) =>
-  byLinks(n, edges, settingOf(scenario, 'topo') ?? (edges.length === 0 ? 'complete' : 'er')),
+const byLinksOf = oncePer((/** @type {Run['trace']} */ { header: { n, edges, settings } }) =>
+  byLinks(n, edges, settings.topo ?? 'complete'),
 );
 
 /** @param {Scene} scene @param {Box} area @returns {Arrangement} */
