@@ -2,7 +2,7 @@
 // it loads the sentences of the reader's language, and then the page, whose modules need them.
 
 import { containedCore, startEngine } from './worker/index.js';
-import { loadLanguage } from './i18n/load.js';
+import { setLanguage } from './i18n/index.js';
 import { applyLanguage, languageOf, translateMarkup } from './i18n/preference.js';
 import { scriptPolicy } from './platform/browser.js';
 
@@ -16,7 +16,7 @@ async function open() {
   const request = framed ? (await import('./embed/request.js')).readRequest(window) : null;
   const query = request?.query ?? searchParams;
   const language = languageOf(window, query);
-  await loadLanguage(language);
+  await setLanguage(language);
   applyLanguage(window, language, query);
   translateMarkup(document);
   if (request) (await import('./embed/page.js')).open(engine, request);

@@ -2,13 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { loadLanguage } from '../../www/i18n/load.js';
-import { formatPercent, t } from '../../www/i18n/index.js';
+import { formatPercent, setLanguage, t } from '../../www/i18n/index.js';
 import { programIn } from '../../www/programs/index.js';
 import { eventText } from '../../www/ui/events.js';
 import { load } from './store.js';
 
-await loadLanguage('de');
+await setLanguage('de');
 const { tellEverything } = await import('./sentences.js');
 const { coloredText, plainText } = await import('../../www/ui/values.js');
 

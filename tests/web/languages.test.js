@@ -1,144 +1,23 @@
-// The page in its languages: each has every sentence that English has, with the same values in it,
-// and a word for everything the core can say. Sentences are made with the same sample arguments in
-// both languages; where English makes sense of some, the other has to as well.
+// There is a sentence for everything that the core can say and for each scenario of the gallery.
+// The page chooses its language, and writes numbers in it.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { errorText, noticeText } from '../../www/i18n/core.js';
-import { de } from '../../www/i18n/de/index.js';
-import { en } from '../../www/i18n/en/index.js';
-import { has, suffixesOf, t } from '../../www/i18n/index.js';
+import {
+  formatNumber,
+  formatPercent,
+  formatShortPercent,
+  has,
+  setLanguage,
+  suffixesOf,
+  t,
+} from '../../www/i18n/index.js';
 import { applyLanguage, languageOf } from '../../www/i18n/preference.js';
 import { describe, parse } from './core.js';
 import { sentencesOf } from './fluent.js';
 import { gallery } from './gallery.js';
-
-/** @typedef {[string, any, any]} Pair a path, and what both languages have there */
-
-/** Every pair of values at the same key of both, as long as the keys agree. @param {any} one
- * @param {any} other
- * @param {string} path @returns {Pair[]} */
-function leaves(one, other, path = '') {
-  assert.equal(typeof other, typeof one, path);
-  if (typeof one !== 'object' || one === null) return [[path, one, other]];
-  assert.deepEqual(Object.keys(other).sort(), Object.keys(one).sort(), path);
-  return Object.keys(one).flatMap((key) => leaves(one[key], other[key], `${path}.${key}`));
-}
-
-/** An argument that has every property a sentence may read. */
-const RECORD = Object.assign(
-  [
-    { letter: 'a', count: 2, toString: () => 'X' },
-    { letter: 'u', count: 1, toString: () => 'Y' },
-  ],
-  {
-    a: 3,
-    b: 2,
-    tampered: 1,
-    none: 1,
-    n: '9',
-    t: '3',
-    share: 0.5,
-    low: 0.25,
-    high: 0.75,
-    runs: 5,
-    from: 1,
-    to: 2,
-    mean: 2,
-    title: 'T',
-    scenario: 'v=1',
-    digest: 'ab12',
-    link: 'L',
-    ticks: '9',
-    lies: 2,
-    harm: 2,
-    tried: 5,
-    exhausted: true,
-    key: 'n',
-    got: '0',
-    allowed: '1',
-    used: 3,
-    kind: 'decide',
-    node: 2,
-    peer: 1,
-    value: 1,
-    held: 0,
-    lie: true,
-    path: [0, 1],
-    letter: 'a',
-    heldLetter: 'b',
-    round: 1,
-    phase: 1,
-    before: 'a',
-    now: 'b',
-    type: 'item',
-    item: 'P1',
-    waited: 9,
-    heard: [{ letter: 'a', count: 2 }],
-    name: (/** @type {number} */ node) => `N${node}`,
-    commander: 0,
-    toString: () => 'X',
-    diffs: [1, 2],
-    versions: 2,
-    count: 2,
-    height: 2,
-    miner: 1,
-  },
-);
-const KINDS = [3, 1, 'a', RECORD];
-
-/** @param {number} places @returns {any[][]} every choice of arguments */
-function choices(places) {
-  if (places === 0) return [[]];
-  return choices(places - 1).flatMap((rest) => KINDS.map((kind) => [...rest, kind]));
-}
-
-/** @param {Function} make @param {any[]} given @returns {string | null} null: not for these */
-function made(make, given) {
-  try {
-    const text = make(...given);
-    return typeof text === 'string' && !/undefined|NaN|null|\[object|function/.test(text)
-      ? text
-      : null;
-  } catch {
-    return null;
-  }
-}
-
-/** @param {string} text @returns {string[]} the values that a sentence shows, in any order */
-const marks = (text) => [...text.matchAll(/\{(\w)/g)].map(([, letter]) => letter).sort();
-
-test('German has the shape of English: the same keys and functions', () => {
-  const pairs = leaves(en, de);
-  for (const [path, one, other] of pairs) {
-    if (typeof one === 'function') assert.equal(other.length, one.length, path);
-    if (typeof one === 'string') assert.deepEqual(marks(other), marks(one), path);
-  }
-});
-
-test('every sentence renders in both languages, with the same values in it', () => {
-  for (const [path, one, other] of leaves(en, de)) {
-    if (typeof one !== 'function') continue;
-    const both = choices(one.length)
-      .map((given) => [made(one, given), made(other, given)])
-      .filter(([english, german]) => english !== null && german !== null);
-    assert.ok(both.length > 0, `${path} never renders`);
-    for (const [english, german] of both) {
-      assert.deepEqual(marks(german ?? ''), marks(english ?? ''), `${path}: ${german}`);
-    }
-  }
-});
-
-test('no sentence was left in English', () => {
-  const same = leaves(en, de).filter(
-    ([, one, other]) => one === other && typeof one === 'string' && one.split(' ').length > 2,
-  );
-  assert.deepEqual(
-    same.map(([path]) => path),
-    [],
-  );
-});
 
 /** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */
 const WRONG = [
@@ -287,11 +166,6 @@ test('every scenario of the gallery has a title and says what to look for', () =
   }
 });
 
-test('German numbers have points and commas, and nouns agree', () => {
-  assert.equal(de.number('19029436804'), '19.029.436.804');
-  assert.equal(de.number('> 3.4e38'), '> 3,4e38');
-});
-
 /** The parts of a window that the choice of the language reads. @param {string | null} kept
  * @param {string[]} tags */
 const scope = (kept, tags) =>
@@ -321,25 +195,16 @@ test('the page names its language, and is mirrored if that is written from the r
   assert.deepEqual(turned.document.documentElement, { lang: 'en', dir: 'rtl' });
 });
 
-test('rounding never makes all or none of a share', () => {
-  for (const [words, point] of /** @type {[any, string][]} */ ([
-    [en, '.'],
-    [de, ','],
-  ])) {
-    for (const [count, expected] of /** @type {const} */ ([
-      [4999, '99.98'],
-      [1, '0.02'],
-    ])) {
-      for (const text of [
-        words.network.percent(count, 5000),
-        words.network.verdict.coverage(count, 5000),
-      ]) {
-        assert.ok(text.includes(`${expected.replace('.', point)}\u00a0%`), text);
-      }
-    }
-    assert.equal(
-      [0, 0.001, 0.999, 1].map(words.shortPerCent).join().replaceAll('\u00a0%', ''),
-      '0,<1,>99,100',
-    );
+test('numbers follow the language, and rounding never makes all or none of a share', async () => {
+  for (const [tag, point, large] of [
+    ['de', ',', '19.029.436.804'],
+    ['en', '.', '19,029,436,804'],
+  ]) {
+    await setLanguage(tag);
+    assert.equal(formatNumber(19029436804n), large);
+    assert.equal(formatPercent(4999 / 5000), `99${point}98\u00a0%`);
+    assert.equal(formatPercent(1 / 5000), `0${point}02\u00a0%`);
+    const short = [0, 0.001, 0.999, 1].map(formatShortPercent);
+    assert.equal(short.join().replaceAll('\u00a0%', ''), '0,<1,>99,100');
   }
 });

@@ -12,7 +12,6 @@ import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
 import { START } from '../../www/store/state.js';
 import { readPresentation } from '../../www/embed/parameters.js';
-import { en } from '../../www/i18n/en/index.js';
 import { lessonAddress, lessonIn } from '../../www/store/link.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
@@ -408,7 +407,7 @@ test('every frame and every button that the guide for lecturers names is there',
     if (place) assert.ok(lessonOf('en', `${place.name}.md`).steps[place.step]);
     else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
   }
-  const sentences = JSON.stringify([en, ...sentencesOf('en').values()]);
+  const sentences = JSON.stringify([...sentencesOf('en').values()]);
   for (const [, name] of GUIDE.matchAll(/\*\*([^*]+)\*\*/g)) {
     assert.ok(sentences.includes(`"${name.replaceAll('\n', ' ')}"`), name);
   }

@@ -4,8 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { has } from '../../www/i18n/index.js';
-import { strings } from '../../www/i18n/strings.js';
+import { has, t } from '../../www/i18n/index.js';
 import {
   baseOf,
   boundOf,
@@ -236,7 +235,7 @@ test('where the flat count decides, settings and map say so and do not judge OM'
   const store = storeAt(text, 0, { description, map: { ...START.map, plan, cells } });
   const commands = /** @type {any} */ ({});
   const settings = markupOf(costCard(parse(text).valid, () => {}));
-  assert.ok(settings.includes(strings.noTheorem));
+  assert.ok(settings.includes(t('cost-no-theorem')));
   assert.doesNotMatch(settings, /condition-holds/);
   assert.match(markupOf(tools(store.state(), store, commands)), /Every message counts as a vote/);
   assert.doesNotMatch(markupOf(card(store, commands)), /OM\(/);

@@ -124,7 +124,6 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
     dialog: () =>
       dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, {
         commands,
-        galleryEntries: GALLERY,
         thumbnails,
         href,
         document,

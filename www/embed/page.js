@@ -9,7 +9,6 @@ import { isSupported, start } from '../app/page.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
 import { activeView, VIEWS, viewsOf } from '../views/index.js';
-import { strings } from '../i18n/strings.js';
 import { picture } from '../views/stage/view.js';
 import { homeOf, readRequest, restart } from './request.js';
 import { followSlide, loopSection, playInView } from './playback.js';
@@ -86,7 +85,7 @@ function createLoader({ openRun }, lessons, options) {
   function open({ text, tooLong }) {
     const preset = GALLERY.find(({ file }) => file === options.preset) ?? GALLERY[0];
     const notice = tooLong
-      ? { code: 'E_LONG', key: null, message: strings.linkTooLong(LINK_MAX) }
+      ? { code: 'E_LONG', key: null, message: t('notice-link-too-long', { max: LINK_MAX }) }
       : null;
     return load(text || preset.text, { notice, defaultAt: options.from });
   }

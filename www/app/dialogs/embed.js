@@ -127,7 +127,7 @@ export function embedDialog(store, { href }, redraw) {
   }
 
   return {
-    forget() {
+    open() {
       last = null;
     },
     body() {

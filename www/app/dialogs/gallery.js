@@ -1,6 +1,7 @@
 // The gallery dialog: a card for each scenario, with a picture and what to look for.
 
 import { html } from 'lit';
+import { GALLERY } from '../../scenarios/gallery.js';
 import { t } from '../../i18n/index.js';
 import { paramsOf } from '../../trace/scenario.js';
 import { circle, ring } from '../../ui/participants.js';
@@ -40,18 +41,18 @@ function card({ openRun }, galleryEntry, address) {
     <span class="gallery-sentence">${sentence}</span></span></button></li>`;
 }
 
-/** @param {Commands} commands @param {GalleryEntry[]} galleryEntries
+/** @param {Commands} commands
  * @param {Record<string, string>} thumbnails the addresses of the pictures, by file; embed.html has
  * none */
-export function gallery(commands, galleryEntries, thumbnails) {
-  const groups = new Set(galleryEntries.map(({ group }) => group));
+export function gallery(commands, thumbnails) {
+  const groups = new Set(GALLERY.map(({ group }) => group));
   return html`<p class="dialog-intro">${t('gallery-intro')}</p>
     ${Array.from(
       groups,
       (group) => html`
       <h3 class="gallery-heading">${t(`gallery-group.${group}`)}</h3>
-      <ul class="gallery-cards">${galleryEntries
-        .filter((one) => one.group === group)
-        .map((one) => card(commands, one, thumbnails[one.file]))}</ul>`,
+      <ul class="gallery-cards">${GALLERY.filter((one) => one.group === group).map((one) =>
+        card(commands, one, thumbnails[one.file]),
+      )}</ul>`,
     )}`;
 }

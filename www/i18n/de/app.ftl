@@ -122,6 +122,9 @@ file-unreadable =
 file-open = Datei öffnen
 
 drafts-title = Deine Entwürfe
+drafts-restored = Das ist dein Entwurf. Er wurde noch nicht ausgeführt. Der Lauf und seine
+    Ergebnisse gehören zum Programm vor deinen Änderungen.
+    .original = Das Programm dieses Laufs zeigen
 drafts-save-file = Als Datei speichern
 drafts-remove = Löschen
 drafts-intro =
@@ -137,3 +140,7 @@ drafts-kind =
     .python = Programm
     .lesson = Lektion
     .answers = Antworten
+
+## Dialogs.
+
+dialog-close = Schließen

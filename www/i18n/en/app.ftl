@@ -126,6 +126,9 @@ file-open = Open a file
 ## What the browser stores for the reader.
 
 drafts-title = Your drafts
+drafts-restored = This is your draft. It has not run yet. The run and its results belong to the
+    program before your changes.
+    .original = Show the program of this run
 drafts-save-file = Save as a file
 drafts-remove = Delete
 drafts-intro =
@@ -141,3 +144,7 @@ drafts-kind =
     .python = Program
     .lesson = Lesson
     .answers = Answers
+
+## Dialogs.
+
+dialog-close = Close

@@ -4,7 +4,6 @@
 import { html, nothing } from 'lit';
 import { algorithmTitle, errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { strings } from '../../i18n/strings.js';
 import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { paramsOf, sameRun, withParams } from '../../trace/scenario.js';
@@ -114,10 +113,10 @@ export function tools(store, commands, { editor, run, isRun }) {
       ${draftsButton(store)}<span class="quiet">${t('editor-keys')}</span></p>
       ${
         (isRestored || error) && !isRun
-          ? html`<p>${strings.drafts.restored}
-        <button class="plain link" data-action="close-draft" @click=${commands.closeProgramDraft}>${
-          strings.drafts.showOriginal
-        }</button></p>`
+          ? html`<p>${t('drafts-restored')}
+        <button class="plain link" data-action="close-draft" @click=${commands.closeProgramDraft}>${t(
+          'drafts-restored.original',
+        )}</button></p>`
           : nothing
       }`,
     below: html`${lineTools(editor, store, shown)}
