@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { citationOf } from '../../www/ui/dialogs/export.js';
+import { citationOf } from '../../www/app/dialogs/export.js';
 import { reportOf } from '../../www/ui/notices.js';
 import { caption } from '../../www/views/map/view.js';
 import { storeAt } from './store.js';

@@ -5,11 +5,11 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { canPrint } from '../lessons/index.js';
 import { hasPart } from '../store/state.js';
-import { options, valueIn } from '../ui/fields.js';
+import { inputValue, defineView } from '../ui/view.js';
+import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { titleOf } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
-import { defineView } from '../ui/view.js';
 import { wholePageLink } from './frame-header.js';
 import { scrollToPanel } from './panel.js';
 import { THEMES } from './theme.js';
@@ -34,7 +34,7 @@ const opener = (store, name) => () =>
 /** @param {string} name @param {unknown} choices @param {(value: string) => void} choose */
 const select = (name, choices, choose) => html`<label class="more-choice">
   <span>${t(`header-${name}`)}</span><select class="field ${name}" data-action=${name}
-    @change=${(/** @type {Event} */ event) => choose(valueIn(event))}>${choices}</select></label>`;
+    @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices}</select></label>`;
 
 /** @param {State} state @param {Store} store @param {LanguageMenu | null} languageMenu */
 function preferences({ theme, savePower }, { dispatch }, languageMenu) {

@@ -20,7 +20,7 @@ import { valueName } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
-import { valueIn } from './fields.js';
+import { inputValue } from './view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Fault, FaultEdit, MessageGroup, PendingMessage, RunMoment } from '../store/fault-schedule.js' */
@@ -118,7 +118,7 @@ function lieSelect(menu, node, id, lines) {
   const isMixed = isAll && !chosen;
   const targets = lines.map(({ target }) => target);
   const choose = (/** @type {Event} */ event) =>
-    menu.openBranch(setLies(menu, node, targets, valueIn(event) || null));
+    menu.openBranch(setLies(menu, node, targets, inputValue(event) || null));
   const option = (/** @type {string} */ value, text = capitalize(valueText(menu.run, value))) =>
     html`<option value=${value} .selected=${live(!isMixed && value === chosen)}>${text}</option>`;
   const automatic =

@@ -7,6 +7,7 @@ import { t, has } from '../i18n/index.js';
 import * as icons from './icons.js';
 import { withKeyAsCode } from './values.js';
 import { errorText, helpOf } from '../i18n/core.js';
+import { inputValue } from './view.js';
 
 /** @import { InputError, Param, Preview, RunTraits } from '../pkg/types.js' */
 /** @import { EditedField } from '../store/state.js' */
@@ -50,9 +51,6 @@ export const labelOf = (form, key) => wordFor(form, key) ?? key;
 export const optionName = (form, key, option) =>
   wordFor(form, `${key === 'then_adv' ? 'adv' : key}.${option}`) ?? option;
 
-/** @param {Event} event @returns {string} the value of the control that sent it */
-export const valueIn = (event) => /** @type {HTMLInputElement} */ (event.target).value;
-
 /** The options of a `select`. @param {readonly string[]} values
  * @param {string | undefined} selected @param {(value: string) => string} nameOf */
 export const options = (values, selected, nameOf) =>
@@ -62,7 +60,7 @@ export const options = (values, selected, nameOf) =>
 
 /** @param {SettingsForm} form @param {Param} param @param {string[]} values */
 function choice(form, { key }, values) {
-  const choose = (/** @type {Event} */ event) => form.change({ [key]: valueIn(event) });
+  const choose = (/** @type {Event} */ event) => form.change({ [key]: inputValue(event) });
   if (values.length > SEGMENTS_MAX) {
     return html`<select id="field-${key}" class="field" @change=${choose}>
       ${options(values, form.values[key], (value) => optionName(form, key, value))}</select>`;
@@ -80,7 +78,7 @@ function textField(form, key, mode, hint = form.preview?.valid?.values[key] ?? '
   const value = editedField?.key === key ? editedField.value : (form.values[key] ?? '');
   return html`<input id="field-${key}" class="field" inputmode=${mode} autocomplete="off"
     spellcheck="false" placeholder=${hint} aria-describedby="note-${key}" .value=${live(value)}
-    @input=${(/** @type {Event} */ event) => form.edit(key, valueIn(event))}
+    @input=${(/** @type {Event} */ event) => form.edit(key, inputValue(event))}
     @blur=${form.leave}>`;
 }
 
@@ -88,7 +86,7 @@ function textField(form, key, mode, hint = form.preview?.valid?.values[key] ?? '
 function slider(form, { key }, min, max) {
   return html`<span class="slider"><input type="range" min=${min} max=${max}
       aria-label=${labelOf(form, key)} .value=${live(form.values[key] ?? '')}
-      @input=${(/** @type {Event} */ event) => form.edit(key, valueIn(event))} @blur=${form.leave}>
+      @input=${(/** @type {Event} */ event) => form.edit(key, inputValue(event))} @blur=${form.leave}>
     ${textField(form, key, 'numeric')}</span>`;
 }
 

@@ -6,10 +6,10 @@ import { changeSettings, forAlgorithm, settingsOf } from '../store/algorithms.js
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { costCard } from './cost.js';
-import { fieldFor, errorLine, options, valueIn } from './fields.js';
+import { inputValue, defineView } from './view.js';
+import { fieldFor, errorLine, options } from './fields.js';
 import { nodeNamesOf } from './names.js';
 import { LINK_MAX } from '../store/link.js';
-import { defineView } from './view.js';
 import { paramsOf, withParams } from '../trace/scenario.js';
 import { algorithmTitle } from '../i18n/core.js';
 import { faultyIn, toggledFromStart } from '../store/fault-schedule.js';
@@ -92,7 +92,7 @@ export function formFor(state, store, commands) {
 /** @param {SettingsForm} form @param {Algorithm[]} algorithms @param {Commands} commands */
 function algorithmSelect({ text, algorithm }, algorithms, { editDraft }) {
   const choose = (/** @type {Event} */ event) =>
-    editDraft({ text: forAlgorithm(text, valueIn(event)), autoRun: true, editedField: null });
+    editDraft({ text: forAlgorithm(text, inputValue(event)), autoRun: true, editedField: null });
   const names = algorithms.map(({ name }) => name);
   return html`<div class="setting" data-key="alg">
     <label class="setting-label" for="field-alg">${t('settings-algorithm')}</label>
@@ -167,7 +167,7 @@ function draftText(state, store, { editDraft }) {
   const { editedField } = state;
   const text = textOf(state);
   const edit = (/** @type {Event} */ event) => {
-    const value = valueIn(event);
+    const value = inputValue(event);
     const editedField = { key: TEXT, value, base: text };
     editDraft({ text: value.trim(), autoRun: false, editedField });
   };

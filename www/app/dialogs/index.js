@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
 import { embedDialog } from './embed.js';
-import { exportDialog } from '../../ui/dialogs/export.js';
+import { exportDialog } from './export.js';
 import { gallery } from './gallery.js';
 import { glossary } from './glossary.js';
 import { shareDialog } from './share.js';
@@ -14,7 +14,7 @@ import { shareDialog } from './share.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { DraftServices } from '../../ui/drafts.js' */
-/** @import { ExportServices } from '../../ui/dialogs/export.js' */
+/** @import { ExportServices } from './export.js' */
 /** @import { ShareServices } from './share.js' */
 
 /** @typedef {{ title: string, body: () => unknown, open?: () => unknown }} Dialog */

@@ -9,8 +9,8 @@ import { programOf } from '../../store/state.js';
 import { csvOf, csvOfCells } from '../../trace/csv.js';
 import { shortened } from '../../trace/scenario.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
-import { titleOf } from '../names.js';
-import { asPng, asSvg } from '../picture.js';
+import { titleOf } from '../../ui/names.js';
+import { asPng, asSvg } from '../../ui/picture.js';
 import { fileName, copyText, download, sleep } from '../../platform/browser.js';
 
 /** @import { Store } from '../../store/store.js' */
