@@ -52,8 +52,8 @@ export function drawLegend(pen, frame) {
   const entries =
     [all, needed].find((some) => widthOf(some) <= beside) ?? shorten(needed, available);
   const width = widthOf(entries);
-  const left =
-    size.width < NARROW && width > beside ? (size.width - width) / 2 : size.width - MARGIN - width;
+  const isBeside = size.width >= NARROW && width <= beside;
+  const left = size.width < NARROW ? (size.width - width) / 2 : size.width - MARGIN - width;
   const baseline = size.height - 10;
   const box = { x: left - 4, y: baseline - 18, width: width + 2 * MARGIN, height: 28 };
   pen.cached(`legend ${entries.map(({ text }) => text).join(' ')}`, box, (pen) => {
@@ -63,21 +63,17 @@ export function drawLegend(pen, frame) {
       pen.text(text, x + width + 6, baseline, isFault ? 'legend-lie' : 'legend');
     });
   });
-  if (caption) pen.text(caption, MARGIN, width <= beside ? baseline : legend.captionY, 'caption');
+  if (caption) pen.text(caption, MARGIN, isBeside ? baseline : legend.captionY, 'caption');
 }
 
 /**
- * Takes the short texts, and leaves out what still does not fit. Faults stay longest.
+ * Takes the short texts, and leaves out the widest entries until the rest fits. The first stays.
  * @param {Entry[]} entries @param {number} width @returns {Entry[]}
  */
 function shorten(entries, width) {
   const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
-  while (short.length > 0 && widthOf(short) > width) {
-    short.splice(
-      short.findLastIndex(({ isFault }, i) => i > 1 && !isFault),
-      1,
-    );
-  }
+  const widestFirst = short.slice(1).sort((a, b) => widthOf([b]) - widthOf([a]));
+  for (const one of widestFirst) if (widthOf(short) > width) short.splice(short.indexOf(one), 1);
   return short;
 }
 

@@ -30,7 +30,7 @@ import { sum } from '../scene.js';
 
 /** The least height of the stage for each part, because the nodes are more important. */
 const SHOWN_FROM = { bar: 150, legend: 210, charts: 330 };
-const HEIGHT = { bar: 22, title: 22, charts: 66 };
+const HEIGHT = { bar: 22, title: 20, charts: 66 };
 const GAP = 24;
 
 /** @param {Scene} scene @param {Size} size */
@@ -50,9 +50,9 @@ export function layOutCharts(scene, size) {
     };
   }
   if (height < SHOWN_FROM.bar) return { top, hasLegend, history, bar: null };
-  const bar = { x: MARGIN, y: top - HEIGHT.bar - (network ? 0 : 4), width, height: HEIGHT.bar };
+  const bar = { x: MARGIN, y: top - HEIGHT.bar - (network ? 2 : 4), width, height: HEIGHT.bar };
   // On a circle, the name of the lowest peer needs a line of its own.
-  return { top: bar.y - HEIGHT.title - (network ? 0 : 8), hasLegend, history, bar };
+  return { top: bar.y - HEIGHT.title - (network ? 0 : 10), hasLegend, history, bar };
 }
 
 /** The tick at the end of each step. @param {number} from @param {number} to @param {Box} box */
