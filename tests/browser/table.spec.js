@@ -107,7 +107,7 @@ test('the stores of peers 3 and 17 stand side by side', async ({ page }) => {
   const stores = [2, 16].map((node) =>
     Array.from(
       items.arrivals(trace.header.ticks, node),
-      (row) => `26_${items.list[items.placeAt(row)].counter}`,
+      (row) => `26_${items.list[items.positionAt(row)].counter}`,
     ),
   );
   await expect(page.locator('tr[data-rank]')).toHaveCount(
@@ -161,7 +161,7 @@ test('heads are shown at their blocks, at two moments', async ({ page }) => {
         ),
       );
     for (const [block, count] of pins) {
-      expect(heads.get(chain.placeOf(block) ?? -1)?.length).toBe(count);
+      expect(heads.get(chain.positionOf(block) ?? -1)?.length).toBe(count);
     }
   }
   await page.locator('.chain-scroll [data-block]').first().click();

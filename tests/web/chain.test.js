@@ -116,12 +116,12 @@ function fork() {
 
 test('heads follow growth and reorganisation; the chain of most heads is the main one', () => {
   const { chain } = fork();
-  const idAt = (/** @type {number} */ place) => chain.blocks[place]?.id ?? GENESIS;
+  const idAt = (/** @type {number} */ position) => chain.blocks[position]?.id ?? GENESIS;
   assert.equal(chain.head(9, 0), GENESIS);
   assert.equal(idAt(chain.head(20, 0)), 11);
   assert.equal(idAt(chain.head(32, 0)), 13);
   assert.deepEqual(
-    [...chain.heads(20)].map(([place, nodes]) => [idAt(place), nodes]),
+    [...chain.heads(20)].map(([position, nodes]) => [idAt(position), nodes]),
     [
       [11, [0, 2]],
       [12, [1]],
@@ -140,14 +140,14 @@ test('heads follow growth and reorganisation; the chain of most heads is the mai
 
 test('a block beside the main chain is orphaned, a block on top of it is not', () => {
   const { chain } = fork();
-  const place = (/** @type {number} */ id) => /** @type {number} */ (chain.placeOf(id));
+  const position = (/** @type {number} */ id) => /** @type {number} */ (chain.positionOf(id));
   assert.deepEqual(chain.forks(11), []);
   assert.deepEqual(chain.forks(12), [GENESIS]);
-  assert.equal(blockStatus(chain, 99, place(11)), 'orphan');
-  assert.equal(blockStatus(chain, 99, place(13)), 'main');
-  assert.equal(blockStatus(chain, 99, place(14)), 'ahead');
-  assert.equal(blockStatus(chain, 20, place(12)), 'orphan');
-  assert.ok(!chain.orphaned(9, place(11)), 'it is not mined yet');
+  assert.equal(blockStatus(chain, 99, position(11)), 'orphan');
+  assert.equal(blockStatus(chain, 99, position(13)), 'main');
+  assert.equal(blockStatus(chain, 99, position(14)), 'ahead');
+  assert.equal(blockStatus(chain, 20, position(12)), 'orphan');
+  assert.ok(!chain.orphaned(9, position(11)), 'it is not mined yet');
 });
 
 test('both versions of a payment conflict only in the same chain', () => {
@@ -161,8 +161,8 @@ test('both versions of a payment conflict only in the same chain', () => {
     ]),
     [[14, 70, 0, 12]],
   );
-  const end = /** @type {number} */ (chain.placeOf(14));
-  assert.deepEqual(chain.depthIn(70, end), { block: chain.placeOf(12), value: 1, depth: 3 });
+  const end = /** @type {number} */ (chain.positionOf(14));
+  assert.deepEqual(chain.depthIn(70, end), { block: chain.positionOf(12), value: 1, depth: 3 });
 });
 
 test('the merchant loses what it shipped if its chain does not hold the payment', () => {
@@ -199,12 +199,12 @@ for (const text of LOTTERIES) {
       return ids;
     };
     assert.ok(chain.blocks.length > 10);
-    const ends = chain.blocks.filter(({ place }) => place % 7 === 0);
-    for (const { id, place, height } of ends) {
+    const ends = chain.blocks.filter(({ position }) => position % 7 === 0);
+    for (const { id, position, height } of ends) {
       const ids = new Set(walk(id));
       assert.equal(ids.size, height);
       for (const one of chain.blocks) {
-        assert.equal(chain.within(one.place, place), ids.has(one.id));
+        assert.equal(chain.within(one.position, position), ids.has(one.id));
       }
     }
     const moves = ['head', 'reorganise'].map((name) => header.kinds.indexOf(name));
@@ -231,19 +231,22 @@ for (const text of LOTTERIES) {
     for (const width of [300, 600]) {
       const layout = layOutChain(chain, ticks, width);
       const { height, width: wide } = layout.box;
-      const spots = chain.blocks.map(({ place }) => layout.at(place));
-      chain.blocks.forEach(({ place, parent }) => {
-        assert.ok(spots[place].y >= layout.at(parent).y + height, 'below its parent');
-        assert.ok(place === 0 || spots[place].y >= spots[place - 1].y, 'not above an older one');
-        assert.ok(spots[place].x + wide / 2 <= layout.size.width);
-        for (let other = Math.max(0, place - 12); other < place; other++) {
+      const spots = chain.blocks.map(({ position }) => layout.at(position));
+      chain.blocks.forEach(({ position, parent }) => {
+        assert.ok(spots[position].y >= layout.at(parent).y + height, 'below its parent');
+        assert.ok(
+          position === 0 || spots[position].y >= spots[position - 1].y,
+          'not above an older one',
+        );
+        assert.ok(spots[position].x + wide / 2 <= layout.size.width);
+        for (let other = Math.max(0, position - 12); other < position; other++) {
           const apart =
-            Math.abs(spots[place].x - spots[other].x) >= wide ||
-            Math.abs(spots[place].y - spots[other].y) >= height;
-          assert.ok(apart, `${other} and ${place} overlap`);
+            Math.abs(spots[position].x - spots[other].x) >= wide ||
+            Math.abs(spots[position].y - spots[other].y) >= height;
+          assert.ok(apart, `${other} and ${position} overlap`);
         }
-        const [from, to] = layout.between(spots[place].y - 1, spots[place].y + 1);
-        assert.ok(from <= place && place < to);
+        const [from, to] = layout.between(spots[position].y - 1, spots[position].y + 1);
+        assert.ok(from <= position && position < to);
       });
       let before = -1;
       for (let i = 0; i <= 200; i++) {

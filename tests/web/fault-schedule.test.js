@@ -13,7 +13,7 @@ import {
   toggleFaulty,
 } from '../../www/store/fault-schedule.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { concealed } from '../../www/trace/conceal.js';
+import { concealed } from '../../www/trace/run.js';
 import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
 import { parse, run as compute } from './core.js';

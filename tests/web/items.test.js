@@ -174,8 +174,8 @@ test('what a peer holds, since when and from whom, follows the moment', () => {
   assert.equal(items.held(11, 0, 0), null);
   assert.equal(items.held(12, 0, 0)?.value, VERSION.a);
   assert.deepEqual([items.held(99, 2, 1)?.since, items.held(99, 2, 1)?.from], [22, 0]);
-  assert.deepEqual(Array.from(items.arrivals(99, 2), items.placeAt), [1, 0]);
-  assert.deepEqual(Array.from(items.arrivals(24, 2), items.placeAt), [1]);
+  assert.deepEqual(Array.from(items.arrivals(99, 2), items.positionAt), [1, 0]);
+  assert.deepEqual(Array.from(items.arrivals(24, 2), items.positionAt), [1]);
   assert.equal(items.stored(24), 3);
 });
 
@@ -226,14 +226,14 @@ for (const text of [
       const held = items.list.map(() => new Map());
       for (let row = 0; row < rows.length && rows.time[row] <= t; row++) {
         const item = items.item(rows.about[row]);
-        if (rows.kind[row] === stored && item) held[item.place].set(rows.node[row], row);
+        if (rows.kind[row] === stored && item) held[item.position].set(rows.node[row], row);
       }
       let falses = 0;
       for (let node = 0; node < items.peers; node++) {
         let [wrong, spent] = [0, 0];
         for (const item of items.list) {
-          const row = held[item.place].get(node);
-          assert.equal(items.held(t, node, item.place)?.row, row);
+          const row = held[item.position].get(node);
+          assert.equal(items.held(t, node, item.position)?.row, row);
           if (row !== undefined && rows.value[row] !== item.record) wrong++;
           if (row !== undefined) spent += item.versions[rows.value[row]]?.diff ?? 0;
         }

@@ -150,7 +150,7 @@ for (const then of METHODS) {
       assert.equal(one?.state === 'agreed', verdict?.agreement === 'held');
       if (verdict?.agreement !== 'held') continue;
       decisions.slice(0, 11).forEach((name, node) => {
-        const place = /** @type {number} */ (one?.item.place);
+        const place = /** @type {number} */ (one?.item.position);
         const value = settlement.settled(ticks, node, place)?.value;
         assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
       });
@@ -197,7 +197,7 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
   const first = tableModel(run, t, settings());
   const later = tableModel(run, t, settings({ column: COLUMNS_MAX }));
   assert.equal(first.heads.length, COLUMNS_MAX);
-  assert.equal(later.heads[0].item.place, COLUMNS_MAX);
+  assert.equal(later.heads[0].item.position, COLUMNS_MAX);
   assert.equal(first.nones, later.nones);
   assert.equal(first.cells, 5 * items.list.length);
 });

@@ -2,11 +2,9 @@
 // with its feet at the origin; a group moves it to its position.
 
 import { CORNERS, valueStyle } from './values.js';
-import { oncePer } from '../trace/memoize.js';
 
 /** @import { Pen } from './pen.js' */
 /** @import { ValueStyle } from './values.js' */
-/** @import { Run } from '../trace/run.js' */
 
 /** The outline of a tent, its opening, and its shaded half. */
 const TENT = 'M -25 0 Q -8 -14 0 -42 Q 8 -14 25 0 Z';
@@ -79,20 +77,6 @@ export function banner(pen, value) {
 export function crown(pen) {
   pen.shape(CROWN).paint('crown');
 }
-
-/** The nodes that lie although faulty nodes are set to crash; null if they are set otherwise. */
-const liarsAmongCrashes = oncePer((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
-  trace.header.settings.adv === 'crash'
-    ? new Set(Array.from(index.lies, (id) => trace.messages.from[id]))
-    : null,
-);
-
-/**
- * The mask is for Byzantine nodes. A faulty node that only crashes has none.
- * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} node
- */
-export const wearsMask = (run, t, node) =>
-  run.index.faults.traitor(t, node) && (liarsAmongCrashes(run)?.has(node) ?? true);
 
 /** @param {Pen} pen */
 export function mask(pen) {

@@ -65,7 +65,7 @@ const TABLE = {
   gate: { fill: 'ink-2' },
   cross: { stroke: 'gold', width: 1.8 },
   city: { fill: 'ink-2', size: 12, face: 'serif', italic: true, anchor: 'middle' },
-  // roads and riders
+  // routes and riders
   route: { stroke: 'ink-2', width: 1, opacity: 0.5 },
   'route-strong': { stroke: 'ink-2', width: 1.6 },
   lie: { stroke: 'violated', width: 1.6, dash: [6, 4] },
@@ -96,11 +96,9 @@ const TABLE = {
   cell: { fill: 'value' },
   grid: { stroke: 'line', width: 1 },
   // networks of peers
-  edge: { stroke: 'ink-2', width: 1, opacity: 0.34 },
   'link-dark': { stroke: 'ink-2', width: 1.2, opacity: 0.8 },
   'link-related': { stroke: 'accent', width: 1.5, opacity: 0.75 },
   peer: { fill: 'surface', stroke: 'value', width: 2.2 },
-  'peer-value': { fill: 'value' },
   'peer-letter': { fill: 'surface', size: 12, weight: 700, anchor: 'middle' },
   'peer-faulty': { fill: 'sunken', stroke: 'ink', width: 1.3 },
   signature: {
@@ -117,13 +115,11 @@ const TABLE = {
   'awning-stripe': { fill: 'gold' },
   badge: { fill: 'ink', stroke: 'paper', width: 1.6 },
   'badge-tick': { stroke: 'paper', width: 1.8 },
-  'pole-thin': { stroke: 'ink', width: 1 },
   'lie-faint': { stroke: 'violated', width: 1, dash: [4, 5], opacity: 0.55 },
   'flag-lie': { stroke: 'violated', width: 1.8 },
   'flag-rim': { stroke: 'paper', width: 2.4 },
   'bar-text': { fill: 'surface', size: 14, weight: 700, anchor: 'middle' },
   'bar-edge': { stroke: 'paper', width: 1.5 },
-  'bar-title': { fill: 'ink-2', size: 12, anchor: 'start', halo: 'paper' },
   // networks that pass items on
   region: { fill: 'sunken', stroke: 'line-2', width: 1, opacity: 0.75 },
   'region-name': {
@@ -136,15 +132,6 @@ const TABLE = {
   },
   'region-line': { stroke: 'ink-2', width: 1, dash: [1, 4] },
   'region-latency': { fill: 'ink-2', size: 12, weight: 600, anchor: 'middle', halo: 'paper' },
-  'ground-text': { fill: 'ink-2', size: 11, anchor: 'middle', halo: 'paper' },
-  'ground-text-start': {
-    fill: 'ink-2',
-    size: 12,
-    face: 'serif',
-    italic: true,
-    anchor: 'start',
-    halo: 'paper',
-  },
   'axis-text-start': { fill: 'ink-2', size: 11, anchor: 'start' },
   'hop-ring': { stroke: 'line-2', width: 1.2, dash: [2, 5] },
   link: { stroke: 'ink-2', width: 1, opacity: 0.3 },
@@ -156,10 +143,8 @@ const TABLE = {
   'peer-off': { fill: 'paper', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   'peer-behind': { fill: 'surface', stroke: 'ink', width: 1.8, dash: [4, 3] },
   'peer-count': { fill: 'ink', size: 12, weight: 700, anchor: 'middle' },
-  pie: { fill: 'value' },
   'pie-middle': { fill: 'surface' },
   strike: { stroke: 'violated', width: 2.4 },
-  'off-text': { fill: 'violated', size: 12, weight: 700, anchor: 'middle', halo: 'paper' },
   'inbox-text': { fill: 'ink', size: 11, weight: 700, anchor: 'start', halo: 'paper' },
   'hop-badge': { fill: 'paper', stroke: 'ink-2', width: 1 },
   'hop-text': { fill: 'ink-2', size: 10, weight: 700, anchor: 'middle' },
@@ -180,8 +165,6 @@ const TABLE = {
   'tally-none': { fill: 'sunken', stroke: 'line-2', width: 1 },
   'tally-text': { fill: 'ink-2', size: 13, weight: 600, anchor: 'middle' },
   'head-other': { fill: 'ink-2' },
-  'chart-ground': { fill: 'sunken' },
-  'chart-text': { fill: 'ink-2', size: 12, anchor: 'start', halo: 'paper' },
   // the votes over time
   area: { fill: 'value', opacity: 0.88 },
   axis: { stroke: 'ink-2', width: 1 },
@@ -297,7 +280,6 @@ const TABLE = {
   'map-value-end': { fill: 'ink', size: 12.5, weight: 600, anchor: 'end' },
   'map-legend': { fill: 'ink-2', size: 12, anchor: 'start' },
   'map-bar': { fill: 'accent', opacity: 0.75 },
-  'map-bar-near': { fill: 'accent' },
 };
 
 /** @type {Map<string, Style>} */

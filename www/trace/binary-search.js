@@ -74,6 +74,15 @@ export function itemsUpTo({ start, items }, group, key, limit) {
 }
 
 /**
+ * The last of `itemsUpTo`, without making an array: a frame asks this for every node.
+ * @param {Groups} groups @param {number} group @param {Numbers} key by item @param {number} limit
+ */
+export function lastUpTo({ start, items }, group, key, limit) {
+  const end = upperBoundBy(items, key, limit, start[group], start[group + 1]);
+  return end > start[group] ? items[end - 1] : undefined;
+}
+
+/**
  * Sums weights with prefix sums, so that each sum takes one search.
  * @param {Groups} groups @param {Numbers} key by item @param {(item: number) => number} weight
  * @returns {(limit: number, group: number) => number} the sum over `itemsUpTo`

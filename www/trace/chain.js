@@ -1,23 +1,23 @@
 // The blocks of a run as a tree: in which block the chain of each node ends at a tick, which blocks
-// were abandoned, how deep a payment is. A block is named by its place in the order of mining. The
-// genesis block is in no table and has the place -1.
+// were abandoned, how deep a payment is. A block is named by its position in the order of mining.
+// The genesis block is in no table and has the position -1.
 
-import { upperBound, groupItems, groupBy, itemsUpTo } from './binary-search.js';
+import { upperBound, groupItems, groupBy, lastUpTo } from './binary-search.js';
 import { keepLast } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
 
-/** The place of the genesis block, which is also its id in the tables. */
+/** The position of the genesis block, which is also its id in the tables. */
 export const GENESIS = -1;
 export const GENESIS_ID = 2 ** 32 - 2;
 
 /**
  * @typedef {Object} Block
- * @property {number} place
+ * @property {number} position
  * @property {number} id
- * @property {number} parent  a place
- * @property {number[]} children  places
+ * @property {number} parent  a position
+ * @property {number[]} children  positions
  * @property {number} height  0 for the genesis block
  * @property {number} miner
  * @property {number} tick
@@ -42,7 +42,7 @@ export const GENESIS_ID = 2 ** 32 - 2;
  * @property {Block[]} blocks     in the order of mining
  * @property {number[]} roots     the blocks on the genesis block
  * @property {(t: number) => number} minedBy  the number of blocks mined up to t
- * @property {(id: number) => number | null} placeOf  the place of a block, by its id
+ * @property {(id: number) => number | null} positionOf  the position of a block, by its id
  * @property {(t: number, node: number) => number} head  the last block of the chain of a node
  * @property {(node: number) => Uint32Array} headRows  the rows that changed it
  * @property {(t: number) => Map<number, number[]>} heads  the peers by the last block of their
@@ -51,15 +51,15 @@ export const GENESIS_ID = 2 ** 32 - 2;
  *   equals, the highest
  * @property {(block: number, head: number) => boolean} within  whether the chain that ends in
  *   `head` contains a block
- * @property {(place: number) => number} heightOf  of the genesis block too
- * @property {(t: number, place: number) => boolean} orphaned  whether the chain of most peers does
- *   not contain the block
+ * @property {(position: number) => number} heightOf  of the genesis block too
+ * @property {(t: number, position: number) => boolean} orphaned  whether the chain of most peers
+ *   does not contain the block
  * @property {(t: number) => number[]} forks  the blocks with more than one child
  * @property {(item: number) => Placement[]} placements  of any version, in the order of mining
  * @property {(item: number, head: number) => Depth | null} depthIn  how deep the first payment of
  *   an item is in the chain that ends in a head
  * @property {Reorganisation[]} reorganisations  by time
- * @property {Clash[]} clashes  by the place of the block
+ * @property {Clash[]} clashes  by the position of the block
  * @property {(head: number) => Set<number>} twice  items that a chain pays in both versions
  */
 
@@ -75,16 +75,16 @@ export function chainOf(trace, kinds) {
   const headList = kinds.rows('head', 'reorganise');
   if (trace.blocks.length === 0 && headList.length === 0) return null;
   const peers = header.n - header.clients;
-  const { blocks, roots, places } = growTree(trace);
+  const { blocks, roots, positions } = growTree(trace);
   const within = ancestry(blocks, roots);
   const byNode = groupItems(headList, rows.node, header.n);
-  const headAt = (/** @type {number} */ row) => places.get(rows.about[row]) ?? GENESIS;
+  const headAt = (/** @type {number} */ row) => positions.get(rows.about[row]) ?? GENESIS;
   /** @type {Chain['head']} */
   const head = (t, node) => {
-    const row = itemsUpTo(byNode, node, rows.time, t).at(-1);
+    const row = lastUpTo(byNode, node, rows.time, t);
     return row === undefined ? GENESIS : headAt(row);
   };
-  const heightOf = (/** @type {number} */ place) => blocks[place]?.height ?? 0;
+  const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
   const heads = (/** @type {number} */ t) => groupBy(Array(peers).keys(), (node) => head(t, node));
   const best = keepLast((/** @type {number} */ t) => mostOf(heads(t), heightOf));
   const ticks = blocks.map((block) => block.tick);
@@ -101,16 +101,16 @@ export function chainOf(trace, kinds) {
     heightOf,
     within,
     minedBy,
-    placeOf: (id) => (id === GENESIS_ID ? GENESIS : (places.get(id) ?? null)),
+    positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     headRows: (node) => byNode.items.subarray(byNode.start[node], byNode.start[node + 1]),
-    orphaned: (t, place) =>
-      place !== GENESIS &&
-      blocks[place].tick <= t &&
-      !within(place, best(t)) &&
-      !within(best(t), place),
+    orphaned: (t, position) =>
+      position !== GENESIS &&
+      blocks[position].tick <= t &&
+      !within(position, best(t)) &&
+      !within(best(t), position),
     forks: (t) =>
-      [GENESIS, ...blocks.map(({ place }) => place)].filter(
-        (place) => childrenAt(place < 0 ? roots : blocks[place].children, blocks, t) > 1,
+      [GENESIS, ...blocks.map(({ position }) => position)].filter(
+        (position) => childrenAt(position < 0 ? roots : blocks[position].children, blocks, t) > 1,
       ),
     placements: paid,
     depthIn: (item, end) => {
@@ -131,20 +131,20 @@ export function chainOf(trace, kinds) {
 
 /**
  * @param {Trace} trace
- * @returns {{blocks: Block[], roots: number[], places: Map<number, number>}}
+ * @returns {{blocks: Block[], roots: number[], positions: Map<number, number>}}
  */
 function growTree({ blocks: table, payments }) {
   const order = Array.from({ length: table.length }, (_, i) => i).sort(
     (a, b) => table.tick[a] - table.tick[b] || table.height[a] - table.height[b] || a - b,
   );
-  const places = new Map(order.map((entry, place) => [table.id[entry], place]));
-  const blocks = order.map((entry, place) => {
+  const positions = new Map(order.map((entry, position) => [table.id[entry], position]));
+  const blocks = order.map((entry, position) => {
     const from = table.count[entry] > 0 ? table.payments[entry] : 0;
-    const parent = places.get(table.parent[entry]) ?? GENESIS;
+    const parent = positions.get(table.parent[entry]) ?? GENESIS;
     return {
-      place,
+      position,
       id: table.id[entry],
-      parent: parent < place ? parent : GENESIS,
+      parent: parent < position ? parent : GENESIS,
       children: /** @type {number[]} */ ([]),
       height: table.height[entry],
       miner: table.miner[entry],
@@ -157,10 +157,10 @@ function growTree({ blocks: table, payments }) {
   });
   /** @type {number[]} */
   const roots = [];
-  for (const { place, parent } of blocks) {
-    (parent === GENESIS ? roots : blocks[parent].children).push(place);
+  for (const { position, parent } of blocks) {
+    (parent === GENESIS ? roots : blocks[parent].children).push(position);
   }
-  return { blocks, roots, places };
+  return { blocks, roots, positions };
 }
 
 /**
@@ -173,46 +173,47 @@ function ancestry(blocks, roots) {
   const enter = new Uint32Array(blocks.length);
   const leave = new Uint32Array(blocks.length);
   let clock = 0;
-  const path = roots.toReversed().map((place) => ({ place, done: false }));
+  const path = roots.toReversed().map((position) => ({ position, done: false }));
   for (let step = path.pop(); step; step = path.pop()) {
     if (step.done) {
-      leave[step.place] = clock;
+      leave[step.position] = clock;
       continue;
     }
-    enter[step.place] = clock++;
-    path.push({ place: step.place, done: true });
-    for (const place of blocks[step.place].children.toReversed()) path.push({ place, done: false });
+    enter[step.position] = clock++;
+    path.push({ position: step.position, done: true });
+    for (const position of blocks[step.position].children.toReversed())
+      path.push({ position, done: false });
   }
   return (block, head) =>
     block === GENESIS ||
     (head !== GENESIS && enter[block] <= enter[head] && enter[head] < leave[block]);
 }
 
-/** @param {Map<number, number[]>} heads @param {(place: number) => number} heightOf */
+/** @param {Map<number, number[]>} heads @param {(position: number) => number} heightOf */
 function mostOf(heads, heightOf) {
   let best = GENESIS;
   let most = -1;
-  for (const [place, { length }] of heads) {
-    const higher = length === most && heightOf(place) > heightOf(best);
-    if (length > most || higher) [best, most] = [place, length];
+  for (const [position, { length }] of heads) {
+    const higher = length === most && heightOf(position) > heightOf(best);
+    if (length > most || higher) [best, most] = [position, length];
   }
   return best;
 }
 
 /** @param {number[]} children @param {Block[]} blocks @param {number} t */
 function childrenAt(children, blocks, t) {
-  return children.filter((place) => blocks[place].tick <= t).length;
+  return children.filter((position) => blocks[position].tick <= t).length;
 }
 
 /** @param {Block[]} blocks @returns {Map<number, Placement[]>}  by item */
 function placementsOf(blocks) {
   /** @type {Map<number, Placement[]>} */
   const found = new Map();
-  for (const { place, payments } of blocks) {
+  for (const { position, payments } of blocks) {
     for (const { item, value } of payments) {
       const there = found.get(item);
-      if (there) there.push({ block: place, value });
-      else found.set(item, [{ block: place, value }]);
+      if (there) there.push({ block: position, value });
+      else found.set(item, [{ block: position, value }]);
     }
   }
   return found;

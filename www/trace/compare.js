@@ -7,7 +7,7 @@ import { valueName } from './votes.js';
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
 
-/** @typedef {{trace: Trace, index: Index}} Known */
+/** @typedef {{trace: Trace, index: Index}} IndexedTrace */
 /**
  * @typedef {{t: number, row: number, here: boolean, there: boolean}} Difference  the first row that
  *   differs, and which of the runs have a row there
@@ -50,8 +50,8 @@ const nameOf = ({ header }, value) => valueName(header, value);
 /**
  * What a node received in two runs up to a tick, in pairs: two messages form a pair if sender, path
  * and round are the same. In the order of arrival, first in the run `here`.
- * @param {Known} here
- * @param {Known} there
+ * @param {IndexedTrace} here
+ * @param {IndexedTrace} there
  * @param {number} node
  * @param {number} t
  * @returns {MessagePair[]}
@@ -62,17 +62,20 @@ export function inboxes(here, there, node, t) {
   const keys = new Set([...own.keys(), ...other.keys()]);
   return Array.from(keys, (key) => {
     const [one, two] = [own.get(key), other.get(key)];
-    const { way, round, phase, t: came } = /** @type {Found} */ (one ?? two);
+    const { way, round, phase, t: came } = /** @type {Received} */ (one ?? two);
     return { way, round, phase, t: came, here: one?.value ?? null, there: two?.value ?? null };
   });
 }
 
-/** @typedef {{way: number[], round: number, phase: number, t: number, value: string}} Found */
+/** @typedef {{way: number[], round: number, phase: number, t: number, value: string}} Received */
 
-/** @param {Known} known @param {number} node @param {number} t @returns {Map<string, Found>} */
+/**
+ * @param {IndexedTrace} run
+ * @param {number} node @param {number} t @returns {Map<string, Received>}
+ */
 function receivedBy({ trace, index }, node, t) {
   const { header, rows, messages } = trace;
-  /** @type {Map<string, Found>} */
+  /** @type {Map<string, Received>} */
   const found = new Map();
   if (node >= header.n) return found;
   for (const row of index.arrivals(t, node)) {

@@ -60,7 +60,6 @@
 
 const MAGIC = 'BIVOUAC1';
 const VERSION = 1;
-/** @type {Record<string, new (buffer: ArrayBuffer, at: number, length: number) => Column>} */
 const ARRAYS = {
   u8: Uint8Array,
   u16: Uint16Array,
@@ -68,8 +67,6 @@ const ARRAYS = {
   i32: Int32Array,
   f64: Float64Array,
 };
-/** The size of a number of each type, in bytes. */
-const WIDTHS = /** @type {Record<string, number>} */ ({ u8: 1, u16: 2, u32: 4, i32: 4, f64: 8 });
 const NEEDED = {
   rows: ['time', 'kind', 'node', 'peer', 'message', 'cause', 'value', 'round'],
   messages: [
@@ -233,10 +230,10 @@ function readTable(buffer, header, start, name) {
  * @returns {Column}
  */
 function readColumn(buffer, start, info, length, name) {
-  const Type = ARRAYS[info.type];
+  const Type = ARRAYS[/** @type {keyof typeof ARRAYS} */ (info.type)];
   if (!Type) throw new TraceError(`column "${name}" has the unknown type "${info.type}"`);
   const at = start + info.offset;
-  if (at + length * WIDTHS[info.type] > buffer.byteLength) {
+  if (at + length * Type.BYTES_PER_ELEMENT > buffer.byteLength) {
     throw new TraceError(`the trace is cut off in column "${name}"`);
   }
   return new Type(buffer, at, length);

@@ -2,6 +2,7 @@
 // to messages in transit. Each fault is a row of the trace.
 
 import { present } from './decode.js';
+import { groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kind, Kinds } from './rows-by-kind.js' */
@@ -13,6 +14,7 @@ import { present } from './decode.js';
  * @property {AppliedFault[]} all  in order
  * @property {(row: number) => { side: number[], payload: string } | undefined} detail
  * @property {(t: number, node: number) => boolean} traitor  at a moment
+ * @property {(t: number, node: number) => boolean} byzantine  a traitor that does more than crash
  * @property {(node: number) => boolean} everTraitor
  * @property {(t: number) => number[]} traitors
  * @property {(t: number, node: number) => boolean} crashed  it has crashed and not restarted
@@ -48,7 +50,7 @@ const LINKS_MAX = 300;
  * @param {Kinds} kinds
  * @returns {Faults}
  */
-export function faultsOf({ header, rows }, kinds) {
+export function faultsOf({ header, rows, messages }, kinds) {
   const all = Array.from(kinds.rows(...KINDS), (row) => ({
     row,
     kind: /** @type {Kind} */ (header.kinds[rows.kind[row]]),
@@ -58,24 +60,35 @@ export function faultsOf({ header, rows }, kinds) {
     message: present(rows.message, row),
   }));
   const details = new Map(header.interventions.map(({ row, ...detail }) => [row, detail]));
-  const crashes = all.filter(({ kind }) => kind === 'crash_stop' || kind === 'restart');
+  const crashes = groupBy(
+    all.filter(({ kind }) => kind === 'crash_stop' || kind === 'restart'),
+    ({ node }) => node,
+  );
   const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
-  const sides = all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore');
+  const sides = groupBy(
+    all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore'),
+    ({ node }) => node,
+  );
   const traitors = new Set(header.traitors);
   /** @type {Faults['traitor']} */
   const traitor = (t, node) => {
-    const last = sides.findLast((fault) => fault.node === node && fault.t <= t);
+    const last = sides.get(node)?.findLast((fault) => fault.t <= t);
     return last ? last.kind === 'corrupt' : traitors.has(node);
   };
-  const ever = new Set([...header.traitors, ...sides.map(({ node }) => node)]);
+  // A node that is set to crash is Byzantine only if its messages are altered as well.
+  const liars =
+    header.settings.adv === 'crash'
+      ? new Set(messages.from.filter((_, id) => messages.value[id] !== messages.held[id]))
+      : null;
+  const ever = new Set([...header.traitors, ...sides.keys()]);
   return {
     all,
     detail: (row) => details.get(row),
     traitor,
+    byzantine: (t, node) => traitor(t, node) && (liars?.has(node) ?? true),
     everTraitor: (node) => ever.has(node),
     traitors: (t) => [...ever].filter((node) => traitor(t, node)),
-    crashed: (t, node) =>
-      crashes.findLast((one) => one.node === node && one.t <= t)?.kind === 'crash_stop',
+    crashed: (t, node) => crashes.get(node)?.findLast((one) => one.t <= t)?.kind === 'crash_stop',
     ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),
     isExtra: (message) => extra.has(message),
     to: (message) => all.filter((fault) => fault.message === message),

@@ -27,7 +27,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
  * @typedef {Object} Item
- * @property {number} place in the order of creation
+ * @property {number} position in the order of creation
  * @property {number} id       its name in rows and messages
  * @property {number} client   who made it
  * @property {number} counter  the count of this client
@@ -50,8 +50,8 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {number} hop           the number of messages that it took
  */
 /**
- * @typedef {Item & {by: (Receipt | null)[], order: Receipt[], last: number}} Wave  `by` node; `order` in
- *   time, only peers; `last` is the tick at which it reached the last new peer
+ * @typedef {Item & {by: (Receipt | null)[], order: Receipt[], last: number}} Wave  `by` node;
+ *   `order` in time, only peers; `last` is the tick at which it reached the last new peer
  */
 /**
  * @typedef {Object} Items
@@ -60,9 +60,9 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {number[]} clients  by id, those that made items
  * @property {(t: number) => number} madeBy  the number of items made up to t
  * @property {(id: number) => Item | null} item
- * @property {(t: number, node: number, place: number) => Holding | null} held
- * @property {(t: number, node: number, place: number) => Holding | null} settled  the version that
- *   a node has settled on: its decision, what its chain confirms, or its value so far
+ * @property {(t: number, node: number, position: number) => Holding | null} held
+ * @property {(t: number, node: number, position: number) => Holding | null} settled  the version
+ *   that a node has settled on: its decision, what its chain confirms, or its value so far
  * @property {(id: number) => Wave | null} wave  how an item spread
  * @property {(t: number, node: number) => {count: number, values: Map<number, number>}} holds  the
  *   number of items that a node holds, in total and for each version
@@ -70,10 +70,10 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {(t: number, node: number) => Uint32Array} arrivals  the rows in which a node stored an
  *   item up to t, in order
  * @property {(t: number) => number} stored  how many items all nodes together stored up to t
- * @property {(row: number) => number} placeAt  the place of the item that a row is about
+ * @property {(row: number) => number} positionAt  the position of the item that a row is about
  * @property {(t: number, node: number, client: number) => number} spent  the sum of the items of a
  *   client, in the versions that a node holds
- * @property {(t: number, place: number) => Coverage} coverage  among the peers
+ * @property {(t: number, position: number) => Coverage} coverage  among the peers
  * @property {(t: number, node: number) => {held: number, falses: number}} tally  how many items a
  *   node holds, and how many of them differ from the client's own record
  */
@@ -87,22 +87,22 @@ export function itemsOf(trace, kinds) {
   const { header, rows, items } = trace;
   if (items.length === 0 && !header.network) return null;
   const peers = header.n - header.clients;
-  const list = Array.from({ length: items.length }, (_, place) => itemAt(trace, place));
-  const places = new Map(list.map(({ id, place }) => [id, place]));
+  const list = Array.from({ length: items.length }, (_, position) => itemAt(trace, position));
+  const positions = new Map(list.map(({ id, position }) => [id, position]));
   const about = new Uint32Array(rows.length);
   const known = (/** @type {Uint32Array} */ some) =>
     some.filter((row) => {
-      const place = places.get(rows.about[row]);
-      about[row] = place ?? 0;
-      return place !== undefined;
+      const position = positions.get(rows.about[row]);
+      about[row] = position ?? 0;
+      return position !== undefined;
     });
   const stores = known(kinds.rows('store'));
   const byNode = groupItems(stores, rows.node, header.n);
   const settling = known(kinds.rows('hold', 'decide', 'confirm', 'reverse'));
   const byItem = groupItems(stores, about, list.length);
-  const itemOf = (/** @type {number} */ id) => list[places.get(id) ?? -1] ?? null;
+  const itemOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
   const wave = oncePer((/** @type {Item} */ item) =>
-    waveOf(trace, item, itemsUpTo(byItem, item.place, rows.time, Infinity), peers),
+    waveOf(trace, item, itemsUpTo(byItem, item.position, rows.time, Infinity), peers),
   );
   const falses = sumsUpTo(byNode, rows.time, (row) =>
     Number(rows.value[row] !== list[about[row]].record),
@@ -124,32 +124,32 @@ export function itemsOf(trace, kinds) {
     holds: holdings(trace, byNode, list),
     arrivals,
     stored: (t) => upperBoundBy(stores, rows.time, t),
-    placeAt: (row) => about[row],
+    positionAt: (row) => about[row],
     spent: spending(trace, stores, about, list, clients),
     coverage: covering(trace, byItem, peers),
     tally: (t, node) => ({ held: arrivals(t, node).length, falses: falses(t, node) }),
   };
 }
 
-/** @param {Trace} trace @param {number} place @returns {Item} */
-function itemAt({ items, hashes }, place) {
+/** @param {Trace} trace @param {number} position @returns {Item} */
+function itemAt({ items, hashes }, position) {
   const letters = (/** @type {number} */ value) => {
-    const start = 40 * place + 20 * value;
+    const start = 40 * position + 20 * value;
     const codes = hashes.letter.subarray(start, start + 20);
     return String.fromCharCode(...Array.from(codes).filter((code) => code > 0));
   };
   const versions = [
-    { value: VERSION.a, diff: items.diff_a[place], balance: items.balance_a[place] },
-    { value: VERSION.b, diff: items.diff_b[place], balance: items.balance_b[place] },
+    { value: VERSION.a, diff: items.diff_a[position], balance: items.balance_a[position] },
+    { value: VERSION.b, diff: items.diff_b[position], balance: items.balance_b[position] },
   ]
-    .slice(0, items.versions[place])
+    .slice(0, items.versions[position])
     .map((version) => ({ ...version, hash: letters(version.value) }));
   return {
-    place,
-    id: items.id[place],
-    client: items.client[place],
-    tick: items.tick[place],
-    counter: items.counter[place],
+    position,
+    id: items.id[position],
+    client: items.client[position],
+    tick: items.tick[position],
+    counter: items.counter[position],
     record: versions.length - 1,
     versions,
   };
@@ -160,7 +160,7 @@ function itemAt({ items, hashes }, place) {
  * node inside, so two binary searches are enough.
  * @param {Trace} trace
  * @param {Groups} byNode  rows
- * @param {Uint32Array} about  the place of its item, by row
+ * @param {Uint32Array} about  the position of its item, by row
  * @param {number} count  of items
  * @returns {Items['held']}
  */
@@ -168,8 +168,8 @@ function holder({ rows }, byNode, about, count) {
   const { node, time, value, peer } = rows;
   const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
-  return (t, who, place) => {
-    const upToNode = itemsUpTo(within, place, node, who);
+  return (t, who, position) => {
+    const upToNode = itemsUpTo(within, position, node, who);
     const from = upperBoundBy(upToNode, node, who - 1);
     const end = upperBoundBy(upToNode, time, t, from);
     if (end === from) return null;
@@ -183,8 +183,8 @@ function holder({ rows }, byNode, about, count) {
 function settledHolding(trace, byNode, about, count) {
   const last = holder(trace, byNode, about, count);
   const reverse = trace.header.kinds.indexOf('reverse');
-  return (t, who, place) => {
-    const found = last(t, who, place);
+  return (t, who, position) => {
+    const found = last(t, who, position);
     return found && trace.rows.kind[found.row] !== reverse ? found : null;
   };
 }
@@ -210,15 +210,18 @@ function spending({ header, rows }, stores, about, list, clients) {
     rank.has(client) ? sum(t, node * width + (rank.get(client) ?? 0)) : 0;
 }
 
-/** @param {Trace} trace @param {Groups} byItem @param {number} peers @returns {Items['coverage']} */
+/**
+ * @param {Trace} trace
+ * @param {Groups} byItem @param {number} peers @returns {Items['coverage']}
+ */
 function covering({ rows }, byItem, peers) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byItem, rows.time, (row) =>
       Number(rows.node[row] < peers && rows.value[row] === version),
     ),
   );
-  return (t, place) => {
-    const [a, b, tampered] = sums.map((sum) => sum(t, place));
+  return (t, position) => {
+    const [a, b, tampered] = sums.map((sum) => sum(t, position));
     return { a, b, tampered, none: peers - a - b - tampered };
   };
 }

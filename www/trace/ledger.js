@@ -51,7 +51,7 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
   const { inBlock, gone } = history(rows, shop, chain);
   /** @type {(t: number, item: Item) => Entry} */
   const entry = (t, item) => {
-    const held = items.held(t, shop, item.place);
+    const held = items.held(t, shop, item.position);
     const now = chain.depthIn(item.id, chain.head(t, shop));
     const sent = shipped(t, item).at(0) ?? null;
     const paid = now !== null && sent !== null && now.value === sent.value;
@@ -93,7 +93,7 @@ function momentsByItem(rows, list, shop) {
 function history(rows, shop, chain) {
   const heads = Array.from(chain.headRows(shop), (row) => ({
     t: rows.time[row],
-    head: chain.placeOf(rows.about[row]) ?? GENESIS,
+    head: chain.positionOf(rows.about[row]) ?? GENESIS,
   }));
   /** @param {(item: number, sent: Moment | null) => Moment | null} find */
   const cached = (find) => {

@@ -54,8 +54,8 @@ export function headsAt(run, t) {
 
 /** How many items every honest peer has confirmed. @param {Run} run @param {number} t */
 export const confirmedAt = (run, t) =>
-  madeBy(run, t).filter(({ place }) =>
-    netOf(run).loyal.every((node) => run.index.items?.settled(t, node, place)),
+  madeBy(run, t).filter(({ position }) =>
+    netOf(run).loyal.every((node) => run.index.items?.settled(t, node, position)),
   ).length;
 
 /** How many nodes are offline. @param {Run} run @param {number} t */

@@ -38,7 +38,10 @@ export function byKind({ header, rows }) {
   };
 }
 
-/** @param {Uint32Array} one @param {Uint32Array} other @returns {Uint32Array<ArrayBuffer>} sorted */
+/**
+ * @param {Uint32Array} one
+ * @param {Uint32Array} other @returns {Uint32Array<ArrayBuffer>} sorted
+ */
 function merge(one, other) {
   const both = new Uint32Array(one.length + other.length);
   both.set(one);

@@ -1,7 +1,6 @@
 // A finished run, as all views read it: its trace, the index that answers questions about a moment,
 // and the core's report.
 
-import { concealed } from './conceal.js';
 import { oncePer } from './memoize.js';
 import { indexTrace } from './trace-index.js';
 
@@ -17,3 +16,26 @@ export const hiddenRun = oncePer((/** @type {Run} */ { trace, report }) => {
   const hidden = concealed(trace);
   return { trace: hidden, index: indexTrace(hidden), report };
 });
+
+/** Rows of these kinds tell who is faulty. */
+const REVEALING = ['corrupt', 'restore', 'unanimous', 'withhold'];
+/** So do these, if a faulty node crashes. */
+const OF_A_CRASH = ['crash_stop', 'restart', 'miss'];
+
+/**
+ * A trace as somebody sees it who does not know who is faulty: no node is marked, no message is
+ * known to be a lie, and revealing events are hidden. So are the verdicts on correct nodes.
+ * @param {Trace} trace @returns {Trace}
+ */
+export function concealed({ header, messages, ...rest }) {
+  const { kind, node } = rest.rows;
+  const crash = header.kinds.indexOf('crash_stop');
+  const crashes = kind.some((one, row) => one === crash && header.traitors.includes(node[row]));
+  const revealing = crashes ? [...REVEALING, ...OF_A_CRASH] : REVEALING;
+  const hide = (/** @type {string} */ name) => (revealing.includes(name) ? 'hidden' : name);
+  return {
+    ...rest,
+    header: { ...header, bad: [], traitors: [], verdicts: [], kinds: header.kinds.map(hide) },
+    messages: { ...messages, held: messages.value },
+  };
+}

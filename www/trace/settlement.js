@@ -12,7 +12,7 @@ import { oncePer } from './memoize.js';
 /** @type {Record<string, number>} */
 const NUMBERS = { a: VERSION.a, b: VERSION.b, t: VERSION.tampered };
 
-/** @typedef {{ settled: Items['held'], contested: (place: number) => boolean }} Settlement */
+/** @typedef {{ settled: Items['held'], contested: (position: number) => boolean }} Settlement */
 
 /** @param {Run} run @returns {Settlement | null} null if the run has no settlement */
 export function settlementOf(run) {
@@ -31,21 +31,21 @@ const settle = oncePer((/** @type {Run} */ run) => {
   } = run;
   const items = /** @type {Items} */ (index.items);
   const phase = header.network?.phase ?? null;
-  const reports = new Map(report.instances?.map((one) => [items.item(one.payment)?.place, one]));
-  const contested = (/** @type {number} */ place) => phase === null || reports.has(place);
+  const reports = new Map(report.instances?.map((one) => [items.item(one.payment)?.position, one]));
+  const contested = (/** @type {number} */ position) => phase === null || reports.has(position);
   const byReport = header.network?.decisionsInReport;
   /** @type {Settlement} */
   const settlement = {
     contested,
-    settled: (t, node, place) => {
+    settled: (t, node, position) => {
       if (phase !== null && t < phase) return null;
-      if (!contested(place)) {
-        const held = items.held(phase ?? t, node, place);
+      if (!contested(position)) {
+        const held = items.held(phase ?? t, node, position);
         return held && { ...held, since: phase ?? held.since, from: null };
       }
-      if (!byReport) return items.settled(t, node, place);
-      const last = items.settled(Infinity, node, place);
-      const decided = NUMBERS[reports.get(place)?.decisions[node] ?? ''];
+      if (!byReport) return items.settled(t, node, position);
+      const last = items.settled(Infinity, node, position);
+      const decided = NUMBERS[reports.get(position)?.decisions[node] ?? ''];
       return last && last.since <= t && decided !== undefined ? { ...last, value: decided } : null;
     },
   };

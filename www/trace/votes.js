@@ -1,7 +1,7 @@
 // What peers hold at a tick and after a round: the value of each peer, how many honest peers have
 // each value, the proposals and the coin tosses. It reads the rows and does not count votes again.
 
-import { upperBound, groupItems, itemsUpTo } from './binary-search.js';
+import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Kinds } from './rows-by-kind.js' */
@@ -72,7 +72,7 @@ export function voteHistory(trace, kinds) {
   const byNode = groupItems(holds, rows.node, header.n);
   /** @param {ArrayLike<number>} key @param {number} limit @param {number} node */
   const upTo = (key, limit, node) => {
-    const row = itemsUpTo(byNode, node, key, limit).at(-1);
+    const row = lastUpTo(byNode, node, key, limit);
     if (row !== undefined) return rows.value[row];
     return commanders.includes(node) ? header.inputs[node] : null;
   };

@@ -82,7 +82,7 @@ function variantsOf(run, event) {
 
 /** @param {Run} run @param {number | null} id @param {number} [subject] a miner to leave out */
 export function blockText({ trace, index: { chain } }, id, subject) {
-  const block = chain?.blocks[chain.placeOf(id ?? -1) ?? -1];
+  const block = chain?.blocks[chain.positionOf(id ?? -1) ?? -1];
   if (!block) return t('event-block.unknown');
   const miner = nodeNamesOf(trace.header).name(block.miner);
   return t(block.miner === subject ? 'event-block.own' : 'event-block', {

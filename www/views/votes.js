@@ -446,15 +446,15 @@ function drawDecisions(pen, { votes }, cells) {
  * @param {VotesLayout} layout
  */
 function drawRows(pen, scene, { nodes, cell, stripTop, left: side, size }) {
-  const { index, t: tick, hideTraitors, selection, hover } = scene;
+  const { t: tick, hideTraitors, selection, hover } = scene;
   const stride = Math.max(1, Math.ceil(11 / cell));
   nodes.forEach((node, row) => {
     const y = stripTop + cell * row;
     const marked = [selection, hover].some(
       (target) => target?.kind === 'node' && target.id === node,
     );
-    const faulty = !hideTraitors && index.faults.traitor(tick, node);
-    if (faulty) pen.group({ x: side - 31, y: y + cell / 2, scale: 0.42 }, () => mask(pen));
+    const masked = !hideTraitors && scene.index.faults.byzantine(tick, node);
+    if (masked) pen.group({ x: side - 31, y: y + cell / 2, scale: 0.42 }, () => mask(pen));
     if (row % stride === 0 || marked) {
       pen.text(String(node), side - 5, y + cell / 2 + 4, marked ? 'axis-end-strong' : 'axis-end');
     }

@@ -18,7 +18,7 @@ import { formatTime } from '../payment-text.js';
  * @typedef {object} ChainLayout
  * @property {{width: number, height: number}} size
  * @property {{width: number, height: number}} box  of a block
- * @property {(place: number) => {x: number, y: number}} at  the middle of a block
+ * @property {(position: number) => {x: number, y: number}} at  the middle of a block
  * @property {(t: number) => number} y     of a moment
  * @property {(y: number) => number} time  of a height, the other way round
  * @property {(top: number, bottom: number) => [number, number]} between  the visible blocks, as
@@ -92,13 +92,13 @@ function scaleOf({ blocks }) {
   return STEP.usual / Math.max(1, waits[Math.floor(waits.length / 2)] ?? 1);
 }
 
-/** @param {Chain} chain @param {number[]} lanes @returns {number[]} by place, never falling */
+/** @param {Chain} chain @param {number[]} lanes @returns {number[]} by position, never falling */
 function heightsOf(chain, lanes) {
   const scale = scaleOf(chain);
   /** @type {number[]} */
   const below = [];
   let [last, time] = [TOP, 0];
-  return chain.blocks.map(({ place: position, tick, parent }) => {
+  return chain.blocks.map(({ position, tick, parent }) => {
     const lane = lanes[position];
     const wanted = last + Math.min(STEP.most, (tick - time) * scale);
     const free = Math.max(below[lane] ?? 0, parent === GENESIS ? TOP + BOX.height + BOX.gap : 0);
@@ -116,18 +116,18 @@ function heightsOf(chain, lanes) {
 /**
  * The chain of most peers has the first lane. Every other branch takes the first lane that is free
  * as long as the branch grows.
- * @param {Chain} chain @param {number} ticks @returns {number[]}  by place
+ * @param {Chain} chain @param {number} ticks @returns {number[]}  by position
  */
 function lanesOf(chain, ticks) {
   const { blocks, within } = chain;
   const best = chain.best(ticks);
-  const main = blocks.map(({ place: position }) => within(position, best));
+  const main = blocks.map(({ position }) => within(position, best));
   const ends = lastOf(blocks, main);
   /** @type {number[]} */
   const lanes = [];
   /** @type {number[]} */
   const taken = [];
-  for (const { place: position, parent, tick } of blocks) {
+  for (const { position, parent, tick } of blocks) {
     const successor =
       parent !== GENESIS &&
       !main[parent] &&
@@ -149,7 +149,7 @@ function lanesOf(chain, ticks) {
  * @param {Chain['blocks']} blocks @param {boolean[]} main @returns {number[]} */
 function lastOf(blocks, main) {
   const ends = blocks.map(({ tick }) => tick);
-  for (const { place: position, children } of blocks.toReversed()) {
+  for (const { position, children } of blocks.toReversed()) {
     const successor = children.find((child) => !main[child]);
     if (successor !== undefined) ends[position] = Math.max(ends[position], ends[successor]);
   }
@@ -186,8 +186,8 @@ export function drawChain(pen, scene, layout) {
   const clashes = new Set(chain.clashes.map(({ block }) => block));
   if (top < 60) drawGenesis(pen, scene, layout, heads.get(GENESIS) ?? []);
   for (const block of chain.blocks.slice(from, Math.min(to, made))) {
-    drawBlock(pen, scene, layout, block, clashes.has(block.place));
-    drawPin(pen, scene, layout, block.place, heads.get(block.place) ?? []);
+    drawBlock(pen, scene, layout, block, clashes.has(block.position));
+    drawPin(pen, scene, layout, block.position, heads.get(block.position) ?? []);
   }
 }
 
@@ -238,7 +238,7 @@ function drawAxis(pen, { chain, t: tick, top, bottom, selection }, layout) {
 }
 
 /** @param {Pen} pen @param {ChainScene} scene @param {ChainLayout} layout @param {Block} block */
-function drawLink(pen, { chain, t: tick }, { at, box }, { place: position, parent }) {
+function drawLink(pen, { chain, t: tick }, { at, box }, { position, parent }) {
   const [child, up] = [at(position), at(parent)];
   const [start, end] = [up.y + box.height / 2, child.y - box.height / 2];
   pen.move(up.x, start);
@@ -261,9 +261,9 @@ function drawGenesis(pen, scene, layout, heads) {
  * @param {boolean} clash  it pays what an earlier block of its chain pays otherwise */
 function drawBlock(pen, scene, { at, box }, block, clash) {
   const { chain, t: tick, selection, hover, name } = scene;
-  const { x, y } = at(block.place);
+  const { x, y } = at(block.position);
   const [left, top] = [x - box.width / 2, y - box.height / 2];
-  const isStale = chain.orphaned(tick, block.place);
+  const isStale = chain.orphaned(tick, block.position);
   const is = (/** @type {Target | null} */ target) =>
     target?.kind === 'block' && target.id === block.id;
   const mine =

@@ -120,7 +120,7 @@ function summary({ t: tick, names }, chain) {
   const best = chain.best(tick);
   const peers = [...heads.values()].reduce((sum, { length }) => sum + length, 0);
   const made = chain.blocks.slice(0, chain.minedBy(tick));
-  const orphans = made.filter(({ place: position }) => chain.orphaned(tick, position)).length;
+  const orphans = made.filter(({ position }) => chain.orphaned(tick, position)).length;
   const given = chain.reorganisations.filter((one) => one.t <= tick);
   const deepest = given.reduce(
     (deep, one) => (deep && deep.left >= one.left ? deep : one),
@@ -153,7 +153,7 @@ function payments({ names }, { index: { items, chain } }, block) {
   if (block.payments.length === 0) return html`<p class="quiet">${t('chain-no-payments')}</p>`;
   return html`<ul class="payments">${block.payments.map(({ item, value }) => {
     const clash = chain?.clashes.find(
-      (one) => one.block === block.place && one.item === item && one.value === value,
+      (one) => one.block === block.position && one.item === item && one.value === value,
     );
     const known = items?.item(item);
     return html`<li><button class="plain" data-item=${item}>${
@@ -171,7 +171,7 @@ function payments({ names }, { index: { items, chain } }, block) {
 function blockCard(state, run) {
   const { chain } = run.index;
   const { selection, t: tick, names } = state;
-  const position = selection?.kind === 'block' && chain ? chain.placeOf(selection.id) : null;
+  const position = selection?.kind === 'block' && chain ? chain.positionOf(selection.id) : null;
   if (!chain || position === null || position === GENESIS || position >= chain.minedBy(tick))
     return null;
   const block = chain.blocks[position];
@@ -225,8 +225,8 @@ function blockList({ t: tick, names }, chain) {
       (block) => html`<tr><th scope="row"><button class="plain link"
       data-block=${block.id}>${t('chain-block', { height: block.height })}</button></th>
       <td>${nodeName(names, block.miner)}</td><td>${formatTime(block.tick)}</td>
-      <td>${pays(block)}</td><td>${heads.get(block.place)?.length ?? 0}</td>
-      <td>${t(`chain-block-status.${blockStatus(chain, tick, block.place)}`)}</td></tr>`,
+      <td>${pays(block)}</td><td>${heads.get(block.position)?.length ?? 0}</td>
+      <td>${t(`chain-block-status.${blockStatus(chain, tick, block.position)}`)}</td></tr>`,
     )}</tbody></table></div>
     <p class="quiet">${shown.length < made ? t('chain-latest', { shown: shown.length, all: made }) : null}</p></details>`;
 }
@@ -326,8 +326,8 @@ function blocks({ t: tick, names }, { index }) {
         block.height,
         nodeName(names, block.miner),
         block.tick,
-        blockStatus(chain, tick, block.place),
-        heads.get(block.place)?.length ?? 0,
+        blockStatus(chain, tick, block.position),
+        heads.get(block.position)?.length ?? 0,
         block.payments
           .map(({ item, value }) => `${name(item)}:${versionLetter(value)?.toUpperCase() ?? ''}`)
           .join(' '),

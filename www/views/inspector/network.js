@@ -2,7 +2,7 @@
 // the payments in a message, and the card of a payment.
 
 import { html } from 'lit';
-import { formatNumber, formatPercent, t } from '../../i18n/index.js';
+import { formatNumber, formatPercent, t, formatBytes } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
 import { carriedBy, itemsIn, messageTypeOf } from '../../trace/message-types.js';
 import { heldAt, madeBy, offlineAt } from '../../trace/network-counts.js';
@@ -39,12 +39,6 @@ const networkOf = ({ run }) => /** @type {Network} */ (run.index.network);
 /** @param {number} count @param {number} all */
 const partOf = (count, all) => t('inspector-part-of', { count, all });
 
-/** @param {number} bytes */
-function sizeText(bytes) {
-  const [unit, size] = bytes < 1e4 ? ['B', 1] : bytes < 1e7 ? ['kB', 1e3] : ['MB', 1e6];
-  return `${formatNumber(Math.round(bytes / size))} ${unit}`;
-}
-
 /** The messages sent so far, by type. @param {Context} context */
 function trafficTable({ state, run }) {
   const { traffic } = run.index;
@@ -53,7 +47,7 @@ function trafficTable({ state, run }) {
   const cells = (type) => {
     const { messages, bytes } = traffic.sent(state.t, type);
     const rate = Math.round(traffic.rate(state.t, SECOND, type).messages);
-    return [formatNumber(messages), sizeText(bytes), formatNumber(rate)];
+    return [formatNumber(messages), formatBytes(bytes), formatNumber(rate)];
   };
   const heads = ['type', 'messages', 'bytes', 'rate'].map((name) => t(`inspector-traffic.${name}`));
   const rows = traffic.types.map((type) =>
@@ -221,7 +215,7 @@ export const network = {
       facts: [
         contentFact(context, id),
         hop > 0 && fact(t('inspector-message.hop'), hop),
-        bytes > 0 && fact(t('inspector-message.size'), sizeText(bytes)),
+        bytes > 0 && fact(t('inspector-message.size'), formatBytes(bytes)),
       ],
       sections: isForged ? html`<p class="lie">${t('inspector-message.forged')}</p>` : null,
     };

@@ -88,7 +88,8 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
     const { role, isFaulty, text } = roleOf(state, run, id);
     const name = nodeName(state.names, id);
     const label = html`${role === 'client' ? t('node-client', { name }) : name}
-      ${role === 'commander' ? icons.crown : null} ${isFaulty ? icons.mask : null}
+      ${role === 'commander' ? icons.crown : null}
+      ${isFaulty && (!run || run.index.faults.byzantine(state.t, id)) ? icons.mask : null}
       <span class="unseen">${text}</span>`;
     /** @type {Target | null} */
     const node = run && { kind: 'node', id };

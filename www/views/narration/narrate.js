@@ -235,10 +235,10 @@ function itemSummary(run, { peers, loyal }, tick, payment, hideTraitors) {
   const item = itemName(namesIn(header), payment);
   if (payment.tick > tick) return t('narration-item.future', { item });
   const stored = [...Array(peers).keys()].flatMap(
-    (node) => run.index.items?.held(tick, node, payment.place)?.value ?? [],
+    (node) => run.index.items?.held(tick, node, payment.position)?.value ?? [],
   );
   const decided = loyal.map(
-    (node) => settlementOf(run)?.settled(tick, node, payment.place)?.value ?? null,
+    (node) => settlementOf(run)?.settled(tick, node, payment.position)?.value ?? null,
   );
   const showsDecisions = !hideTraitors && decided.some((value) => valueName(header, value));
   return sentences(

@@ -203,7 +203,7 @@ function drawHead(pen, scene, layout) {
     const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
     if (r < 7 && node % every !== 0 && !isFocused) continue;
     const held = index.valueHeld(tick, node);
-    const bad = !hideTraitors && index.faults.traitor(tick, node);
+    const bad = !hideTraitors && scene.index.faults.byzantine(tick, node);
     const at = {
       x: layout.x(node),
       y,

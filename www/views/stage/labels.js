@@ -76,7 +76,10 @@ function pathText({ trace, index, names }, id) {
     );
 }
 
-/** @param {Frame} frame @param {number} id @param {boolean} isLie @returns {string[]} long to short */
+/**
+ * @param {Frame} frame
+ * @param {number} id @param {boolean} isLie @returns {string[]} long to short
+ */
 function faultTexts({ trace, index, generals }, id, isLie) {
   const applied = index.faults
     .to(id)

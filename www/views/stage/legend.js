@@ -31,7 +31,10 @@ export const MARGIN = 18;
 const GAP = 18;
 const SYMBOL = 20;
 
-/** @param {string} text @param {Entry['draw']} draw @param {Partial<Entry>} [more] @returns {Entry} */
+/**
+ * @param {string} text
+ * @param {Entry['draw']} draw @param {Partial<Entry>} [more] @returns {Entry}
+ */
 export const entry = (text, draw, more) => ({ text, draw, ...more });
 
 /** @param {Entry[]} entries */

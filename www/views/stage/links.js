@@ -81,7 +81,10 @@ function drawSpread(pen, { followed, layout, trace, t: now }) {
   }
 }
 
-/** Who contributed to the event that the reader asked about. @param {Pen} pen @param {Frame} frame */
+/**
+ * Who contributed to the event that the reader asked about.
+ * @param {Pen} pen @param {Frame} frame
+ */
 function drawCausalPast(pen, { past, trace, layout, t }) {
   if (!past) return;
   const { from, to, departed } = trace.messages;
@@ -110,8 +113,11 @@ function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
 /** Lies and highlighted messages stand out. @param {Pen} pen @param {Frame} frame */
 function drawRoutes(pen, { messages, skin, form, paused }) {
   const all = skin.detailed && form === 'figures';
-  const fewLies = messages.filter(({ isLie }) => isLie).length <= LIES_MAX;
-  const fewRelated = messages.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
+  const shown = messages.filter(
+    (one) => all || one.isLie || one.isRelated || one.content === 'other',
+  );
+  const fewLies = shown.filter(({ isLie }) => isLie).length <= LIES_MAX;
+  const fewRelated = shown.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
   /** @param {Message} message */
   const styleOf = ({ content, isLie, isRelated, opacity }) => {
     if (content === 'other') return messages.length > FAINT_MAX ? null : 'route-faint';
@@ -120,7 +126,7 @@ function drawRoutes(pen, { messages, skin, form, paused }) {
     if (isLie) return all && isRelated ? 'lie-strong' : 'lie';
     return isRelated && fewRelated ? 'route-strong' : 'route';
   };
-  for (const [style, alike] of groupBy(messages, styleOf)) {
+  for (const [style, alike] of groupBy(shown, styleOf)) {
     if (style === null) continue;
     const hasArrows = !style.endsWith('faint') && (all ? paused : style !== 'route');
     for (const route of new Set(alike.map((message) => message.route))) {

@@ -1,5 +1,5 @@
-// The messages in flight: where they are, and in which form they are drawn. A few are figures of the
-// skin, thousands are dots, and still more are summed up as ribbons or as a matrix.
+// The messages in flight: where they are, and in which form they are drawn. A few are figures of
+// the skin, thousands are dots, and still more are summed up as ribbons or as a matrix.
 
 import { glyph } from '../../draw/figures.js';
 import { boxAround, overlap } from '../../draw/text-layout.js';
@@ -21,7 +21,8 @@ import { highlightOf, sum } from './scene.js';
  * @property {number} x
  * @property {number} y
  * @property {number} angle
- * @property {'value' | 'items' | 'block' | 'other'} content others, such as pings, are drawn faintly
+ * @property {'value' | 'items' | 'block' | 'other'} content others, such as pings, are drawn
+ *   faintly
  * @property {string} value
  * @property {boolean} isLie and the reader may know it
  * @property {boolean} isHighlighted it is selected or hovered
@@ -166,10 +167,10 @@ function moveToLane({ trace }, message) {
 }
 
 /** Draws the messages that have no figure. @param {Pen} pen @param {Frame} frame */
-export function drawDots(pen, { messages, form }) {
+export function drawDots(pen, { messages, form, past }) {
   const many = messages.length > FAINT_MAX;
   const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
-  const dots = messages.filter(({ box }) => !box);
+  const dots = form === 'dots' ? messages : messages.filter(({ box }) => !box);
   for (const { x, y } of dots.filter((dot) => dot.isHighlighted))
     pen.ellipse(x, y, 11).paint('halo');
   if (form === 'figures' && !many) {
@@ -180,7 +181,8 @@ export function drawDots(pen, { messages, form }) {
     return;
   }
   // Dots that look alike are one path. The order of styles is fixed, so that they do not flicker.
-  for (const [opacity, group] of groupBy(dots, (dot) => dot.opacity)) {
+  for (const opacity of past ? [DIMMED, 1] : [1]) {
+    const group = past ? dots.filter((dot) => dot.opacity === opacity) : dots;
     const styles = groupBy(group, (dot) => dotStyle(dot, many));
     for (const style of DOT_STYLES) {
       const values = [...groupBy(styles.get(style) ?? [], (dot) => dot.value)];
@@ -214,7 +216,10 @@ function paintDots(pen, alike, style, r) {
   pen.paint(`${style}.${value}`, isLie ? { width: r * 0.32 } : undefined);
 }
 
-/** Draws ribbons or the matrix, if the messages have this form. @param {Pen} pen @param {Frame} frame */
+/**
+ * Draws ribbons or the matrix, if the messages have this form.
+ * @param {Pen} pen @param {Frame} frame
+ */
 export function drawAggregate(pen, frame) {
   if (frame.form === 'ribbons') drawRibbons(pen, frame);
   if (frame.form === 'matrix') drawMatrix(pen, frame);

@@ -8,7 +8,8 @@
  * @property {Point} from
  * @property {Point} bend  the control point
  * @property {Point} to
- * @property {(share: number) => Point & {angle: number}} at  the position at this share of its length
+ * @property {(share: number) => Point & {angle: number}} at  the position at this share of its
+ *   length
  */
 
 const STEPS = 24;
@@ -192,8 +193,8 @@ function measure(from, bend, to) {
   return (share) => {
     const part = Math.min(Math.max(share, 0), 1);
     const goal = part * lengths[STEPS];
-    // One frame needs the positions of thousands of messengers, and this first guess is nearly right
-    // for most.
+    // One frame needs the positions of thousands of messengers, and this first guess is nearly
+    // right for most.
     let i = Math.min(STEPS - 1, Math.floor(part * STEPS));
     while (i > 0 && lengths[i] >= goal) i--;
     while (i < STEPS - 1 && lengths[i + 1] < goal) i++;

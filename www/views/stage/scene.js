@@ -1,7 +1,7 @@
 // What the stage draws: nodes, links and messages of a run at one moment. The scene decides what is
-// shown. A skin (camps/, dots/) decides where the nodes are, and what a node and a message look like.
+// shown. A skin (camps/, dots/) decides where the nodes are, and what a node and a message look
+// like.
 
-import { wearsMask } from '../../draw/figures.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
@@ -34,7 +34,8 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @template {Layout} [L=Layout]
  * @typedef {object} Skin
  * @property {boolean} detailed Every figure is drawn, with its route, and every lie has a label.
- *   Otherwise a figure that would cover something becomes a dot, and only selected routes are drawn.
+ *   Otherwise a figure that would cover something becomes a dot, and only selected routes are
+ *   drawn.
  * @property {(scene: Scene, size: Size, top: number) => L} layOut text covers the upper corners
  *   down to `top`
  * @property {(layout: L) => Box[]} obstacles what labels must not cover
@@ -43,8 +44,8 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
- * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}} legend
- *   explains what only this skin draws
+ * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}}
+ *   legend explains what only this skin draws
  */
 
 /** @param {Run} run @param {State} state */
@@ -87,7 +88,7 @@ export function highlightOf({ selection, hover }, kind, id) {
  */
 export function faultOf(scene, id) {
   if (scene.hideTraitors || !scene.index.faults.traitor(scene.t, id)) return null;
-  return wearsMask(scene.run, scene.t, id) ? 'byzantine' : 'crash';
+  return scene.index.faults.byzantine(scene.t, id) ? 'byzantine' : 'crash';
 }
 
 /** @param {Scene} scene @param {number} id */

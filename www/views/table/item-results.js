@@ -55,15 +55,15 @@ function resultOf(run, t, item) {
   const isFinal =
     verdict(t, 'termination', item.id).status === 'reached' ||
     run.trace.header.network?.decisionsInReport ||
-    !settlement?.contested(item.place);
+    !settlement?.contested(item.position);
   const values = loyal.map(
     (node) =>
       (isFinal
-        ? settlement?.settled(t, node, item.place)?.value
+        ? settlement?.settled(t, node, item.position)?.value
         : network?.decided(t, node, item.id)) ?? null,
   );
   const before = count(
-    loyal.map((node) => items?.held(settlingFrom(run), node, item.place)?.value ?? null),
+    loyal.map((node) => items?.held(settlingFrom(run), node, item.position)?.value ?? null),
   );
   const after = count(values);
   const { status } = verdict(t, 'agreement', item.id);

@@ -95,9 +95,9 @@ export function tableModel(run, t, settings, most = { columns: COLUMNS_MAX, rows
     })),
     heads: shown.map((item) => ({
       item,
-      made: item.place < made,
-      falses: sums.columnFalses[item.place] ?? 0,
-      nones: sums.columnNones[item.place] ?? 0,
+      made: item.position < made,
+      falses: sums.columnFalses[item.position] ?? 0,
+      nones: sums.columnNones[item.position] ?? 0,
       overdraft: item.versions.some(({ balance }) => balance < 0),
     })),
     falses: sum(sums.falses),
@@ -124,7 +124,7 @@ export function balanceAt(items, t, node, start) {
 function sumsBefore(items, t, made) {
   const tallies = Array.from({ length: items.peers }, (_, node) => items.tally(t, node));
   const columns = items.list.slice(0, made).map((item) => {
-    const cover = items.coverage(t, item.place);
+    const cover = items.coverage(t, item.position);
     const right = item.record === VERSION.b ? cover.b : cover.a;
     return { none: cover.none, wrong: items.peers - cover.none - right };
   });
@@ -173,10 +173,10 @@ function cellsOf(scene, node) {
         ? orderOf(scene, node)
         : null;
   return scene.shown.map((item) => {
-    const found = scene.held(scene.t, node, item.place);
-    const truth = item.place < scene.made ? truthOf(found?.value, item) : 'unmade';
+    const found = scene.held(scene.t, node, item.position);
+    const truth = item.position < scene.made ? truthOf(found?.value, item) : 'unmade';
     const delay = found && scene.show === 'delays' ? found.since - item.tick : null;
-    const [count, late] = numbers?.get(item.place) ?? [null, false];
+    const [count, late] = numbers?.get(item.position) ?? [null, false];
     return {
       truth,
       letter: versionLetter(found?.value),
@@ -200,12 +200,12 @@ function balancesOf({ items, t, shown, balance }, node) {
   /** @type {Numbers} */
   const numbers = new Map();
   const left = new Map(items.clients.map((client) => [client, balance]));
-  for (const item of items.list.slice(0, (shown.at(-1)?.place ?? -1) + 1)) {
-    const found = items.held(t, node, item.place);
+  for (const item of items.list.slice(0, (shown.at(-1)?.position ?? -1) + 1)) {
+    const found = items.held(t, node, item.position);
     if (!found) continue;
     const now = (left.get(item.client) ?? balance) - (item.versions[found.value]?.diff ?? 0);
     left.set(item.client, now);
-    numbers.set(item.place, [now, false]);
+    numbers.set(item.position, [now, false]);
   }
   return numbers;
 }
@@ -216,7 +216,7 @@ function orderOf({ items, t }, node) {
   const latest = new Map();
   return new Map(
     Array.from(items.arrivals(t, node), (row, i) => {
-      const { place: position, client, counter } = items.list[items.placeAt(row)];
+      const { position, client, counter } = items.list[items.positionAt(row)];
       const before = latest.get(client) ?? -1;
       latest.set(client, Math.max(before, counter));
       return [position, [i + 1, counter < before]];
@@ -233,14 +233,14 @@ function recordOf({ items, shown, made, show, balance }) {
     return now;
   });
   return shown.map((item) => {
-    const hasBalance = show === 'balances' && item.place < made;
+    const hasBalance = show === 'balances' && item.position < made;
     return {
-      truth: item.place < made ? 'true' : 'unmade',
+      truth: item.position < made ? 'true' : 'unmade',
       letter: versionLetter(item.record),
-      number: hasBalance ? all[item.place] : null,
+      number: hasBalance ? all[item.position] : null,
       heat: 0,
       late: false,
-      short: hasBalance && all[item.place] < 0,
+      short: hasBalance && all[item.position] < 0,
     };
   });
 }
@@ -263,7 +263,7 @@ function recordOf({ items, shown, made, show, balance }) {
 export function storeOf(items, t, node, values, times) {
   return Array.from(items.arrivals(t, node), (row, i) => ({
     rank: i + 1,
-    item: items.list[items.placeAt(row)],
+    item: items.list[items.positionAt(row)],
     value: values[row],
     since: times[row],
   }));

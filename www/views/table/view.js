@@ -144,8 +144,8 @@ function cellSentence({ table, names, t: tick }, run, item) {
   const { node } = table.cell;
   const who = t('table-node', { name: nodeName(names, node) });
   const name = itemName(names, item);
-  const held = items.held(tick, node, item.place);
-  const came = settlementOf(run)?.settled(tick, node, item.place) ?? null;
+  const held = items.held(tick, node, item.position);
+  const came = settlementOf(run)?.settled(tick, node, item.position) ?? null;
   const from = held?.from ?? null;
   const received = held
     ? t('table-cell-holds', {
@@ -195,7 +195,7 @@ function versionCounts({ a, b, tampered, none }) {
 function details(state, run) {
   const items = /** @type {Items} */ (run.index.items);
   const item = chosenItem(state, items);
-  if (!item || item.place >= items.madeBy(state.t)) return null;
+  if (!item || item.position >= items.madeBy(state.t)) return null;
   return html`<section class="part" data-detail aria-live="polite">
     <h3>${t('table-item', { name: itemName(state.names, item), time: formatTime(item.tick) })}</h3>
     ${cellSentence(state, run, item)}

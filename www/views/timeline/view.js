@@ -80,7 +80,10 @@ function bar(state, classes, { from, to }, lane = 0, lanes = 1) {
     width=${percent(state, length)} height=${Math.max(height - 0.7, 0.8)} />`;
 }
 
-/** When each node was offline. The selected node fills all lanes. @param {State} state @param {Run} run */
+/**
+ * When each node was offline. The selected node fills all lanes.
+ * @param {State} state @param {Run} run
+ */
 function offlineShapes(state, { trace, index: { network } }) {
   if (!network) return null;
   const { n } = trace.header;
@@ -247,7 +250,8 @@ function controls(state, store) {
       <select @change=${(/** @type {Event} */ event) =>
         store.dispatch({ type: 'speed', speed: Number(inputValue(event)) })}>${SPEEDS.map(
         (one) =>
-          html`<option value=${one} .selected=${one === speed}>${t('timeline-speed.option', { speed: one })}</option>`,
+          html`<option value=${one} .selected=${one === speed}
+            >${t('timeline-speed.option', { speed: one })}</option>`,
       )}</select></label>
   </div>`;
 }

@@ -186,7 +186,10 @@ function drawDisc(pen, scale, value, traitor) {
   if (value !== null) glyph(pen, valueStyle(value).shape, 0, 0, r * 0.86).paint(`dot.${value}`);
 }
 
-/** Riders on their way back, and outlines of missing ones. @param {Pen} pen @param {CampFrame} frame */
+/**
+ * Riders on their way back, and outlines of missing ones.
+ * @param {Pen} pen @param {CampFrame} frame
+ */
 function drawEmptyRiders(pen, frame) {
   const { layout, trace, index } = frame;
   const size = layout.riderScale / 2;

@@ -1,5 +1,5 @@
-// Arranges the nodes of a network, each way for one question: by links (who is connected?), by place
-// (how far apart are they?), by hops (how many messages does it take?), as a race (who got it
+// Arranges the nodes of a network, each way for one question: by links (who is connected?), by
+// place (how far apart are they?), by hops (how many messages does it take?), as a race (who got it
 // first?). None of them is random.
 
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
@@ -17,7 +17,8 @@ import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY
  */
 /**
  * The positions and the radius of the nodes, and what is drawn behind them.
- * @typedef {{nodes: Point[], r: number, regions?: Ellipse[], rings?: Ring[], race?: Race}} Arrangement
+ * @typedef {{nodes: Point[], r: number, regions?: Ellipse[], rings?: Ring[], race?: Race}}
+ *   Arrangement
  */
 
 const RADIUS = { least: 4, most: 22 };

@@ -67,7 +67,8 @@ function drawRegions(pen, { places, trips }, regions) {
 }
 
 /** Whether a latency touches the title over a place.
- * @param {{text: string, x: number, y: number}} latency @param {string} title @param {Ellipse} region */
+ * @param {{text: string, x: number, y: number}} latency @param {string} title @param {Ellipse}
+ *   region */
 const touches = (latency, title, { x, y, ry }) =>
   Math.abs(latency.y - (y - ry - 5)) < LINE &&
   Math.abs(latency.x - x) < textWidth(title + latency.text, SIZE, 700) / 2;

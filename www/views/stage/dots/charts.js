@@ -5,7 +5,7 @@ import { glyph } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
-import { formatNumber, t } from '../../../i18n/index.js';
+import { formatBytes, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { tallyWave, VERSIONS } from '../../../trace/items.js';
 import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
@@ -20,6 +20,7 @@ import { sum } from '../scene.js';
 /** @import { Traffic } from '../../../trace/message-types.js' */
 /** @import { Network } from '../../../trace/network.js' */
 /** @import { Scene } from '../scene.js' */
+/** @import { Items } from '../../../trace/items.js' */
 
 /**
  * A stacked area chart of the ticks `from` to `to`. Each step has one count for each style.
@@ -101,30 +102,43 @@ function trafficChart({ trace }, traffic, box) {
 }
 
 /**
- * What a node holds, as pairs of a value and a count: its vote, or its version of the followed item,
- * or those of all items. A version that it settled on replaces the one that it received.
- * @param {Scene} scene @param {number} id @returns {[string, number][]} by value
+ * The vote of a node, or its version of the followed item. A version that it settled on replaces
+ * the one that it received.
+ * @param {Scene} scene @param {number} id @returns {string | null}
  */
-export function holdingsOf({ run, trace: { header }, index, followed, t: now }, id) {
-  const { items } = index;
-  const settlement = settlementOf(run);
-  /** @type {(number | null | undefined)[]} */
-  let values;
-  if (!items) values = [index.valueHeld(now, id)];
-  else if (followed) {
-    const receipt = followed.by[id];
-    const received = receipt && receipt.t <= now ? receipt : null;
-    values = [(settlement?.settled(now, id, followed.place) ?? received)?.value];
-  } else if (settlement && now >= (header.network?.phase ?? Infinity)) {
-    values = items.list.map(
-      (_, i) => (settlement.settled(now, id, i) ?? items.held(now, id, i))?.value,
+export function valueOf({ run, trace: { header }, index, followed, t: now }, id) {
+  if (!followed) return valueName(header, index.valueHeld(now, id));
+  const receipt = followed.by[id];
+  const received = receipt && receipt.t <= now ? receipt.value : null;
+  return valueName(
+    header,
+    settlementOf(run)?.settled(now, id, followed.position)?.value ?? received,
+  );
+}
+
+/**
+ * How many items these nodes hold together, by version.
+ * @param {Scene} scene @param {Items} items @param {number[]} ids @returns {[string, number][]}
+ */
+export function countVersions({ run, trace: { header }, t: now }, items, ids) {
+  const settlement = now >= (header.network?.phase ?? Infinity) && settlementOf(run);
+  if (settlement) {
+    const held = ids.flatMap((id) =>
+      items.list.map((_, i) => settlement.settled(now, id, i) ?? items.held(now, id, i)),
     );
-  } else {
-    const counts = [...items.holds(now, id).values];
-    return counts.map(([value, count]) => [valueName(header, value) ?? 'u', count]);
+    return countValues(held.map((one) => one && valueName(header, one.value)));
   }
-  const names = values.flatMap((value) => valueName(header, value ?? null) ?? []).sort();
-  return Array.from(groupBy(names, String), ([name, { length }]) => [name, length]);
+  const held = ids.map((id) => items.holds(now, id).values);
+  return VERSIONS.flatMap((version) => {
+    const count = sum(held.map((counts) => counts.get(version) ?? 0));
+    return count > 0 ? [[valueName(header, version) ?? 'u', count]] : [];
+  });
+}
+
+/** @param {(string | null)[]} values @returns {[string, number][]} sorted by value */
+function countValues(values) {
+  const groups = groupBy(values.filter(Boolean), String);
+  return [...groups.keys()].sort().map((value) => [value, groups.get(value)?.length ?? 0]);
 }
 
 /** @param {Pen} pen @param {Scene} scene @param {ReturnType<typeof layOutCharts>} charts */
@@ -174,15 +188,17 @@ function tallyOf(scene) {
     }));
     return { title, segments };
   }
-  const held = groupBy(
-    peers.flatMap((id) => holdingsOf(scene, id)),
-    ([value]) => value,
-  );
+  const counts =
+    items && !followed
+      ? countVersions(scene, items, peers)
+      : countValues(peers.map((id) => valueOf(scene, id)));
   /** @type {Segment[]} */
-  const segments = [...held.keys()].sort().map((value) => {
-    const count = sum(held.get(value)?.map((pair) => pair[1]) ?? []);
-    return { style: `cell.${value}`, text: `${valueStyle(value).letter} ${count}`, count, value };
-  });
+  const segments = counts.map(([value, count]) => ({
+    style: `cell.${value}`,
+    text: `${valueStyle(value).letter} ${count}`,
+    count,
+    value,
+  }));
   const total = peers.length * (items && !followed ? items.madeBy(scene.t) : 1);
   const count = total - sum(segments.map((segment) => segment.count));
   if (count > 0)
@@ -231,12 +247,6 @@ function drawChart(pen, { box, from, to, styles, steps, max }, title, now) {
       .move(x + played, y - 3)
       .line(x + played, y + height)
       .paint('playhead');
-}
-
-/** @param {number} bytes */
-function formatBytes(bytes) {
-  const power = bytes < 1e4 ? 0 : bytes < 1e7 ? 1 : 2;
-  return `${formatNumber(Math.round(bytes / 1000 ** power))} ${['B', 'kB', 'MB'][power]}`;
 }
 
 /** @param {Pen} pen @param {Chart} chart @param {Traffic} traffic @param {number} now */

@@ -10,7 +10,7 @@ import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { valueName } from '../../../trace/votes.js';
 import { faultOf, highlightOf, isCrashed, nodeOpacity, sum } from '../scene.js';
 import { NAMED } from './arrangements.js';
-import { holdingsOf } from './charts.js';
+import { countVersions, valueOf } from './charts.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
@@ -32,9 +32,9 @@ const STRIPES = 5;
  */
 export function contentOf(scene, id) {
   const { items, chain } = scene.index;
-  if (!items || scene.followed) return { value: holdingsOf(scene, id)[0]?.[0] };
+  if (!items || scene.followed) return { value: valueOf(scene, id) ?? undefined };
   if (id >= items.peers) return {};
-  if (!chain) return { parts: holdingsOf(scene, id) };
+  if (!chain) return { parts: countVersions(scene, items, [id]) };
   const head = chain.head(scene.t, id);
   return { height: chain.heightOf(head), behind: head !== chain.best(scene.t) };
 }
