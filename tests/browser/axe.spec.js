@@ -33,10 +33,10 @@ const STATES = {
     await page.keyboard.press('2');
   },
   'with the space-time view': async (page) => {
-    await page.keyboard.press('3');
+    await openView(page, 'spacetime');
   },
   'with who told whom': async (page) => {
-    await page.keyboard.press('4');
+    await openView(page, 'tree');
     await page.locator('.tree canvas[data-form]').waitFor();
   },
   'with a decision that is asked about, in the log': async (page) => {

@@ -143,7 +143,7 @@ test('by keyboard alone the reader reaches a cell and opens the run that breaks 
     'data-digest',
     /^[0-9a-f]{16}$/,
   );
-  await page.keyboard.press('6');
+  await page.keyboard.press('5');
   await expect(cell(page, 'n = 6, t = 2')).toHaveAttribute('data-kind', /some|most/);
   await page.locator('[role=gridcell][tabindex="0"]').focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowDown');
@@ -186,7 +186,7 @@ test('a map can be exported as a picture and as a table', async ({ page }) => {
   await openMap(page, GENERALS);
   await redraw(page, '4, 6', '1, 2', '40');
   await isDrawn(page);
-  await page.keyboard.press('x');
+  await page.locator('[data-action=export]').click();
   const take = async (/** @type {string} */ what) =>
     String((await saved(page, () => page.locator(`[data-take=${what}]`).click())).bytes);
   const svg = await take('map-svg');

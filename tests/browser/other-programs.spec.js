@@ -38,7 +38,6 @@ test('verdicts and sentences still change after the browser has translated them'
 });
 
 for (const [name, address, part, control] of [
-  ['verdicts', '#v=1&alg=om&n=7&t=2&rule=flat', '#verdicts', 'button'],
   ['details', '#v=1&alg=om&n=7&t=2&rule=flat', '#panel-body', '[type=checkbox]'],
   ['tables', '?view=table#v=1&alg=gossip&n=7&produce_count=2', '#panel-body', 'button'],
 ]) {

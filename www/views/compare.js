@@ -1,7 +1,7 @@
 // Compares two runs at the same moment: the stage of the second run, the first event that differs,
 // and whether one node could tell the two runs apart by its messages.
 
-import { html, render } from 'lit';
+import { html } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
 import { linkText, readLink } from '../store/link.js';
 import { firstDifference, inboxes } from '../trace/compare.js';

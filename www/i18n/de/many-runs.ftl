@@ -1,7 +1,6 @@
 ## The map.
 
 map-title = Welche Einstellungen sind sicher?
-map-open = Welche Werte von n und t sind sicher?
 map-rule =
     { $rule ->
         [flat] Jede Nachricht zählt als eine Stimme.

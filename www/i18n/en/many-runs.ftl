@@ -1,7 +1,6 @@
 ## The map.
 
 map-title = Which settings are safe?
-map-open = Which values of n and t are safe?
 map-rule =
     { $rule ->
         [flat] Every message counts as a vote.

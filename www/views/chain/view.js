@@ -7,7 +7,6 @@ import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { GENESIS } from '../../trace/chain.js';
 import { keepLast } from '../../trace/memoize.js';
-import { book } from '../../ui/icons.js';
 import { itemName, nodeName } from '../../ui/names.js';
 import { coloredText, versionLabel, versionLetter } from '../../ui/values.js';
 import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';

@@ -10,7 +10,6 @@ import { sameRun, withParams } from '../../trace/scenario.js';
 import { COMMANDER, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedOrders, orderNumber, valueLabel } from '../../ui/values.js';
 import { sentences } from '../../ui/events.js';
-import { mapLink } from '../../ui/map-link.js';
 import { fact, note, section } from './parts.js';
 
 /** @import { Goal, Reply } from '../../pkg/types.js' */
@@ -161,7 +160,7 @@ function decision({ state, run }, node, pending) {
 /** @type {Family} */
 export const generals = {
   run(context) {
-    const { state, store } = context;
+    const { state } = context;
     const { trace, index, report } = context.run;
     const isOver = state.t >= state.ticks;
     const received = Array.from({ length: trace.header.n }, (_, node) => {
@@ -178,7 +177,7 @@ export const generals = {
         ...ruleColumns(received, isOver ? report : {}),
         { head: t('inspector-generals.decides'), cell: (node) => decision(context, node, '…') },
       ],
-      tools: [worstLies(context), mapLink(store)],
+      tools: worstLies(context),
     };
   },
 

@@ -3,7 +3,6 @@
 import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import { latestVotes } from '../../trace/votes.js';
-import { mapLink } from '../../ui/map-link.js';
 import { fullName, nodeNamesOf } from '../../ui/names.js';
 import { countValues, letterLabel, valueLabel } from '../../ui/values.js';
 import { fact, facts, note, roleOf, section } from './parts.js';
@@ -75,7 +74,7 @@ function reports(context, node) {
 /** @type {Family} */
 export const votes = {
   run(context) {
-    const { state, store, run } = context;
+    const { state, run } = context;
     const { header } = run.trace;
     const { hasRounds, rounds, roundAt, counts, held, heldAfter } = historyOf(context);
     const { tosses } = run.report.measures;
@@ -93,7 +92,6 @@ export const votes = {
         { head: t('inspector-votes.value'), cell: (id) => valueLabel(header, held(state.t, id)) },
         { head: t('inspector-decision'), cell: (id) => decision(context, id) },
       ],
-      tools: mapLink(store),
     };
   },
 
