@@ -110,7 +110,7 @@ test('a choice is shown as it is after Undo and Redo', async ({ page }) => {
 test('the search text of the log stays while another run is computed', async ({ page }) => {
   await openSettings(page, GOSSIP, 500);
   await openView(page, 'log');
-  const wanted = page.locator('[name=wanted]');
+  const wanted = page.getByRole('searchbox', { name: 'Find an event' });
   await page.locator('#field-seed').fill('42');
   await wanted.click();
   await page.keyboard.type('peer 3', { delay: KEY_MS });

@@ -2,7 +2,8 @@ node-general = General { $name }
 node-commander = der Befehlshaber
 node-peer = Peer { $name }
 node-client = Client { $name }
-# INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ. "von" und "zu" enthalten die Präposition.
+# INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ.
+# "von" und "zu" enthalten die Präposition.
 node-inflected =
     { $commander ->
         [true]

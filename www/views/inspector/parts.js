@@ -65,7 +65,8 @@ export const cardHeader = ({ store }, title, ...subtitles) =>
     <h2>${title}</h2>
     <p class="role">${subtitles.filter(Boolean).join(' · ')}</p>`;
 
-/** @param {State} state @param {Run | null} run null if it is only predicted @param {number} node */
+/** @param {State} state @param {Run | null} run null if it is only predicted
+ * @param {number} node */
 export function roleOf({ t: tick, preview, hideTraitors }, run, node) {
   const { traits, n = 0, bad } = preview?.valid ?? {};
   const rank = node === COMMANDER ? 'commander' : 'general';
@@ -113,7 +114,8 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
 export const tableRow = (head, cells) =>
   html`<tr><th scope="row">${head}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`;
 
-/** @param {unknown[]} heads @param {unknown[]} rows @param {unknown[]} totals @param {string} classes */
+/** @param {unknown[]} heads @param {unknown[]} rows @param {unknown[]} totals
+ * @param {string} classes */
 export const table = (heads, rows, totals, classes) => html`<table class=${classes}>
   <thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead>
   <tbody>${rows}</tbody>

@@ -1,7 +1,7 @@
 // The sentence above the stage, which screen readers get too, with a button for what to do next and
 // the notices. While there is no run, the sentence says why.
 
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { withParams } from '../../trace/scenario.js';
 import { coloredText, plainText, withKeyAsCode } from '../../ui/values.js';
@@ -81,7 +81,7 @@ function progressBar({ progress }, commands) {
   const { sent = 0, expected = null } = progress ?? {};
   const id = expected ? 'narration-progress' : 'narration-progress.open';
   return html`<div class="working">
-    ${expected ? html`<progress .value=${sent / expected}></progress>` : html`<progress></progress>`}
+    <progress value=${expected ? sent / expected : nothing}></progress>
     <span>${t(id, { sent, all: expected || sent })}</span>
     <button @click=${commands.stopRun}>${t('narration-button.stop')}</button>
   </div>`;
