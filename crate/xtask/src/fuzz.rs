@@ -43,7 +43,7 @@ fn memory(target: &str) -> u32 {
 /// could check.
 fn cargo_fuzz(tool: &Path, words: &[&str]) -> Result<()> {
     let (verb, rest) = words.split_first().context("a verb")?;
-    let tool = shell::text(&tool)?;
+    let tool = shell::text(tool)?;
     shell::run(&[&[tool, verb, "--fuzz-dir", FOLDER, "--sanitizer", "none"], rest].concat())
 }
 
