@@ -84,7 +84,9 @@ class ThePackage(unittest.TestCase):
                 ElementTree.fromstring(outputs_of(scene)[0]["image/svg+xml"])
 
     def test_a_program_that_fails_has_no_verdict(self):
-        scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", settings="n=1")
+        scenario = bivouac.program(
+            "def start(me):\n  print(1)\n  me.decide('a')\n  1//0", settings="n=1"
+        )
         for function in (bivouac.search, lambda text: bivouac.Scene(text).result, bivouac.run):
             with self.assertRaisesRegex(bivouac.BivouacError, "node 0, tick 0.*line 4") as raised:
                 function(scenario)
@@ -95,8 +97,12 @@ class ThePackage(unittest.TestCase):
         self.assertIn("No verdict", outputs_of(bivouac.Scene(scenario))[0]["image/svg+xml"])
 
     def test_each_value_that_varies_is_one_cell(self):
-        for values, cells in [(["0.1", "5.6"], ["0.1", "5.6"]), ([[0, 1], [0, 10], []], ["0.1", "0.10", ""]),
-                              ("5.6", ["5.6"]), (range(2), [0, 1])]:
+        for values, cells in [
+            (["0.1", "5.6"], ["0.1", "5.6"]),
+            ([[0, 1], [0, 10], []], ["0.1", "0.10", ""]),
+            ("5.6", ["5.6"]),
+            (range(2), [0, 1]),
+        ]:
             for each in ("cell", "run"):
                 table = bivouac.sweep("alg=om&n=11", vary={"bad": values}, seeds=1, each=each)
                 self.assertEqual(table.bad.tolist(), cells)

@@ -27,7 +27,11 @@ SERVER = ["lab", "--no-browser", "--allow-root", "--ip=127.0.0.1", "--IdentityPr
 class TheZipOfTheSite(unittest.TestCase):
     def test_it_contains_the_site_that_the_tests_in_browsers_open(self):
         site = ROOT / "dist"
-        files = {str(path.relative_to(site)): path.read_bytes() for path in site.rglob("*") if path.is_file()}
+        files = {
+            str(path.relative_to(site)): path.read_bytes()
+            for path in site.rglob("*")
+            if path.is_file()
+        }
         [path] = Path(os.environ["RELEASE"]).glob("bivouac-site-*.zip")
         with zipfile.ZipFile(path) as release:
             self.assertEqual({name: release.read(name) for name in release.namelist()}, files)
@@ -51,17 +55,29 @@ class InJupyterLab(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        cells = ["import bivouac\nscene = bivouac.Scene('v=1&alg=om&n=7&t=2', selection=3)\nscene",
-                 "print(scene.result.verdict['agreement'], scene.t > 0, scene.selection)"]
-        notebook = nbformat.v4.new_notebook(cells=[nbformat.v4.new_code_cell(cell) for cell in cells])
+        cells = [
+            "import bivouac\nscene = bivouac.Scene('v=1&alg=om&n=7&t=2', selection=3)\nscene",
+            "print(scene.result.verdict['agreement'], scene.t > 0, scene.selection)",
+        ]
+        notebook = nbformat.v4.new_notebook(
+            cells=[nbformat.v4.new_code_cell(cell) for cell in cells]
+        )
         notebook.metadata.kernelspec = {"name": "python3", "display_name": "Python 3"}
         self.notebook, self.folder = notebook, Path(folder.name)
         nbformat.write(notebook, self.folder / "scene.ipynb")
         options = [*SERVER, f"--port={PORT}", "--ServerApp.port_retries=0"]
-        self.env = {**os.environ, "PATH": f"{SCRIPTS}{os.pathsep}{os.environ['PATH']}",
-                    "JUPYTER_DATA_DIR": folder.name, "JUPYTER_CONFIG_DIR": folder.name}
-        server = subprocess.Popen([SCRIPTS / "jupyter", *options], cwd=folder.name, env=self.env,
-                                  stderr=subprocess.DEVNULL)
+        self.env = {
+            **os.environ,
+            "PATH": f"{SCRIPTS}{os.pathsep}{os.environ['PATH']}",
+            "JUPYTER_DATA_DIR": folder.name,
+            "JUPYTER_CONFIG_DIR": folder.name,
+        }
+        server = subprocess.Popen(
+            [SCRIPTS / "jupyter", *options],
+            cwd=folder.name,
+            env=self.env,
+            stderr=subprocess.DEVNULL,
+        )
         self.addCleanup(server.wait)
         self.addCleanup(server.terminate)
         while server.poll() is None:
@@ -87,8 +103,12 @@ class InJupyterLab(unittest.TestCase):
         page = self.new_page()
         for is_trusted in (False, True):
             if is_trusted:
-                subprocess.run([SCRIPTS / "jupyter-trust", self.folder / "saved.ipynb"], check=True,
-                               capture_output=True, env=self.env)
+                subprocess.run(
+                    [SCRIPTS / "jupyter-trust", self.folder / "saved.ipynb"],
+                    check=True,
+                    capture_output=True,
+                    env=self.env,
+                )
             page.goto(f"{ADDRESS}/lab/tree/saved.ipynb")
             page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
             picture = page.locator(".jp-OutputArea-output img")
@@ -109,7 +129,9 @@ class InJupyterLab(unittest.TestCase):
         second.locator(".cm-content").click()
         page.keyboard.press("Shift+Enter")
         second.locator(".jp-OutputArea-output").wait_for()
-        self.assertEqual(second.locator(".jp-OutputArea-output").inner_text().strip(), "held True 3")
+        self.assertEqual(
+            second.locator(".jp-OutputArea-output").inner_text().strip(), "held True 3"
+        )
 
 
 if __name__ == "__main__":

@@ -6,7 +6,6 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../web/core.js';
 import { openView } from './panel.js';
-import { layOut } from '../../www/views/stage/dots/layout.js';
 import { camps } from '../../www/views/stage/camps/skin.js';
 import { sceneAt } from '../web/stage.js';
 

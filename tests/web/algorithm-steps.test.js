@@ -5,13 +5,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { builtInName } from '../../www/i18n/core.js';
 import { suffixesOf } from '../../www/i18n/index.js';
-import { withParams } from '../../www/trace/scenario.js';
 import * as steps from '../../www/views/algorithm/step.js';
 import { SOURCES } from '../../www/i18n/citations.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { describe, parse, run as compute } from './core.js';
-import { REFUSED, gallery, goldens } from './gallery.js';
+import { describe, run as compute } from './core.js';
+import { REFUSED, goldens } from './gallery.js';
 
 const { algorithms } = describe();
 /** @param {import('../../www/trace/run.js').Run} run @param {number} t */

@@ -1,11 +1,21 @@
 """Runs consensus algorithms, one or thousands of times, and plays them in a notebook.
 
-A scenario is the text of a link of the page, such as "v=1&alg=om&n=7&t=2". The same text gives the same
-run here, on the command line and on the page.
+A scenario is the text of a link of the page, such as "v=1&alg=om&n=7&t=2". The same text gives the
+same run here, on the command line and on the page.
 """
 
 from ._command import BivouacError, ProgramError, Run, describe, run, search, sweep
 from ._program import program
 from ._scene import Scene
 
-__all__ = ["BivouacError", "ProgramError", "Run", "Scene", "describe", "program", "run", "search", "sweep"]
+__all__ = [
+    "BivouacError",
+    "ProgramError",
+    "Run",
+    "Scene",
+    "describe",
+    "program",
+    "run",
+    "search",
+    "sweep",
+]

@@ -22,7 +22,10 @@ class BivouacError(ValueError):
 
 
 class ProgramError(BivouacError):
-    """The program of a scenario failed. `report` is that of the run or the search: its `scenario` repeats the run."""
+    """The program of a scenario failed.
+
+    `report` is that of the run or the search: its `scenario` repeats the run.
+    """
 
     report: dict
 
@@ -49,7 +52,9 @@ def _executable():
 def _call(*words, warn=True):
     """What the command prints on standard output, as bytes. What else it says becomes warnings."""
     done = subprocess.run([_executable(), *words], capture_output=True, check=False)
-    lines = [line.removeprefix("bivouac: ") for line in done.stderr.decode(errors="replace").splitlines()]
+    lines = [
+        line.removeprefix("bivouac: ") for line in done.stderr.decode(errors="replace").splitlines()
+    ]
     program_failed = done.returncode == 1 and done.stdout
     # A sweep has a column for failed runs, so they are only a warning.
     if program_failed and words[0] != "sweep":
@@ -76,7 +81,7 @@ class Run:
     """One run: what it came to, and every event."""
 
     report: dict
-    """Everything that the command says of the run: verdict, decisions, messages, measures, digest."""
+    """The command's report: verdict, decisions, messages, measures, digest."""
 
     def __repr__(self):
         return f"Run({self.scenario!r}, verdict={self.verdict})"
@@ -98,7 +103,9 @@ class Run:
     @cached_property
     def trace(self):
         """A DataFrame with a row for each event."""
-        return pandas.read_csv(io.BytesIO(_call("run", self.scenario, "--format", "csv", warn=False)))
+        return pandas.read_csv(
+            io.BytesIO(_call("run", self.scenario, "--format", "csv", warn=False))
+        )
 
 
 def run(scenario):
@@ -108,11 +115,13 @@ def run(scenario):
 
 def _items(values):
     """The items of a list. A text or a number is a single item."""
-    return list(values) if isinstance(values, Iterable) and not isinstance(values, str) else [values]
+    return (
+        list(values) if isinstance(values, Iterable) and not isinstance(values, str) else [values]
+    )
 
 
 def _text(value):
-    """A value as a scenario has it. Commas are escaped, because they separate the values of a key."""
+    """A value as a scenario has it. Commas are escaped: they separate the values of a key."""
     return ".".join(map(str, _items(value))).replace(",", "%2C")
 
 
@@ -129,19 +138,23 @@ def _read_runs(lines):
     options = pyarrow.json.ParseOptions(explicit_schema=pyarrow.schema(types))
     table = pyarrow.json.read_json(io.BytesIO(lines), parse_options=options)
     frame = table.to_pandas(strings_to_categorical=True)
-    fixed = {name: frame[name].cat.set_categories(words) for name, words in categories.items() if words}
+    fixed = {
+        name: frame[name].cat.set_categories(words) for name, words in categories.items() if words
+    }
     return frame.assign(**fixed)
 
 
 def sweep(scenario, vary=None, seeds=100, each="cell"):
     """Runs a grid of scenarios with many seeds and returns a DataFrame.
 
-    `vary` names keys and their values: {"n": range(4, 17), "adv": ["flip", "split"]}. There is a row for
-    each cell of the grid, or with each="run" one for each run. For polars, give the result to
-    polars.from_pandas.
+    `vary` names keys and their values: {"n": range(4, 17), "adv": ["flip", "split"]}. There is a
+    row for each cell of the grid, or with each="run" one for each run. For polars, give the result
+    to polars.from_pandas.
     """
     grid = {key: list(map(_text, _items(values))) for key, values in (vary or {}).items()}
-    options = [f"--vary={key}=" + "".join(f"{text}," for text in texts) for key, texts in grid.items()]
+    options = [
+        f"--vary={key}=" + "".join(f"{text}," for text in texts) for key, texts in grid.items()
+    ]
     words = ["sweep", scenario, *options, "--seeds", str(seeds), "--each", each]
     if each == "run":
         return _read_runs(_call(*words, "--format", "json"))

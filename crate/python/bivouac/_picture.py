@@ -2,8 +2,17 @@
 
 from html import escape
 
-_COLOURS = {"a": "#b4500a", "r": "#1d5c9e", "b": "#1d5c9e", "c": "#0c7a4d", "d": "#96358a",
-            "e": "#6b5b00", "f": "#46424f", "g": "#077587", "h": "#7d4a2e"}
+_COLOURS = {
+    "a": "#b4500a",
+    "r": "#1d5c9e",
+    "b": "#1d5c9e",
+    "c": "#0c7a4d",
+    "d": "#96358a",
+    "e": "#6b5b00",
+    "f": "#46424f",
+    "g": "#077587",
+    "h": "#7d4a2e",
+}
 _COLUMNS = 10
 _NODES_MAX = 100
 _CELL = 64
@@ -13,10 +22,12 @@ def _node(node, decision):
     row, column = divmod(node["id"], _COLUMNS)
     colour = _COLOURS.get(decision, "#5d566e")
     fill, ink, role = (colour, "white", "") if node["loyal"] else ("none", colour, ": faulty")
-    return (f'<g transform="translate({42 + column * _CELL} {84 + row * _CELL})" text-anchor="middle">'
-            f'<circle r="18" fill="{fill}" stroke="{colour}" stroke-width="2"/>'
-            f'<text y="5" fill="{ink}" font-weight="bold">{(decision or "–").upper()}</text>'
-            f'<text y="34" font-size="12">{node["id"]}{role}</text></g>')
+    return (
+        f'<g transform="translate({42 + column * _CELL} {84 + row * _CELL})" text-anchor="middle">'
+        f'<circle r="18" fill="{fill}" stroke="{colour}" stroke-width="2"/>'
+        f'<text y="5" fill="{ink}" font-weight="bold">{(decision or "–").upper()}</text>'
+        f'<text y="34" font-size="12">{node["id"]}{role}</text></g>'
+    )
 
 
 def picture(report, heading):
@@ -31,7 +42,9 @@ def picture(report, heading):
         caption += f" (the first {_NODES_MAX} of {len(decisions)})"
     nodes = list(map(_node, report["nodes"], decisions[:_NODES_MAX]))
     height = 132 + (len(nodes) - 1) // _COLUMNS * _CELL
-    return (f'<svg xmlns="http://www.w3.org/2000/svg" width="720" height="{height}" fill="#211c30" '
-            'font-family="sans-serif" font-size="14"><rect width="100%" height="100%" fill="#faf7f1"/>'
-            f'<text x="22" y="28" font-weight="bold">{escape(heading)}</text>'
-            f'<text x="22" y="48" font-size="12">{escape(caption)}.</text>{"".join(nodes)}</svg>')
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" width="720" height="{height}" fill="#211c30" '
+        'font-family="sans-serif" font-size="14"><rect width="100%" height="100%" fill="#faf7f1"/>'
+        f'<text x="22" y="28" font-weight="bold">{escape(heading)}</text>'
+        f'<text x="22" y="48" font-size="12">{escape(caption)}.</text>{"".join(nodes)}</svg>'
+    )

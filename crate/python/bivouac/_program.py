@@ -10,12 +10,16 @@ from ._command import ScenarioText
 def program(*parts, settings="n=4"):
     """The scenario in which every peer runs a program, for `run`, `sweep`, `search` and `Scene`.
 
-    Each part is a text, or a function such as `start` or `receive`. Only the source of a function is
-    used: what it calls must be a part, too. If `settings` name an algorithm, the program runs after it.
+    Each part is a text, or a function such as `start` or `receive`. Only the source of a function
+    is used: what it calls must be a part, too. If `settings` name an algorithm, the program runs
+    after it.
     """
     if not parts:
         raise TypeError("a program needs a text or at least one function")
-    sources = [textwrap.dedent(part if isinstance(part, str) else inspect.getsource(part)) for part in parts]
+    sources = [
+        textwrap.dedent(part if isinstance(part, str) else inspect.getsource(part))
+        for part in parts
+    ]
     given = {pair.partition("=")[0] for pair in settings.split("&")}
     defaults = {"v": 1, "then" if "alg" in given else "alg": "program"}
     start = "".join(f"{key}={value}&" for key, value in defaults.items() if key not in given)

@@ -32,9 +32,9 @@ def _report(scenario):
 class Scene(anywidget.AnyWidget):
     """Plays a scenario, with the controls of the page.
 
-    `scenario`, `t` (the moment, in ticks), `selection` (the id of a node, or None) and `playing` follow what
-    the reader does, and can be set. The other settings hold for scenes that are shown later;
-    docs/embedding.md explains their values.
+    `scenario`, `t` (the moment, in ticks), `selection` (the id of a node, or None) and `playing`
+    follow what the reader does, and can be set. The other settings hold for scenes that are shown
+    later; docs/embedding.md explains their values.
     """
 
     _esm = _PARTS / "notebook.js"
@@ -45,7 +45,9 @@ class Scene(anywidget.AnyWidget):
     playing = traitlets.Bool(False).tag(sync=True)
     controls = traitlets.Enum(["full", "basic", "none"], "basic").tag(sync=True)
     view = traitlets.Unicode("stage").tag(sync=True)
-    theme = traitlets.Enum(["auto", "light", "dark", "contrast", "projector"], "auto").tag(sync=True)
+    theme = traitlets.Enum(["auto", "light", "dark", "contrast", "projector"], "auto").tag(
+        sync=True
+    )
     lang = traitlets.Unicode(None, allow_none=True).tag(sync=True)
     width = traitlets.Int(720).tag(sync=True)
     height = traitlets.Int(480).tag(sync=True)
@@ -67,7 +69,9 @@ class Scene(anywidget.AnyWidget):
     def _checked_selection(self, proposal):
         node = proposal.value
         if node is not None and not 0 <= node < (count := len(_report(self.scenario)["nodes"])):
-            raise BivouacError(f"selection: got {node}; allowed is None or a node from 0 to {count - 1}")
+            raise BivouacError(
+                f"selection: got {node}; allowed is None or a node from 0 to {count - 1}"
+            )
         return node
 
     @property
