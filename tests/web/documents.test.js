@@ -12,6 +12,8 @@ const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'docs/recipes/dask/', 'crate/python/', 'www/embed/npm/'];
 /** This document shows a scenario that is refused on purpose. */
 const REFUSED = 'v=1&alg=om&n=0';
+/** The view and the language that a reader of CONTRIBUTING.md adds. */
+const EXAMPLES = /\/(sent\.\w+|fr)$/;
 
 /** @param {URL} file @returns {string} */
 const read = (file) => readFileSync(file, 'utf8');
@@ -48,7 +50,9 @@ test('every link leads to a file, and to a heading in it', () => {
 test('every file that is named is there', () => {
   const names = found(/(?<![\w./-])(?:crate|docs|tests|www|\.github)\/[\w./-]*\w/g);
   assert.ok(names.length > 30);
-  const missing = names.filter(({ part }) => !existsSync(new URL(part, ROOT)));
+  const missing = names.filter(
+    ({ part }) => !EXAMPLES.test(part) && !existsSync(new URL(part, ROOT)),
+  );
   assert.deepEqual(
     missing.map(({ path, part }) => `${path}: ${part}`),
     [],
