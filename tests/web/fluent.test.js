@@ -93,6 +93,9 @@ const inMarkup = [...read('index.html').matchAll(/data-(?:text|label)="(.*?)"/g)
   ([, id]) => id,
 );
 
+/** A computed id names its area or its attribute. */
+const ID_PATTERN = /^(?:[a-z]+[-.][\w.*-]*|\*\.[\w-]+)$/;
+
 /** The ids that an expression can be. `*` stands for a part that is computed.
  * @param {any} node @returns {string[]} */
 function patternsOf(node) {
@@ -101,12 +104,12 @@ function patternsOf(node) {
   if (node.type === 'Literal') return [String(node.value)];
   if (node.type !== 'TemplateLiteral') return [];
   const pattern = node.quasis.map((/** @type {any} */ { value }) => value.raw).join('*');
-  return /^[a-z]+[-.][\w.*-]*$/.test(pattern) ? [pattern.replace(/-$/, '-*')] : [];
+  return ID_PATTERN.test(pattern) ? [pattern.replace(/-$/, '-*')] : [];
 }
 
 /** @param {string} pattern @returns {string[]} */
 function idsMatching(pattern) {
-  if (!/^[a-z]+[-.][\w.*-]*$/.test(pattern) || !pattern.includes('*'))
+  if (!ID_PATTERN.test(pattern) || !pattern.includes('*'))
     return english.has(pattern) ? [pattern] : [];
   const expression = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
   return IDS.filter((id) => expression.test(id));

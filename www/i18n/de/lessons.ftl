@@ -78,8 +78,11 @@ game-accuse-count =
     }
 game-accuse-fits = Deine Wahl passt zu den Nachrichten
 game-accuse-does-not-fit = Deine Wahl passt nicht zu den Nachrichten
-game-accuse-fitting = { $fitting } von { $all } möglichen Antworten passen zu dem, was du gesehen
-    hast.
+game-accuse-fitting =
+    { $fitting ->
+        [one] { $fitting } von { $all } möglichen Antworten passt zu dem, was du gesehen hast.
+       *[other] { $fitting } von { $all } möglichen Antworten passen zu dem, was du gesehen hast.
+    }
 game-accuse-were = Die Rollen waren verborgen. Verräter: { $names }.
 game-accuse = Finde den Verräter
     .hook = Sieh dir die Nachrichten an und sag, wer lügt.

@@ -77,7 +77,11 @@ game-accuse-count =
     }
 game-accuse-fits = Your choice fits the messages
 game-accuse-does-not-fit = Your choice does not fit the messages
-game-accuse-fitting = { $fitting } of { $all } possible choices fit what you saw.
+game-accuse-fitting =
+    { $fitting ->
+        [one] { $fitting } of { $all } possible choices fits what you saw.
+       *[other] { $fitting } of { $all } possible choices fit what you saw.
+    }
 game-accuse-were = The roles were hidden. Traitors: { $names }.
 game-accuse = Find the traitor
     .hook = Watch the messages, and say who lies.
