@@ -67,7 +67,7 @@ impl Peers {
         let report = Run::begin(&text).expect("a scenario").finish().report();
         for me in self.is_honest() {
             let decision = ["a", "b"][majority(self.list(me).into_iter())];
-            assert_eq!(report.decisions[me], Some(decision), "peer {me} of {text}");
+            assert_eq!(report.decisions[me], Some(decision.into()), "peer {me} of {text}");
         }
         let lists: Vec<_> = self.is_honest().map(|me| self.list(me)).collect();
         lists.iter().all(|list| *list == lists[0])

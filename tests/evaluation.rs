@@ -79,11 +79,12 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         assert_eq!(named(&scenario, &evaluation.recursive), generals.recursive.decisions, "{text}");
         assert_eq!(named(&scenario, &evaluation.flat), generals.flat.decisions, "{text}");
         let rule = scenario.config::<OmConfig>().rule;
-        assert_eq!(named(&scenario, evaluation.by(rule)), run.decisions, "{text}");
+        let decisions: Vec<_> = run.decisions.iter().map(Option::as_deref).collect();
+        assert_eq!(named(&scenario, evaluation.by(rule)), decisions, "{text}");
         let sent = (evaluation.sent, evaluation.rounds);
         assert_eq!(sent, (u64::from(run.messages.sent), run.rounds), "{text}");
         for (heard, node) in evaluation.heard.iter().zip(&run.nodes) {
-            let reports = [u64::from(node.heard[&"r"]), u64::from(node.heard[&"a"])];
+            let reports = [u64::from(node.heard["r"]), u64::from(node.heard["a"])];
             assert_eq!(*heard, reports, "general {} of {text}", node.id);
         }
     }

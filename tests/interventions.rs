@@ -302,8 +302,8 @@ fn a_crash_in_a_broadcast_reaches_any_subset_and_cuts_off_the_decision() {
         let receivers = ["-1", "-2", "-3"].iter().zip(wanted).filter(|(_, gets)| *gets == 1);
         let receivers: String = receivers.map(|(id, _)| *id).collect();
         let report = report(&format!("{base}&do=crash-0-1-1{receivers}"));
-        assert_eq!([1, 2, 3].map(|id| report.nodes[id].heard[&"a"]), wanted, "{base}");
-        assert_eq!((report.decisions[0], report.nodes[0].loyal), (None, false));
+        assert_eq!([1, 2, 3].map(|id| report.nodes[id].heard["a"]), wanted, "{base}");
+        assert_eq!((report.decisions[0].as_deref(), report.nodes[0].loyal), (None, false));
     }
 }
 
@@ -373,7 +373,7 @@ fn the_run_waits_for_a_restarted_node_whose_decision_was_cut_off() {
     let base = program("def start(me):\n me.broadcast('a')\n me.decide('b' if me.now else 'a')");
     let report = report(&format!("{base}&do=crash-1-2-1.900000-restart-1"));
     assert_eq!(
-        (report.decisions[1], report.verdict.unwrap().agreement),
+        (report.decisions[1].as_deref(), report.verdict.unwrap().agreement),
         (Some("b"), Agreement::Violated)
     );
 }
@@ -381,9 +381,13 @@ fn the_run_waits_for_a_restarted_node_whose_decision_was_cut_off() {
 #[test]
 fn a_built_in_node_catches_up_on_timers_and_rounds_after_a_restart() {
     let general = report(&format!("{FOUR}&do=1-crash-3.900000-restart-3"));
-    assert_eq!(general.decisions[1..], [Some("a"), Some("a"), Some("r")], "it heard nothing");
+    assert_eq!(
+        general.decisions[1..],
+        [Some("a".into()), Some("a".into()), Some("r".into())],
+        "it heard nothing"
+    );
     let voter = report("alg=majority&n=4&inputs=a.a.a.b&do=1-crash-3.200000-restart-3");
-    assert_eq!(voter.decisions, [Some("a"); 4]);
+    assert_eq!(voter.decisions, vec![Some("a".into()); 4]);
 }
 
 #[test]
@@ -453,7 +457,7 @@ fn a_delayed_message_arrives_later_by_the_delay() {
 #[test]
 fn a_changed_message_does_not_make_its_sender_a_traitor() {
     let report = report(&format!("{FOUR}&do=alter-0-1-1-r"));
-    assert_eq!(report.nodes[1].heard[&"r"], 1);
+    assert_eq!(report.nodes[1].heard["r"], 1);
     assert!(report.nodes.iter().all(|node| node.loyal));
 }
 
@@ -465,7 +469,7 @@ fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     let attacks = |list: &str| {
         let report = report(&format!("{FOUR}&do={list}&adv=flip"));
         assert!(!report.nodes[1].loyal);
-        report.nodes[2].heard[&"a"]
+        report.nodes[2].heard["a"]
     };
     assert_eq!(["1-turn-1", "1-turn-1.3-turn-1", "90000-turn-1"].map(attacks), [2, 3, 3]);
     let restored = report(&format!("{FOUR}&bad=0&do=0-turn-0&adv=flip"));
@@ -477,7 +481,7 @@ fn a_general_who_becomes_a_traitor_lies_from_then_on() {
 fn listed_lies_are_used_once_their_sender_is_a_traitor() {
     let say = "say=0-3-r";
     let report = report(&format!("{FOUR}&{say}&do=0-turn-0&adv=scripted"));
-    let first = |id: usize| report.nodes[id].heard[&"r"];
+    let first = |id: usize| report.nodes[id].heard["r"];
     assert_eq!((first(1), first(2), first(3)), (1, 1, 1), "general 3 got the lie and relayed it");
     let errors = Run::begin(&format!("{FOUR}&{say}&do=2-turn-1")).expect_err("0 is loyal");
     assert_eq!(errors[0].allowed, Allowed::OfTheFaulty { sender: 0 });

@@ -114,7 +114,7 @@ def start(me):
 #[test]
 fn a_single_raft_server_is_a_majority() {
     let text = scenario(&read("www/programs/raft/program.py"), "n=1&inputs=b");
-    assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b")]);
+    assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b".into())]);
 }
 
 #[test]

@@ -225,8 +225,8 @@ fn errors_of_programs_name_their_line() {
         ("me.votes.append(1)", "NoNodeAttribute"),
         ("me.shout()", "NoNodeAttribute"),
         ("me.send(9, 'a')", "NotANode"),
-        ("me.broadcast('z')", "NotAValue"),
-        ("me.broadcast(1)", "NotAValue"),
+        ("me.decide(None)", "NotAValue"),
+        ("me.broadcast([1])", "ValueType"),
         ("me.broadcast('a', 'b')", "WrongArgument"),
         ("me.decide('a'); me.decide('b')", "Decided"),
         ("me.round = 0", "Range"),
@@ -405,7 +405,7 @@ fn after_gossip_a_program_prints_is_watched_and_names_its_error() {
 fn an_observer_ends_a_run_whose_peers_hold_one_value() {
     let program = "def end_round(me, round):\n    if round > me.id:\n        me.value = 'b'\n";
     let agreed = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed"));
-    assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b"); 3]));
+    assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b".into()); 3]));
     let cut_short = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed&rounds=2"));
     assert_eq!(cut_short.verdict.unwrap().termination, Termination::Capped);
 }
@@ -413,8 +413,8 @@ fn an_observer_ends_a_run_whose_peers_hold_one_value() {
 #[test]
 fn at_a_time_out_peers_decide_by_what_has_arrived() {
     let text = "v=1&alg=program&n=3&inputs=b.a.a";
-    assert_eq!(report(text).decisions[0], Some("a"));
-    assert_eq!(report(&format!("{text}&timeout=5")).decisions[0], Some("b"));
+    assert_eq!(report(text).decisions[0], Some("a".into()));
+    assert_eq!(report(&format!("{text}&timeout=5")).decisions[0], Some("b".into()));
 }
 
 #[test]

@@ -140,8 +140,8 @@ fn the_closed_form_equals_the_run() {
         assert_eq!(forecast.flat.decisions, said.flat.decisions, "{text}");
         assert_eq!(forecast.recursive.decisions, said.recursive.decisions, "{text}");
         for (heard, node) in forecast.heard.iter().zip(&report.nodes) {
-            assert_eq!(heard.a, node.heard[&"a"].to_string(), "{text}");
-            assert_eq!(heard.r, node.heard[&"r"].to_string(), "{text}");
+            assert_eq!(heard.a, node.heard["a"].to_string(), "{text}");
+            assert_eq!(heard.r, node.heard["r"].to_string(), "{text}");
         }
     }
 }
@@ -228,7 +228,7 @@ fn with_a_silent_commander_everybody_retreats() {
     let said = report.generals.as_ref().expect("generals");
     assert_eq!(said.recursive.decisions[1..], [Some("r"); 4]);
     assert_eq!(report.messages.sent, 12, "they relay the default to each other");
-    assert!(report.nodes.iter().skip(1).all(|node| node.heard[&"r"] == 3));
+    assert!(report.nodes.iter().skip(1).all(|node| node.heard["r"] == 3));
 }
 
 /// Clients send messages but do not vote. If all peers change at once, the result of the vote is

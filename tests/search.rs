@@ -30,7 +30,8 @@ fn harm(text: &str) -> u32 {
     let run = Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
     let report = run.report();
     let loyal = report.nodes.iter().skip(1).filter(|node| node.loyal);
-    let decisions: Vec<_> = loyal.filter_map(|node| report.decisions[node.id as usize]).collect();
+    let decisions: Vec<_> =
+        loyal.filter_map(|node| report.decisions[node.id as usize].as_deref()).collect();
     let attack = decisions.iter().filter(|value| **value == "a").count();
     let retreat = decisions.len() - attack;
     let order = report.generals.as_ref().expect("generals").order;

@@ -38,8 +38,13 @@ fn protocol(folder: &Path) -> String {
             .unwrap_or_else(|error| panic!("{name}/algorithm.json, defaults: {error}"));
     let defaults = Vec::from_iter(defaults);
     let text = read("program.py").replace("\r\n", "\n");
+    let votes = if json("algorithm.json")["after_gossip"] == true {
+        format!("Some(&Votes::Library({text:?}))")
+    } else {
+        "None".into()
+    };
     format!(
         "InPython {{ algorithm: &Algorithm {{ name: {name:?}, ..ALGORITHM }}, \
-         title: Some({title:?}), defaults: &{defaults:?}, text: {text:?} }}"
+         title: Some({title:?}), defaults: &{defaults:?}, text: {text:?}, votes: {votes} }}"
     )
 }

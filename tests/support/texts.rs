@@ -59,6 +59,9 @@ fn value(pick: &mut Pick, param: &Param, n: u32) -> String {
         ParamType::Ids => list(pick, id),
         ParamType::Numbers { .. } => list(pick, small),
         ParamType::Values => list(pick, |pick| pick.one_of(&["a", "b", "c"]).into()),
+        ParamType::Literals => {
+            pick.one_of(&["a.b.a.b", "3.7.5.-1", "shuffled", "[(1,'x'),2.5,'y',True]"]).into()
+        }
         ParamType::Edges => list(pick, |pick| format!("{}-{}", id(pick), id(pick))),
         ParamType::Paths => {
             list(pick, |pick| format!("0-{}-{}", id(pick), pick.one_of(&["a", "x"])))

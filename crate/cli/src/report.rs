@@ -1,10 +1,8 @@
 //! Prints a run: its result as text for people, or its trace as CSV.
 
 use crate::sentences::visible;
-use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE, Trace};
-use bivouac::{
-    Alphabet, Answer, Generals, NodeReport, Preview, Printed, Report, Run, Value, Verdict,
-};
+use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
+use bivouac::{Answer, Generals, NodeReport, Preview, Printed, Report, Run, Value, Verdict};
 use std::io::{self, Write};
 
 /// Prints a finished run below a heading. If its program failed, there is only what that printed.
@@ -36,7 +34,7 @@ fn counted(count: u64, one: &str, many: &str) -> String {
 }
 
 fn of_generals(report: &Report, generals: &Generals, out: &mut dyn Write) -> io::Result<()> {
-    let total = |value| report.nodes.iter().map(|node| node.heard[&value]).sum::<u32>();
+    let total = |value: &str| report.nodes.iter().map(|node| node.heard[value]).sum::<u32>();
     writeln!(
         out,
         "plan {}, heard {} attack and {} retreat, {} sent, {} delivered, {}",
@@ -55,9 +53,9 @@ fn of_generals(report: &Report, generals: &Generals, out: &mut dyn Write) -> io:
             "{:>7}  {:<7}  {:>6}  {:>7}  {:<7}  {:<7}  {}",
             node.id,
             loyalty(node),
-            node.heard[&"a"],
-            node.heard[&"r"],
-            order_name(node.decision),
+            node.heard["a"],
+            node.heard["r"],
+            order_name(node.decision.as_deref()),
             order_name(generals.recursive.decisions[index]),
             order_name(generals.flat.decisions[index]),
         )?;
@@ -87,9 +85,14 @@ fn of_voters(report: &Report, verdict: Verdict, run: &Run, out: &mut dyn Write) 
     }
     writeln!(out, "peer  loyal    decides  heard")?;
     for node in &report.nodes {
-        let heard = node.heard.iter().map(|(value, count)| format!("{value} {count}"));
+        let heard = node.heard.iter().map(|(value, count)| {
+            format!(
+                "{value}{} {count}",
+                if value.starts_with(char::is_lowercase) { "" } else { ":" }
+            )
+        });
         let heard = heard.collect::<Vec<_>>().join(", ");
-        let decision = node.decision.unwrap_or("-");
+        let decision = node.decision.as_deref().unwrap_or("-");
         writeln!(out, "{:>4}  {:<7}  {decision:<7}  {heard}", node.id, loyalty(node))?;
     }
     Ok(())
@@ -134,13 +137,15 @@ fn order_name(value: Option<&str>) -> &'static str {
 }
 
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
-pub(crate) fn events_csv(trace: &Trace, alphabet: Alphabet, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "row,time,kind,node,peer,message,cause,value,round,message_kind,fields")?;
+    let (trace, names) = (run.trace(), run.value_names());
     let rows = trace.rows();
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
     for row in 0..rows.time.len() {
         let value = rows.value[row];
-        let known = (value != NO_VALUE).then(|| alphabet.name(Value(value)));
+        let known =
+            (value != NO_VALUE).then(|| cell(&run.scenario().value_name(&names, Value(value))));
         writeln!(
             out,
             "{row},{},{},{},{},{},{},{},{},{},{}",

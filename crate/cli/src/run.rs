@@ -167,7 +167,7 @@ fn write_run(
             writeln!(out)
         }
         Format::States => report::changes_csv(run.trace().changes(), out),
-        Format::Csv => report::events_csv(run.trace(), run.scenario().alphabet(), out),
+        Format::Csv => report::events_csv(run, out),
         Format::Trace => out.write_all(&run.take()),
     }
 }

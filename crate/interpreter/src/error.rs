@@ -294,6 +294,18 @@ pub enum Problem {
         /// The values.
         values: String,
     },
+    /// A value has the wrong type, or is too long.
+    ValueType {
+        /// What was given.
+        found: String,
+        /// The most characters.
+        most: u32,
+    },
+    /// A run has too many different values.
+    TooManyValues {
+        /// The limit.
+        most: u32,
+    },
     /// The signature is forged.
     NotSigned {
         /// The value.

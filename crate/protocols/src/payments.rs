@@ -80,6 +80,10 @@ impl Protocol for Gossip {
         Config::new(config::configure(reader, participants, None))
     }
 
+    fn normalize(&self, reader: &mut ParamReader) {
+        program::normalize_then(reader);
+    }
+
     fn map_config(
         &self,
         config: &Config,

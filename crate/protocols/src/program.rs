@@ -17,19 +17,22 @@ mod signatures;
 mod watch;
 
 pub use params::{End, ProgramConfig, Promise};
+pub(crate) use payment_votes::normalize_then;
 
 use crate::protocol::cost::Cost;
-use crate::protocol::properties::{Condition, Validity, decided_among};
+use crate::protocol::properties::{Condition, Validity, decided_among, deciders};
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{
     Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
     ProtocolRun, RunTraits, STEP, Scenario, Speed, ValidDecision,
 };
+use bivouac_interpreter::Arguments;
 use bivouac_scenario::params::{Fallback, Param};
 use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader, escape, step_lie_error};
-use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
 use bivouac_sim::trace::{EventKind, Record};
 use bivouac_sim::{NodeId, Value};
+use payment_votes::Votes;
 
 /// An algorithm in Python.
 pub(super) struct InPython {
@@ -40,11 +43,18 @@ pub(super) struct InPython {
     defaults: &'static [(&'static str, &'static str)],
     /// The program that runs unless the scenario has one.
     text: &'static str,
+    /// How it decides about payments after gossip, if it can.
+    votes: Option<&'static Votes>,
 }
 
 /// The algorithm that a reader writes.
-pub(super) static OWN_PROGRAM: InPython =
-    InPython { algorithm: &ALGORITHM, title: None, defaults: &[], text: params::FIRST };
+pub(super) static OWN_PROGRAM: InPython = InPython {
+    algorithm: &ALGORITHM,
+    title: None,
+    defaults: &[],
+    text: params::FIRST,
+    votes: Some(&Votes::Own),
+};
 
 /// One algorithm for each folder of `www/programs`. `build.rs` writes the list.
 pub(super) static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
@@ -96,6 +106,26 @@ fn nobody_lies(scenario: &Scenario) -> bool {
     matches!(adversary.strategy, Strategy::Honest | Strategy::Crash | Strategy::Scripted)
         && adversary.script.values().all(Option::is_none)
         && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
+}
+
+/// Whether a fault gives a message a value as a literal, which the scenario need not have.
+fn sets_literal_value(entry: &ScheduleEntry) -> bool {
+    let (ScheduleEntry::At(_, Action::Inject(.., fields))
+    | ScheduleEntry::On(_, MessageFault::Alter(_, fields))) = entry
+    else {
+        return false;
+    };
+    Arguments::parse(fields)
+        .is_some_and(|given| given.named.iter().any(|(name, _)| name == "value"))
+}
+
+/// Whether the values are letters, and a correct node decided something else that no fault sent.
+/// That is probably a mistake, such as `'A'` for `'a'`.
+fn decides_unknown_value(scenario: &Scenario, decisions: &[Option<Value>]) -> bool {
+    let mut decided = deciders(scenario).filter_map(|node| decisions[node as usize]);
+    scenario.domain.is_none()
+        && decided.any(|value| value.0 >= scenario.values)
+        && !scenario.schedule.iter().any(sets_literal_value)
 }
 
 impl Protocol for InPython {
@@ -150,6 +180,8 @@ impl Protocol for InPython {
         let honest = (0..scenario.n).filter(counts).map(|node| inputs[node as usize]);
         let honest: Vec<Value> = honest.collect();
         match scenario.config::<ProgramConfig>().promise {
+            Promise::Any => Validity::Vacuous,
+            _ if decides_unknown_value(scenario, decisions) => Validity::Violated,
             Promise::Sender | Promise::Order if scenario.is_honest(SENDER) => {
                 decided_among(scenario, decisions, &inputs[..1])
             }
@@ -187,7 +219,7 @@ impl Protocol for InPython {
     }
 
     fn payment_votes(&self) -> Option<&'static dyn PaymentVotes> {
-        self.title.is_none().then_some(&payment_votes::Votes)
+        self.votes.map(|votes| votes as &dyn PaymentVotes)
     }
 
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {

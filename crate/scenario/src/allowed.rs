@@ -80,6 +80,11 @@ pub enum Allowed {
         /// The greatest entry.
         last: String,
     },
+    /// A list with one value for each node.
+    OneValueEach {
+        /// How many nodes.
+        count: u32,
+    },
     /// So many numbers, not all of them 0.
     Shares {
         /// How many.

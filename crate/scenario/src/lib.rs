@@ -17,6 +17,7 @@ mod script;
 mod settings;
 mod text;
 pub mod unicode;
+mod value_table;
 mod values;
 
 pub use allowed::Allowed;
@@ -28,4 +29,5 @@ pub use schedule::text as entry_text;
 pub use script::{Lie, step_lie_error, text as script_text, vote_lie_error};
 pub use settings::Settings;
 pub use text::{Source, TEXT_MAX, checksum, escape, repaired};
+pub use value_table::{ValueName, ValueTable};
 pub use values::{ATTACK, Alphabet, RETREAT};

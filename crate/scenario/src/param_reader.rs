@@ -7,6 +7,7 @@ use crate::error::InputError;
 use crate::param_types::{ParamType, ParamValue};
 use crate::script::{self, LIES_MAX, Lie};
 use crate::settings::Settings;
+use crate::value_table::{letters_of, parse_list};
 use crate::{Alphabet, network};
 use bivouac_sim::adversary::Script;
 use bivouac_sim::network::topology::Graph;
@@ -268,8 +269,12 @@ impl ParamReader<'_> {
         peers.into_iter().chain((n..n + clients).map(drawn)).collect()
     }
 
-    fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
-        let Some(ParamValue::Values(listed)) = self.settings.get("inputs") else { return None };
+    pub(crate) fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
+        let listed = match self.settings.get("inputs")? {
+            ParamValue::Values(listed) => listed,
+            ParamValue::Text(text) => letters_of(&parse_list(&text)?)?,
+            _ => return None,
+        };
         let fits = listed.len() == n as usize && listed.iter().all(|value| value.0 < values);
         if !fits {
             let last = Alphabet::Letters.name(Value(values - 1)).into();

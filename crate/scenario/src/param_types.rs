@@ -4,11 +4,15 @@ use crate::allowed::Allowed;
 use crate::error::{InputError, Reason};
 use crate::script::{self, Lie};
 use crate::text::{escape, escape_item, unescape, with_safe_end};
+use crate::value_table::{SHUFFLED, parse_list};
 use crate::{Alphabet, labels};
 use bivouac_sim::network::RoundTrip;
 use bivouac_sim::{NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
+
+/// The most characters of a list of values.
+const LITERALS_MAX: usize = 40_000;
 
 /// What a parameter's value may be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -58,6 +62,8 @@ pub enum ParamType {
     Downtimes,
     /// Values, split by dots.
     Values,
+    /// Values of a program: letters or integers split by dots, a list of Python, or `shuffled`.
+    Literals,
     /// Whole numbers, split by dots.
     Numbers {
         /// The greatest.
@@ -157,6 +163,9 @@ impl ParamType {
                 items(whole).map(downtime).collect::<Option<_>>().map(ParamValue::Downtimes)
             }
             Self::Values => items(whole).map(value).collect::<Option<_>>().map(ParamValue::Values),
+            Self::Literals => labels::checked(whole, LITERALS_MAX)
+                .filter(|text| ["", SHUFFLED].contains(&&**text) || parse_list(text).is_some())
+                .map(ParamValue::Text),
             Self::Numbers { max } => {
                 let small = |text| number(text, 0, u64::from(max)).map(|number| number as u32);
                 items(whole).map(small).collect::<Option<_>>().map(ParamValue::Numbers)

@@ -66,9 +66,9 @@ pub enum Group {
 /// The order of keys in a canonical text. Checksums and old links depend on it, so no key may ever
 /// change its place. A key that is not listed comes before `seed`, in the order of declaration.
 const ORDER: &str = "
-    v c e req alg n clients bad t t_pm pick m order values inputs share_pm mode f coin rule tie
-    update stop stable after rounds adv say topo p_pm p_ppm links degree rewire_pm attach edges
-    topo_seed order_seed messengers delay jitter_pm loss_pm miss timeout
+    v c e req alg n clients bad t t_pm pick m order values domain inputs share_pm mode f coin
+    rule tie update stop stable after rounds adv say topo p_pm p_ppm links degree rewire_pm
+    attach edges topo_seed order_seed messengers delay jitter_pm loss_pm miss timeout
     gossip fanout ttl pull_every pull_after pull_after_sd known sign validate client ties
     produce_from produce_every produce_count produce_fanout balance overdraft
     mine mine_mean mine_sd power winners leader valid block_max block_fanout block_ttl confirm shop

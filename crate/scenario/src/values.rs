@@ -1,6 +1,8 @@
 //! The names of values in a scenario's text.
 
+use crate::value_table::TABLE_MAX;
 use bivouac_sim::{NO_PROPOSAL, TAMPERED, VALUES_MAX, Value};
+use std::sync::LazyLock;
 
 /// The default order, and what silence counts as.
 pub const RETREAT: Value = Value(0);
@@ -13,13 +15,17 @@ pub const ATTACK: Value = Value(1);
 pub enum Alphabet {
     /// `r` and `a`: retreat and attack.
     Orders,
-    /// `a`, `b`, `c` and so on, and `u` for no proposal.
+    /// `a`, `b`, `c` and so on, after `h` `v9`, `v10` and so on, and `u` for no proposal.
     Letters,
 }
 
 const ORDERS: [&str; 2] = ["r", "a"];
 
 const LETTERS: [&str; VALUES_MAX as usize] = ["a", "b", "c", "d", "e", "f", "g", "h"];
+
+/// The names after the letters. Only programs have so many values.
+static NUMBERED: LazyLock<Vec<String>> =
+    LazyLock::new(|| (LETTERS.len() + 1..=TABLE_MAX).map(|number| format!("v{number}")).collect());
 
 impl Alphabet {
     /// The names, by number.
@@ -35,6 +41,7 @@ impl Alphabet {
         match value {
             NO_PROPOSAL => "u",
             TAMPERED => "t",
+            Value(index @ VALUES_MAX..) => &NUMBERED[usize::from(index - VALUES_MAX)],
             _ => self.names()[usize::from(value.0)],
         }
     }
@@ -43,6 +50,10 @@ impl Alphabet {
     pub fn value(self, name: &str) -> Option<Value> {
         if self == Self::Letters && name == "u" {
             return Some(NO_PROPOSAL);
+        }
+        if self == Self::Letters && name.starts_with('v') {
+            let index = NUMBERED.iter().position(|known| known == name)?;
+            return Some(Value(VALUES_MAX + index as u8));
         }
         let index = self.names().iter().position(|&known| known == name)?;
         Some(Value(index as u8))

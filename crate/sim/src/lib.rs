@@ -40,5 +40,5 @@ pub const TAMPERED: Value = Value(253);
 /// The subject that a message, a row or an instance is about, by number.
 pub type SubjectId = u32;
 
-/// The most values of a run.
+/// The most values that are counted in arrays. Most runs have no others.
 pub const VALUES_MAX: u8 = 8;

@@ -24,8 +24,9 @@ pub use rounds::RoundSpan;
 pub use ticks::Ticks;
 pub use write::InterventionDetail;
 
-use crate::{NodeId, Round, VALUES_MAX, Value};
+use crate::{NodeId, Round, TAMPERED, VALUES_MAX, Value};
 use std::any::Any;
+use std::collections::BTreeMap;
 pub use verdicts::{Status, VerdictEvent, VerdictLog};
 use write::Event;
 pub(crate) use write::Sent;
@@ -269,6 +270,8 @@ pub struct Tally {
     /// How many messages with each value reached each node. Messages without a proposal do not
     /// count.
     pub heard: Vec<[u32; VALUES_MAX as usize]>,
+    /// The same for the further values.
+    heard_further: BTreeMap<(NodeId, Value), u32>,
     /// What each node decided, and in which round.
     pub decided: Vec<Option<(Value, Round)>>,
     /// How many coins each node tossed.
@@ -287,6 +290,7 @@ impl Tally {
             dropped: 0,
             rounds: 0,
             heard: vec![[0; VALUES_MAX as usize]; nodes],
+            heard_further: BTreeMap::new(),
             decided: vec![None; nodes],
             tosses: vec![0; nodes],
             handled: vec![(0, 0); nodes],
@@ -300,6 +304,15 @@ impl Tally {
         *handled = (handled.0 + 1, handled.1 + u64::from(bytes));
         if value.0 < VALUES_MAX {
             self.heard[node as usize][usize::from(value.0)] += 1;
+        } else if value < TAMPERED {
+            *self.heard_further.entry((node, value)).or_default() += 1;
         }
+    }
+
+    /// How many messages with each value reached a node. Further values are listed only if one did.
+    pub fn heard_by(&self, node: NodeId) -> impl Iterator<Item = (Value, u32)> {
+        let further = self.heard_further.range((node, Value(0))..(node, TAMPERED));
+        let first = (0..VALUES_MAX).map(Value).zip(self.heard[node as usize]);
+        first.chain(further.map(|(&(_, value), &count)| (value, count)))
     }
 }

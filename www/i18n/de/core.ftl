@@ -88,6 +88,10 @@ core-allowed =
         Tick und ein späterer Tick
     .downtimes_up_to = Ids von 0 bis { $max }, jede nur einmal zur selben Zeit offline
     .values = Werte von a bis h mit Punkten dazwischen, zum Beispiel a.b.a
+    .literals = Buchstaben wie a.b.a, ganze Zahlen wie 3.7.5, eine Liste von Python mit Zahlen,
+        Strings und Tupeln wie [(1, 'x'), (2, 'y')] oder shuffled; höchstens 250 verschiedene Werte
+        mit je 200 Zeichen
+    .one_value_each = { $count } Werte, einer für jeden Knoten
     .values_up_to = Werte von a bis { $last }
     .numbers = Zahlen von 0 bis { $max } mit Punkten dazwischen
     .one_each = { $count } Einträge von { $first } bis { $last }, einer für jeden Knoten
@@ -184,6 +188,10 @@ core-allowed =
     .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }
     .not_signed = die Peers { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
         erfinden oder ändern
+    .value_type = { $found } kann kein Wert sein. Werte sind Zahlen, Strings und Tupel daraus, mit
+        höchstens { $most } Zeichen. Sende andere Daten als Feld, etwa log=[1, 2]
+    .too_many_values = Ein Lauf kann höchstens { $most } verschiedene Werte haben. Sende andere
+        Daten als Feld, etwa count=3, und speichere sie in einer anderen Variablen als me.value
     .not_a_value = { $found } ist keiner der Werte { $values }. Sende andere Daten mit einem Namen,
         etwa count=3
     .decided = Dieser Peer hat sich schon für „{ $before }“ entschieden und kann sich nicht für
@@ -227,6 +235,8 @@ core-help =
         bestätigt die Nachricht davor.
     .order = Was der Befehlshaber befiehlt: Angriff, Rückzug oder eins davon zufällig.
     .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
+    .domain = Die Werte eines Programms anstelle von Buchstaben, etwa 0.1 oder ['ja', 'nein'].
+        Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
     .inputs = Der Wert jedes Peers am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
         zufällig.
     .share_pm = Wie wahrscheinlich jeder Wert am Anfang ist, in Tausendsteln, a zuerst. Ohne Angabe
@@ -381,6 +391,7 @@ core-help =
         (unanimous), der Wert von Peer 0 (sender), der Befehl von Peer 0, wobei nur die anderen
         entscheiden (order), oder kein Commit, wenn ein ehrlicher Peer mit einem anderen Wert als a
         beginnt (commit). Ein Peer, der nur ausfällt, zählt hier als ehrlich.
+        Mit any ist jede Entscheidung erlaubt.
     .copies = Wie viele Peers dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
     .end = Wann der Lauf endet: wenn alle ehrlichen Peers sich entschieden haben, wenn nichts mehr
         zu tun ist, oder wenn nach einer Runde alle ehrlichen Peers denselben me.value halten.

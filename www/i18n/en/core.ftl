@@ -82,6 +82,10 @@ core-allowed =
         later tick
     .downtimes_up_to = ids from 0 to { $max }, each offline only once at a time
     .values = values from a to h separated by dots, such as a.b.a
+    .literals = letters such as a.b.a, integers such as 3.7.5, a list of Python with numbers,
+        strings and tuples such as [(1, 'x'), (2, 'y')], or shuffled; at most 250 different values
+        of 200 characters each
+    .one_value_each = { $count } values, one for each node
     .values_up_to = values from a to { $last }
     .numbers = numbers from 0 to { $max } separated by dots
     .one_each = { $count } entries from { $first } to { $last }, one for each node
@@ -174,6 +178,10 @@ core-allowed =
     .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }
     .not_signed = the peers { $signers } have not signed { $value }. Nobody can invent or change a
         signature
+    .value_type = { $found } cannot be a value. Values are numbers, strings and tuples of these,
+        with at most { $most } characters. Send other data as a field, such as log=[1, 2]
+    .too_many_values = a run can have at most { $most } different values. Send other data as a
+        field, such as count=3, and keep it in another variable than me.value
     .not_a_value = { $found } is not one of the values { $values }. Send other data by name, such as
         count=3
     .decided = this peer has already decided “{ $before }” and cannot decide “{ $now }”
@@ -215,6 +223,8 @@ core-help =
         message before it.
     .order = What the commander orders: attack, retreat, or one of them at random.
     .values = How many values there are to choose from: a, b, c and so on.
+    .domain = The values of a program in place of letters, such as 0.1 or ['yes', 'no']. Random
+        inputs, coins and Byzantine nodes choose among them.
     .inputs = The value of each peer at the start, in the order of the ids. Without them, the values
         are random.
     .share_pm = How likely each value is at the start, in thousandths, beginning with a. Without
@@ -362,6 +372,7 @@ core-help =
         the value of peer 0 (sender), the order of peer 0, where only the others decide (order), or
         no commit if an honest peer starts with another value than a (commit). A peer that only
         crashes counts as honest here.
+        With any, every decision is allowed.
     .copies = How many peers have the same number. In the ring of six there are two of each.
     .end = When the run ends: when all honest peers have decided, when nothing is left to do, or
         when all honest peers hold the same me.value after a round.

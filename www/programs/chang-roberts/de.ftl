@@ -11,5 +11,5 @@ about-chang-roberts = Leader-Wahl im Ring (Chang-Roberts)
     .assumption-3 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
 card-chang-roberts-worst-case = Leader-Wahl im Ring
-    .text = Nur die größte Kennung, F, läuft um den ganzen Ring. Diese Reihenfolge ist der
+    .text = Nur die größte Kennung, 60, läuft um den ganzen Ring. Diese Reihenfolge ist der
         schlechteste Fall: 21 Nachrichten wählen den Leader, und 6 geben ihn bekannt.

@@ -11,5 +11,5 @@ about-chang-roberts = Leader election in a ring (Chang-Roberts)
     .assumption-3 = Every message arrives, after any delay.
 
 card-chang-roberts-worst-case = Leader election in a ring
-    .text = Only the greatest identifier, F, goes round the whole ring. This order is the worst
+    .text = Only the greatest identifier, 60, goes round the whole ring. This order is the worst
         case: 21 messages elect the leader, and 6 announce it.

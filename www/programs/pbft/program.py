@@ -70,7 +70,7 @@ def change_view(me, message):
     if me.id == view % me.n and len(changes) == me.quorum:
         enter(me, view)
         changes = list(changes.values())
-        value = proved(changes) or me.input
+        value = me.input if proved(changes) is None else proved(changes)
         me.broadcast(value, kind='pre-prepare', view=view, changes=changes)
 
 def proved(changes):

@@ -16,7 +16,7 @@ def start(me):
 
 def draw_patience(me):
     # Chance decides how long a server waits for a leader. So two seldom want to lead at once.
-    me.patience = 100 + 20 * sum(factor for factor in (1, 2, 4) if me.toss() == 'a')
+    me.patience = 100 + 20 * sum(factor for factor in (1, 2, 4) if me.toss() == me.values[0])
 
 def wake(me, name):
     if me.role == 'leader':

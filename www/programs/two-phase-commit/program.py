@@ -20,5 +20,5 @@ def end_round(me, round):
         tell_result(me)
 
 def tell_result(me):
-    commits = me.votes.count('a') == me.n
-    me.broadcast('a' if commits else 'b', kind='result')
+    commits = me.votes.count(me.values[0]) == me.n
+    me.broadcast(me.values[0 if commits else 1], kind='result')

@@ -119,7 +119,11 @@ mod tests {
     fn both_obey_if_every_message_arrives() {
         for receipts in 1..=11 {
             let run = run(receipts, 0);
-            assert_eq!(run.report().decisions, [Some("a"), Some("a")], "{receipts} receipts");
+            assert_eq!(
+                run.report().decisions,
+                [Some("a".into()), Some("a".into())],
+                "{receipts} receipts"
+            );
             assert_eq!(run.trace().messages().to.len() as u32, receipts + 1);
         }
     }
@@ -139,7 +143,7 @@ mod tests {
                 );
                 assert_eq!(report.verdict.unwrap().validity, Validity::Violated);
                 let sender = lost as usize % 2;
-                assert_eq!(report.decisions[1 - sender] == Some("a"), disagree);
+                assert_eq!(report.decisions[1 - sender] == Some("a".into()), disagree);
             }
         }
     }

@@ -6,7 +6,7 @@ use super::signatures::{Signatures, Signers};
 use super::{ProgramConfig, Promise, SENDER};
 use crate::protocol::Scenario;
 use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
-use bivouac_scenario::Alphabet;
+use bivouac_scenario::ValueTable;
 use bivouac_sim::message_key::Step;
 use bivouac_sim::network::latency::ticks;
 use bivouac_sim::node::{Context, Effect};
@@ -45,8 +45,9 @@ pub(super) struct Outbox {
     nodes: u32,
     pub(super) neighbours: Vec<NodeId>,
     pub(super) input: Value,
-    /// How many values there are.
+    /// How many values the scenario has.
     pub(super) values: u8,
+    pub(super) table: Rc<RefCell<ValueTable>>,
     /// The round of the messages that it sends.
     pub(super) round: Round,
     /// The round for which `end_round` is running. A decision in this call belongs to that round.
@@ -81,6 +82,7 @@ impl Outbox {
         me: NodeId,
         neighbours: Vec<NodeId>,
         scenario: &Scenario,
+        table: Rc<RefCell<ValueTable>>,
         signatures: &Rc<RefCell<Signatures>>,
         progress: &Rc<RefCell<Progress>>,
     ) -> Self {
@@ -95,6 +97,7 @@ impl Outbox {
             neighbours,
             input,
             values: scenario.values,
+            table,
             round: 1,
             ending: None,
             sent: (0, BTreeMap::new()),
@@ -151,15 +154,12 @@ impl Outbox {
 
     /// The value that a program names.
     fn value(&self, data: &Data) -> Result<Value, Problem> {
-        let known = match data {
-            Data::None => Some(NO_PROPOSAL),
-            Data::Text(name) => Alphabet::Letters.value(name).filter(|value| value.0 < self.values),
-            _ => None,
-        };
-        known.ok_or_else(|| Problem::NotAValue {
-            found: data.to_string(),
-            values: Alphabet::Letters.names()[..usize::from(self.values)].join(", "),
-        })
+        self.table.borrow_mut().intern(data)
+    }
+
+    /// How a program sees a value.
+    pub(super) fn data(&self, value: Value) -> Data {
+        self.table.borrow().data(value)
     }
 
     /// The value that a program names, and who signed it. A message or a signed value has both.
@@ -179,11 +179,6 @@ impl Outbox {
             || Problem::NotSigned { value: field("value").to_string(), signers: names.to_string() };
         signers.map(|signers| (value, signers)).ok_or_else(forged)
     }
-}
-
-/// How a program sees a value: its letter, or `None` for no proposal.
-pub(super) fn data_of(value: Value) -> Data {
-    if value == NO_PROPOSAL { Data::None } else { Alphabet::Letters.name(value).into() }
 }
 
 /// How a program sees who signed a value.
@@ -313,8 +308,8 @@ impl NodeHost<'_> {
         method: &str,
         mut arguments: Arguments,
     ) -> Result<(), Problem> {
-        let value = arguments.take(method, "value").unwrap_or(Data::None);
-        let (value, signers) = self.outbox.signed(&value)?;
+        let data = arguments.take(method, "value").unwrap_or(Data::None);
+        let (value, signers) = self.outbox.signed(&data)?;
         let fields = std::mem::take(&mut arguments.named);
         arguments.end(method)?;
         if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
@@ -322,6 +317,10 @@ impl NodeHost<'_> {
         }
         let budget = self.budget();
         let fields = Fields::new(fields, receivers.len(), budget.clone())?;
+        let differs =
+            !matches!(data, Data::Text(_) | Data::Record(..)) && data != self.outbox.data(value);
+        budget.allocate(if differs { data.bytes() } else { 0 })?;
+        let exact = differs.then(|| Rc::new(data));
         for &to in receivers {
             budget.allocate(16 * signers.len() as u64)?;
             if to == self.outbox.me {
@@ -332,8 +331,16 @@ impl NodeHost<'_> {
             let step = self.outbox.step(to);
             let (fields, signers) = (fields.clone(), signers.clone());
             let signatures = self.outbox.signatures.clone();
-            let message =
-                ProgramMessage { step, value, fields, signers, signatures, forged: false };
+            let message = ProgramMessage {
+                step,
+                value,
+                exact: exact.clone(),
+                table: self.outbox.table.clone(),
+                fields,
+                signers,
+                signatures,
+                forged: false,
+            };
             self.cx.send(to, message);
         }
         Ok(())
@@ -343,7 +350,7 @@ impl NodeHost<'_> {
         let (value, before) = self.outbox.signed(data)?;
         let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
         self.budget().allocate(ROW_BYTES + 4 * signers.len() as u64)?;
-        let fields = [("value", data_of(value)), ("signers", names_of(&signers))];
+        let fields = [("value", self.outbox.data(value)), ("signers", names_of(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
         Ok(Data::Record("signed value", fields.into()))
     }
@@ -360,13 +367,13 @@ impl NodeHost<'_> {
     fn decide(&mut self, data: &Data) -> Result<(), Problem> {
         let value = self.outbox.value(data)?;
         if value == NO_PROPOSAL {
-            let values = Alphabet::Letters.names()[..usize::from(self.outbox.values)].join(", ");
+            let values = self.outbox.table.borrow().names().join(", ");
             return Err(Problem::NotAValue { found: data.to_string(), values });
         }
         match self.outbox.decided {
             Some(before) if before == value => {}
             Some(before) => {
-                let name = |value| Alphabet::Letters.name(value).to_owned();
+                let name = |value| self.outbox.data(value).to_text();
                 return Err(Problem::Decided { before: name(before), now: name(value) });
             }
             None => {
@@ -389,7 +396,7 @@ impl NodeHost<'_> {
         let before = if self.outbox.tosses.0 == round { self.outbox.tosses.1 } else { 0 };
         self.outbox.tosses = (round, before + 1);
         let counters = [u64::from(round), u64::from(self.outbox.me), before];
-        data_of(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
+        self.outbox.data(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
     }
 
     /// The number of the timer with a name, if it was ever set.

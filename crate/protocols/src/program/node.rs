@@ -1,6 +1,6 @@
 //! A node that runs a program.
 
-use super::host::{NodeHost, OWN_FIELDS, Outbox, Progress, data_of, names_of};
+use super::host::{NodeHost, OWN_FIELDS, Outbox, Progress, names_of};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers};
 use super::{End, ProgramConfig};
@@ -9,6 +9,7 @@ use crate::neighbours::slot;
 use crate::protocol::Scenario;
 use crate::protocol::properties::deciders;
 use bivouac_interpreter::{Argument, Arguments, Budget, Data, Machine, Problem};
+use bivouac_scenario::ValueTable;
 use bivouac_sim::fields::{self, MessageKind};
 use bivouac_sim::message_key::{MessageKey, Step};
 use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Timer};
@@ -57,11 +58,26 @@ impl Drop for Fields {
 pub(super) struct ProgramMessage {
     pub(super) step: Step,
     pub(super) value: Value,
+    /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
+    pub(super) exact: Option<Rc<Data>>,
+    pub(super) table: Rc<RefCell<ValueTable>>,
     pub(super) fields: Rc<Fields>,
     pub(super) signers: Signers,
     pub(super) signatures: Rc<RefCell<Signatures>>,
     /// Whether the value was changed to one that its signers have not signed.
     pub(super) forged: bool,
+}
+
+/// Removes `value=…` from the fields of a fault, and returns it. `None` if it cannot be a value.
+fn take_value(
+    named: &mut Vec<(String, Data)>,
+    default: Value,
+    table: &RefCell<ValueTable>,
+) -> Option<Value> {
+    match named.iter().position(|(name, _)| name == "value") {
+        Some(index) => table.borrow_mut().intern(&named.remove(index).1).ok(),
+        None => Some(default),
+    }
 }
 
 impl Message for ProgramMessage {
@@ -75,16 +91,20 @@ impl Message for ProgramMessage {
 
     fn with_value(&self, value: Value) -> Self {
         let forged = !self.signatures.borrow().are_genuine(&self.signers, value);
-        Self { value, forged, ..self.clone() }
+        let exact = self.exact.clone().filter(|_| value == self.value);
+        Self { value, exact, forged, ..self.clone() }
     }
 
     fn alter_fields(&mut self, fields: &str) -> Option<bool> {
         let mut named = self.fields.named.clone();
-        for (name, data) in Arguments::parse(fields)?.named {
+        let mut given = Arguments::parse(fields)?.named;
+        let value = take_value(&mut given, self.value, &self.table)?;
+        for (name, data) in given {
             named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
         }
-        let changed = named != self.fields.named;
+        let changed = named != self.fields.named || value != self.value;
         self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
+        *self = self.with_value(value);
         Some(changed)
     }
 
@@ -136,7 +156,14 @@ pub(super) fn nodes(
         machine: None,
         crashed: false,
         disk: shared.borrow().config.disks.get(&id).cloned(),
-        outbox: Outbox::new(id, neighbours, scenario, &signatures, &progress),
+        outbox: Outbox::new(
+            id,
+            neighbours,
+            scenario,
+            shared.borrow().values.clone(),
+            &signatures,
+            &progress,
+        ),
         config: shared.borrow().config.clone(),
         payment,
         started: 0,
@@ -216,13 +243,23 @@ impl Node for ProgramNode {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
         let MessageKey::Step(step) = key else { return None };
-        let named = Arguments::parse(fields)?.named;
+        let (mut named, table) = (Arguments::parse(fields)?.named, self.outbox.table.clone());
+        let value = take_value(&mut named, value, &table)?;
         if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return None;
         }
         let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
         let (signers, signatures) = (Signers::default(), self.outbox.signatures.clone());
-        Some(ProgramMessage { step, value, fields, signers, signatures, forged: false })
+        Some(ProgramMessage {
+            step,
+            value,
+            exact: None,
+            table,
+            fields,
+            signers,
+            signatures,
+            forged: false,
+        })
     }
 
     fn has_timer(&self, timer: Timer, name: &str) -> bool {
@@ -240,12 +277,13 @@ impl Node for ProgramNode {
     }
 
     fn receive(&mut self, from: NodeId, message: ProgramMessage, cx: &mut Context<ProgramMessage>) {
-        let ProgramMessage { step: Step { round, phase, .. }, value, fields, signers, .. } =
-            message;
+        let ProgramMessage {
+            step: Step { round, phase, .. }, value, exact, fields, signers, ..
+        } = message;
         self.outbox.record(round, from);
         let own = [
             ("sender", self.outbox.id(from)),
-            ("value", data_of(value)),
+            ("value", exact.map_or_else(|| self.outbox.data(value), Rc::unwrap_or_clone)),
             ("round", Data::from(u32::from(round))),
             ("phase", Data::from(u32::from(phase))),
             ("signers", names_of(&signers)),
@@ -320,7 +358,7 @@ impl ProgramNode {
     /// The fields that `me` has at the start.
     fn first_fields(&self) -> Vec<(&'static str, Data)> {
         let Outbox { me, ids, values, neighbours, .. } = &self.outbox;
-        let known = |value| data_of(Value(value));
+        let known = |value| self.outbox.data(Value(value));
         let mut neighbours: Vec<NodeId> = neighbours.iter().map(|node| node % ids).collect();
         neighbours.sort_unstable();
         let fields = [
@@ -328,8 +366,8 @@ impl ProgramNode {
             ("n", Data::from(*ids)),
             ("f", Data::from(self.config.f)),
             ("rounds", Data::from(u32::from(self.config.rounds))),
-            ("input", data_of(self.outbox.input)),
-            ("value", data_of(self.outbox.input)),
+            ("input", self.outbox.data(self.outbox.input)),
+            ("value", self.outbox.data(self.outbox.input)),
             ("values", Data::List((0..*values).map(known).collect())),
             ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
             ("round", Data::from(u32::from(self.outbox.round))),

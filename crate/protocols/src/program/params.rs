@@ -5,7 +5,7 @@ use crate::protocol::{Config, Participants};
 use bivouac_interpreter::{Arguments, Data, Handler, Program};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
-use bivouac_scenario::params::groups::{ANY_GRAPH, INPUTS};
+use bivouac_scenario::params::groups::{ANY_GRAPH, SHARES};
 use bivouac_scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
 use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, Topology, choice};
 use bivouac_sim::{NodeId, Round};
@@ -71,8 +71,10 @@ choice! {
         /// The same, but node 0 is a commander: only he has an input, and only the others have to
         /// decide (Lamport, Shostak, Pease 1982, IC1 and IC2).
         Order = "order",
-        /// Not `a`, if a loyal node starts with another value.
+        /// Not the first value, if a loyal node starts with another one.
         Commit = "commit",
+        /// Any value, also one that the program computes.
+        Any = "any",
     }
 }
 
@@ -95,10 +97,13 @@ const STRATEGIES: &[&str] =
 #[rustfmt::skip]
 const PARAMS: &[Param] = &[
     param("values", Algorithm, ParamType::Int { min: 2, max: 8 }, Value("2")).unit("values"),
+    param("domain", Algorithm, ParamType::Literals, Nothing),
+    param("inputs", Generals, ParamType::Literals, Nothing),
+    SHARES,
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty"),
     param("promise", Algorithm, choice(Promise::NAMES), Value("unanimous")),
     param("end", Algorithm, choice(End::NAMES), Value("decided"))
-        .needs(&[("promise", &["unanimous", "sender", "commit"])]),
+        .needs(&[("promise", &["unanimous", "sender", "commit", "any"])]),
     param("copies", Algorithm, ParamType::Int { min: 1, max: 2 }, Value("1")),
     param("adv", Generals, choice(STRATEGIES), Value("random")),
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
@@ -117,7 +122,7 @@ const GRAPH: &[Param] = &[param("topo", Network, choice(Topology::NAMES), Value(
 /// All parameters.
 pub(super) fn params() -> Vec<Param> {
     let other_graphs = ANY_GRAPH.iter().filter(|param| param.key != "topo").copied();
-    [PARAMS, ROUNDS_OF_VOTES, INPUTS, GRAPH].concat().into_iter().chain(other_graphs).collect()
+    [PARAMS, ROUNDS_OF_VOTES, GRAPH].concat().into_iter().chain(other_graphs).collect()
 }
 
 /// Reads the parameters, and the program, which is `text` unless the scenario has one.
@@ -131,7 +136,7 @@ pub(super) fn configure(
     }
     let promise = Promise::named(reader.word("promise"));
     let end = if promise == Promise::Order {
-        let others = ["promise=unanimous", "promise=sender", "promise=commit"];
+        let others = ["promise=unanimous", "promise=sender", "promise=commit", "promise=any"];
         reader.only_with("end", &others.map(Into::into));
         End::Quiet
     } else {

@@ -10,10 +10,10 @@ use crate::protocol::{
     ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun, Scenario, monitor,
 };
 use bivouac_interpreter::{Budget, Error, Problem};
-use bivouac_scenario::InputError;
+use bivouac_scenario::{InputError, ValueName, ValueTable};
 use bivouac_sim::engine::{Engine, Instance, Nodes, World};
 use bivouac_sim::trace::{Record, VerdictLog};
-use bivouac_sim::{NO_PROPOSAL, NodeId, Tick};
+use bivouac_sim::{NodeId, Tick, Value};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -30,6 +30,7 @@ const PRINTED_BYTES: u64 = 32;
 #[derive(Debug)]
 pub(super) struct Shared {
     pub(super) config: Rc<ProgramConfig>,
+    pub(super) values: Rc<RefCell<ValueTable>>,
     output: Output,
     pub(super) budget: Budget,
     /// How many timers all nodes have set so far.
@@ -38,9 +39,10 @@ pub(super) struct Shared {
 }
 
 impl Shared {
-    fn new(config: &ProgramConfig) -> Rc<RefCell<Self>> {
+    fn new(config: &ProgramConfig, values: ValueTable) -> Rc<RefCell<Self>> {
         Rc::new(RefCell::new(Self {
             config: Rc::new(config.clone()),
+            values: Rc::new(RefCell::new(values)),
             output: Output::default(),
             budget: Budget::default(),
             timers_set: 0,
@@ -81,11 +83,16 @@ fn instance(scenario: &Scenario) -> Instance {
     }
 }
 
-/// Starts the program once for each contested payment.
-pub(super) fn about_payments(contested: &ContestedPayments, world: World) -> Box<Engine> {
-    let shared = Shared::new(contested.scenario.config());
+/// Starts the program once for each contested payment. Peers without a version start with `none`.
+pub(super) fn about_payments(
+    contested: &ContestedPayments,
+    world: World,
+    none: Value,
+) -> Box<Engine> {
+    let versions = ValueTable::letters(contested.scenario.values).closed();
+    let shared = Shared::new(contested.scenario.config(), versions);
     let about = |payment: &ContestedPayment| {
-        let scenario = contested.scenario_about(payment, NO_PROPOSAL);
+        let scenario = contested.scenario_about(payment, none);
         let nodes = nodes(&scenario, Some(payment.id), &shared);
         (instance(&scenario).about(payment.id, Vec::new()), nodes)
     };
@@ -111,7 +118,9 @@ pub(super) struct ProgramRun {
 impl ProgramRun {
     pub(super) fn begin(scenario: &Scenario, record: Record) -> Self {
         let config: &ProgramConfig = scenario.config();
-        let nodes = nodes(scenario, None, &Shared::new(config));
+        let letters = || ValueTable::letters(scenario.values);
+        let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
+        let nodes = nodes(scenario, None, &Shared::new(config, values));
         let mut engine = scenario.engine(instance(scenario), nodes, record);
         if config.end == End::Decided {
             Engine::end_when_all_decided(&mut *engine, scenario.n);
@@ -128,6 +137,11 @@ impl ProtocolRun for ProgramRun {
     fn advance(&mut self, budget: u32) -> bool {
         let engine: &mut Engine = &mut *self.engine;
         engine.advance(budget)
+    }
+
+    fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
+        let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
+        node.shared.borrow().values.borrow().names()
     }
 
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {

@@ -7,7 +7,7 @@
 use super::run::ProgramRun;
 use crate::protocol::analyses::{Goal, SearchProgress, SearchReport, SearchSteps};
 use crate::protocol::properties::{Agreement, Termination, Validity, deciders};
-use crate::protocol::report::{Named, Report, RunFault, report};
+use crate::protocol::report::{Report, RunFault, report};
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::{Allowed, InputError, Lie, script_text};
@@ -152,9 +152,9 @@ fn harm(scenario: &Scenario, report: &Report, goal: Goal) -> Option<u32> {
 
 /// How many loyal nodes did not decide what most of them decided.
 fn apart(scenario: &Scenario, report: &Report) -> u32 {
-    let decisions: Vec<Named> =
-        deciders(scenario).map(|node| report.decisions[node as usize]).collect();
-    let same = |one: &Named| decisions.iter().filter(|other| *other == one).count();
+    let decisions: Vec<Option<&str>> =
+        deciders(scenario).map(|node| report.decisions[node as usize].as_deref()).collect();
+    let same = |one: &Option<&str>| decisions.iter().filter(|other| *other == one).count();
     let most = decisions.iter().filter(|one| one.is_some()).map(same).max().unwrap_or(0);
     (decisions.len() - most) as u32
 }

@@ -9,6 +9,7 @@ mod network;
 
 use super::{RunTraits, Scenario};
 use crate::EVENT_NAMES;
+use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::{
@@ -73,8 +74,10 @@ pub struct Header {
     pub round_spans: Vec<RoundSpan>,
     /// Each change of a verdict, by time; empty if a program failed.
     pub verdicts: Vec<VerdictEvent>,
-    /// The names of the values, by number.
-    pub values: &'static [&'static str],
+    /// The names of the values, by number: letters, or literals of Python.
+    pub values: Vec<ValueName>,
+    /// How many of them the scenario has. A program computed the others.
+    pub scenario_values: u8,
     /// The names of the kinds of row, by number.
     pub kinds: &'static [&'static str],
     /// The names of the outcomes of a message, by number.
@@ -165,6 +168,7 @@ pub struct Column {
 pub fn encode(
     scenario: &Scenario,
     trace: &Trace,
+    values: Vec<ValueName>,
     round_spans: Vec<RoundSpan>,
     verdicts: Vec<VerdictEvent>,
     out: &mut impl Sink,
@@ -211,7 +215,8 @@ pub fn encode(
         columns.push(("signatures", "node", Data::Nodes(signers)));
     }
     let (tables, size) = layout(&columns);
-    let header = serde_json::to_vec(&header(scenario, trace, round_spans, verdicts, tables));
+    let header =
+        serde_json::to_vec(&header(scenario, trace, values, round_spans, verdicts, tables));
     join(&header.expect("a header is plain data"), &columns, size, out);
 }
 
@@ -232,6 +237,7 @@ fn changes(changes: &Changes) -> Vec<Named<'_>> {
 fn header(
     scenario: &Scenario,
     trace: &Trace,
+    values: Vec<ValueName>,
     round_spans: Vec<RoundSpan>,
     verdicts: Vec<VerdictEvent>,
     tables: BTreeMap<&'static str, Table>,
@@ -259,7 +265,8 @@ fn header(
         rounds: trace.tally().rounds.into(),
         round_spans,
         verdicts,
-        values: &scenario.alphabet().names()[..usize::from(scenario.values)],
+        values,
+        scenario_values: scenario.values,
         kinds: &EVENT_NAMES,
         outcomes: &OUTCOME_NAMES,
         message_kinds: trace.descriptions().kinds.clone(),

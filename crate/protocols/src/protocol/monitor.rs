@@ -115,8 +115,8 @@ pub(crate) fn check_decisions(
     let verdict = judge(&now.values);
     let if_all_decide = |value| judge(&vec![value; now.values.len()]).validity;
     let [agreement, mut validity, termination] = statuses(verdict, now.is_final);
-    // If even a unanimous decision is neither valid nor invalid, no decision to come will be.
-    if if_all_decide(Some(Value(0))) == Validity::Vacuous {
+    // If even a unanimous decision is neither valid nor invalid, no decision to come will be valid.
+    if validity.1 != Status::Violated && if_all_decide(Some(Value(0))) == Validity::Vacuous {
         validity.1 = Status::Vacuous;
     }
     let invalid = || now.nodes_with(|value| if_all_decide(value) == Validity::Violated);

@@ -7,7 +7,7 @@ use super::properties::{Condition, conditions};
 use super::report::Named;
 use super::run::refusal;
 use super::{RunTraits, Scenario};
-use bivouac_scenario::{InputError, Notice, Source};
+use bivouac_scenario::{InputError, Notice, Source, ValueName};
 use bivouac_sim::network::Downtime;
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
@@ -55,7 +55,7 @@ pub struct Valid {
     /// The commander's order before any lie, among generals.
     pub order: Named,
     /// What each participant and client holds at the start; empty if the protocol has no inputs.
-    pub inputs: Vec<&'static str>,
+    pub inputs: Vec<ValueName>,
     /// The seed, as text, because JavaScript has no such large numbers.
     pub seed: String,
     /// The moment at which to open the run, as text.
@@ -140,6 +140,7 @@ pub fn preview(text: &str, source: Source) -> Preview {
 
 fn valid(scenario: &Scenario) -> Valid {
     let name = |value: Value| scenario.alphabet().name(value);
+    let value_names = scenario.value_names();
     let command = scenario.protocol.command(scenario);
     let analyses = scenario.protocol.algorithm().analyses;
     let too_large = refusal(scenario, Record::Everything).is_some();
@@ -155,7 +156,11 @@ fn valid(scenario: &Scenario) -> Valid {
         m: command.map(|command| command.depth),
         bad: scenario.faulty.clone(),
         order: command.map(|command| name(command.order)),
-        inputs: scenario.inputs.iter().map(|&value| name(value)).collect(),
+        inputs: scenario
+            .inputs
+            .iter()
+            .map(|&value| scenario.value_name(&value_names, value))
+            .collect(),
         seed: scenario.seed.to_string(),
         at: scenario.at.map(|at| at.to_string()),
         title: scenario.title.clone(),
@@ -223,6 +228,11 @@ fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let rules = [
         ("p_pm", "p_ppm", settings.has("p_ppm")),
         ("share_pm", "inputs", settings.has("inputs") && no_clients),
+        (
+            "values",
+            if settings.has("domain") { "domain" } else { "inputs" },
+            scenario.domain.is_some(),
+        ),
         ("topo_seed", "topo", is_fixed && no_clients),
         ("bandwidth_sd", "bandwidth", settings.word("bandwidth").is_some()),
     ];

@@ -3,7 +3,7 @@
 use super::properties::{self, Agreement, Termination, Validity};
 use super::{ProtocolRun, Scenario};
 use crate::ledger::ItemId;
-use bivouac_scenario::{InputError, entry_text};
+use bivouac_scenario::{InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
@@ -35,7 +35,7 @@ pub struct Report {
     pub verdict: Option<Verdict>,
     /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
     /// what each node held when all loyal ones held the same.
-    pub decisions: Vec<Named>,
+    pub decisions: Vec<Option<ValueName>>,
     /// One entry for each node.
     pub nodes: Vec<NodeReport>,
     /// Further measures by name.
@@ -186,10 +186,10 @@ pub struct NodeReport {
     /// end.
     pub loyal: bool,
     /// What it decided.
-    pub decision: Named,
+    pub decision: Option<ValueName>,
     /// How many messages with each value reached it.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
-    pub heard: BTreeMap<&'static str, u32>,
+    pub heard: BTreeMap<ValueName, u32>,
 }
 
 /// The decisions by one of two rules.
@@ -258,6 +258,7 @@ pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         let missed = interventions.outcomes().filter(|(_, outcome)| outcome.is_err());
         measures.insert("missed_interventions", missed.count() as u64);
     }
+    let nodes = nodes(scenario, trace, &decisions, &run.value_names(scenario));
     let report = Report {
         scenario: scenario.text(),
         engine: crate::MAJOR_VERSION,
@@ -269,8 +270,8 @@ pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         measures,
         instances,
         interventions: fault_reports(scenario, interventions),
-        decisions: names(scenario, &decisions),
-        nodes: nodes(scenario, trace, &decisions),
+        decisions: nodes.iter().map(|node| node.decision.clone()).collect(),
+        nodes,
         generals,
         output,
     };
@@ -291,14 +292,19 @@ fn counts(trace: &Trace) -> Counts {
     }
 }
 
-fn nodes(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> Vec<NodeReport> {
-    let alphabet = scenario.alphabet();
-    let known = &alphabet.names()[..usize::from(scenario.values)];
-    let heard = |node: usize| known.iter().copied().zip(trace.tally().heard[node]).collect();
+fn nodes(
+    scenario: &Scenario,
+    trace: &Trace,
+    decisions: &[Option<Value>],
+    names: &[ValueName],
+) -> Vec<NodeReport> {
+    let named =
+        |(value, count): (Value, u32)| Some((names.get(usize::from(value.0))?.clone(), count));
+    let heard = |id: usize| trace.tally().heard_by(id as NodeId).filter_map(named).collect();
     let node = |id: usize| NodeReport {
         id: id as NodeId,
         loyal: scenario.is_honest(id as NodeId),
-        decision: decisions[id].map(|value| alphabet.name(value)),
+        decision: decisions[id].map(|value| scenario.value_name(names, value)),
         heard: heard(id),
     };
     (0..decisions.len()).map(node).collect()

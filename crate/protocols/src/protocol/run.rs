@@ -5,7 +5,7 @@ use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
 use super::encode::{Sink, encode};
 use super::report::{Report, report};
 use super::{Analyses, ProtocolReport, Scenario, ValidDecision, monitor};
-use bivouac_scenario::{Allowed, InputError, Reason};
+use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
 use bivouac_sim::engine::{Engine, Nodes};
 use bivouac_sim::node::Node;
 use bivouac_sim::trace::{Record, RoundSpan, Trace, VerdictEvent, VerdictLog};
@@ -81,6 +81,11 @@ impl Run {
         self.running.engine().trace()
     }
 
+    /// The names of the values so far, by number.
+    pub fn value_names(&self) -> Vec<ValueName> {
+        self.running.value_names(&self.scenario)
+    }
+
     /// The trace as one buffer, see [`crate::protocol::encode`].
     pub fn take(&self) -> Vec<u8> {
         let mut buffer = Vec::new();
@@ -90,7 +95,14 @@ impl Run {
 
     /// The same, piece by piece into a sink.
     pub fn take_into(&self, sink: &mut impl Sink) {
-        encode(&self.scenario, self.trace(), self.rounds(), self.verdicts(), sink);
+        encode(
+            &self.scenario,
+            self.trace(),
+            self.value_names(),
+            self.rounds(),
+            self.verdicts(),
+            sink,
+        );
     }
 
     /// Each change of a verdict along a finished run, by time. There are none if the rows were not
@@ -181,6 +193,10 @@ pub trait ProtocolRun {
     fn advance(&mut self, budget: u32) -> bool;
     /// The report on the run. The faulty of `scenario` are those of the whole run.
     fn report(&self, scenario: &Scenario) -> ProtocolReport;
+    /// The names of the values so far, by number.
+    fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
+        scenario.value_names()
+    }
     /// The verdicts along the run, with the same `scenario`.
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
         monitor::verdicts(scenario, self.engine().trace())

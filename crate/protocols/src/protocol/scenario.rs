@@ -8,8 +8,8 @@ use super::{Algorithm, Config, Participants, Protocol, RunTraits};
 use crate::{PARAMS, named};
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
-    ATTACK, Alphabet, InputError, Lie, Notice, ParamReader, ParamValue, RETREAT, Settings, Source,
-    TEXT_MAX, choice, random_ids, repaired,
+    ATTACK, Allowed, Alphabet, InputError, Lie, Notice, ParamReader, ParamValue, RETREAT, Settings,
+    Source, TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
 };
 use bivouac_sim::adversary::{Adversary, Behaviour, Script};
 use bivouac_sim::engine::{Engine, Faults, Instance, Nodes, Observer, World};
@@ -19,8 +19,9 @@ use bivouac_sim::node::Node;
 use bivouac_sim::omissions::Omissions;
 use bivouac_sim::schedule::ScheduleEntry;
 use bivouac_sim::trace::{Record, Trace};
-use bivouac_sim::{NodeId, Round, Tick, Value};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, VALUES_MAX, Value};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// A valid scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +40,8 @@ pub struct Scenario {
     pub(crate) config: Config,
     /// How many values there are to agree about.
     pub values: u8,
+    /// What they are, unless they are letters or orders.
+    pub domain: Option<Arc<ValueTable>>,
     /// What each participant and client holds at the start; empty where the protocol has no inputs.
     pub inputs: Vec<Value>,
     /// How messages travel.
@@ -197,7 +200,23 @@ impl Scenario {
         self.settings.algorithm()
     }
 
-    /// The names of its values.
+    /// The names of its values in reports, by number.
+    pub fn value_names(&self) -> Vec<ValueName> {
+        match &self.domain {
+            Some(domain) => domain.names(),
+            None => {
+                (0..self.values).map(|index| self.alphabet().name(Value(index)).into()).collect()
+            }
+        }
+    }
+
+    /// The name of a value, given the names of a run's values.
+    pub fn value_name(&self, names: &[ValueName], value: Value) -> ValueName {
+        let name = names.get(usize::from(value.0)).cloned();
+        name.unwrap_or_else(|| self.alphabet().name(value).into())
+    }
+
+    /// How its text calls values.
     pub fn alphabet(&self) -> Alphabet {
         self.protocol.algorithm().alphabet
     }
@@ -303,11 +322,21 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let clients = reader.optional_int("clients").unwrap_or(0) as u32;
     let seed = reader.int("seed");
     let faulty = reader.faulty(n, seed);
-    let values = reader.optional_int("values").unwrap_or(2) as u8;
     let config = protocol.configure(&mut reader, &Participants { n, faulty: &faulty, seed });
-    let inputs = reader.inputs(n, clients, values, seed);
     let Algorithm { alphabet, traits, .. } = *protocol.algorithm();
-    let lie_error = &|lie: &Lie| protocol.lie_error(lie, n, &config);
+    let (domain, inputs) =
+        traits.editable.then(|| reader.program_values(n, seed)).flatten().unzip();
+    let letters = reader.optional_int("values").unwrap_or(2) as u8;
+    let values = domain.as_ref().map_or(letters, ValueTable::count);
+    let inputs = inputs.unwrap_or_else(|| reader.inputs(n, clients, values, seed));
+    // A program gives the further indices to the values that it computes.
+    let last = Value(if traits.editable { values } else { VALUES_MAX } - 1);
+    let lie_error = &|lie: &Lie| match lie.says {
+        Some(value) if value > last && value != NO_PROPOSAL => {
+            Some(Allowed::ValuesUpTo { last: alphabet.name(last) })
+        }
+        _ => protocol.lie_error(lie, n, &config),
+    };
     let (nodes, proposals) = (n + clients, traits.proposals);
     let schedule = reader.schedule(&Limits { alphabet, proposals, lie_error, n, nodes, values });
     let script = reader.script(lie_error, (&faulty, &schedule));
@@ -326,6 +355,7 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
         protocol,
         config,
         values,
+        domain: domain.map(Arc::new),
         inputs,
         network,
         network_config,

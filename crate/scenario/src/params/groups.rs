@@ -8,11 +8,10 @@ use crate::choices::{Location, Offline, Pick, Topology};
 use crate::param_types::ParamType;
 
 /// What each peer holds at the start.
-#[rustfmt::skip]
-pub const INPUTS: &[Param] = &[
-    param("inputs", Generals, ParamType::Values, Nothing),
-    param("share_pm", Generals, ParamType::Numbers { max: 1_000 }, Nothing),
-];
+pub const INPUTS: &[Param] = &[param("inputs", Generals, ParamType::Values, Nothing), SHARES];
+
+/// How likely each value is as a random input.
+pub const SHARES: Param = param("share_pm", Generals, ParamType::Numbers { max: 1_000 }, Nothing);
 
 /// A graph in which everybody reaches everybody.
 #[rustfmt::skip]

@@ -403,7 +403,7 @@ impl Engine {
         let slot = self.nodes.forge((0, from), key, value, fields).ok_or(Missed::NotInjectable)?;
         let view = self.nodes.view(slot);
         let route = self.route(0, (from, to), to, &view);
-        let delivery = self.record_send((from, to), (slot, &view), Some((value, route)), NONE);
+        let delivery = self.record_send((from, to), (slot, &view), Some((view.value, route)), NONE);
         self.launch(0, delivery, route);
         Ok(self.message_row(EventKind::INJECT, delivery, fields))
     }
@@ -568,7 +568,10 @@ impl Engine {
         require(changed || value.is_some(), Missed::Already)?;
         if let Some(value) = value {
             self.nodes.alter(delivery.slot, value);
-            self.world.trace.say(delivery.number(&self.world.trace), value);
+        }
+        let after = self.nodes.view(delivery.slot).value;
+        if after != before {
+            self.world.trace.say(delivery.number(&self.world.trace), after);
         }
         if changed && self.world.trace.observes() {
             let Delivery { sequence, slot, .. } = delivery;
