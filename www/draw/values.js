@@ -1,9 +1,10 @@
 // How a value looks. Each has a letter and a shape as well as a colour, so that nobody needs to
 // tell colours apart. Generals choose attack or retreat; votes are about a to h, and a proposal can
-// be empty.
+// be empty. The numbers, strings and tuples of programs use the colours of a to h in turn.
 
 import { clipped, programKindOf } from '../trace/fields.js';
-import { valueName } from '../trace/votes.js';
+import { literalOf, valueName } from '../trace/votes.js';
+import { isolateName } from '../i18n/given-name.js';
 
 /** @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar'
  *   | 'ring' | 'cross'} Shape */
@@ -100,15 +101,34 @@ const KNOWN = {
   t: { letter: 'T', token: 'violated', shape: 'cross' },
 };
 
+/** The most characters of a literal in a picture. */
+const LITERAL_MAX = 14;
+
 /**
- * @param {string} value  its name in the header of the trace
+ * @param {string} value  its name
+ * @param {number} [most]  characters of a literal, which takes the place of the letter
  * @returns {ValueStyle}
  */
-export function valueStyle(value) {
-  return (
-    KNOWN[value] ?? { letter: value.slice(0, 1).toUpperCase(), token: 'ink-2', shape: 'square' }
-  );
+export function valueStyle(value, most = LITERAL_MAX) {
+  const style = KNOWN[value[0]] ?? { letter: value.toUpperCase(), token: 'ink-2', shape: 'square' };
+  const literal = literalOf(value);
+  return literal ? { ...style, letter: isolateName(clipped(literal, most)) } : style;
 }
+
+/** The text of a value in a narrow space. It gets smaller first, then shorter.
+ * @param {string} value @param {number} width @param {number} size  of the font, at most */
+export function fittedValue(value, width, size) {
+  const { length } = literalOf(value);
+  // A character is about 0.6 times as wide as the font is high.
+  const fitted = Math.min(size, Math.max(9, width / (0.6 * length)));
+  const { letter } = valueStyle(value, Math.max(1, Math.round(width / (0.6 * fitted))));
+  return { text: letter, size: fitted };
+}
+
+/** How often a value occurs: "A 3", but "7 ×3".
+ * @param {string} value @param {number | string} count @param {string} [label] */
+export const countedValue = (value, count, label = valueStyle(value).letter) =>
+  `${label} ${literalOf(value) ? '×' : ''}${count}`;
 
 /** The most characters of a kind in a picture. */
 const KIND_MAX = 20;

@@ -3,7 +3,7 @@
 // Later faults remain only in the old branch.
 
 import { listOf, paramsOf, withoutList, withParams } from '../trace/scenario.js';
-import { valueName } from '../trace/votes.js';
+import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
 /** @import { Valid } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -43,6 +43,11 @@ function messageName({ trace, index }, message) {
 function entryOf({ run, t }, fault) {
   if ('message' in fault) {
     const entry = `${fault.kind}-${messageName(run, fault.message)}`;
+    if (fault.kind === 'alter') {
+      const name = String(fault.value);
+      if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
+      return `${entry}-${valueCode(run.trace.header, name)}`;
+    }
     return 'value' in fault ? `${entry}-${fault.value}` : entry;
   }
   const entry = `${Math.floor(t)}-${fault.kind}`;
@@ -126,7 +131,8 @@ const targetOf = (lie) => lie.slice(0, lie.lastIndexOf('-'));
  */
 export function setLies(now, node, targets, value) {
   const others = listOf(now.valid.values.say).filter((lie) => !targets.includes(targetOf(lie)));
-  const lies = value === null ? [] : targets.map((target) => `${target}-${value}`);
+  const code = value && valueCode(now.run.trace.header, value);
+  const lies = code === null ? [] : targets.map((target) => `${target}-${code}`);
   return {
     text: withParams(now.scenario, { say: [...others, ...lies], do: pastEntries(now) }),
     edit: { kind: 'say', node, t: now.t },

@@ -2,7 +2,7 @@
 // could tell them apart.
 
 import { absent } from './decode.js';
-import { valueName } from './votes.js';
+import { literalOf, reportedValue, valueName } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
@@ -40,12 +40,9 @@ function sameRow(here, there, row) {
     one.peer[row] === two.peer[row] &&
     one.round[row] === two.round[row] &&
     here.header.kinds[one.kind[row]] === there.header.kinds[two.kind[row]] &&
-    nameOf(here, one.value[row]) === nameOf(there, two.value[row])
+    reportedValue(here.header, one.value[row]) === reportedValue(there.header, two.value[row])
   );
 }
-
-/** @param {Trace} trace @param {number} value @returns {string | null} */
-const nameOf = ({ header }, value) => valueName(header, value);
 
 /**
  * What a node received in two runs up to a tick, in pairs: two messages form a pair if sender, path
@@ -63,7 +60,10 @@ export function inboxes(here, there, node, t) {
   return Array.from(keys, (key) => {
     const [one, two] = [own.get(key), other.get(key)];
     const { way, round, phase, t: came } = /** @type {Received} */ (one ?? two);
-    return { way, round, phase, t: came, here: one?.value ?? null, there: two?.value ?? null };
+    // The same literal may have another colour in the other run.
+    const isSame = one && two && literalOf(one.value) && literalOf(one.value) === literalOf(two.value);
+    const values = { here: one?.value ?? null, there: (isSame ? one : two)?.value ?? null };
+    return { way, round, phase, t: came, ...values };
   });
 }
 
@@ -87,7 +87,7 @@ function receivedBy({ trace, index }, node, t) {
       round,
       phase,
       t: rows.time[row],
-      value: nameOf(trace, messages.value[id]) ?? '',
+      value: valueName(trace.header, messages.value[id]) ?? '',
     });
   }
   return found;

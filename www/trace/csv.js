@@ -3,7 +3,7 @@
 
 import { absent, textAt } from './decode.js';
 import { kindOf } from './fields.js';
-import { valueName } from './votes.js';
+import { reportedValue } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
 
@@ -57,7 +57,7 @@ function writerOf(trace, table, key, column) {
   const list = lists[key];
   if (list) return (index) => list[column[index]] ?? '';
   if (key === 'value' || key === 'held') {
-    return (index) => valueName(header, column[index]) ?? '';
+    return (index) => written(reportedValue(header, column[index]));
   }
   return (index) => (column[index] === none ? '' : column[index]);
 }

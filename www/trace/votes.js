@@ -43,12 +43,38 @@ export const TAMPERED = 253;
 /**
  * @param {{values: string[]}} header
  * @param {number | null} value  by number
- * @returns {string | null}  its name, "u" for an empty proposal, "t" for an altered item, null for
- *   no value
+ * @returns {string | null}  as reports write it, "u" for an empty proposal, "t" for an altered
+ *   item, null for no value
  */
-export function valueName({ values }, value) {
+export function reportedValue({ values }, value) {
   if (value === TAMPERED) return 't';
   return value === UNSURE ? 'u' : (values[value ?? -1] ?? null);
+}
+
+const LETTERS = 'abcdefgh';
+
+/**
+ * The name by which views know a value. It is a letter, or for a literal of Python the letter whose
+ * colour it has, a colon, and the literal: `c:(1, 2)`.
+ * @param {{values: string[]}} header @param {number | null} value  by number
+ */
+export function valueName(header, value) {
+  const text = reportedValue(header, value);
+  if (value === null || text === null || /^[a-z]$/.test(text)) return text;
+  return `${LETTERS[value % LETTERS.length]}:${text}`;
+}
+
+/** @param {{values: string[]}} header @returns {string[]} by number */
+export const valueNames = (header) => header.values.map((_, i) => valueName(header, i) ?? '');
+
+/** @param {string} name of a value @returns {string} empty for a letter */
+export const literalOf = (name) => name.slice(2);
+
+/** How `say` and `do` write a value: by its position among the scenario's values.
+ * @param {import('../pkg/types.js').Header} header @param {string} name */
+export function valueCode(header, name) {
+  const index = header.traits.editable ? valueNames(header).indexOf(name) : -1;
+  return index < 0 ? name : (LETTERS[index] ?? `v${index + 1}`);
 }
 
 /**

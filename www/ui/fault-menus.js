@@ -16,7 +16,7 @@ import {
 } from '../store/fault-schedule.js';
 import { programKindOf } from '../trace/fields.js';
 import { messageTypeOf } from '../trace/message-types.js';
-import { valueName } from '../trace/votes.js';
+import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
@@ -35,6 +35,8 @@ import { inputValue } from './view.js';
 /** How many messages in transit, and how many pending messages, a node's menu shows. */
 const IN_TRANSIT_MAX = 8;
 const PENDING_MAX = 24;
+/** How many other values a message's menu offers as buttons. */
+const BUTTONS_MAX = 8;
 
 /** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands
  * @returns {Menu | null} */
@@ -72,7 +74,7 @@ function faultForm(menu, kind, field, faultWith) {
 
 /** @param {Menu} menu @returns {string[]} the names of the values that a message can have */
 const valuesOf = ({ run, valid }) => [
-  ...run.trace.header.values,
+  ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
   ...(valid.traits.proposals ? ['u'] : []),
 ];
 
@@ -249,7 +251,19 @@ function alterButtons(menu, message) {
     @click=${() => menu.openBranch(addFault(menu, { kind: 'alter', message, value }))}>
     ${letterLabel(value)}</button>`;
   return html`<div class="fault-row" role="group" aria-label=${t('fault-label.alter')}>
-    <span>${t('fault-label.alter')}</span>${others.map(button)}</div>`;
+    <span>${t('fault-label.alter')}</span>${others.slice(0, BUTTONS_MAX).map(button)}</div>`;
+}
+
+/** Gives a program's message any value. @param {Menu} menu @param {number} message */
+function alterForm(menu, message) {
+  if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
+  const field = html`<label for="alter-value">${t('fault-label.literal')}</label>
+    <input id="alter-value" name="value" class="field" required maxlength="200" size="8">`;
+  return faultForm(menu, 'alter', field, (text) => ({
+    kind: 'alter',
+    message,
+    value: `u:${text}`,
+  }));
 }
 
 /** @param {Menu} menu @param {number} message */
@@ -273,7 +287,7 @@ function messageActions(menu, message) {
     <div class="fault-row">${faultButton(menu, { kind: 'drop', message })}
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
     ${faultForm(menu, 'delay', field, (by) => ({ kind: 'delay', message, value: Number(by) }))}
-    ${alterButtons(menu, message)}`;
+    ${alterButtons(menu, message)}${alterForm(menu, message)}`;
 }
 
 /** The faults that a message has, and those that it can get at the playhead.

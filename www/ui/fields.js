@@ -33,7 +33,13 @@ const PEERS_MAX = 60;
 const SEGMENTS_MAX = 2;
 
 /** Examples for the empty fields of lists, by their type. @type {Record<string, string>} */
-const EXAMPLES = { values: 'abca', numbers: '500.300.200', edges: '0-1.1-2', steps: '1-1-3-0-b' };
+const EXAMPLES = {
+  literals: "3.7.5 · ['x', (1, 2)]",
+  values: 'abca',
+  numbers: '500.300.200',
+  edges: '0-1.1-2',
+  steps: '1-1-3-0-b',
+};
 
 /** Generals have their own words for some settings.
  * @param {{ traits: RunTraits }} form @param {string} name `key` or `key.option` */

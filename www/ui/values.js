@@ -2,12 +2,16 @@
 // sentence gets a value as markup, which coloredText and plainText read.
 
 import { html } from 'lit';
-import { CORNERS, valueStyle } from '../draw/values.js';
+import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
 import { formatNumber, t } from '../i18n/index.js';
 import { VERSION } from '../trace/items.js';
-import { valueName } from '../trace/votes.js';
+import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
+
+/** The most characters of a literal, and the most values that a sentence counts. */
+const LITERAL_MAX = 24;
+const COUNTS_MAX = 10;
 
 /** @param {string} letter @returns {string} its shape as a path in a box of 10 */
 function outline(letter) {
@@ -42,6 +46,11 @@ export function orderNumber(letter) {
 /** A value in a vote. @param {string | null} letter @param {string} [otherwise] */
 export function letterLabel(letter, otherwise = '—') {
   if (letter === null) return html`<span class="quiet">${otherwise}</span>`;
+  const literal = literalOf(letter);
+  if (literal) {
+    return html`<b class="value value-${letter[0]} literal" title=${literal}
+      >${valueStyle(letter, LITERAL_MAX).letter}</b>`;
+  }
   return html`<b class="value value-${letter}">${shape(letter)} ${valueStyle(letter).letter}</b>`;
 }
 
@@ -49,8 +58,11 @@ export function letterLabel(letter, otherwise = '—') {
  * its letter. @param {{ commander: number | null }} header @param {string | null} letter */
 export function markedValue({ commander }, letter) {
   if (letter === null) return t('value-none');
-  const text = commander === null ? valueStyle(letter).letter : t(`value-${letter}.inline`);
-  return `{${letter}:${text}}`;
+  // Braces would end the markup. Only strings have them, where Python allows these escapes.
+  const name = letter.replaceAll('{', '\\x7b').replaceAll('}', '\\x7d');
+  const text =
+    commander === null ? valueStyle(name, LITERAL_MAX).letter : t(`value-${letter}.inline`);
+  return `{${letter[0]}:${text}}`;
 }
 
 /** Both values of generals, as arguments of a sentence. */
@@ -70,17 +82,20 @@ export const valueLabel = (header, value, otherwise) =>
  * @param {Header} header @param {(number | null)[]} values */
 export function countValues(header, values) {
   const letters = values.map((value) => valueName(header, value));
-  return [...new Set([...header.values, 't', 'u'])]
+  return [...new Set([...valueNames(header), 't', 'u'])]
     .map((letter) => ({ letter, count: letters.filter((one) => one === letter).length }))
     .filter(({ count }) => count > 0);
 }
 
 /** The same as an argument of a sentence, such as "A 3 · B 2".
  * @param {Header} header @param {(number | null)[]} values */
-export const countsText = (header, values) =>
-  countValues(header, values)
-    .map(({ letter, count }) => `${markedValue(header, letter)} ${formatNumber(count)}`)
-    .join(' · ') || t('value-none');
+export function countsText(header, values) {
+  const counts = countValues(header, values).map(({ letter, count }) =>
+    countedValue(letter, formatNumber(count), markedValue(header, letter)),
+  );
+  if (counts.length > COUNTS_MAX) counts.splice(COUNTS_MAX, Infinity, '…');
+  return counts.join(' · ') || t('value-none');
+}
 
 /** @param {number | null | undefined} value a version by number @returns {string | null} */
 export function versionLetter(value) {

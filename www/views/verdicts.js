@@ -17,6 +17,8 @@ import * as icons from '../ui/icons.js';
 import { failureText } from '../ui/notices.js';
 import { defineView } from '../ui/view.js';
 import { inputsText, validityKindOf } from './narration/ending.js';
+import { valueName } from '../trace/votes.js';
+import { valueStyle } from '../draw/values.js';
 
 /** @import { Status, Valid } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
@@ -45,11 +47,12 @@ function propertyBadge(state, { trace, index }, property, definition = property,
   const name = property === 'convergence' ? 'agreement' : property;
   if (state.hideTraitors) return undecided(name, t('event-hidden'));
   const { status, nodes } = index.verdict(state.t, property);
+  const first = valueStyle(valueName(trace.header, 0) ?? '').letter;
   const id = `property-${definition}`;
   const names = nodes.slice(0, NAMED_MAX).map(nodeNamesOf(trace.header).name).join(', ');
   const help = sentences(
-    t(id),
-    t(`${has(`${id}.${status}`) ? id : 'verdict-status'}.${status}`),
+    t(id, { first }),
+    t(`${has(`${id}.${status}`) ? id : 'verdict-status'}.${status}`, { first }),
     note,
     names && t('verdict-nodes', { nodes: names }),
   );

@@ -5,10 +5,10 @@ import { html } from 'lit';
 import { glyph, mask } from '../draw/figures.js';
 import { textWidth } from '../draw/pen.js';
 import { wrapText } from '../draw/text-layout.js';
-import { valueStyle } from '../draw/values.js';
+import { countedValue, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
 import { keepLast } from '../trace/memoize.js';
-import { valueName } from '../trace/votes.js';
+import { literalOf, reportedValue, valueName, valueNames } from '../trace/votes.js';
 import { defineView, paint, trackHover } from '../ui/view.js';
 
 /** @import { Pen, Size } from '../draw/pen.js' */
@@ -206,9 +206,10 @@ function drawChart(pen, scene, layout) {
 function drawCounts(pen, { trace: { header }, votes, t: tick }) {
   let x = 12;
   votes.counts(tick).forEach((count, value) => {
-    const name = header.values[value];
-    const { letter, shape } = valueStyle(name);
-    const text = `${letter} ${count}`;
+    const name = valueName(header, value) ?? '';
+    if (count === 0 && literalOf(name)) return;
+    const { shape } = valueStyle(name);
+    const text = countedValue(name, count);
     pen.group({ data: { holds: name, count } }, () => {
       glyph(pen, shape, x + 5, 34, 4.6);
       pen.paint(`dot.${name}`);
@@ -243,7 +244,7 @@ function sample({ votes }, { left, step, t: tick }) {
  */
 function drawAreas(pen, { trace: { header }, votes }, { chart }, samples) {
   const unit = chart.height / Math.max(1, votes.loyal.length);
-  header.values.forEach((name, value) => {
+  valueNames(header).forEach((name, value) => {
     const before = samples.map(
       ({ counts }) => chart.top + unit * counts.slice(0, value).reduce((sum, one) => sum + one, 0),
     );
@@ -274,7 +275,14 @@ function drawAreaLetter(pen, name, samples, over, under) {
     best = wide;
     spot = { x: samples[i].x + wide / 2, y: (over[i] + under[i]) / 2 };
   }
-  if (spot) pen.text(valueStyle(name).letter, spot.x, spot.y + 4.5, 'bar-text', { size: 13 });
+  if (spot)
+    pen.text(
+      valueStyle(name, Math.max(2, Math.floor(best / 8))).letter,
+      spot.x,
+      spot.y + 4.5,
+      'bar-text',
+      { size: 13 },
+    );
 }
 
 /** @param {Pen} pen @param {VotesScene} scene @param {VotesLayout} layout */
@@ -392,7 +400,7 @@ function cellsOf(scene, layout) {
  * @param {Cell[]} cells */
 function drawCells(pen, { votes, trace: { header } }, cells) {
   const tossed = (/** @type {Cell} */ { node, round }) => votes.toss(round, node) !== null;
-  for (const name of header.values) {
+  for (const name of valueNames(header)) {
     const alike = cells.filter((cell) => cell.name === name && !cell.faulty);
     for (const cell of alike) {
       const { x, y, width, height } = cell.box;
@@ -412,7 +420,7 @@ function drawCells(pen, { votes, trace: { header } }, cells) {
 function drawLetters(pen, cells) {
   for (const { name, box, faulty } of cells) {
     pen.text(
-      valueStyle(name).letter,
+      valueStyle(name, Math.max(2, Math.floor(box.width / 7))).letter,
       box.x + box.width / 2,
       box.y + box.height / 2 + 4,
       faulty ? 'cell-text-faulty' : 'cell-text',
@@ -465,7 +473,7 @@ function drawRows(pen, scene, { nodes, cell, stripTop, left: side, size }) {
 /** @param {State} state @param {Run} run @returns {Cells} */
 function rounds({ t: tick }, { trace: { header }, index }) {
   const votes = /** @type {VoteHistory} */ (index.votes);
-  const name = (/** @type {number | null} */ value) => valueName(header, value);
+  const name = (/** @type {number | null} */ value) => reportedValue(header, value);
   const over = Array.from({ length: votes.roundAt(tick) + 1 }, (_, round) => round);
   return [
     ['round', 'tick', 'node', 'holds', 'proposes', 'tosses'],

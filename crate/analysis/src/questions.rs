@@ -137,7 +137,7 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     };
     let Report { decisions, verdict, .. } = Run::begin(&text)?.finish().report();
     let decision = decisions.get(node_id(node)? as usize).ok_or_else(|| no_question(subject))?;
-    Ok(QuestionAnswer::new(verdict.map_or(ERROR, |_| decision.unwrap_or("none")), &text))
+    Ok(QuestionAnswer::new(verdict.map_or(ERROR, |_| decision.as_deref().unwrap_or("none")), &text))
 }
 
 const fn yes_or_no(yes: bool) -> &'static str {

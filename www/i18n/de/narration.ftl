@@ -250,6 +250,8 @@ ending-inputs = Die ehrlichen Peers begannen mit { $counts }.
             [held] Alle haben mit diesem Wert begonnen.
            *[other] Die Peers haben mit verschiedenen Werten begonnen.
         }
+    .unknown = { $value } ist kein Wert des Szenarios. Um ihn zu erlauben, stelle „Gültige
+        Entscheidung“ auf „Jeder Wert“.
 
 ending-network =
     .gossip =

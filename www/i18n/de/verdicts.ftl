@@ -69,8 +69,11 @@ property-sender =
     Wenn Peer 0 ehrlich ist, entscheiden sich alle ehrlichen Peers für den Wert, mit dem er beginnt.
     .vacuous = Hier ist Peer 0 fehlerhaft, also dürfen sie sich für jeden Wert entscheiden.
 property-commit =
-    Die ehrlichen Peers entscheiden sich nur dann für A, wenn alle von ihnen mit A beginnen.
-    .vacuous = Hier beginnen alle mit A, also dürfen sie sich für jeden Wert entscheiden.
+    Die ehrlichen Peers entscheiden sich nur dann für { $first },
+    wenn alle von ihnen mit { $first } beginnen.
+    .vacuous = Hier beginnen alle mit { $first }, also dürfen sie sich für jeden Wert entscheiden.
+property-any = Die ehrlichen Peers dürfen sich für jeden Wert entscheiden.
+    .vacuous = Die Gültigkeit wird also nicht geprüft.
 property-convergence = Alle ehrlichen Peers haben dieselbe Version jeder Zahlung.
     .violated = Hier haben zwei von ihnen verschiedene Versionen.
     .undecided = Einige Zahlungen sind noch unterwegs.

@@ -255,6 +255,8 @@ ending-inputs = The honest peers started with { $counts }.
             [held] All of them started with this value.
            *[other] The peers started with different values.
         }
+    .unknown = { $value } is not one of the scenario’s values. To allow it, set “Valid decision” to
+        “Any value”.
 
 ## How gossip or a blockchain ended.
 

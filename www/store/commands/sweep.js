@@ -87,7 +87,7 @@ export function methodsOf(description, valid) {
     ({ key, algorithms }) => key === 'then' && algorithms.includes(valid.algorithm),
   );
   const offered = description.algorithms
-    .filter(({ traits }) => valid.traits.editable || !traits.editable)
+    .filter(({ name, traits }) => name === valid.values.then || !traits.editable)
     .map(({ name }) => name);
   return then?.kind.type === 'choice' ? then.kind.values.filter((it) => offered.includes(it)) : [];
 }

@@ -4,13 +4,14 @@
 import { html } from 'lit';
 import { crown } from '../../draw/figures.js';
 import { wrapText } from '../../draw/text-layout.js';
-import { shownOrder, valueStyle } from '../../draw/values.js';
+import { countedValue, shownOrder, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { upperBoundBy } from '../../trace/binary-search.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { keepLast } from '../../trace/memoize.js';
 import { defineView, paint, selectionAt, trackHover } from '../../ui/view.js';
 import { LABEL_SIZE, layOutGraph, layOutLabels } from './layout.js';
+import { valueName, valueNames, literalOf } from '../../trace/votes.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Target } from '../../store/state.js' */
@@ -253,7 +254,7 @@ function drawNodes(pen, scene, { nodes, radius }) {
     pen.group({ opacity, data: { node: id } }, () => {
       if (picked) pen.ellipse(x, y, radius + 7).paint('selected');
       if (traitor) pen.ellipse(x, y, radius + 3.5).paint('traitor-ring');
-      const style = held === null ? 'node' : `node-held.${header.values[held]}`;
+      const style = held === null ? 'node' : `node-held.${valueName(header, held)}`;
       pen.ellipse(x, y, radius).paint(style);
       if (radius >= 8) pen.text(names[id], x, y + size * 0.36, 'node-text', { size });
       if (id === header.commander) {
@@ -282,7 +283,7 @@ function drawLabels(pen, scene, layout, relayPath) {
     layout.bundled ? tally(scene, arc) : single(scene, arc.messages[0]);
   for (const [arc, box] of layOutLabels(layout, wanted, textOf)) {
     const faint = arcStyle(scene, arc, relayPath) === 'arc-faint';
-    const value = scene.trace.header.values[scene.trace.messages.value[arc.messages[0]]];
+    const value = valueNames(scene.trace.header)[scene.trace.messages.value[arc.messages[0]]];
     const style = faint ? 'arc-label-faint' : layout.bundled ? 'arc-count' : `arc-label.${value}`;
     pen.group(layout.bundled ? {} : { data: { message: arc.messages[0] } }, () => {
       pen.rect(box.x, box.y, box.width, box.height).paint('label-ground');
@@ -297,7 +298,7 @@ function drawLabels(pen, scene, layout, relayPath) {
  * @returns {string}  level and value, such as "2 R"
  */
 function single({ trace: { header, messages } }, id) {
-  const value = header.values[messages.value[id]];
+  const value = valueNames(header)[messages.value[id]];
   return `${messages.round[id]} ${value === undefined ? '–' : valueStyle(value).letter}`;
 }
 
@@ -310,9 +311,11 @@ function tally(scene, arc) {
   const { header, messages } = scene.trace;
   const sent = arc.messages.slice(0, sentOn(scene, arc));
   return shownOrder(header.values)
-    .map((value) => {
+    .flatMap((value) => {
       const count = sent.filter((id) => messages.value[id] === value).length;
-      return `${valueStyle(header.values[value]).letter}${count}`;
+      const name = valueName(header, value) ?? '';
+      if (literalOf(name)) return count > 0 ? countedValue(name, count) : [];
+      return `${valueStyle(name).letter}${count}`;
     })
     .join(' ');
 }

@@ -2,7 +2,7 @@
 // words are those of the trace, in every language.
 
 import { changeCells } from '../../trace/node-state.js';
-import { valueName } from '../../trace/votes.js';
+import { reportedValue } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 
 /** @import { State } from '../../store/state.js' */
@@ -20,7 +20,7 @@ function roleOf({ hideTraitors }, { trace: { header } }, node) {
 /** Of generals and voters: what each holds, has decided and has heard.
  * @param {State} state @param {Run} run */
 function voterColumns({ t }, { trace: { header }, index }) {
-  const name = (/** @type {number | null} */ value) => valueName(header, value);
+  const name = (/** @type {number | null} */ value) => reportedValue(header, value);
   return {
     heads: ['holds', 'decided', 'decided_tick', ...header.values.map((value) => `heard_${value}`)],
     cells: (/** @type {number} */ node) => {

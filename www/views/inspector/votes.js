@@ -2,10 +2,11 @@
 
 import { html } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
-import { latestVotes } from '../../trace/votes.js';
+import { latestVotes, literalOf, valueName } from '../../trace/votes.js';
 import { fullName, nodeNamesOf } from '../../ui/names.js';
 import { countValues, letterLabel, valueLabel } from '../../ui/values.js';
 import { fact, facts, note, roleOf, section } from './parts.js';
+import { countedValue } from '../../draw/values.js';
 
 /** @import { VoteHistory } from '../../trace/votes.js' */
 /** @import { Context, Family } from './parts.js' */
@@ -19,7 +20,7 @@ function countBars(counts) {
   const bars = counts.map(
     ({ letter, count }) => html`<span>${letterLabel(letter)}</span>
       <svg class="count-bar" aria-hidden="true">
-        <rect class="fill-${letter}" height="100%" width="${(100 * count) / most}%" />
+        <rect class="fill-${letter[0]}" height="100%" width="${(100 * count) / most}%" />
       </svg>
       <b class="count" data-count=${letter}>${formatNumber(count)}</b>`,
   );
@@ -65,7 +66,7 @@ function reports(context, node) {
   const lines = byOrigin.map((values, origin) => {
     const counts = countValues(header, values)
       .sort((a, b) => b.count - a.count)
-      .map(({ letter, count }) => html` ${letterLabel(letter)} ${count}`);
+      .map(({ letter, count }) => html` ${letterLabel(letter)}${countedValue(letter, count, '')}`);
     return fact(fullName(state, origin), counts);
   });
   return section(t('inspector-reports'), facts(lines), note(t('inspector-reports.help')));
@@ -80,7 +81,9 @@ export const votes = {
     const { tosses } = run.report.measures;
     const showsTosses = tosses !== undefined && state.t >= state.ticks && !state.hideTraitors;
     const finished = t('inspector-part-of', { count: roundAt(state.t), all: rounds });
-    const values = counts(state.t).map((count, value) => ({ letter: header.values[value], count }));
+    const values = counts(state.t)
+      .map((count, value) => ({ letter: valueName(header, value) ?? '', count }))
+      .filter(({ letter, count }) => count > 0 || !literalOf(letter));
     return {
       facts: [
         hasRounds && fact(t('inspector-votes.rounds'), finished),

@@ -88,7 +88,7 @@ function voteEnding(run, votes, { agreement, validity }) {
     header.values.indexOf(run.report.decisions[node] ?? ''),
   );
   if (decisions.length === 0) return t('ending-votes.nobody');
-  const value = markedValue(header, run.report.decisions[votes.deciders[0]]);
+  const value = markedValue(header, valueName(header, decisions[0]));
   return sentences(
     agreement === 'held' && t('ending-votes.agreed', { value, rounds, hasRounds: votes.hasRounds }),
     agreement === 'held' && validityText(run, votes, validity),
@@ -111,7 +111,7 @@ function undecidedText({ trace: { header }, report }, { loyal, deciders, held })
   return t('ending-votes.undecided', { count: count === n ? 'all' : count, n, counts });
 }
 
-/** @param {Run} run of a vote @returns {string} majority, unanimous, sender or commit */
+/** @param {Run} run of a vote @returns {string} majority, unanimous, sender, commit or any */
 export function validityKindOf({ trace: { header } }) {
   if (!header.traits.editable)
     return header.traits.valid === 'unanimous' ? 'unanimous' : 'majority';
@@ -120,8 +120,14 @@ export function validityKindOf({ trace: { header } }) {
 }
 
 /** The inputs on which validity depends. @param {Run} run @param {VoteHistory} votes */
-export function inputsText(run, { loyal, heldAfter }) {
+export function inputsText(run, { loyal, deciders, heldAfter }) {
   const { header } = run.trace;
+  const unknown = deciders
+    .map((node) => header.values.indexOf(run.report.decisions[node] ?? ''))
+    .find((value) => value >= header.scenario_values);
+  if (unknown && run.report.verdict?.validity === 'violated') {
+    return t('ending-inputs.unknown', { value: markedValue(header, valueName(header, unknown)) });
+  }
   const inputs = loyal.map((node) => heldAfter(0, node));
   return validityKindOf(run) === 'sender'
     ? t('ending-inputs.sender', { value: markedValue(header, valueName(header, heldAfter(0, 0))) })

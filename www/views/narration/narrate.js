@@ -118,7 +118,9 @@ function introduction(state, { trace: { header, messages }, index: { votes, netw
   if (!votes) return t('narration-intro.generals', { ...nodes, all: messages.length });
   const inputs = votes.loyal.map((node) => votes.heldAfter(0, node));
   return header.traits.valid === 'order'
-    ? t('narration-intro.order', { value: markedValue(header, header.values[header.inputs[0]]) })
+    ? t('narration-intro.order', {
+        value: markedValue(header, valueName(header, header.inputs[0])),
+      })
     : t('narration-intro.votes', { ...nodes, counts: countsText(header, inputs) });
 }
 

@@ -4,7 +4,7 @@
 import { crown, glyph } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
-import { messageLabel, valueStyle } from '../../draw/values.js';
+import { fittedValue, messageLabel, valueStyle } from '../../draw/values.js';
 import { has, t } from '../../i18n/index.js';
 import { valueName } from '../../trace/votes.js';
 import { drawDensity } from './density.js';
@@ -162,7 +162,8 @@ function drawMark(pen, kind, value, r) {
   }
   if (kind === 'decide') {
     pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
-    pen.text(valueStyle(value).letter, 0, r * 0.5, 'flag-text', { size: r * 1.4 });
+    const { text, size } = fittedValue(value, 2 * r, r * 1.4);
+    pen.text(text, 0, r * 0.5, 'flag-text', { size });
     return;
   }
   glyph(pen, valueStyle(value).shape, 0, 0, r);

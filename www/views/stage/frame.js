@@ -120,7 +120,9 @@ export function describeNode(scene, id) {
       : held !== null
         ? t('stage-node.holds', { generals, value: words[held] ?? '?' })
         : t('stage-node.empty', { generals }),
-    ...heard.map((times, value) => `${times} × ${words[value]}`).reverse(),
+    ...heard
+      .map((times, value) => (times > 0 || words.length <= 2) && `${times} × ${words[value]}`)
+      .reverse(),
     count > 0 && t('stage-node.queued', { count }),
   ]
     .filter(Boolean)

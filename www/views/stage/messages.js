@@ -263,7 +263,7 @@ function drawRibbons(pen, frame) {
       if (width === 0) return;
       const offset = sum(widths.slice(0, value)) + (width - sum(widths)) / 2;
       pen.group({ x: -Math.sin(angle) * offset, y: Math.cos(angle) * offset }, () =>
-        along(pen, route).paint(`ribbon.${trace.header.values[value] ?? 'u'}`, { width }),
+        along(pen, route).paint(`ribbon.${valueName(trace.header, value) ?? 'u'}`, { width }),
       );
     });
   }
@@ -283,7 +283,7 @@ function drawMatrix(pen, frame) {
     pen.group({ opacity: 0.25 + (0.75 * shade) / SHADES }, () => {
       for (const [value, alike] of byValue) {
         for (const { from, to } of alike) pen.rect(left + to * cell, top + from * cell, cell, cell);
-        pen.paint(`cell.${frame.trace.header.values[value] ?? 'u'}`);
+        pen.paint(`cell.${valueName(frame.trace.header, value) ?? 'u'}`);
       }
     });
   }

@@ -4,14 +4,14 @@
 import { glyph } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { wrapText } from '../../../draw/text-layout.js';
-import { valueStyle } from '../../../draw/values.js';
+import { countedValue, valueStyle } from '../../../draw/values.js';
 import { formatBytes, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { tallyWave, VERSIONS } from '../../../trace/items.js';
 import { MESSAGE_CLASSES } from '../../../trace/message-types.js';
 import { SECOND } from '../../../trace/network.js';
 import { settlementOf } from '../../../trace/settlement.js';
-import { valueName } from '../../../trace/votes.js';
+import { literalOf, valueName } from '../../../trace/votes.js';
 import { itemName } from '../../../ui/names.js';
 import { LEGEND_HEIGHT, MARGIN } from '../legend.js';
 import { sum } from '../scene.js';
@@ -135,10 +135,15 @@ export function countVersions({ run, trace: { header }, t: now }, items, ids) {
   });
 }
 
+/** Sorts 9 before 10. */
+const NATURAL = new Intl.Collator('en', { numeric: true });
+
 /** @param {(string | null)[]} values @returns {[string, number][]} sorted by value */
 function countValues(values) {
   const groups = groupBy(values.filter(Boolean), String);
-  return [...groups.keys()].sort().map((value) => [value, groups.get(value)?.length ?? 0]);
+  const text = (/** @type {string} */ value) => literalOf(value) || value;
+ const names = [...groups.keys()].sort((a, b) => NATURAL.compare(text(a), text(b)));
+  return names.map((value) => [value, groups.get(value)?.length ?? 0]);
 }
 
 /** @param {Pen} pen @param {Scene} scene @param {ReturnType<typeof layOutCharts>} charts */
@@ -195,7 +200,7 @@ function tallyOf(scene) {
   /** @type {Segment[]} */
   const segments = counts.map(([value, count]) => ({
     style: `cell.${value}`,
-    text: `${valueStyle(value).letter} ${count}`,
+    text: countedValue(value, count),
     count,
     value,
   }));

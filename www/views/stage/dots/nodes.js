@@ -3,11 +3,11 @@
 
 import { glyph, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { valueStyle } from '../../../draw/values.js';
+import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
-import { valueName } from '../../../trace/votes.js';
+import { literalOf, valueName } from '../../../trace/votes.js';
 import { faultOf, highlightOf, isCrashed, nodeOpacity, sum } from '../scene.js';
 import { NAMED } from './arrangements.js';
 import { countVersions, valueOf } from './charts.js';
@@ -117,6 +117,12 @@ function hasDecided({ index, followed, t: now }, id) {
 
 /** @param {Pen} pen @param {number} r @param {string} value */
 function drawValue(pen, r, value) {
+  if (literalOf(value)) {
+    const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
+    pen.ellipse(0, 0, r).paint(`dot.${value}`);
+    if (r >= NAMED) pen.text(text, 0, size * 0.36, 'peer-letter', { size });
+    return;
+  }
   const { letter, shape } = valueStyle(value);
   const size = r * 0.74;
   glyph(pen, shape, 0, 0, shape === 'bar' || shape === 'diamond' ? r * 0.82 : size);
@@ -215,7 +221,7 @@ export function drawSquares(pen, frame) {
   for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id))) {
     for (const id of ids) square(id, r * (r > 3 ? 0.9 : 0.96));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
-    const [, value] = style.split('.');
+    const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
     if (!letter || r < 7.5 || textWidth(letter, size) > 2 * r) continue;
     for (const id of ids)
