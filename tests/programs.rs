@@ -302,7 +302,7 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
         let decisions = report(&scenario(&program, &settings)).decisions;
         for id in 0..5 {
             let wanted = most.contains(&id).then_some("a");
-            assert_eq!(decisions[id as usize], wanted, "node {id} in {settings}");
+            assert_eq!(decisions[id as usize].as_deref(), wanted, "node {id} in {settings}");
         }
     }
 }

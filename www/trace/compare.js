@@ -61,7 +61,8 @@ export function inboxes(here, there, node, t) {
     const [one, two] = [own.get(key), other.get(key)];
     const { way, round, phase, t: came } = /** @type {Received} */ (one ?? two);
     // The same literal may have another colour in the other run.
-    const isSame = one && two && literalOf(one.value) && literalOf(one.value) === literalOf(two.value);
+    const isSame =
+      one && two && literalOf(one.value) && literalOf(one.value) === literalOf(two.value);
     const values = { here: one?.value ?? null, there: (isSame ? one : two)?.value ?? null };
     return { way, round, phase, t: came, ...values };
   });

@@ -142,7 +142,7 @@ const NATURAL = new Intl.Collator('en', { numeric: true });
 function countValues(values) {
   const groups = groupBy(values.filter(Boolean), String);
   const text = (/** @type {string} */ value) => literalOf(value) || value;
- const names = [...groups.keys()].sort((a, b) => NATURAL.compare(text(a), text(b)));
+  const names = [...groups.keys()].sort((a, b) => NATURAL.compare(text(a), text(b)));
   return names.map((value) => [value, groups.get(value)?.length ?? 0]);
 }
 
