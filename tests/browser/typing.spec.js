@@ -125,6 +125,6 @@ test('a link that cannot be compared can be corrected', async ({ page }) => {
   const other = page.locator('#other-text');
   await other.fill('v=1&alg=om&n=4&bad=9');
   await other.press('Enter');
-  await expect(page.locator('.compare [role=alert]')).toBeVisible();
+  await expect(page.locator('#panel [role=alert]')).toContainText('Allowed: ids from 0 to 3');
   await expect(other).toHaveValue('v=1&alg=om&n=4&bad=9');
 });
