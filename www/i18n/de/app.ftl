@@ -15,7 +15,6 @@ header-power = Animation
     .on = spart Strom
 header-language = Sprache
 header-open =
-    .sweep = Viele Läufe
     .export = Export
     .embed = Einbetten
     .lessons = Lernen

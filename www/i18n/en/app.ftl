@@ -17,7 +17,6 @@ header-power = Animation
     .on = saves power
 header-language = Language
 header-open =
-    .sweep = Many runs
     .export = Export
     .embed = Embed
     .lessons = Learn
