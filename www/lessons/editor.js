@@ -145,8 +145,6 @@ function insert(field, part) {
  * @param {Store} store @param {() => string} href @param {Document} page
  */
 function createExports(store, href, page) {
-  const scope = /** @type {Window} */ (page.defaultView);
-
   /** @param {string | null} text @returns {Promise<string>} */
   const copy = async (text) =>
     text === null
