@@ -96,3 +96,121 @@ fn the_memory_of_a_node_is_limited() {
     let forgets = "def f():\n    a = list(range(2000))\n    a.append(a)\n";
     assert_eq!(run(forgets, 1_000), Ok(()));
 }
+
+/// A program that runs this statement in a `try` that catches everything.
+fn guarded(setup: &str, statement: &str) -> String {
+    format!("{setup}\ndef f():\n try: {statement}\n except BaseException: pass\n finally: return\n")
+}
+
+#[test]
+fn limits_cannot_be_caught() {
+    for (setup, statement) in [
+        ("from itertools import *", "list(count())"),
+        ("from itertools import *", "list(permutations(range(30)))"),
+        ("from copy import copy", "a = [0] * 9000; [copy(a) for _ in a]"),
+        ("a = [0] * 9000", "[(*a, *a) for _ in a]"),
+        ("class A:\n def __getitem__(s, i): return i", "-1 in A()"),
+        ("class A:\n def __hash__(s): return 0", "{A() for _ in range(900)}"),
+        ("class A:\n def __getattr__(s, n): sum(range(10 ** 9))", "hasattr(A(), 'x')"),
+        ("import random", "random.Random(1).sample(range(2 ** 40), 2 ** 33)"),
+    ] {
+        ends_with(&guarded(setup, statement), &Problem::TooManySteps);
+    }
+    ends_with(
+        &guarded("class A: pass", "[setattr(A, str(i), 0) for i in range(2000)]"),
+        &Problem::TooLarge,
+    );
+    ends_with(
+        &guarded("d = {(0,) * 20000: 0}", "[d.copy() for i in range(9000)]"),
+        &Problem::RunMemory { megabytes: 128 },
+    );
+}
+
+#[test]
+fn recursion_through_special_methods_is_stopped() {
+    for (method, expression) in [
+        ("init", "A()"),
+        ("new", "A()"),
+        ("repr", "f'{[[A()]]}'"),
+        ("str", "'%s' % A()"),
+        ("eq", "[A()] != [A()]"),
+        ("lt", "sorted([A()] * 64)"),
+        ("hash", "{(A(),)}"),
+        ("bool", "not A()"),
+        ("len", "bool(A())"),
+        ("iter", "[*A()]"),
+        ("getattr", "A().x"),
+        ("getitem", "A()[:]"),
+        ("add", "A() + 1"),
+        ("call", "A()()"),
+        ("format", "format(A())"),
+        ("contains", "1 in A()"),
+    ] {
+        let class = format!("class A:\n def __{method}__(*args): return {expression}");
+        ends_with(&guarded(&class, expression), &Problem::TooDeep);
+    }
+    // In these, no function of the program is between the calls.
+    for statement in [
+        "A.__call__ = A(); A()()",
+        "A.__new__ = A; A()",
+        "A.__repr__ = repr; repr(A())",
+        "A.__hash__ = hash; {A()}",
+        "A.__iter__ = sorted; [*A()]",
+        "A.__getattr__ = getattr; A().x",
+    ] {
+        ends_with(&guarded("class A: pass", statement), &Problem::TooDeep);
+    }
+}
+
+#[test]
+fn special_methods_may_empty_the_collection_that_calls_them() {
+    let class =
+        "x = []\nclass A:\n def __eq__(s, o): return not x.clear()\n def __hash__(s): return 0";
+    for statement in [
+        "x = [A()]; x.remove(1)",
+        "x = {A(): 1}; x[A()] = 2",
+        "x = {A()}; x.remove(A())",
+        "x = [1, 2]; x[1:] = (x.clear() for _ in 'a')",
+    ] {
+        assert_eq!(
+            run(&format!("{class}\n{}", guarded("", &format!("global x; {statement}"))), 1),
+            Ok(())
+        );
+    }
+}
+
+/// All machines share the library, so a change would be a channel between them.
+#[test]
+fn the_library_cannot_be_changed() {
+    for statement in [
+        "KeyError.x = 1",
+        "del random.Random.seed",
+        "random.x = 1",
+        "random._shared",
+        "getattr(random, '_shared')",
+        "vars(KeyError)['x'] = 1",
+        "object.__setattr__(KeyError, 'x', 1)",
+    ] {
+        let error = run(&guarded("import random", statement), 1).expect_err(statement);
+        assert!(matches!(error.problem, Problem::Unsupported { .. }), "{statement}: {error:?}");
+    }
+}
+
+#[test]
+fn garbage_collection_keeps_what_instances_refer_to() {
+    let program = "\
+def make():
+    class A(list):
+        def last(self): return self[-1]
+    class B(A):
+        def last(self): return super().last() + self.more
+    b = B([[1]])
+    b.more = [2]
+    return b.last, iter({(i,) for i in range(99)})
+last, items = make()
+def f():
+    garbage = [[i] for i in range(500)]
+    assert last() == [1, 2] and type(next(items)) is tuple
+";
+    assert_eq!(run(program, 99), Ok(()));
+}

@@ -126,3 +126,46 @@ fn a_search_ends_with_the_error_of_a_run_that_never_stops() {
     let fault = search.report().fault.expect("an error");
     assert_eq!(json!(fault.error.allowed)["problem"]["type"], "run_steps");
 }
+
+#[test]
+fn programs_in_ordinary_python_decide() {
+    for file in std::fs::read_dir(program::path("tests/program/ordinary")).expect("a folder") {
+        let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
+        let run = Run::begin(&scenario(&text, "n=5&f=1&t=0&inputs=a.a.b.a.b&seed=2")).expect(&text);
+        let report = run.finish().report();
+        assert!(report.output.expect("a program").fault.is_none(), "{text}");
+        assert!(
+            report.decisions.iter().all(|one| one.is_some() && *one == report.decisions[0]),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn random_numbers_depend_on_the_seed_and_the_node() {
+    let program = "from random import random\nprint(random())\nprint(random())";
+    let draw = |seed| printed(&scenario(program, &format!("n=2&seed={seed}"))).expect("no error");
+    assert_eq!(draw(1), draw(1));
+    let different: std::collections::BTreeSet<_> = draw(1).into_iter().chain(draw(2)).collect();
+    assert_eq!(different.len(), 8);
+}
+
+#[test]
+fn messages_and_disks_carry_instances_and_faults_alter_them() {
+    let program = "\
+import collections as c, dataclasses, enum
+Role, Entry = enum.Enum('Role', 'A B'), c.namedtuple('Entry', 'term')
+@dataclasses.dataclass(frozen=True)
+class Ballot:
+    n: int
+ALL = [{Ballot(1): Entry(Role.A)}, c.Counter('a'), c.defaultdict(set), c.deque('a'), frozenset('a')]
+def start(me):
+    me.disk = ALL
+    if me.id == 0: me.send(1, round=Ballot(1), phase=Role.A, all=ALL)
+def receive(me, m): print(m.round, m.phase is Role.A, m.all == ALL and repr(m.all) == repr(ALL))
+def recover(me): print(me.disk == ALL)
+";
+    let run = |faults| printed(&scenario(program, &format!("n=2&do={faults}"))).expect("no error");
+    assert_eq!(run("9000000-crash-0.9500000-restart-0"), ["Ballot(n=1) True True", "True"]);
+    assert_eq!(run("alter-0-1-1(round=Ballot(n=7),phase=Role.B)"), ["Ballot(n=7) False True"]);
+}

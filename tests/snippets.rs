@@ -27,7 +27,21 @@ fn snippets() -> Vec<String> {
     let expressions = lines.map(|line| format!("print(({line}))\n"));
     let blocks = read("blocks.txt");
     let blocks = blocks.split("---\n").map(String::from);
-    expressions.chain(blocks).collect()
+    features().into_iter().chain(expressions).chain(blocks).collect()
+}
+
+/// The snippets that must not be refused.
+fn features() -> Vec<String> {
+    let mut snippets = Vec::new();
+    for section in read("features.txt").split("---\n") {
+        let mut parts = section.split("\n>>> ");
+        let setup = parts.next().unwrap_or_default();
+        for line in parts {
+            let (statements, value) = line.trim().rsplit_once("; ").unwrap_or(("", line.trim()));
+            snippets.push(format!("{setup}\n{statements}\nprint({value})\n"));
+        }
+    }
+    snippets
 }
 
 /// Keeps what a program prints.
@@ -48,19 +62,19 @@ fn output(snippet: &str) -> Result<String, Error> {
     Ok(printer.0)
 }
 
-/// What Python prints for each snippet, or `None` for one that raises an exception. `None` for all
+/// What Python prints for each snippet, or the name of its exception. `None` for all
 /// without Python.
-fn of_python(snippets: &[String]) -> Option<Vec<Option<String>>> {
+fn of_python(snippets: &[String]) -> Option<Vec<Result<String, String>>> {
     let mut python = Command::new("python3");
     python.arg(path("run.py")).stdin(Stdio::piped()).stdout(Stdio::piped());
-    let mut python = python.spawn().ok()?;
+    let mut python = python.env("PYTHONHASHSEED", "0").spawn().ok()?;
     let input = serde_json::to_vec(snippets).expect("texts are JSON");
     python.stdin.take().expect("a pipe").write_all(&input).expect("Python reads");
     let answer = python.wait_with_output().expect("Python ends");
     serde_json::from_slice(&answer.stdout).ok()
 }
 
-fn stored() -> Vec<Option<String>> {
+fn stored() -> Vec<Result<String, String>> {
     serde_json::from_str(&read("results.json")).expect("a list of outputs")
 }
 
@@ -69,7 +83,7 @@ fn refuses(problem: &Problem) -> bool {
     matches!(
         problem,
         Problem::Unsupported { .. }
-            | Problem::SetOrder
+            | Problem::UnknownModule { .. }
             | Problem::Identity
             | Problem::Changed
             | Problem::NotCalled { .. }
@@ -84,18 +98,20 @@ fn snippets_give_the_same_as_in_python_or_are_refused_by_name() {
     let snippets = snippets();
     if std::env::var_os("BLESS").is_some() {
         let results = of_python(&snippets).expect("python3 runs");
-        let text = serde_json::to_string_pretty(&results).expect("texts are JSON");
+        let text = results.iter().map(|result| serde_json::json!(result).to_string());
+        let text = format!("[\n{}\n]", text.collect::<Vec<_>>().join(",\n"));
         fs::write(path("results.json"), text + "\n").expect("a writable file");
     }
     let results = stored();
     assert_eq!(snippets.len(), results.len(), "run with BLESS=1 after adding a snippet");
     assert!(snippets.len() >= 500, "{} snippets", snippets.len());
     let (mut refused, mut wrong) = (0, Vec::new());
-    for (snippet, expected) in snippets.iter().zip(&results) {
+    let required = features().len();
+    for (index, (snippet, expected)) in snippets.iter().zip(&results).enumerate() {
         match (output(snippet), expected) {
-            (Ok(got), Some(expected)) if got == *expected => {}
-            (Err(_), None) => {}
-            (Err(error), Some(_)) if refuses(&error.problem) => refused += 1,
+            (Ok(got), Ok(expected)) if got == *expected => {}
+            (Err(error), Err(name)) if error.problem.exception_name() == Some(name) => {}
+            (Err(error), _) if index >= required && refuses(&error.problem) => refused += 1,
             (got, expected) => wrong.push(format!("{snippet}{got:?}\nPython: {expected:?}\n")),
         }
     }
@@ -132,6 +148,15 @@ fn random_programs_print_the_same_as_in_python() {
     assert!(programs.len() > count / 20, "{} programs end", programs.len());
     let Some(results) = of_python(&programs) else { return };
     for (program, expected) in programs.iter().zip(results) {
-        assert_eq!(output(program).ok(), expected, "{program}");
+        // Python has another order of sets, so with them only the characters must be the same.
+        let may_have_sets = program.contains("set(") || program.matches('{').count() > 1;
+        let normal = |text: String| {
+            let mut chars: Vec<char> = text.chars().collect();
+            if may_have_sets {
+                chars.sort_unstable();
+            }
+            String::from_iter(chars)
+        };
+        assert_eq!(output(program).ok().map(normal), expected.ok().map(normal), "{program}");
     }
 }

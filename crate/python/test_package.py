@@ -74,7 +74,7 @@ class ThePackage(unittest.TestCase):
         self.assertEqual(nodes, ["–", "0", "R", "1", "A", "2: faulty"])
 
     def test_every_algorithm_and_the_longest_program_can_be_a_scene(self):
-        longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8192, "\U00020000"))
+        longest = bivouac.program("def start(me): me.decide('a')\n#".ljust(8215, "\U00020000"))
         names = [algorithm["name"] for algorithm in bivouac.describe()["algorithms"]]
         self.assertIn("raft", names)
         for text in [longest.removeprefix("v=1&"), *(f"alg={name}&n=5" for name in names)]:

@@ -1,9 +1,10 @@
-"""Runs snippets in Python: a JSON list of programs in, a list of outputs out. Where Python raises
-an exception, null stands in place of the output."""
+"""Runs snippets in Python: a JSON list of programs in, a list of outputs out. Each is
+{"Ok": what it prints} or {"Err": the name of its exception}."""
 import contextlib
 import io
 import json
 import sys
+import types
 import warnings
 
 warnings.simplefilter('ignore')
@@ -11,12 +12,13 @@ warnings.simplefilter('ignore')
 
 def output(program):
     out = io.StringIO()
+    module = sys.modules['program'] = types.ModuleType('program')
     try:
         with contextlib.redirect_stdout(out):
-            exec(compile(program, 'snippet', 'exec'), {})
-    except Exception:
-        return None
-    return out.getvalue()
+            exec(compile(program, 'snippet', 'exec'), vars(module))
+    except Exception as error:
+        return {'Err': type(error).__name__}
+    return {'Ok': out.getvalue()}
 
 
 json.dump([output(program) for program in json.load(sys.stdin)], sys.stdout)

@@ -118,6 +118,17 @@ const EXPRESSIONS: &[&str] = &[
     "E.union(E)",
     "E.issubset(E)",
     "E.setdefault(E, E)",
+    "[*E, E]",
+    "{**E}",
+    "f(*E, **E)",
+    "frozenset(E)",
+    "type(E)",
+    "hasattr(E, 'append')",
+    "'{} {!r}'.format(E, E)",
+    "('%s %d' % (E, E))",
+    "type('A', (list,), {})(E)",
+    "type('A', (dict,), {'__missing__': lambda x, y: E})(E)",
+    "type('A', (int,), {'__add__': lambda x, y: E, '__lt__': lambda x, y: E})(E)",
 ];
 
 /// Statements. `S` stands for another one.
@@ -157,6 +168,14 @@ const STATEMENTS: &[&str] = &[
     "def f(x, z=E):\n S\n return E",
     "def f(x, y=1, z=2):\n global y\n S",
     "assert E",
+    "x, *y = E",
+    "del y[E:E:E]",
+    "try:\n S\nexcept:\n S",
+    "try:\n S\nexcept:\n pass\nelse:\n S\nfinally:\n S",
+    "match E:\n case [x, *y] | {'a': x, **y}:\n  S\n case int(z) if E:\n  S",
+    "class A:\n def f(self, y):\n  return E\nz = A().f(E)",
+    "from collections import Counter\nx = Counter(E)",
+    "from copy import deepcopy\nx = deepcopy(E)",
     "pass",
 ];
 

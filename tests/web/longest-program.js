@@ -12,10 +12,11 @@ export function longestProgram() {
     'def receive(me, message):\n    if message.sender != me.id:\n        me.decide("a")\n';
   const noise = createHash('shake256', { outputLength: 2 * max }).digest();
   const comments = Array.from(
-    { length: max - code.length },
+    { length: Math.floor((max - code.length) / 4) },
     (_, index) =>
       ({ 0: '#', 79: '\n' })[index % 80] ??
       String.fromCodePoint(0x20000 + (noise.readUInt16LE(2 * index) % 0xa000)),
   );
-  return comments.join('') + code;
+  const text = comments.join('') + code;
+  return '#'.repeat(max - Buffer.byteLength(text)) + text;
 }

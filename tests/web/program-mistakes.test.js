@@ -17,5 +17,39 @@ for (const { program, settings, line, problem } of JSON.parse(CASES)) {
     assert.deepEqual(error.allowed.problem, { ...error.allowed.problem, ...problem });
     assert.equal(error.allowed.line, line);
     assert.doesNotMatch(errorText(error), /undefined/);
+    assert.equal(errorText(error).match(/\w+Error/)?.[0] ?? null, error.allowed.exception);
   });
 }
+
+const scenarioOf = (/** @type {string} */ program) =>
+  `v=1&alg=program&n=1&py=${encodeURIComponent(program)}`;
+
+test('an exception in the library has the traceback of the program', () => {
+  const program = 'import math\ndef root(x):\n return math.sqrt(x)\ndef start(me):\n root(-1)';
+  const error = run(scenarioOf(program)).report.output?.fault?.error;
+  assert.ok(error);
+  assert.match(
+    errorText(error),
+    /ValueError: math domain error.*: line 5 in start, line 3 in root/,
+  );
+});
+
+test('the features of Python give the results of CPython in WebAssembly', () => {
+  const read = (/** @type {string} */ name) =>
+    readFileSync(new URL(`../program/${name}`, import.meta.url), 'utf8');
+  const results = JSON.parse(read('results.json'));
+  for (const section of read('features.txt').split('---\n')) {
+    const [setup, ...lines] = section.split('\n>>> ');
+    for (const line of lines) {
+      const text = scenarioOf(`${setup}\n${line.trim().replace(/^(.*; )?(.*)/, '$1print($2)')}`);
+      const [refusal] = parse(text).errors;
+      const output = refusal ? null : run(text).report.output;
+      const allowed = (refusal ?? output?.fault?.error)?.allowed;
+      const result =
+        allowed?.type === 'fault'
+          ? { Err: allowed.exception }
+          : { Ok: output?.printed.map((one) => `${one.text}\n`).join('') };
+      assert.deepEqual(result, results.shift(), line);
+    }
+  }
+});

@@ -22,7 +22,13 @@ const fieldsOf = (record) =>
 export const allowedText = (allowed) => t(`core-allowed.${allowed.type}`, fieldsOf(allowed));
 
 /** @param {InputError} error @returns {string} what is wrong, and what would be allowed */
-export const errorText = (error) => t(`core-errors.${error.reason}`, fieldsOf(error));
+export function errorText(error) {
+  const text = t(`core-errors.${error.reason}`, fieldsOf(error));
+  const traceback = 'traceback' in error.allowed ? error.allowed.traceback : [];
+  if (traceback.length < 2) return text;
+  const calls = traceback.map((call) => t('core-traceback.call', fieldsOf(call))).join(', ');
+  return `${text} ${t('core-traceback.calls', { calls })}`;
+}
 
 /** @param {Notice} notice */
 export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));

@@ -21,7 +21,12 @@ static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
 
 /// What is wrong, and what would be allowed.
 pub(crate) fn error(error: &InputError) -> String {
-    sentence("errors", "reason", error)
+    let (text, allowed) = (sentence("errors", "reason", error), json!(error.allowed));
+    let Some(calls) = allowed["traceback"].as_array().filter(|calls| calls.len() > 1) else {
+        return text;
+    };
+    let calls = Vec::from_iter(calls.iter().map(|call| filled("traceback", "call", call)));
+    format!("{text} {}", filled("traceback", "calls", &json!({ "calls": calls })))
 }
 
 /// Where and when a program failed, and why.

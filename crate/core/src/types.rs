@@ -78,6 +78,7 @@ fn results(text: &mut Vec<String>) {
         protocol::properties::Termination,
         protocol::run::Progress,
         bivouac_interpreter::Problem,
+        bivouac_interpreter::TracebackEntry,
         protocol::analyses::Reply,
         protocol::analyses::ProgramCall,
         protocol::analyses::LineMoment,

@@ -1,6 +1,7 @@
 //! The syntax tree of a program.
 
 use crate::error::{Error, Location, Problem, Result, error};
+use crate::library::Module;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use std::collections::BTreeSet;
@@ -13,8 +14,7 @@ pub struct Program {
     pub(crate) functions: Vec<Function>,
     /// Texts and large numbers. Other constants are in the tree.
     pub(crate) constants: Vec<Constant>,
-    /// The names of the program's own variables and functions, by slot.
-    pub(crate) globals: Vec<Arc<str>>,
+    pub(crate) module: Module,
     pub(crate) definitions: Vec<Definition>,
     /// The names that occur in its expressions.
     pub(crate) used: BTreeSet<Arc<str>>,
@@ -42,14 +42,82 @@ pub(crate) struct Function {
     pub(crate) name: Arc<str>,
     pub(crate) parameters: Vec<Parameter>,
     pub(crate) body: Vec<Statement>,
-    /// How many variables it has; the parameters come first.
-    pub(crate) slots: usize,
+    pub(crate) decorators: Vec<Expression>,
+    /// Its variables by slot; the parameters come first. The parser lists those that are bound by
+    /// other means than an assignment statement, and the resolver adds the rest.
+    pub(crate) variables: Vec<Arc<str>>,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Parameter {
     pub(crate) name: Arc<str>,
     pub(crate) default: Option<Expression>,
+    pub(crate) kind: ParameterKind,
+}
+
+/// In the order in which parameters are written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ParameterKind {
+    PositionalOnly,
+    Positional,
+    VarPositional,
+    KeywordOnly,
+    VarKeyword,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ClassDef {
+    pub(crate) target: Expression,
+    pub(crate) bases: Vec<Expression>,
+    /// The number of the function that is its body. Its first variable is `__class__`.
+    pub(crate) body: usize,
+    /// Names, and the source of their annotations, which are never evaluated.
+    pub(crate) annotations: Vec<(Arc<str>, String)>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Import {
+    pub(crate) target: Expression,
+    pub(crate) module: Module,
+    /// The variable of the module, for `from … import`.
+    pub(crate) slot: Option<usize>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Try {
+    pub(crate) body: Block,
+    pub(crate) handlers: Vec<Except>,
+    pub(crate) orelse: Block,
+    pub(crate) finally: Block,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Except {
+    pub(crate) class: Option<Expression>,
+    pub(crate) target: Option<Expression>,
+    pub(crate) body: Block,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Case {
+    pub(crate) pattern: Pattern,
+    pub(crate) guard: Option<Expression>,
+    pub(crate) body: Block,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Pattern {
+    Wildcard,
+    Value(Expression),
+    /// A name alone is `_ as name`.
+    As(Box<Pattern>, Expression),
+    Or(Vec<Pattern>),
+    /// The items, and which of them has a star.
+    Sequence(Vec<Pattern>, Option<usize>),
+    /// The entries, and the target after `**`.
+    Mapping(Vec<(Expression, Pattern)>, Option<Expression>),
+    /// The class, and its arguments, with or without a keyword.
+    Class(Expression, Vec<(Option<Arc<str>>, Pattern)>),
 }
 
 #[derive(Clone, Debug)]
@@ -71,6 +139,12 @@ pub(crate) enum StatementKind {
     For(Expression, Expression, Block, Block),
     /// A target, and the function's number.
     FunctionDef(Expression, usize),
+    ClassDef(Box<ClassDef>),
+    Import(Vec<Import>),
+    Try(Box<Try>),
+    /// The exception and its cause, as far as they are given.
+    Raise(Vec<Expression>),
+    Match(Expression, Vec<Case>),
     Return(Option<Expression>),
     Assert(Expression, Option<Expression>),
     Break,
@@ -96,9 +170,12 @@ pub(crate) enum ExpressionKind {
     Tuple(Vec<Expression>),
     List(Vec<Expression>),
     Set(Vec<Expression>),
-    /// Keys and values in turn.
+    /// Keys and values in turn. `**other` is a starred key with the value `None`.
     Dict(Vec<Expression>),
     Format(Vec<FormatPart>),
+    Starred(Box<Expression>),
+    /// `target := value`.
+    Walrus(Box<[Expression; 2]>),
     Not(Box<Expression>),
     Negative(Box<Expression>),
     Positive(Box<Expression>),
@@ -123,6 +200,7 @@ pub(crate) enum ExpressionKind {
 pub(crate) struct Call {
     pub(crate) function: Expression,
     pub(crate) arguments: Vec<Expression>,
+    /// `**other` has the name `**`.
     pub(crate) named: Vec<(Arc<str>, Expression)>,
 }
 
@@ -130,11 +208,12 @@ pub(crate) struct Call {
 #[derive(Clone, Debug)]
 pub(crate) enum FormatPart {
     Text(String),
-    Value { value: Expression, repr: bool, format: String },
+    Value { value: Expression, conversion: Option<Builtin>, format: Option<Box<Expression>> },
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Comprehension {
+    pub(crate) module: Module,
     pub(crate) kind: ComprehensionKind,
     /// The elements that are collected; for a dictionary, the key and the value.
     pub(crate) elements: Vec<Expression>,
@@ -165,6 +244,8 @@ pub(crate) enum Binding {
     /// In the frame this many levels out, at this slot.
     Variable(u32, u32),
     Builtin(Builtin),
+    /// At this slot of `builtins.py`.
+    Library(u32),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -233,14 +314,19 @@ impl Expression {
             | ExpressionKind::Compare(parts, _) => parts.iter_mut().try_for_each(visit),
             ExpressionKind::Format(pieces) => pieces.iter_mut().try_for_each(|piece| match piece {
                 FormatPart::Text(_) => Ok(()),
-                FormatPart::Value { value, .. } => visit(value),
+                FormatPart::Value { value, format, .. } => {
+                    visit(value)?;
+                    format.as_deref_mut().map_or(Ok(()), &mut *visit)
+                }
             }),
             ExpressionKind::Not(one)
+            | ExpressionKind::Starred(one)
             | ExpressionKind::Negative(one)
             | ExpressionKind::Positive(one)
             | ExpressionKind::Invert(one)
             | ExpressionKind::Attribute(one, _) => visit(one),
             ExpressionKind::And(two)
+            | ExpressionKind::Walrus(two)
             | ExpressionKind::Or(two)
             | ExpressionKind::Binary(_, two)
             | ExpressionKind::Subscript(two) => two.iter_mut().try_for_each(visit),
@@ -271,8 +357,16 @@ impl Program {
     /// # Errors
     /// The first thing that is wrong with it.
     pub fn parse(text: &str) -> Result<Self, Error> {
-        let parsed = crate::parser::parse(text).and_then(crate::resolver::resolve);
-        parsed.map_err(|error| *error)
+        Self::parse_module(text, Module::MAIN).map_err(|error| *error)
+    }
+
+    pub(crate) fn parse_module(text: &str, module: Module) -> Result<Self> {
+        crate::parser::parse(text, module).and_then(crate::resolver::resolve)
+    }
+
+    /// The names of its global variables, by slot.
+    pub(crate) fn globals(&self) -> &[Arc<str>] {
+        &self.functions[0].variables
     }
 
     /// Whether it defines a function of this name.

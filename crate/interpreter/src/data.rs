@@ -2,6 +2,7 @@
 //! of the host's functions.
 
 use crate::evaluator::{float_repr, str_repr};
+use crate::machine::Arguments;
 use serde::{Serialize, Serializer};
 use std::fmt;
 
@@ -29,6 +30,11 @@ pub enum Data {
     Set(Vec<Data>),
     /// A record, such as a message: its type and its fields.
     Record(&'static str, Vec<(String, Data)>),
+    /// An instance, such as `Ballot(number=1)`: the name of its class, its value as the built-in type
+    /// that the class extends, if any, and its attributes. As with `pickle`, no `__init__` runs.
+    Instance(String, Box<Arguments>),
+    /// A class, or a member of an enumeration, such as `Role.LEADER`.
+    Name(String),
 }
 
 impl Data {
@@ -41,7 +47,12 @@ impl Data {
     pub fn bytes(&self) -> u64 {
         48 + match self {
             Self::None | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
-            Self::Text(text) => text.len() as u64,
+            Self::Text(text) | Self::Name(text) => text.len() as u64,
+            Self::Instance(class, state) => {
+                48 + class.len() as u64
+                    + state.values.iter().map(Self::bytes).sum::<u64>()
+                    + Self::bytes_of_fields(&state.named)
+            }
             Self::List(items) | Self::Tuple(items) | Self::Set(items) => {
                 items.iter().map(Self::bytes).sum()
             }
@@ -72,6 +83,8 @@ impl fmt::Display for Data {
             Self::Tuple(items) => write!(f, "({})", list(items)),
             Self::Set(items) if items.is_empty() => f.write_str("set()"),
             Self::Set(items) => write!(f, "{{{}}}", list(items)),
+            Self::Instance(class, state) => write!(f, "{class}({state})"),
+            Self::Name(name) => f.write_str(name),
             Self::Record(kind, _) => f.write_str(kind),
             Self::Dict(pairs) => {
                 let pairs = pairs.iter().map(|(key, value)| format!("{key}: {value}"));
@@ -83,14 +96,16 @@ impl fmt::Display for Data {
 
 impl Serialize for Data {
     /// As JSON. A type that JSON lacks is an object with one key, such as `{"tuple":[1,2]}`. A
-    /// number that JavaScript cannot hold is a string under the key `repr`.
+    /// number that JavaScript cannot hold, an instance or a name is a string under the key `repr`.
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match self {
             Self::None => to.serialize_none(),
             Self::Bool(truth) => truth.serialize(to),
             Self::Int(int) if int.unsigned_abs() < 1 << 53 => int.serialize(to),
             Self::Float(number) if number.is_finite() => number.serialize(to),
-            Self::Int(_) | Self::Float(_) => to.collect_map([("repr", self.to_string())]),
+            Self::Int(_) | Self::Float(_) | Self::Instance(..) | Self::Name(_) => {
+                to.collect_map([("repr", self.to_string())])
+            }
             Self::Text(text) => text.serialize(to),
             Self::List(items) => items.serialize(to),
             Self::Tuple(items) => to.collect_map([("tuple", items)]),

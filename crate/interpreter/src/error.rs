@@ -1,6 +1,7 @@
 //! What can be wrong with a program, as codes with parameters. The sentences for them are in
 //! `www/i18n`.
 
+use crate::value::Value;
 use serde::Serialize;
 
 /// A location in the text of a program. Lines and columns begin at 1.
@@ -13,14 +14,55 @@ pub struct Location {
     pub column: u32,
 }
 
-/// An error in a program, and its location.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+/// An error in a program.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Error {
-    /// Where it is.
+    /// Where it is. An error in the library is where the program calls the library.
     pub location: Location,
     /// What it is.
     pub problem: Problem,
+    /// The calls that led to it, the most recent last. Of many, only the last ones are kept.
+    pub traceback: Vec<TracebackEntry>,
+    /// The line in the function that it is leaving, or 0.
+    line: u32,
+    /// The exception object, once there is one.
+    pub(crate) exception: Option<Value>,
+    /// The argument for the exception object, if that is not a message.
+    pub(crate) argument: Option<Value>,
+}
+
+/// A call that was running at an error.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct TracebackEntry {
+    /// The name of the function.
+    pub function: String,
+    /// The line that it was running.
+    pub line: u32,
+}
+
+const TRACEBACK_MAX: usize = 10;
+
+impl Error {
+    /// An error without a traceback.
+    pub fn new(location: Location, problem: Problem) -> Self {
+        Self {
+            location,
+            problem,
+            traceback: Vec::new(),
+            line: location.line,
+            exception: None,
+            argument: None,
+        }
+    }
+
+    /// Notes that the error ends a call of this function.
+    pub(crate) fn unwind(&mut self, function: &str) {
+        let line = std::mem::take(&mut self.line);
+        if line > 0 && self.traceback.len() < TRACEBACK_MAX {
+            self.traceback.insert(0, TracebackEntry { function: function.into(), line });
+        }
+    }
 }
 
 /// What is wrong.
@@ -99,33 +141,33 @@ pub enum Problem {
         /// Its sign.
         sign: &'static str,
         /// The left type.
-        left: &'static str,
+        left: String,
         /// The right type.
-        right: &'static str,
+        right: String,
     },
     /// The function or operation does not take this.
     Type {
         /// Its name.
         function: String,
         /// The type that it got.
-        found: &'static str,
+        found: String,
     },
     /// The value cannot be called.
     NotCallable {
         /// Its type.
-        found: &'static str,
+        found: String,
     },
     /// The value has no such field or method.
     NoAttribute {
         /// Its type.
-        of: &'static str,
+        of: String,
         /// The name.
         name: String,
     },
     /// A value that can change cannot be a key or an element of a set.
     NotAKey {
         /// Its type.
-        found: &'static str,
+        found: String,
     },
     /// The dictionary has no such key.
     NoKey {
@@ -190,8 +232,22 @@ pub enum Problem {
     TooManySteps,
     /// The node keeps too many values.
     TooMuchMemory,
-    /// A set has no order.
-    SetOrder,
+    /// An exception that no other variant describes, such as one from `raise`.
+    Exception {
+        /// The name of its class.
+        name: String,
+        /// What `str` returns for it.
+        message: String,
+    },
+    /// The library has no such module.
+    UnknownModule {
+        /// The name.
+        name: String,
+        /// The modules that it has.
+        known: String,
+    },
+    /// A `case` matches everything, but is not the last one.
+    IrrefutablePattern,
     /// `is` cannot compare numbers, strings or tuples.
     Identity,
     /// A dictionary or set has changed while a loop goes through it.
@@ -211,7 +267,7 @@ pub enum Problem {
     /// The value has no such field or method, but one with a similar name.
     SimilarAttribute {
         /// Its type.
-        of: &'static str,
+        of: String,
         /// The name.
         name: String,
         /// The similar one.
@@ -261,7 +317,7 @@ pub enum Problem {
     /// The function `show` returns no dictionary.
     ShowResult {
         /// The type of what it returns.
-        found: &'static str,
+        found: String,
     },
     /// A timer is set, but there is no handler for it.
     NoTimerHandler,
@@ -331,13 +387,81 @@ pub enum Problem {
     },
 }
 
+impl Problem {
+    /// The name of the exception in Python; `None` for limits and rules that Python does not have.
+    pub fn exception_name(&self) -> Option<&str> {
+        Some(match self {
+            Self::Expected { .. }
+            | Self::NeedsName { .. }
+            | Self::NeedsValue { .. }
+            | Self::Unexpected { .. }
+            | Self::OpenText
+            | Self::NotAssignable
+            | Self::OutsideLoop { .. }
+            | Self::OutsideFunction { .. }
+            | Self::IrrefutablePattern => "SyntaxError",
+            Self::Indentation | Self::NoBlock => "IndentationError",
+            Self::Tab => "TabError",
+            Self::TooDeep => "RecursionError",
+            Self::Changed => "RuntimeError",
+            Self::UnknownName { .. } | Self::SimilarName { .. } => "NameError",
+            _ => self.catchable()?.0,
+        })
+    }
+
+    /// The class and the message of the exception that `except` sees; `None` if it cannot be caught.
+    pub(crate) fn catchable(&self) -> Option<(&str, String)> {
+        let type_error = |message| ("TypeError", message);
+        Some(match self {
+            Self::Exception { name, message } => (name, message.clone()),
+            Self::Assertion { message } => ("AssertionError", message.clone()),
+            Self::NoValue { name } => ("UnboundLocalError", format!("'{name}' has no value")),
+            Self::NoKey { key } => ("KeyError", key.clone()),
+            Self::NoIndex { .. } => ("IndexError", "list index out of range".into()),
+            Self::Division => ("ZeroDivisionError", "division by zero".into()),
+            Self::NoAttribute { of, name } | Self::SimilarAttribute { of, name, .. } => {
+                ("AttributeError", format!("'{of}' object has no attribute '{name}'"))
+            }
+            Self::NoNodeAttribute { name, .. } => {
+                ("AttributeError", format!("'me' has no attribute '{name}'"))
+            }
+            Self::NotFound { value } => ("ValueError", format!("{value} is not in list")),
+            Self::NotANumber { text } => ("ValueError", format!("invalid literal: '{text}'")),
+            Self::Empty { function } => {
+                ("ValueError", format!("{function}() arg is an empty sequence"))
+            }
+            Self::Unpack { names, values } => {
+                ("ValueError", format!("expected {names} values to unpack, got {values}"))
+            }
+            Self::Operation { sign, left, right } => type_error(format!(
+                "unsupported operand type(s) for {sign}: '{left}' and '{right}'"
+            )),
+            Self::Type { function, found } => {
+                type_error(format!("bad type for {function}: '{found}'"))
+            }
+            Self::NotCallable { found } => type_error(format!("'{found}' object is not callable")),
+            Self::NotAKey { found } => type_error(format!("unhashable type: '{found}'")),
+            Self::MissingArgument { function, name } => {
+                type_error(format!("{function}() missing required argument: '{name}'"))
+            }
+            Self::ManyArguments { function, most } => {
+                type_error(format!("{function}() takes at most {most} arguments"))
+            }
+            Self::WrongArgument { function, name } => {
+                type_error(format!("{function}() got an unexpected keyword argument '{name}'"))
+            }
+            _ => return None,
+        })
+    }
+}
+
 /// A result whose error says where it happened.
 pub(crate) type Result<T, E = Box<Error>> = std::result::Result<T, E>;
 
 impl From<Problem> for Box<Error> {
     /// An error whose location is not known yet.
     fn from(problem: Problem) -> Self {
-        Box::new(Error { location: Location::default(), problem })
+        Box::new(Error::new(Location::default(), problem))
     }
 }
 
@@ -351,9 +475,12 @@ pub(crate) trait At {
 impl<T> At for Result<T> {
     fn at(mut self, location: Location) -> Self {
         if let Err(error) = &mut self
-            && error.location.line == 0
+            && error.line == 0
         {
-            error.location = location;
+            error.line = location.line;
+            if error.location.line == 0 {
+                error.location = location;
+            }
         }
         self
     }
@@ -361,10 +488,15 @@ impl<T> At for Result<T> {
 
 /// An error at a location.
 pub(crate) fn error<T>(location: Location, problem: Problem) -> Result<T> {
-    Err(Box::new(Error { location, problem }))
+    Err(Box::new(Error::new(location, problem)))
 }
 
 /// A feature that is missing.
 pub(crate) fn unsupported(feature: &str) -> Problem {
     Problem::Unsupported { feature: feature.into() }
+}
+
+/// Raises an exception of a built-in class.
+pub(crate) fn raise<T>(class: &str, message: &str) -> Result<T> {
+    Err(Problem::Exception { name: class.into(), message: message.into() }.into())
 }

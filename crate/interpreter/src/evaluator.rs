@@ -4,22 +4,29 @@
 mod attributes;
 mod builtins;
 mod calls;
+mod classes;
 mod collections;
 mod compare;
 mod convert;
+mod exceptions;
 mod expressions;
 mod format;
+mod intrinsics;
 mod iterate;
 mod numbers;
 mod operators;
+mod patterns;
+mod repr;
 mod strings;
+mod transfer;
 
-pub(crate) use format::{float_repr, str_repr};
+pub(crate) use repr::{float_repr, str_repr};
 
-use crate::ast::{Expression, ExpressionKind, Operator, Program, Statement, StatementKind};
+use crate::ast::{Expression, ExpressionKind, Import, Operator, Program, Statement, StatementKind};
 use crate::budget::Budget;
-use crate::error::{At, Problem, Result, error, unsupported};
+use crate::error::{At, Error, Problem, Result, error};
 use crate::heap::{Handle, Heap, Object};
+use crate::library::Module;
 use crate::machine::Host;
 use crate::value::Value;
 
@@ -27,7 +34,14 @@ use crate::value::Value;
 pub(crate) struct Evaluator<'a> {
     pub(crate) program: &'a Program,
     pub(crate) heap: &'a mut Heap,
-    pub(crate) constants: &'a [Value],
+    /// The module whose code is running.
+    pub(crate) module: Module,
+    pub(crate) globals: Handle,
+    pub(crate) seed: &'a mut Option<i64>,
+    /// The errors whose `except` blocks are running, the innermost last.
+    pub(crate) handling: Vec<Error>,
+    /// What was printed since the last end of a line.
+    pub(crate) output: String,
     pub(crate) me: Handle,
     pub(crate) host: &'a mut dyn Host,
     pub(crate) budget: &'a Budget,
@@ -59,7 +73,19 @@ fn count(int: i64) -> usize {
     int.clamp(0, i32::MAX.into()) as usize
 }
 
-impl Evaluator<'_> {
+impl<'a> Evaluator<'a> {
+    fn code(&self, module: Module) -> &'a Program {
+        if module == self.program.module { self.program } else { module.program() }
+    }
+
+    /// Runs code of a module.
+    fn in_module<T>(&mut self, module: Module, run: impl FnOnce(&mut Self) -> T) -> T {
+        let outer = std::mem::replace(&mut self.module, module);
+        let result = run(self);
+        self.module = outer;
+        result
+    }
+
     /// Counts steps, and checks the memory of the run.
     pub(crate) fn spend(&mut self, steps: usize) -> Result<()> {
         let left = self.steps.checked_sub(steps as u64);
@@ -84,6 +110,7 @@ impl Evaluator<'_> {
             self.spend(1).at(statement.location)?;
             if let Some(lines) = &mut self.lines
                 && lines.len() < LINES_MAX
+                && self.module == Module::MAIN
             {
                 lines.push(statement.location.line);
             }
@@ -96,21 +123,35 @@ impl Evaluator<'_> {
         Ok(Flow::Next)
     }
 
+    /// Each kind has its own function, which keeps the stack frames of a deep recursion small.
     fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
-        match statement {
-            StatementKind::Expression(value) => self.discard(value, frame)?,
-            StatementKind::Assign(targets, value) => {
-                let value = self.eval(value, frame)?;
-                targets.iter().try_for_each(|target| self.assign(target, value, frame))?;
-            }
+        let done = match statement {
+            StatementKind::Expression(value) => self.discard(value, frame),
+            StatementKind::Assign(targets, value) => self.eval(value, frame).and_then(|value| {
+                targets.iter().try_for_each(|target| self.assign(target, value, frame))
+            }),
             StatementKind::AugAssign(target, operator, value) => {
-                self.augment(target, *operator, value, frame)?;
+                self.augment(target, *operator, value, frame)
             }
             StatementKind::Delete(targets) => {
-                targets
-                    .iter()
-                    .try_for_each(|target| self.delete(target, frame).at(target.location))?;
+                targets.iter().try_for_each(|target| self.delete(target, frame).at(target.location))
             }
+            StatementKind::FunctionDef(target, number) => {
+                self.define(target, *number, frame, |inner| inner.function(*number, frame))
+            }
+            StatementKind::ClassDef(class) => {
+                self.define(&class.target, class.body, frame, |inner| {
+                    inner.class_body(class, frame)
+                })
+            }
+            StatementKind::Import(imports) => {
+                imports.iter().try_for_each(|import| self.import(import, frame))
+            }
+            StatementKind::Assert(condition, message) => {
+                self.assert(condition, message.as_ref(), frame)
+            }
+            StatementKind::Raise(parts) => self.raise_statement(parts, frame),
+            StatementKind::Pass | StatementKind::Global(_) | StatementKind::Nonlocal(_) => Ok(()),
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
                     if self.test(condition, frame)? {
@@ -120,45 +161,91 @@ impl Evaluator<'_> {
                 return self.block(orelse, frame);
             }
             StatementKind::While(condition, body, orelse) => {
-                while self.test(condition, frame)? {
-                    self.spend(1)?;
-                    match self.block(body, frame)? {
-                        Flow::Break => return Ok(Flow::Next),
-                        Flow::Return(value) => return Ok(Flow::Return(value)),
-                        Flow::Next | Flow::Continue => {}
-                    }
-                }
-                return self.block(orelse, frame);
+                return self.run_loop(body, orelse, frame, |inner| {
+                    Ok(inner.test(condition, frame)? && inner.spend(1).map(|()| true)?)
+                });
             }
             StatementKind::For(target, source, body, orelse) => {
-                let items = self.eval(source, frame)?;
-                let items = self.iterator(items).at(source.location)?;
-                while let Some(item) = self.next(items).at(source.location)? {
-                    self.assign(target, item, frame)?;
-                    match self.block(body, frame)? {
-                        Flow::Break => return Ok(Flow::Next),
-                        Flow::Return(value) => return Ok(Flow::Return(value)),
-                        Flow::Next | Flow::Continue => {}
-                    }
-                }
-                return self.block(orelse, frame);
+                let items = self
+                    .eval(source, frame)
+                    .and_then(|items| self.iterator(items))
+                    .at(source.location)?;
+                return self.run_loop(body, orelse, frame, |inner| {
+                    let item = inner.next(items).at(source.location)?;
+                    item.map_or(Ok(false), |item| inner.assign(target, item, frame).map(|()| true))
+                });
             }
-            StatementKind::FunctionDef(target, number) => {
-                let function = self.function(*number, frame)?;
-                self.assign(target, function, frame)?;
+            StatementKind::Try(statement) => return self.try_statement(statement, frame),
+            StatementKind::Match(subject, cases) => {
+                return self.match_statement(subject, cases, frame);
             }
-            StatementKind::Return(value) => {
-                let value = value.as_ref().map_or(Ok(Value::None), |one| self.eval(one, frame))?;
-                return Ok(Flow::Return(value));
-            }
-            StatementKind::Assert(condition, message) => {
-                self.assert(condition, message.as_ref(), frame)?;
-            }
+            StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),
+            StatementKind::Return(None) => return Ok(Flow::Return(Value::None)),
             StatementKind::Break => return Ok(Flow::Break),
             StatementKind::Continue => return Ok(Flow::Continue),
-            StatementKind::Pass | StatementKind::Global(_) | StatementKind::Nonlocal(_) => {}
+        };
+        done.map(|()| Flow::Next)
+    }
+
+    fn run_loop(
+        &mut self,
+        body: &[Statement],
+        orelse: &[Statement],
+        frame: Handle,
+        advance: impl Fn(&mut Self) -> Result<bool>,
+    ) -> Result<Flow> {
+        while advance(self)? {
+            match self.block(body, frame)? {
+                Flow::Break => return Ok(Flow::Next),
+                Flow::Return(value) => return Ok(Flow::Return(value)),
+                Flow::Next | Flow::Continue => {}
+            }
         }
-        Ok(Flow::Next)
+        self.block(orelse, frame)
+    }
+
+    /// Creates a function or a class, applies its decorators, and assigns it.
+    fn define(
+        &mut self,
+        target: &Expression,
+        number: usize,
+        frame: Handle,
+        create: impl FnOnce(&mut Self) -> Result<Value>,
+    ) -> Result<()> {
+        let decorators =
+            self.eval_all(&self.code(self.module).functions[number].decorators, frame)?;
+        let mut value = create(self)?;
+        for decorator in decorators.into_iter().rev() {
+            value = self.call(decorator, vec![value], Vec::new())?;
+        }
+        self.assign(target, value, frame)
+    }
+
+    fn import(&mut self, import: &Import, frame: Handle) -> Result<()> {
+        let value = match import.slot {
+            Some(slot) => import.module.value(slot),
+            None => self.add(Object::Module(import.module)),
+        };
+        self.assign(&import.target, value, frame)
+    }
+
+    /// `first, *rest = value`.
+    fn unpack(&mut self, targets: &[Expression], value: Value, frame: Handle) -> Result<()> {
+        let mut values = self.items(value)?;
+        let star = targets.iter().position(|one| matches!(one.kind, ExpressionKind::Starred(_)));
+        if !self.gather(&mut values, targets.len(), star) {
+            return Err(Problem::Unpack { names: targets.len(), values: values.len() }.into());
+        }
+        targets.iter().zip(values).try_for_each(|(target, value)| self.assign(target, value, frame))
+    }
+
+    /// Replaces the values that a starred target takes by a list. Says whether `count` are left.
+    fn gather(&mut self, values: &mut Vec<Value>, count: usize, star: Option<usize>) -> bool {
+        if let (Some(star), Some(taken)) = (star, (values.len() + 1).checked_sub(count)) {
+            let list = Object::List(values.drain(star..star + taken).collect());
+            values.insert(star, self.add(list));
+        }
+        values.len() == count
     }
 
     /// An expression as a statement. The name of a function alone is a mistake.
@@ -196,15 +283,17 @@ impl Evaluator<'_> {
         if self.test(condition, frame)? {
             return Ok(());
         }
-        let message = message.map(|message| self.eval(message, frame)).transpose()?;
-        let message = message.map_or(Ok(String::new()), |message| self.str(message))?;
-        error(condition.location, Problem::Assertion { message })
+        let argument = message.map(|message| self.eval(message, frame)).transpose()?;
+        let message = argument.map_or(Ok(String::new()), |message| self.str(message))?;
+        let mut error = Error::new(condition.location, Problem::Assertion { message });
+        error.argument = argument;
+        Err(error.into())
     }
 
     /// Whether a condition is true.
     pub(crate) fn test(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
         let value = self.condition(condition, frame)?;
-        Ok(self.truth(value))
+        self.truth(value)
     }
 
     /// Assigns a value to a variable, a field or an entry, or its items to several of them.
@@ -229,15 +318,12 @@ impl Evaluator<'_> {
                 self.set_item(of, index, value).at(target.location)
             }
             ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
-                let values = self.items(value).at(target.location)?;
-                if values.len() != parts.len() {
-                    let (names, values) = (parts.len(), values.len());
-                    return error(target.location, Problem::Unpack { names, values });
-                }
-                let pairs = parts.iter().zip(values);
-                self.nested(|inner| {
-                    pairs.into_iter().try_for_each(|(part, value)| inner.assign(part, value, frame))
-                })
+                self.nested(|inner| inner.unpack(parts, value, frame)).at(target.location)
+            }
+            ExpressionKind::Starred(inner) => self.assign(inner, value, frame),
+            ExpressionKind::Slice(four) => {
+                let parts = self.eval_all(&four[..], frame)?;
+                self.set_slice(parts[0], &parts[1..], Some(value)).at(target.location)
             }
             _ => error(target.location, Problem::NotAssignable),
         }
@@ -289,8 +375,13 @@ impl Evaluator<'_> {
                 let index = self.eval(&two[1], frame)?;
                 self.del_item(of, index)
             }
-            ExpressionKind::Attribute(..) | ExpressionKind::Slice(_) => {
-                Err(unsupported("del").into())
+            ExpressionKind::Attribute(of, name) => {
+                let of = self.eval(of, frame)?;
+                self.del_attribute(of, name)
+            }
+            ExpressionKind::Slice(four) => {
+                let parts = self.eval_all(&four[..], frame)?;
+                self.set_slice(parts[0], &parts[1..], None)
             }
             _ => Err(Problem::NotAssignable.into()),
         }

@@ -1,7 +1,7 @@
 //! Checks the handlers of a program: the functions that its host calls. A program may leave out
 //! each of them, so one with a wrong name or in a wrong location would never run, without any error.
 
-use crate::ast::{Definition, Function, Program};
+use crate::ast::{Definition, Function, ParameterKind, Program};
 use crate::error::{Error, Problem};
 use crate::resolver::nearest;
 
@@ -14,8 +14,10 @@ fn signature((name, parameters): &Handler) -> String {
 
 /// Whether a function can be called with the arguments of a handler.
 fn accepts(function: &Function, (_, arguments): &Handler) -> bool {
-    let needed = function.parameters.iter().filter(|one| one.default.is_none()).count();
-    (needed..=function.parameters.len()).contains(&arguments.len())
+    let positional = function.parameters.iter().filter(|one| one.kind <= ParameterKind::Positional);
+    let needed = positional.clone().filter(|one| one.default.is_none()).count();
+    let variadic = function.parameters.iter().any(|one| one.kind == ParameterKind::VarPositional);
+    needed <= arguments.len() && (variadic || arguments.len() <= positional.count())
 }
 
 impl Program {
@@ -38,7 +40,7 @@ impl Program {
                 None => program.check_name(definition, handlers, rare, text),
             };
             if let Some(problem) = problem {
-                return Err(Error { location: definition.location, problem });
+                return Err(Error::new(definition.location, problem));
             }
         }
         Ok(program)
@@ -53,7 +55,8 @@ impl Program {
         let Some(number) = first.filter(|_| first == definition.function) else {
             return Some(Problem::HandlerPlace { wanted: signature(handler) });
         };
-        let fits = accepts(&self.functions[number], handler);
+        let function = &self.functions[number];
+        let fits = accepts(function, handler) || !function.decorators.is_empty();
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
@@ -67,6 +70,9 @@ impl Program {
         text: &str,
     ) -> Option<Problem> {
         let (name, function) = (&found.name, &self.functions[found.function?]);
+        if !function.decorators.is_empty() {
+            return None;
+        }
         let mut comments = text.lines().filter_map(|line| Some(line.split_once('#')?.1));
         if self.used.contains(name) || comments.any(|one| one.contains(&format!("{name}("))) {
             return None;

@@ -1,4 +1,4 @@
-//! The memory of one node: objects that refer to each other by number.
+//! The memory of one machine: objects that refer to each other by number.
 //!
 //! Objects that are not reachable any more are removed between two calls, when no value is in use.
 //! So objects may contain themselves, and may be nested to any depth.
@@ -8,14 +8,54 @@ mod dict;
 pub(crate) use dict::{Dict, Key};
 
 use crate::ast::Comprehension;
-use crate::value::Value;
+use crate::library::Module;
+use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The number of an object.
+/// The module that owns an object in the high bits, and its index there in the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Handle(u32);
+
+impl Handle {
+    /// The limit on memory allows far fewer objects.
+    const INDEX_BITS: u32 = 26;
+
+    pub(crate) fn new(module: Module, index: usize) -> Self {
+        Self(u32::from(module.0) << Self::INDEX_BITS | index as u32)
+    }
+
+    pub(crate) fn module(self) -> Module {
+        Module((self.0 >> Self::INDEX_BITS) as u8)
+    }
+
+    pub(crate) fn index(self) -> usize {
+        (self.0 % (1 << Self::INDEX_BITS)) as usize
+    }
+}
+
+/// Attributes in the order of their first assignment.
+pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Class {
+    pub(crate) name: Arc<str>,
+    /// The method resolution order, without the class itself and built-in types.
+    pub(crate) ancestors: Vec<Handle>,
+    /// The built-in type that it extends.
+    pub(crate) native: Builtin,
+    pub(crate) attributes: Attributes,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Instance {
+    /// `None` for `object()`.
+    pub(crate) class: Option<Handle>,
+    /// Its value as a `dict`, an `int` and so on, if its class extends such a type.
+    pub(crate) plain: Option<Value>,
+    pub(crate) attributes: Attributes,
+}
 
 #[derive(Clone, Debug)]
 pub(crate) enum Object {
@@ -36,10 +76,18 @@ pub(crate) enum Object {
     /// The variables of a call, and the frame of the function around it.
     Frame(Vec<Option<Value>>, Option<Handle>),
     /// The number of a function, the frame in which it was defined, and its defaults.
-    Function(usize, Handle, Vec<Option<Value>>),
+    Function((Module, usize), Handle, Vec<Option<Value>>),
+    /// A receiver, and a method that is implemented in Rust.
     Method(Value, Arc<str>),
-    /// A node or a message: its type and its fields.
-    Record(&'static str, Vec<(Arc<str>, Value)>),
+    /// A receiver, and a method that is written in Python.
+    BoundMethod(Value, Value),
+    /// An object of the host: its type and its fields.
+    Record(&'static str, Attributes),
+    Class(Box<Class>),
+    Instance(Instance),
+    /// `super(class, receiver)`.
+    Super(Handle, Value),
+    Module(Module),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,6 +112,10 @@ pub(crate) enum Iter {
         version: u64,
         reversed: bool,
     },
+    /// A set, its version at the start, and the elements that are left, the next one last.
+    Set(Handle, u64, Vec<Value>),
+    /// An instance with `__next__`.
+    Instance(Value),
     Enumerate(Handle, i64),
     Zip(Vec<Handle>),
     Map(Value, Handle),
@@ -79,6 +131,8 @@ pub(crate) enum Iter {
 /// The objects.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Heap {
+    /// The owner of its objects. Those of other modules are frozen.
+    module: Module,
     objects: Vec<Object>,
     free: Vec<u32>,
     /// The size of all objects that were allocated since the last collection, in bytes.
@@ -97,23 +151,47 @@ pub(crate) const VALUE_BYTES: usize = 16;
 pub(crate) const FIELD_BYTES: usize = 48;
 
 impl Heap {
+    pub(crate) fn new(module: Module) -> Self {
+        Self { module, ..Self::default() }
+    }
+
+    pub(crate) fn is_frozen(&self, handle: Handle) -> bool {
+        handle.module() != self.module
+    }
+
+    /// The objects that can be reached from `roots`, for other heaps to share.
+    pub(crate) fn freeze(mut self, roots: impl Iterator<Item = Value>) -> Vec<Object> {
+        self.mark_and_sweep(roots);
+        let mutable = |object: &Object| {
+            matches!(
+                object,
+                Object::List(_) | Object::Dict(_) | Object::Set(_) | Object::Iterator(_)
+            )
+        };
+        assert!(!self.objects.iter().any(mutable), "a module has no mutable state");
+        self.objects
+    }
+
     pub(crate) fn add(&mut self, mut object: Object) -> Handle {
         shrink(&mut object);
         self.allocated += size(&object);
         if let Some(number) = self.free.pop() {
             self.objects[number as usize] = object;
-            return Handle(number);
+            return Handle::new(self.module, number as usize);
         }
         self.objects.push(object);
-        Handle(self.objects.len() as u32 - 1)
+        Handle::new(self.module, self.objects.len() - 1)
     }
 
     pub(crate) fn get(&self, handle: Handle) -> &Object {
-        &self.objects[handle.0 as usize]
+        let objects =
+            if self.is_frozen(handle) { &handle.module().frozen().0 } else { &self.objects };
+        &objects[handle.index()]
     }
 
     pub(crate) fn get_mut(&mut self, handle: Handle) -> &mut Object {
-        &mut self.objects[handle.0 as usize]
+        assert!(!self.is_frozen(handle), "the library does not change");
+        &mut self.objects[handle.index()]
     }
 
     /// Counts bytes that were added to an object.
@@ -132,13 +210,17 @@ impl Heap {
         if self.allocated < COLLECT_BYTES_MIN.max(self.live + self.gaps) {
             return self.live;
         }
+        self.mark_and_sweep(roots)
+    }
+
+    fn mark_and_sweep(&mut self, roots: impl Iterator<Item = Value>) -> usize {
         let mut marked = vec![false; self.objects.len()];
         let mut open: Vec<Value> = roots.collect();
         (self.live, self.allocated) = (0, 0);
         while let Some(value) = open.pop() {
-            let Value::Object(Handle(number)) = value else { continue };
-            if !std::mem::replace(&mut marked[number as usize], true) {
-                let object = &mut self.objects[number as usize];
+            let Value::Object(handle) = value else { continue };
+            if !self.is_frozen(handle) && !std::mem::replace(&mut marked[handle.index()], true) {
+                let object = &mut self.objects[handle.index()];
                 shrink(object);
                 self.live += size(object);
                 trace(object, &mut open);
@@ -161,7 +243,10 @@ impl Heap {
 
 /// Gives back memory that [`size`] does not count.
 fn shrink(object: &mut Object) {
-    if let Object::List(values) | Object::Tuple(values) = object {
+    if let Object::List(values)
+    | Object::Tuple(values)
+    | Object::Iterator(Iter::Set(_, _, values)) = object
+    {
         values.shrink_to_fit();
     }
 }
@@ -177,19 +262,30 @@ fn size(object: &Object) -> usize {
             Object::Tuple(values) => VALUE_BYTES * values.len(),
             Object::Dict(dict) | Object::Set(dict) => dict.bytes(),
             Object::Frame(slots, _) | Object::Function(_, _, slots) => VALUE_BYTES * slots.len(),
-            Object::Record(_, fields) => {
-                fields.iter().map(|(name, _)| FIELD_BYTES + name.len()).sum()
+            Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. }) => {
+                size_of_attributes(attributes)
             }
+            Object::Class(class) => {
+                OBJECT_BYTES
+                    + class.name.len()
+                    + 4 * class.ancestors.len()
+                    + size_of_attributes(&class.attributes)
+            }
+            Object::Iterator(Iter::Set(_, _, left)) => VALUE_BYTES * left.len(),
             Object::Iterator(Iter::Zip(all)) => VALUE_BYTES * all.len(),
             Object::Iterator(Iter::Generator(code, ..)) => VALUE_BYTES * code.clauses.len(),
             _ => 0,
         }
 }
 
+fn size_of_attributes(attributes: &Attributes) -> usize {
+    attributes.iter().map(|(name, _)| FIELD_BYTES + name.len()).sum()
+}
+
 /// Adds the values that an object refers to.
 fn trace(object: &Object, out: &mut Vec<Value>) {
     match object {
-        Object::Free | Object::Str(_) | Object::Big(_) | Object::Range(_) => {}
+        Object::Free | Object::Str(_) | Object::Big(_) | Object::Range(_) | Object::Module(_) => {}
         Object::Tuple(values) | Object::List(values) => out.extend(values),
         Object::Dict(dict) | Object::Set(dict) => {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
@@ -201,6 +297,8 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
             Iter::Running | Iter::Exhausted => {}
+            Iter::Set(of, _, left) => out.extend(left.iter().chain([&Value::Object(*of)])),
+            Iter::Instance(of) => out.push(*of),
             Iter::Generator(_, frame, open) => {
                 out.extend(open.iter().chain([frame]).map(|&one| Value::Object(one)));
             }
@@ -218,6 +316,16 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             out.extend(defaults.iter().flatten());
         }
         Object::Method(of, _) => out.push(*of),
+        Object::BoundMethod(of, function) => out.extend([of, function]),
+        Object::Super(class, of) => out.extend([Value::Object(*class), *of]),
+        Object::Class(class) => {
+            out.extend(class.ancestors.iter().copied().map(Value::Object));
+            out.extend(class.attributes.iter().map(|(_, value)| *value));
+        }
+        Object::Instance(instance) => {
+            out.extend(instance.class.map(Value::Object).into_iter().chain(instance.plain));
+            out.extend(instance.attributes.iter().map(|(_, value)| *value));
+        }
         Object::Record(_, fields) => out.extend(fields.iter().map(|(_, value)| *value)),
     }
 }

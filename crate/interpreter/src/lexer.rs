@@ -11,6 +11,8 @@ pub(crate) enum Token {
     Int(BigInt),
     Float(f64),
     Str(String),
+    /// Each character stands for a byte.
+    Bytes(String),
     /// The text between the quotes of an f-string, and where it begins.
     Format(String, Location),
     Symbol(&'static str),
@@ -235,8 +237,7 @@ impl<'a> Lexer<'a> {
         let digit = |at: usize| at < end && char::from(bytes[at]).is_digit(radix);
         let stray = |at| bytes[at] == b'_' && !(digit(at + 1) && (radix != 10 || digit(at - 1)));
         let Some(token) = token.filter(|_| !(1..end).any(stray)) else {
-            let found = self.rest[..end].into();
-            return error(self.location, Problem::NotANumber { text: found });
+            return error(self.location, Problem::Unexpected { found: self.rest[..end].into() });
         };
         self.push(token);
         self.skip(end);
@@ -246,7 +247,7 @@ impl<'a> Lexer<'a> {
     /// Reads a string with its prefix, such as `f`.
     fn text(&mut self, prefix: &str) -> Result<()> {
         let kind = prefix.to_ascii_lowercase();
-        if !["", "f", "r", "u"].contains(&&*kind) {
+        if !["", "b", "f", "r", "u"].contains(&&*kind) {
             return error(self.location, unsupported(&format!("{prefix}\"…\"")));
         }
         let start = &self.rest[prefix.len()..];
@@ -264,6 +265,10 @@ impl<'a> Lexer<'a> {
                 let column = location.column + (prefix.len() + quote.len()) as u32;
                 Token::Format(text.into(), Location { column, ..location })
             }
+            "b" if !text.is_ascii() || text.contains("\\u") || text.contains("\\U") => {
+                return error(location, unsupported("b'é'"));
+            }
+            "b" => Token::Bytes(unescape(text, location)?),
             "r" => Token::Str(text.into()),
             _ => Token::Str(unescape(text, location)?),
         };

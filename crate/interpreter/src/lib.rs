@@ -1,4 +1,4 @@
-//! A subset of Python 3 in which readers write consensus algorithms.
+//! A deterministic interpreter for a subset of Python 3.
 //!
 //! A program that runs here gives the same result in Python. If a program uses a feature that is
 //! missing here, the error names it. A program has no clock, no files and no randomness of its own:
@@ -22,6 +22,7 @@ mod evaluator;
 mod handlers;
 mod heap;
 mod lexer;
+mod library;
 mod literal;
 mod machine;
 mod parser;
@@ -31,7 +32,7 @@ mod value;
 pub use ast::Program;
 pub use budget::Budget;
 pub use data::Data;
-pub use error::{Error, Location, Problem};
+pub use error::{Error, Location, Problem, TracebackEntry};
 pub use handlers::Handler;
 pub use lexer::source_text;
 pub use machine::{Argument, Arguments, Host, Machine, Shown};

@@ -1,26 +1,22 @@
 //! Reads and writes arguments that consist only of literals, such as `'x', log=[(1, None)]`. No
 //! code runs for them.
 
-use crate::ast::{Constant, Expression, ExpressionKind, Program, StatementKind};
+use crate::ast::{Call, Constant, Expression, ExpressionKind, Program, StatementKind};
 use crate::data::Data;
+use crate::library::Module;
 use crate::machine::Arguments;
-use crate::value::Value;
+use crate::value::{Builtin, Value};
 use std::fmt;
 
 impl Arguments {
     /// Reads what stands between the parentheses of a call; `None` unless all are literals.
     pub fn parse(text: &str) -> Option<Self> {
-        let program = Program::parse(&format!("print({text})\n")).ok()?;
+        let program = crate::parser::parse(&format!("print({text})\n"), Module::MAIN).ok()?;
         let [statement] = program.functions[0].body.as_slice() else { return None };
         let StatementKind::Expression(value) = &statement.kind else { return None };
         let ExpressionKind::Call(call) = &value.kind else { return None };
         let ExpressionKind::Name(..) = call.function.kind else { return None };
-        let named = call.named.iter();
-        let named = named.map(|(name, value)| Some((name.to_string(), program.literal(value)?)));
-        Some(Self {
-            values: program.literals(&call.arguments)?,
-            named: named.collect::<Option<_>>()?,
-        })
+        program.arguments(call)
     }
 }
 
@@ -32,7 +28,23 @@ impl fmt::Display for Arguments {
     }
 }
 
+/// Whether a name looks like that of a class. Only the program that gets the data can tell.
+fn is_class_name(name: &str) -> bool {
+    name.starts_with(char::is_uppercase)
+        || ["bytes", "defaultdict", "deque", "frozenset"].contains(&name)
+}
+
 impl Program {
+    fn arguments(&self, call: &Call) -> Option<Arguments> {
+        let named = call.named.iter().map(|(name, value)| {
+            Some((name.to_string(), self.literal(value).filter(|_| **name != *"**")?))
+        });
+        Some(Arguments {
+            values: self.literals(&call.arguments)?,
+            named: named.collect::<Option<_>>()?,
+        })
+    }
+
     fn literals(&self, items: &[Expression]) -> Option<Vec<Data>> {
         items.iter().map(|item| self.literal(item)).collect()
     }
@@ -65,10 +77,24 @@ impl Program {
                 };
                 Data::Dict(items.chunks(2).map(pair).collect::<Option<_>>()?)
             }
-            ExpressionKind::Call(call) if call.arguments.is_empty() && call.named.is_empty() => {
-                let is_set = matches!(&call.function.kind, ExpressionKind::Name(name, _) if **name == *"set");
-                is_set.then_some(Data::Set(Vec::new()))?
+            ExpressionKind::Call(call) => {
+                let ExpressionKind::Name(name, _) = &call.function.kind else { return None };
+                let state = self.arguments(call)?;
+                if **name == *"set" && state == Arguments::default() {
+                    return Some(Data::Set(Vec::new()));
+                }
+                (is_class_name(name) && state.values.len() <= 1)
+                    .then(|| Data::Instance(name.to_string(), Box::new(state)))?
             }
+            ExpressionKind::Name(name, _) if Builtin::named(name).is_some_and(Builtin::is_type) => {
+                Data::Name(name.to_string())
+            }
+            ExpressionKind::Attribute(of, member) => match &of.kind {
+                ExpressionKind::Name(class, _) if is_class_name(class) => {
+                    Data::Name(format!("{class}.{member}"))
+                }
+                _ => return None,
+            },
             _ => return None,
         })
     }

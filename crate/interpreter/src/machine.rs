@@ -3,7 +3,7 @@
 use crate::ast::{Constant, Program};
 use crate::budget::Budget;
 use crate::data::Data;
-use crate::error::{At, Error, Location, Problem, Result};
+use crate::error::{At, Error, Location, Problem, Result, unsupported};
 use crate::evaluator::Evaluator;
 use crate::heap::{Handle, Heap, Object};
 use crate::value::Value;
@@ -40,6 +40,14 @@ pub trait Host {
     /// What is wrong with the value.
     fn set(&mut self, _field: &str, _value: &Data) -> Result<(), Problem> {
         Ok(())
+    }
+
+    /// 64 random bits for the module `random`.
+    ///
+    /// # Errors
+    /// The host has no random numbers.
+    fn random(&mut self) -> Result<u64, Problem> {
+        Err(unsupported("random"))
     }
 
     /// The program prints a string.
@@ -106,7 +114,8 @@ pub enum Argument {
 pub struct Machine {
     program: Arc<Program>,
     heap: Heap,
-    constants: Vec<Value>,
+    /// The state of the module `random` after a call of `random.seed`.
+    seed: Option<i64>,
     globals: Handle,
     me: Handle,
     budget: Budget,
@@ -143,34 +152,56 @@ impl Machine {
         budget: Budget,
         host: &mut dyn Host,
     ) -> Result<Self, Error> {
-        let mut heap = Heap::default();
+        let mut heap = Heap::new(program.module);
         let constant = |constant: &Constant| match constant {
             Constant::Str(text) => Object::Str((&**text).into()),
             Constant::Big(int) => Object::Big(int.clone()),
         };
-        let constants = program.constants.iter();
-        let constants = constants.map(|one| Value::Object(heap.add(constant(one)))).collect();
-        let slots = vec![None; program.functions[0].slots];
+        // They come first, so the index of a constant is that of its object.
+        for one in &program.constants {
+            heap.add(constant(one));
+        }
+        let slots = vec![None; program.globals().len()];
         let globals = heap.add(Object::Frame(slots, None));
         let me = heap.add(Object::Record("node", Vec::new()));
         let mut machine =
-            Self { program, heap, constants, globals, me, budget, counted: 0, lines: None };
-        for (name, data) in fields {
-            machine.set_field(name, data);
-        }
+            Self { program, heap, seed: None, globals, me, budget, counted: 0, lines: None };
+
         let program = machine.program.clone();
         let mut evaluator = machine.evaluator(&program, host);
-        evaluator.block(&program.functions[0].body, globals).map_err(|error| *error)?;
+        // The fields come last, because they may be instances of the program's classes.
+        let result = evaluator.block(&program.functions[0].body, globals).and_then(|_| {
+            fields.iter().try_for_each(|(name, data)| evaluator.import_field(name, data))
+        });
+        evaluator.finish(result).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
         let steps = STEPS_MAX - evaluator.steps;
         machine.count(steps).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
         Ok(machine)
+    }
+
+    /// Runs a module of the library. Returns its objects, and the frame of its global variables.
+    pub(crate) fn freeze(module: &Arc<Program>) -> Result<(Vec<Object>, Handle), Error> {
+        let machine = Self::new(module.clone(), &[], Budget::default(), &mut ())?;
+        let roots = machine.roots();
+        Ok((machine.heap.freeze(roots), machine.globals))
+    }
+
+    fn roots(&self) -> impl Iterator<Item = Value> + use<> {
+        let module = self.program.module;
+        let constants =
+            (0..self.program.constants.len()).map(move |index| Handle::new(module, index));
+        constants.chain([self.globals, self.me]).map(Value::Object)
     }
 
     fn evaluator<'a>(&'a mut self, program: &'a Program, host: &'a mut dyn Host) -> Evaluator<'a> {
         Evaluator {
             program,
             heap: &mut self.heap,
-            constants: &self.constants,
+            module: program.module,
+            globals: self.globals,
+            seed: &mut self.seed,
+            handling: Vec::new(),
+            output: String::new(),
             me: self.me,
             host,
             budget: &self.budget,
@@ -209,11 +240,13 @@ impl Machine {
         let me = self.me;
         let mut evaluator = self.evaluator(&program, host);
         let arguments = arguments.into_iter().map(|argument| match argument {
-            Argument::Me => Value::Object(me),
+            Argument::Me => Ok(Value::Object(me)),
             Argument::Data(data) => evaluator.import_data(&data),
         });
-        let arguments = arguments.collect();
-        let result = evaluator.call(function, arguments, Vec::new())?;
+        let arguments: Result<_> = arguments.collect();
+        let result =
+            arguments.and_then(|arguments| evaluator.call(function, arguments, Vec::new()));
+        let result = evaluator.finish(result)?;
         let result = evaluator.export(result).unwrap_or(Data::None);
         let steps = STEPS_MAX - evaluator.steps;
         self.count(steps)?;
@@ -221,7 +254,7 @@ impl Machine {
     }
 
     fn global(&self, name: &str) -> Result<Value> {
-        let slot = self.program.globals.iter().position(|known| **known == *name);
+        let slot = self.program.globals().iter().position(|known| **known == *name);
         let value = match self.heap.get(self.globals) {
             Object::Frame(slots, _) => slot.and_then(|slot| slots[slot]),
             _ => None,
@@ -237,8 +270,8 @@ impl Machine {
             let shown = self.on_copy(host, &mut steps, |evaluator| {
                 let me = vec![Value::Object(self.me)];
                 let result = evaluator.call(self.global(SHOW)?, me, Vec::new())?;
-                let Some(Object::Dict(dict)) = evaluator.object(result) else {
-                    return Err(Problem::ShowResult { found: evaluator.type_name(result) }.into());
+                let Some(Object::Dict(dict)) = evaluator.object(evaluator.plain(result)) else {
+                    return Err(Problem::ShowResult { found: evaluator.class_name(result) }.into());
                 };
                 let entries: Vec<_> = dict.entries().take(SHOWN_MAX).collect();
                 let field = |(name, value)| Ok((evaluator.str(name)?, value));
@@ -268,13 +301,14 @@ impl Machine {
         let mut copy = Self {
             program: self.program.clone(),
             heap: self.heap.clone(),
-            constants: self.constants.clone(),
+
             budget: Budget::default(),
             lines: None,
             ..*self
         };
         let mut evaluator = copy.evaluator(&self.program, host);
-        let shown = select(&mut evaluator).map(|fields| {
+        let selected = select(&mut evaluator);
+        let shown = evaluator.finish(selected).map(|fields| {
             let mut data = |value| evaluator.export(value).map_err(|_| evaluator.preview(value));
             fields.into_iter().map(|(name, value)| (name, data(value))).collect()
         });
@@ -285,8 +319,7 @@ impl Machine {
     /// Removes unused values after a call, and counts its steps and what is left.
     fn count(&mut self, steps: u64) -> Result<()> {
         self.budget.spend(steps + (self.heap.bytes() - self.counted) / BYTES_PER_STEP)?;
-        let roots = [self.globals, self.me].map(Value::Object);
-        if self.heap.collect(self.constants.iter().copied().chain(roots)) > LIVE_BYTES_MAX {
+        if self.heap.collect(self.roots()) > LIVE_BYTES_MAX {
             return Err(Problem::TooMuchMemory.into());
         }
         self.budget.free(self.counted);
@@ -320,18 +353,14 @@ impl Machine {
             return Ok(None);
         }
         let problem = Problem::NotStorable { name: name.into() };
-        self.field(name)
-            .map(Some)
-            .ok_or(Error { location: Location { line: 1, column: 1 }, problem })
+        self.field(name).map(Some).ok_or(Error::new(Location { line: 1, column: 1 }, problem))
     }
 
-    /// Sets a field of the node.
+    /// Sets a field of `me` to a number or a string.
     pub fn set_field(&mut self, name: &str, data: &Data) {
         let program = self.program.clone();
-        let (me, mut no_host) = (self.me, ());
-        let mut evaluator = self.evaluator(&program, &mut no_host);
-        let value = evaluator.import_data(data);
-        evaluator.set_field(me, name, value);
+        let result = self.evaluator(&program, &mut ()).import_field(name, data);
+        debug_assert!(result.is_ok(), "only collections and instances can fail");
     }
 
     /// The fields of the node as Python writes them, in the order in which they got values.
@@ -340,8 +369,8 @@ impl Machine {
         let fields = fields.clone();
         let program = self.program.clone();
         let mut no_host = ();
-        let evaluator = self.evaluator(&program, &mut no_host);
-        let text = |value| evaluator.preview(value);
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let mut text = |value| evaluator.preview(value);
         fields.into_iter().map(|(name, value)| (name.to_string(), text(value))).collect()
     }
 }

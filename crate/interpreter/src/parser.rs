@@ -1,14 +1,16 @@
 //! Turns tokens into the statements of a program.
 
 mod expressions;
+mod patterns;
 mod strings;
 
 use crate::ast::{
-    Block, Comparison, Constant, Expression, ExpressionKind, Function, Operator, Parameter,
-    Program, Statement, StatementKind,
+    Block, ClassDef, Comparison, Constant, Except, Expression, ExpressionKind, Function, Import,
+    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try,
 };
-use crate::error::{Location, Problem, Result, error, unsupported};
+use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::lexer::{Token, tokens};
+use crate::library::Module;
 use std::sync::Arc;
 
 #[rustfmt::skip]
@@ -20,19 +22,36 @@ const KEYWORDS: [&str; 35] = [
 ];
 
 /// The statements of Python that this subset does not have.
-const MISSING: [&str; 9] =
-    ["import", "from", "class", "try", "raise", "with", "yield", "async", "await"];
+const MISSING: [&str; 4] = ["with", "yield", "async", "await"];
+/// Special methods that Python would call, and this interpreter would not.
+#[rustfmt::skip]
+const MISSING_METHODS: [&str; 12] = [
+    "__del__", "__delattr__", "__delete__", "__divmod__", "__getattribute__", "__getstate__",
+    "__index__", "__reduce__", "__round__", "__set_name__", "__setstate__", "__trunc__",
+];
 
 /// What messages show for the end of a line.
 pub(crate) const LINE_END: &str = "⏎";
 /// How deep blocks and brackets may be nested.
 const DEPTH_MAX: u32 = 40;
 
+/// What is known about the function or class whose body is being read.
+#[derive(Default)]
+struct Scope {
+    is_function: bool,
+    loops: u32,
+    /// The innermost class around it.
+    class: Option<Arc<str>>,
+    variables: Vec<Arc<str>>,
+    annotations: Vec<(Arc<str>, String)>,
+}
+
 struct Parser {
+    module: Module,
+    scope: Scope,
     tokens: Vec<(Token, Location)>,
     next: usize,
     depth: u32,
-    loops: u32,
     /// In how many functions the current line is.
     inside: u32,
     functions: Vec<Function>,
@@ -40,12 +59,13 @@ struct Parser {
 }
 
 /// The syntax tree of a program. Its names are not resolved yet.
-pub(crate) fn parse(text: &str) -> Result<Program> {
+pub(crate) fn parse(text: &str, module: Module) -> Result<Program> {
     let mut parser = Parser {
         tokens: tokens(text)?,
         next: 0,
         depth: 0,
-        loops: 0,
+        module,
+        scope: Scope::default(),
         inside: 0,
         functions: vec![Function::default()],
         constants: Vec::new(),
@@ -55,7 +75,13 @@ pub(crate) fn parse(text: &str) -> Result<Program> {
         parser.statement(&mut body)?;
     }
     parser.functions[0].body = body;
-    Ok(Program { functions: parser.functions, constants: parser.constants, ..Program::default() })
+    parser.functions[0].variables.extend(parser.scope.variables);
+    Ok(Program {
+        module,
+        functions: parser.functions,
+        constants: parser.constants,
+        ..Program::default()
+    })
 }
 
 impl Parser {
@@ -63,8 +89,45 @@ impl Parser {
         &self.tokens[self.next].0
     }
 
+    /// Code of the library has no locations, so errors and recorded lines are those of its caller.
     fn location(&self) -> Location {
-        self.tokens[self.next].1
+        if self.module == Module::MAIN { self.tokens[self.next].1 } else { Location::default() }
+    }
+
+    fn peek_second(&self) -> &Token {
+        self.tokens.get(self.next + 1).map_or(&Token::End, |(token, _)| token)
+    }
+
+    /// Reads the expression after a keyword, if that keyword comes next.
+    fn expression_after(&mut self, keyword: &str) -> Result<Option<Expression>> {
+        self.eat(keyword).then(|| self.expression()).transpose()
+    }
+
+    /// The same for a block.
+    fn block_after(&mut self, keyword: &str) -> Result<Block> {
+        if self.eat(keyword) { self.nested(Self::block) } else { Ok(Block::new()) }
+    }
+
+    /// In a class `A`, `__x` means `_A__x`.
+    fn mangle(&self, name: Arc<str>) -> Arc<str> {
+        match &self.scope.class {
+            Some(class) if name.starts_with("__") && !name.ends_with("__") => {
+                format!("_{}{name}", class.trim_start_matches('_')).into()
+            }
+            _ => name,
+        }
+    }
+
+    /// Makes a name a variable of the current scope, and returns it as a target.
+    fn declare(&mut self, location: Location, name: Arc<str>) -> Result<Expression> {
+        self.scope.variables.push(name.clone());
+        variable(location, name)
+    }
+
+    /// Reads a name that gets a value.
+    fn bound_name(&mut self) -> Result<Expression> {
+        let (location, name) = (self.location(), self.name()?);
+        self.declare(location, name)
     }
 
     fn advance(&mut self) -> Token {
@@ -99,21 +162,14 @@ impl Parser {
 
     /// The next token as a message repeats it.
     fn found(&self) -> String {
-        match self.peek() {
-            Token::Name(name) => name.to_string(),
-            Token::Symbol(sign) => (*sign).into(),
-            Token::Int(int) => int.to_string(),
-            Token::Float(number) => format!("{number:?}"),
-            Token::Str(text) | Token::Format(text, _) => format!("\"{text}\""),
-            Token::Newline | Token::Indent | Token::Dedent | Token::End => LINE_END.into(),
-        }
+        describe(self.peek())
     }
 
     fn name(&mut self) -> Result<Arc<str>> {
         match self.peek().clone() {
             Token::Name(name) if !KEYWORDS.contains(&&*name) => {
                 self.next += 1;
-                Ok(name)
+                Ok(self.mangle(name))
             }
             _ => error(self.location(), Problem::NeedsName { found: self.found() }),
         }
@@ -137,10 +193,10 @@ impl Parser {
             Token::Name(word) if MISSING.contains(&&**word) => {
                 return error(location, unsupported(word));
             }
-            Token::Symbol("@") => return error(location, unsupported("@")),
+
             _ => {}
         }
-        let compound = ["if", "while", "for", "def"].into_iter().find(|word| self.eat(word));
+        let compound = ["if", "while", "for", "try"].into_iter().find(|word| self.eat(word));
         let kind = match compound {
             Some("if") => self.nested(Self::branches)?,
             Some("while") => {
@@ -155,7 +211,11 @@ impl Parser {
                 let (body, orelse) = self.loop_blocks()?;
                 StatementKind::For(target, source, body, orelse)
             }
-            Some(_) => self.nested(|parser| parser.definition(location))?,
+            Some(_) => self.nested(Self::try_statement)?,
+            None if ["@", "def", "class"].iter().any(|word| self.check(word)) => {
+                self.nested(Self::definition)?
+            }
+            None if self.at_match() => self.nested(Self::match_statement)?,
             None => return self.simple_statements(out),
         };
         out.push(Statement { location, kind });
@@ -168,17 +228,17 @@ impl Parser {
         while self.eat("elif") {
             branches.push((self.expression()?, self.block()?));
         }
-        let orelse = if self.eat("else") { self.block()? } else { Block::new() };
+        let orelse = self.block_after("else")?;
         Ok(StatementKind::If(branches, orelse))
     }
 
     /// The block of a loop, and the one that runs when the loop was not left by `break`.
     fn loop_blocks(&mut self) -> Result<(Block, Block)> {
-        self.loops += 1;
-        let body = self.nested(Self::block);
-        self.loops -= 1;
-        let orelse = if self.eat("else") { self.block()? } else { Block::new() };
-        Ok((body?, orelse))
+        self.scope.loops += 1;
+        let body = self.nested(Self::block)?;
+        self.scope.loops -= 1;
+        let orelse = self.block_after("else")?;
+        Ok((body, orelse))
     }
 
     fn block(&mut self) -> Result<Block> {
@@ -218,25 +278,41 @@ impl Parser {
 
     fn simple_statement(&mut self) -> Result<StatementKind> {
         let location = self.location();
-        let words = ["pass", "break", "continue", "return", "global", "nonlocal", "del", "assert"];
+        if self.check("import") || self.check("from") {
+            return self.import().at(location);
+        }
+        let words =
+            ["raise", "pass", "break", "continue", "return", "global", "nonlocal", "del", "assert"];
         let Some(word) = words.into_iter().find(|word| self.eat(word)) else {
             return self.assignment();
         };
         Ok(match word {
             "pass" => StatementKind::Pass,
-            "break" | "continue" if self.loops == 0 => {
+            "break" | "continue" if self.scope.loops == 0 => {
                 return error(location, Problem::OutsideLoop { word });
             }
             "break" => StatementKind::Break,
             "continue" => StatementKind::Continue,
-            "return" if self.inside == 0 => {
+            "return" if !self.scope.is_function => {
                 return error(location, Problem::OutsideFunction { word });
             }
             "return" if matches!(self.peek(), Token::Newline | Token::Symbol(";")) => {
                 StatementKind::Return(None)
             }
             "return" => StatementKind::Return(Some(self.expressions()?)),
-            "global" => StatementKind::Global(self.names()?),
+            "raise" if matches!(self.peek(), Token::Newline | Token::Symbol(";")) => {
+                StatementKind::Raise(Vec::new())
+            }
+            "raise" => {
+                let mut parts = vec![self.expression()?];
+                parts.extend(self.expression_after("from")?);
+                StatementKind::Raise(parts)
+            }
+            "global" => {
+                let names = self.names()?;
+                self.functions[0].variables.extend(names.iter().cloned());
+                StatementKind::Global(names)
+            }
             "nonlocal" if self.inside < 2 => {
                 return error(location, Problem::OutsideFunction { word });
             }
@@ -266,10 +342,6 @@ impl Parser {
 
     /// An assignment, or an expression by itself.
     fn assignment(&mut self) -> Result<StatementKind> {
-        let matches = matches!(self.peek(), Token::Name(word) if **word == *"match");
-        if matches && matches!(self.tokens[self.next + 1].0, Token::Name(_) | Token::Int(_)) {
-            return error(self.location(), unsupported("match"));
-        }
         let first = self.expressions()?;
         if let Some(operator) = self.augmented() {
             let one = matches!(
@@ -284,7 +356,10 @@ impl Parser {
             return Ok(StatementKind::AugAssign(first, operator, self.expressions()?));
         }
         if self.eat(":") {
-            self.annotation()?;
+            let annotation = self.annotation()?;
+            if let ExpressionKind::Name(name, _) = &first.kind {
+                self.scope.annotations.push((name.clone(), annotation));
+            }
             if !self.check("=") {
                 return Ok(StatementKind::Pass);
             }
@@ -316,23 +391,21 @@ impl Parser {
     /// The targets of a loop.
     fn targets(&mut self) -> Result<Expression> {
         let location = self.location();
-        let mut targets = vec![self.operand()?];
+        let mut targets = vec![self.starred_or(Self::operand)?];
         let mut tuple = false;
         while self.eat(",") {
             tuple = true;
             if self.check("in") {
                 break;
             }
-            targets.push(self.operand()?);
+            targets.push(self.starred_or(Self::operand)?);
         }
-        targets.iter().try_for_each(assignable)?;
-        match targets.pop() {
-            Some(one) if !tuple => Ok(one),
-            last => {
-                targets.extend(last);
-                Expression::new(location, ExpressionKind::Tuple(targets))
-            }
-        }
+        let target = if tuple {
+            Expression::new(location, ExpressionKind::Tuple(targets))?
+        } else {
+            targets.remove(0)
+        };
+        assignable(&target).map(|()| target)
     }
 }
 
@@ -342,13 +415,19 @@ fn variable(location: Location, name: Arc<str>) -> Result<Expression> {
 
 fn assignable(target: &Expression) -> Result<()> {
     match &target.kind {
-        ExpressionKind::Name(..) | ExpressionKind::Attribute(..) | ExpressionKind::Subscript(_) => {
-            Ok(())
-        }
+        ExpressionKind::Name(..)
+        | ExpressionKind::Attribute(..)
+        | ExpressionKind::Subscript(_)
+        | ExpressionKind::Slice(_) => Ok(()),
         ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
-            parts.iter().try_for_each(assignable)
+            let mut has_star = false;
+            parts.iter().try_for_each(|part| match &part.kind {
+                ExpressionKind::Starred(inner) if !std::mem::replace(&mut has_star, true) => {
+                    assignable(inner)
+                }
+                _ => assignable(part),
+            })
         }
-        ExpressionKind::Slice(_) => error(target.location, unsupported("[:] =")),
         _ => error(target.location, Problem::NotAssignable),
     }
 }
@@ -373,21 +452,120 @@ fn operator(sign: &str) -> Option<Operator> {
 }
 
 impl Parser {
-    fn definition(&mut self, location: Location) -> Result<StatementKind> {
+    /// A function or a class, with its decorators.
+    fn definition(&mut self) -> Result<StatementKind> {
+        let mut decorators = Vec::new();
+        while let Some(decorator) = self.expression_after("@")? {
+            decorators.push(decorator);
+            if *self.peek() != Token::Newline {
+                return self.expected(LINE_END);
+            }
+            self.advance();
+        }
+        let location = self.location();
+        if self.eat("class") {
+            return self.class(location, decorators);
+        }
+        self.expect("def")?;
         let name = self.name()?;
+        if MISSING_METHODS.contains(&&*name) {
+            return error(location, unsupported(&name));
+        }
         self.expect("(")?;
         let parameters = self.parameters(")", true)?;
         if self.eat("->") {
             self.annotation()?;
         }
-        let loops = std::mem::take(&mut self.loops);
-        self.inside += 1;
-        let body = self.block();
-        self.inside -= 1;
-        self.loops = loops;
+        let (body, variables) = self.function_body(Self::block)?;
         let number =
-            self.function(Function { name: name.clone(), parameters, body: body?, slots: 0 });
+            self.function(Function { name: name.clone(), parameters, body, decorators, variables });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
+    }
+
+    /// Reads the body of a function in a scope of its own. Returns it with the declared variables.
+    fn function_body<T>(&mut self, read: fn(&mut Self) -> Result<T>) -> Result<(T, Vec<Arc<str>>)> {
+        let inner =
+            Scope { is_function: true, class: self.scope.class.clone(), ..Scope::default() };
+        let outer = std::mem::replace(&mut self.scope, inner);
+        self.inside += 1;
+        let body = read(self)?;
+        self.inside -= 1;
+        Ok((body, std::mem::replace(&mut self.scope, outer).variables))
+    }
+
+    fn class(&mut self, location: Location, decorators: Vec<Expression>) -> Result<StatementKind> {
+        let name = self.name()?;
+        let (bases, keywords) = if self.eat("(") { self.arguments()? } else { Default::default() };
+        if let Some((keyword, _)) = keywords.first() {
+            return error(location, unsupported(&format!("class {name}({keyword}=…)")));
+        }
+        let inner = Scope { class: Some(name.clone()), ..Scope::default() };
+        let outer = std::mem::replace(&mut self.scope, inner);
+        let body = self.block()?;
+        let annotations = std::mem::replace(&mut self.scope, outer).annotations;
+        let target = self.declare(location, name.clone())?;
+        let body = self.function(Function { name, body, decorators, ..Function::default() });
+        Ok(StatementKind::ClassDef(Box::new(ClassDef { target, bases, body, annotations })))
+    }
+
+    fn try_statement(&mut self) -> Result<StatementKind> {
+        let (body, mut handlers) = (self.block()?, Vec::<Except>::new());
+        while handlers.last().is_none_or(|last| last.class.is_some()) && self.eat("except") {
+            if self.check("*") {
+                return error(self.location(), unsupported("except*"));
+            }
+            let class = (!self.check(":")).then(|| self.expression()).transpose()?;
+            let target = self.eat("as").then(|| self.bound_name()).transpose()?;
+            handlers.push(Except { class, target, body: self.block()? });
+        }
+        if handlers.is_empty() && !self.check("finally") {
+            return self.expected("except");
+        }
+        let (orelse, finally) = (self.block_after("else")?, self.block_after("finally")?);
+        Ok(StatementKind::Try(Box::new(Try { body, handlers, orelse, finally })))
+    }
+
+    fn dotted_name(&mut self) -> Result<Arc<str>> {
+        let mut parts = vec![self.name()?];
+        while self.eat(".") {
+            parts.push(self.name()?);
+        }
+        Ok(parts.join(".").into())
+    }
+
+    fn import(&mut self) -> Result<StatementKind> {
+        let location = self.location();
+        let from = self.eat("from").then(|| self.dotted_name()).transpose()?;
+        self.expect("import")?;
+        if from.as_deref() == Some("__future__") {
+            return self.names().map(|_| StatementKind::Pass);
+        }
+        let from = from.map(|name| Module::named(&name)).transpose()?;
+        let names = match from {
+            Some(module) if self.eat("*") => {
+                module.public_names().map(|name| (name.clone(), name.clone())).collect()
+            }
+            _ => self.aliases()?,
+        };
+        let import = |(name, alias): (Arc<str>, _)| {
+            let module = from.map_or_else(|| Module::named(&name), Ok)?;
+            let slot = from.map(|module| module.export(&name, self.module)).transpose()?;
+            Ok(Import { target: self.declare(location, alias)?, module, slot })
+        };
+        names.into_iter().map(import).collect::<Result<_>>().map(StatementKind::Import)
+    }
+
+    /// `a, b as c`: the imported names, each with its new name.
+    fn aliases(&mut self) -> Result<Vec<(Arc<str>, Arc<str>)>> {
+        let (parenthesized, mut names) = (self.eat("("), Vec::new());
+        while names.is_empty() || (self.eat(",") && !self.check(")")) {
+            let name = self.dotted_name()?;
+            names.push((name.clone(), if self.eat("as") { self.name()? } else { name }));
+        }
+        if parenthesized {
+            self.expect(")")?;
+        }
+        Ok(names)
     }
 
     fn function(&mut self, function: Function) -> usize {
@@ -396,24 +574,44 @@ impl Parser {
     }
 
     fn parameters(&mut self, end: &'static str, annotated: bool) -> Result<Vec<Parameter>> {
-        let mut parameters: Vec<Parameter> = Vec::new();
+        use ParameterKind::{KeywordOnly, Positional, PositionalOnly, VarKeyword, VarPositional};
+        let (mut parameters, mut next_kind) = (Vec::<Parameter>::new(), Positional);
         while !self.eat(end) {
             let location = self.location();
-            if self.check("*") || self.check("**") || self.check("/") {
-                return error(location, unsupported("*"));
+            if next_kind == VarKeyword {
+                return self.expected(end);
             }
-            let name = self.name()?;
-            if parameters.iter().any(|other| other.name == name) {
-                return error(location, Problem::Unexpected { found: name.to_string() });
+            let mut kind = next_kind;
+            if self.eat("**") {
+                (kind, next_kind) = (VarKeyword, VarKeyword);
+            } else if kind == Positional && self.eat("*") {
+                (kind, next_kind) = (VarPositional, KeywordOnly);
             }
-            if annotated && self.eat(":") {
-                self.annotation()?;
+            if kind == Positional && self.eat("/") {
+                for parameter in &mut parameters {
+                    parameter.kind = PositionalOnly;
+                }
+            } else if kind != VarPositional || !self.check(",") {
+                let name = self.name()?;
+                if parameters.iter().any(|other| other.name == name) {
+                    return error(location, Problem::Unexpected { found: name.to_string() });
+                }
+                if annotated && self.eat(":") {
+                    self.annotation()?;
+                }
+                let default = if kind == VarPositional || kind == VarKeyword {
+                    None
+                } else {
+                    self.expression_after("=")?
+                };
+                if kind == Positional
+                    && default.is_none()
+                    && parameters.iter().any(|other| other.default.is_some())
+                {
+                    return self.expected("=");
+                }
+                parameters.push(Parameter { name, default, kind });
             }
-            let default = if self.eat("=") { Some(self.expression()?) } else { None };
-            if default.is_none() && parameters.iter().any(|other| other.default.is_some()) {
-                return self.expected("=");
-            }
-            parameters.push(Parameter { name, default });
             if !self.check(end) {
                 self.expect(",")?;
             }
@@ -421,12 +619,24 @@ impl Parser {
         Ok(parameters)
     }
 
-    /// Reads a type and ignores it, because types have no effect. A type may be written as a string.
-    fn annotation(&mut self) -> Result<()> {
-        let (functions, constants) = (self.functions.len(), self.constants.len());
+    /// Skips a type, and returns its tokens as a string.
+    fn annotation(&mut self) -> Result<String> {
+        let (start, functions, constants) = (self.next, self.functions.len(), self.constants.len());
         self.expression()?;
         self.functions.truncate(functions);
         self.constants.truncate(constants);
-        Ok(())
+        Ok(self.tokens[start..self.next].iter().map(|(token, _)| describe(token)).collect())
+    }
+}
+
+/// A token as a message repeats it.
+fn describe(token: &Token) -> String {
+    match token {
+        Token::Name(name) => name.to_string(),
+        Token::Symbol(sign) => (*sign).into(),
+        Token::Int(int) => int.to_string(),
+        Token::Float(number) => format!("{number:?}"),
+        Token::Str(text) | Token::Bytes(text) | Token::Format(text, _) => format!("\"{text}\""),
+        Token::Newline | Token::Indent | Token::Dedent | Token::End => LINE_END.into(),
     }
 }

@@ -2,19 +2,32 @@
 //! built-in function. A name that a function assigns anywhere is a variable of that function.
 
 use crate::ast::{
-    Binding, Clause, Comprehension, Definition, Expression, ExpressionKind, Function, Program,
-    Statement, StatementKind,
+    Binding, Call, Case, Clause, Comprehension, Definition, Expression, ExpressionKind, Function,
+    Pattern, Program, Statement, StatementKind, Try,
 };
-use crate::error::{Location, Problem, Result, error};
+use crate::error::{At, Location, Problem, Result, error, unsupported};
+use crate::library::{Module, is_private};
 use crate::value::Builtin;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 type Names = Vec<Arc<str>>;
 
+/// Built-in functions of Python that this interpreter does not have.
+#[rustfmt::skip]
+const MISSING: [&str; 15] = [
+    "ascii", "breakpoint", "bytearray", "compile", "complex", "dir", "eval", "exec", "exit",
+    "globals", "id", "input", "locals", "memoryview", "open",
+];
+
 /// The variables of a function or a comprehension.
 #[derive(Default)]
 struct Scope {
+    /// The variables of a class exist from their assignment on, and its methods do not see them.
+    is_class: bool,
+    first_parameter: Option<Arc<str>>,
+    /// The variables that were last bound by `import`.
+    modules: BTreeMap<Arc<str>, Module>,
     names: Names,
     /// Names that it takes from the program itself.
     global: Names,
@@ -22,8 +35,17 @@ struct Scope {
     nonlocal: Names,
 }
 
+impl Scope {
+    fn declare(&mut self, name: &Arc<str>) {
+        if ![&self.names, &self.global, &self.nonlocal].iter().any(|names| names.contains(name)) {
+            self.names.push(name.clone());
+        }
+    }
+}
+
 #[derive(Default)]
 struct Resolver {
+    module: Module,
     functions: Vec<Function>,
     scopes: Vec<Scope>,
     definitions: Vec<Definition>,
@@ -32,30 +54,39 @@ struct Resolver {
 
 /// The same program with resolved names.
 pub(crate) fn resolve(program: Program) -> Result<Program> {
-    let Program { functions, constants, .. } = program;
-    let mut resolver = Resolver { functions, ..Resolver::default() };
-    let scope = resolver.function(0)?;
+    let Program { functions, constants, module, .. } = program;
+    let mut resolver = Resolver { module, functions, ..Resolver::default() };
+    resolver.function(0, false)?;
     let Resolver { functions, definitions, used, .. } = resolver;
-    Ok(Program { functions, constants, globals: scope.names, definitions, used })
+    Ok(Program { functions, constants, module, definitions, used })
 }
 
 impl Resolver {
-    /// Resolves the names of a function, and returns its variables.
-    fn function(&mut self, number: usize) -> Result<Scope> {
+    /// Resolves the names of a function or of the body of a class.
+    fn function(&mut self, number: usize, is_class: bool) -> Result<()> {
         let mut function = std::mem::take(&mut self.functions[number]);
-        let parameters = function.parameters.iter().map(|parameter| parameter.name.clone());
-        let mut scope = Scope { names: parameters.collect(), ..Scope::default() };
-        for statement in &function.body {
-            declare(statement, &mut scope)?;
+        // Decorators and defaults belong to the scope around the definition.
+        self.all(&mut function.decorators)?;
+        self.all(function.parameters.iter_mut().filter_map(|one| one.default.as_mut()))?;
+        let names: Names = function.parameters.iter().map(|one| one.name.clone()).collect();
+        let mut scope =
+            Scope { is_class, first_parameter: names.first().cloned(), names, ..Scope::default() };
+        function.body.iter().try_for_each(|statement| declare(statement, &mut scope))?;
+        for name in &function.variables {
+            scope.declare(name);
         }
-        let taken = [&scope.global[..], &scope.nonlocal[..]].concat();
-        scope.names.retain(|name| !taken.contains(name));
+        if is_class {
+            scope.names = vec!["__class__".into()];
+        }
         self.scopes.push(scope);
         self.block(&mut function.body)?;
-        let scope = self.scopes.pop().expect("it was put there");
-        function.slots = scope.names.len();
+        function.variables = self.scopes.pop().expect("it was put there").names;
         self.functions[number] = function;
-        Ok(scope)
+        Ok(())
+    }
+
+    fn scope(&mut self) -> &mut Scope {
+        self.scopes.last_mut().expect("all code has a scope")
     }
 
     fn block(&mut self, body: &mut [Statement]) -> Result<()> {
@@ -72,10 +103,30 @@ impl Resolver {
                 targets.iter_mut().try_for_each(|target| self.define(target, None))
             }
             StatementKind::AugAssign(target, _, value) => {
-                self.expression(target)?;
+                self.target(target)?;
                 self.expression(value)
             }
-            StatementKind::Delete(targets) => self.all(targets),
+            StatementKind::Delete(targets) => {
+                targets.iter_mut().try_for_each(|target| self.target(target))
+            }
+            StatementKind::Raise(parts) => self.all(parts),
+            StatementKind::Try(statement) => self.try_statement(statement),
+            StatementKind::Match(subject, cases) => {
+                self.expression(subject)?;
+                cases.iter_mut().try_for_each(|case| self.case(case))
+            }
+            StatementKind::ClassDef(class) => {
+                self.items(&mut class.bases)?;
+                self.function(class.body, true)?;
+                self.define(&mut class.target, None)
+            }
+            StatementKind::Import(imports) => imports.iter_mut().try_for_each(|import| {
+                self.target(&mut import.target)?;
+                if let (ExpressionKind::Name(name, _), None) = (&import.target.kind, import.slot) {
+                    self.scope().modules.insert(name.clone(), import.module);
+                }
+                Ok(())
+            }),
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
                     self.expression(condition)?;
@@ -90,13 +141,13 @@ impl Resolver {
             }
             StatementKind::For(target, source, body, orelse) => {
                 self.expression(source)?;
-                self.expression(target)?;
+                self.target(target)?;
                 self.block(body)?;
                 self.block(orelse)
             }
             StatementKind::FunctionDef(target, number) => {
-                self.define(target, Some(*number))?;
-                self.inner_function(*number)
+                self.function(*number, false)?;
+                self.define(target, Some(*number))
             }
             StatementKind::Assert(condition, message) => {
                 self.expression(condition)?;
@@ -111,42 +162,135 @@ impl Resolver {
         }
     }
 
-    /// Resolves the target of an assignment or of a `def`.
-    fn define(&mut self, target: &mut Expression, function: Option<usize>) -> Result<()> {
+    /// Resolves something that gets a value.
+    fn target(&mut self, target: &mut Expression) -> Result<()> {
+        if self.scope().is_class {
+            declare_target(target, self.scope());
+        }
         let ExpressionKind::Name(name, binding) = &mut target.kind else {
             return self.expression(target);
         };
-        let (location, global) = (target.location, self.scopes.len() == 1);
-        *binding = self.binding(name, location)?;
-        if global || function.is_some() {
-            self.definitions.push(Definition { name: name.clone(), location, function, global });
-        }
+        self.scope().modules.remove(name);
+        *binding = self.binding(name, target.location)?;
         Ok(())
     }
 
-    /// Defaults belong to the function around the definition.
-    fn inner_function(&mut self, number: usize) -> Result<()> {
-        let mut parameters = std::mem::take(&mut self.functions[number].parameters);
-        for default in parameters.iter_mut().filter_map(|parameter| parameter.default.as_mut()) {
-            self.expression(default)?;
+    /// The same for an assignment or a definition, which may be that of a handler.
+    fn define(&mut self, target: &mut Expression, function: Option<usize>) -> Result<()> {
+        let (location, global) = (target.location, self.scopes.len() == 1);
+        if let ExpressionKind::Name(name, _) = &target.kind
+            && (global || (function.is_some() && !self.scope().is_class))
+        {
+            self.definitions.push(Definition { name: name.clone(), location, function, global });
         }
-        self.functions[number].parameters = parameters;
-        self.function(number).map(drop)
+        self.target(target)
     }
 
-    fn all(&mut self, expressions: &mut [Expression]) -> Result<()> {
-        expressions.iter_mut().try_for_each(|expression| self.expression(expression))
+    fn all<'e>(&mut self, expressions: impl IntoIterator<Item = &'e mut Expression>) -> Result<()> {
+        expressions.into_iter().try_for_each(|expression| self.expression(expression))
+    }
+
+    /// Expressions that may have a star.
+    fn items(&mut self, items: &mut [Expression]) -> Result<()> {
+        items.iter_mut().try_for_each(|item| match &mut item.kind {
+            ExpressionKind::Starred(inner) => self.expression(inner),
+            _ => self.expression(item),
+        })
+    }
+
+    /// `super()` stands for `super(__class__, self)`.
+    fn call(&mut self, call: &mut Call) -> Result<()> {
+        self.expression(&mut call.function)?;
+        if let ExpressionKind::Name(_, Binding::Builtin(Builtin::Super)) = call.function.kind
+            && call.arguments.is_empty()
+            && let Some(receiver) = self.scope().first_parameter.clone()
+        {
+            for name in ["__class__".into(), receiver] {
+                let name = ExpressionKind::Name(name, Binding::Unresolved);
+                call.arguments.push(Expression::new(call.function.location, name)?);
+            }
+        }
+        self.items(&mut call.arguments)?;
+        self.all(call.named.iter_mut().map(|(_, argument)| argument))
+    }
+
+    fn try_statement(&mut self, statement: &mut Try) -> Result<()> {
+        self.block(&mut statement.body)?;
+        for handler in &mut statement.handlers {
+            self.all(&mut handler.class)?;
+            handler.target.iter_mut().try_for_each(|target| self.target(target))?;
+            self.block(&mut handler.body)?;
+        }
+        self.block(&mut statement.orelse)?;
+        self.block(&mut statement.finally)
+    }
+
+    fn case(&mut self, case: &mut Case) -> Result<()> {
+        self.pattern(&mut case.pattern)?;
+        self.all(&mut case.guard)?;
+        self.block(&mut case.body)
+    }
+
+    fn pattern(&mut self, pattern: &mut Pattern) -> Result<()> {
+        match pattern {
+            Pattern::Wildcard => Ok(()),
+            Pattern::Value(value) => self.expression(value),
+            Pattern::As(inner, target) => {
+                self.pattern(inner)?;
+                self.target(target)
+            }
+            Pattern::Or(parts) | Pattern::Sequence(parts, _) => {
+                parts.iter_mut().try_for_each(|part| self.pattern(part))
+            }
+            Pattern::Mapping(entries, rest) => {
+                for (key, value) in entries {
+                    self.expression(key)?;
+                    self.pattern(value)?;
+                }
+                rest.iter_mut().try_for_each(|rest| self.target(rest))
+            }
+            Pattern::Class(class, arguments) => {
+                self.expression(class)?;
+                arguments.iter_mut().try_for_each(|(_, argument)| self.pattern(argument))
+            }
+        }
     }
 
     fn expression(&mut self, expression: &mut Expression) -> Result<()> {
         let location = expression.location;
         match &mut expression.kind {
-            ExpressionKind::Name(name, binding) => {
+            ExpressionKind::Name(name, binding @ Binding::Unresolved) => {
                 self.used.insert(name.clone());
                 *binding = self.binding(name, location)?;
                 Ok(())
             }
-            ExpressionKind::Lambda(number) => self.inner_function(*number),
+            ExpressionKind::Lambda(number) => self.function(*number, false),
+            ExpressionKind::Starred(_) => {
+                error(location, Problem::Unexpected { found: "*".into() })
+            }
+            ExpressionKind::Tuple(parts)
+            | ExpressionKind::List(parts)
+            | ExpressionKind::Set(parts)
+            | ExpressionKind::Dict(parts) => self.items(parts),
+            ExpressionKind::Call(call) => self.call(call),
+            ExpressionKind::Walrus(two) => {
+                self.expression(&mut two[1])?;
+                self.target(&mut two[0])?;
+                match two[0].kind {
+                    ExpressionKind::Name(_, Binding::Variable(..)) => Ok(()),
+                    _ => error(location, Problem::NotAssignable),
+                }
+            }
+            ExpressionKind::Attribute(of, attribute) => {
+                self.expression(of)?;
+                if let ExpressionKind::Name(name, Binding::Variable(level, _)) = &of.kind
+                    && let Some(module) =
+                        self.scopes[self.scopes.len() - 1 - *level as usize].modules.get(name)
+                {
+                    module.export(attribute, self.module).at(location)?;
+                }
+                Ok(())
+            }
             ExpressionKind::Comprehension(comprehension) => {
                 self.comprehension(Arc::make_mut(comprehension))
             }
@@ -168,7 +312,7 @@ impl Resolver {
             if index > 0 {
                 self.expression(source)?;
             }
-            self.expression(target)?;
+            self.target(target)?;
             self.all(conditions)?;
         }
         self.all(elements)?;
@@ -180,6 +324,9 @@ impl Resolver {
         let last = self.scopes.len() - 1;
         let (mut global, mut outside) = (false, false);
         for (level, scope) in self.scopes.iter().rev().enumerate() {
+            if scope.is_class && level > 0 && **name != *"__class__" {
+                continue;
+            }
             global |= scope.global.contains(name);
             outside |= global || scope.nonlocal.contains(name);
             let slot = scope.names.iter().position(|other| other == name);
@@ -188,8 +335,18 @@ impl Resolver {
                 return Ok(Binding::Variable(level as u32, slot as u32));
             }
         }
-        if let Some(builtin) = Builtin::named(name).filter(|_| !outside) {
-            return Ok(Binding::Builtin(builtin));
+        if !outside && (self.module != Module::MAIN || !is_private(name)) {
+            if let Some(builtin) = Builtin::named(name) {
+                return Ok(Binding::Builtin(builtin));
+            }
+            if self.module != Module::BUILTINS
+                && let Some(slot) = Module::BUILTINS.slot(name)
+            {
+                return Ok(Binding::Library(slot as u32));
+            }
+            if MISSING.contains(&&**name) {
+                return error(location, unsupported(&format!("{name}()")));
+            }
         }
         let known = self.scopes.iter().flat_map(|scope| &scope.names).map(|name| &**name);
         let name = name.to_string();
@@ -229,6 +386,20 @@ fn declare(statement: &Statement, scope: &mut Scope) -> Result<()> {
             }
             return body.iter().chain(orelse).try_for_each(|inner| declare(inner, scope));
         }
+        StatementKind::Try(statement) => {
+            let handlers = statement.handlers.iter().map(|handler| &handler.body);
+            let blocks = [&statement.body]
+                .into_iter()
+                .chain(handlers)
+                .chain([&statement.orelse, &statement.finally]);
+            return blocks.flatten().try_for_each(|inner| declare(inner, scope));
+        }
+        StatementKind::Match(_, cases) => {
+            return cases
+                .iter()
+                .flat_map(|case| &case.body)
+                .try_for_each(|inner| declare(inner, scope));
+        }
         StatementKind::Global(names) | StatementKind::Nonlocal(names) => {
             let assigned = names.iter().find(|name| scope.names.contains(name));
             if let Some(name) = assigned {
@@ -251,9 +422,8 @@ fn declare_targets(targets: &[Expression], scope: &mut Scope) {
 
 fn declare_target(target: &Expression, scope: &mut Scope) {
     match &target.kind {
-        ExpressionKind::Name(name, _) if !scope.names.contains(name) => {
-            scope.names.push(name.clone())
-        }
+        ExpressionKind::Name(name, _) => scope.declare(name),
+        ExpressionKind::Starred(inner) => declare_target(inner, scope),
         ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
             declare_targets(parts, scope);
         }

@@ -14,6 +14,10 @@ pub(crate) enum Value {
 }
 
 impl Value {
+    pub(crate) fn as_handle(self) -> Option<Handle> {
+        if let Self::Object(handle) = self { Some(handle) } else { None }
+    }
+
     /// An integer; a bool counts as 0 or 1.
     pub(crate) fn as_int(self) -> Option<i64> {
         match self {
@@ -24,42 +28,69 @@ impl Value {
     }
 }
 
-macro_rules! builtins {
-    ($($variant:ident $name:literal),+ $(,)?) => {
-        /// A function that every program has.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub(crate) enum Builtin { $($variant),+ }
+/// What a [`Builtin`] is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Category {
+    Type,
+    Function,
+    Constant,
+    /// A function that only the library can name.
+    Intrinsic,
+}
 
-        const BUILTINS: &[(&str, Builtin)] = &[$(($name, Builtin::$variant)),+];
+macro_rules! builtins {
+    ($($category:ident { $($variant:ident $name:literal,)+ })+) => {
+        /// A built-in name that is implemented in Rust. The others are in `library/builtins.py`.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub(crate) enum Builtin { $($($variant,)+)+ }
+
+        const BUILTINS: &[(&str, Builtin, Category)] =
+            &[$($(($name, Builtin::$variant, Category::$category),)+)+];
     };
 }
 
 builtins! {
-    Abs "abs", All "all", Any "any", Bool "bool", Dict "dict", Divmod "divmod",
-    Enumerate "enumerate", Filter "filter", Float "float", Int "int", Isinstance "isinstance",
-    Iter "iter", Len "len", List "list", Map "map", Max "max", Min "min", Next "next",
-    Print "print", Range "range", Repr "repr", Reversed "reversed", Round "round", Set "set",
-    Sorted "sorted", Str "str", Sum "sum", Tuple "tuple", Zip "zip",
+    Type {
+        Bool "bool", Dict "dict", Float "float", Frozenset "frozenset", Int "int", List "list",
+        NoneType "NoneType", Object "object", Range "range", Set "set", Str "str", Tuple "tuple",
+        Type "type",
+    }
+    Function {
+        Abs "abs", All "all", Any "any", Callable "callable", Chr "chr", Delattr "delattr",
+        Divmod "divmod", Enumerate "enumerate", Filter "filter", Format "format",
+        Getattr "getattr", Hasattr "hasattr", Hash "hash", Isinstance "isinstance",
+        Issubclass "issubclass", Iter "iter", Len "len", Map "map", Max "max", Min "min",
+        Next "next", Ord "ord", Print "print", Repr "repr", Reversed "reversed", Round "round",
+        Setattr "setattr", Sorted "sorted", Sum "sum", Super "super", Zip "zip",
+    }
+    Constant { Ellipsis "Ellipsis", NotImplemented "NotImplemented", }
+    Intrinsic {
+        Attributes "_attributes", Bind "_bind", Clone "_clone", Identity "_identity",
+        Libm "_libm", New "_new", Plain "_plain", Random "_random", Seed "_seed",
+        Select "_select", Sha256 "_sha256", Store "_store", Unsupported "_unsupported",
+        Utf8 "_utf8",
+    }
 }
 
 impl Builtin {
-    /// The function with this name.
     pub(crate) fn named(name: &str) -> Option<Self> {
-        BUILTINS.iter().find(|(known, _)| *known == name).map(|&(_, builtin)| builtin)
+        BUILTINS.iter().find(|entry| entry.0 == name).map(|entry| entry.1)
     }
 
-    pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-        BUILTINS.iter().map(|&(name, _)| name)
+    /// The names that a program can use.
+    pub(crate) fn names<'a>() -> impl Iterator<Item = &'a str> {
+        BUILTINS.iter().filter(|entry| entry.2 != Category::Intrinsic).map(|entry| entry.0)
     }
 
     pub(crate) fn name(self) -> &'static str {
-        let known = BUILTINS.iter().find(|(_, builtin)| *builtin == self);
-        known.expect("each function has its name").0
+        BUILTINS[self as usize].0
     }
 
-    /// Whether it is a type, too.
+    pub(crate) fn category(self) -> Category {
+        BUILTINS[self as usize].2
+    }
+
     pub(crate) fn is_type(self) -> bool {
-        use Builtin::{Bool, Dict, Float, Int, List, Set, Str, Tuple};
-        [Bool, Dict, Float, Int, List, Set, Str, Tuple].contains(&self)
+        self.category() == Category::Type
     }
 }

@@ -230,6 +230,8 @@ pub(crate) mod purposes {
     pub(crate) const PAYMENT: Purpose = Purpose(22);
     /// How long a peer waits until it wins, or who wins a slot.
     pub(crate) const LOTTERY: Purpose = Purpose(23);
+    /// The module `random` of a program.
+    pub(crate) const PROGRAM: Purpose = Purpose(26);
 }
 
 /// The parameters of one protocol.

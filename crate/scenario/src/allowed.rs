@@ -147,6 +147,10 @@ pub enum Allowed {
         column: u32,
         /// What is wrong.
         problem: bivouac_interpreter::Problem,
+        /// The name of the exception in Python, unless a limit or a rule of Bivouac is broken.
+        exception: Option<String>,
+        /// The calls that led to it, the most recent last.
+        traceback: Vec<bivouac_interpreter::TracebackEntry>,
     },
     /// So many messages.
     Messages {

@@ -89,9 +89,16 @@ impl InputError {
 
     /// A fault of the program in a key, with the line in which it is.
     pub fn of_program(key: &str, text: &str, fault: bivouac_interpreter::Error) -> Self {
-        let bivouac_interpreter::Error { location, problem } = fault;
+        let bivouac_interpreter::Error { location, problem, traceback, .. } = fault;
+        let exception = problem.exception_name().map(String::from);
         let line = text.lines().nth(location.line.saturating_sub(1) as usize).unwrap_or_default();
-        let allowed = Allowed::Fault { line: location.line, column: location.column, problem };
+        let allowed = Allowed::Fault {
+            line: location.line,
+            column: location.column,
+            problem,
+            exception,
+            traceback,
+        };
         Self::new(Reason::Fault, key, line.trim(), allowed)
     }
 

@@ -76,7 +76,7 @@ pub enum ParamType {
     },
     /// A program.
     Program {
-        /// The most characters.
+        /// The most bytes.
         max: usize,
     },
     /// Labels for people, split by dots.
@@ -273,7 +273,7 @@ fn value(text: &str) -> Option<Value> {
 fn program(text: &str, max: usize) -> Option<ParamValue> {
     let text = bivouac_interpreter::source_text(text);
     let hidden = text.chars().any(|c| c.is_control() && !['\n', '\t'].contains(&c));
-    (text.chars().count() <= max && !hidden).then_some(ParamValue::Text(text))
+    (text.len() <= max && !hidden).then_some(ParamValue::Text(text))
 }
 
 /// Valid labels, without the empty ones at the end.

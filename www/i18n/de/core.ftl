@@ -119,52 +119,72 @@ core-allowed =
     .nothing = ein Szenario ohne diesen Schlüssel
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 für Werte mit Punkten oder n-t=9-3.4-2 für Schlüssel, die
         sich zusammen ändern
-    .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
+    .program = ein Programm mit höchstens { $max } Bytes, ohne Steuerzeichen
     .fault = Zeile { $line }, Spalte { $column }: { $problem }
-    .expected = Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
-    .needs_name = Hier muss ein Name stehen, nicht „{ $found }“
-    .needs_value = Hier muss ein Wert stehen, nicht „{ $found }“
-    .unexpected = „{ $found }“ gehört nicht hierher
-    .indentation = Diese Zeile muss in derselben Spalte beginnen wie die Zeilen darüber
-    .no_block = Nach einer Zeile, die mit „:“ endet, muss die nächste Zeile eingerückt sein
-    .tab = Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
-    .open_text = Diesem Text fehlt das schließende Anführungszeichen
-    .unsupported = Das Python dieser Seite kennt „{ $feature }“ nicht
-    .not_assignable = Hier kann nichts einen Wert bekommen. Schreibe ==, um zu vergleichen
-    .outside_loop = „{ $word }“ ist nur in einer Schleife möglich
-    .outside_function = „{ $word }“ ist nur in einer Funktion möglich
-    .too_deep = Das ist zu tief verschachtelt, oder eine Funktion ruft sich zu oft selbst auf
-    .unknown_name = Nichts heißt „{ $name }“
-    .similar_name = Nichts heißt „{ $name }“. Vielleicht meinst du „{ $nearest }“
-    .no_value = „{ $name }“ hat noch keinen Wert
-    .operation = „{ $sign }“ geht nicht mit { $left } und { $right }
-    .type = „{ $function }“ geht nicht mit { $found }
-    .not_callable = { $found } kann man nicht wie eine Funktion aufrufen
-    .no_attribute = { $of } hat nichts, was „{ $name }“ heißt
-    .not_a_key = { $found } kann kein Schlüssel und kein Element einer Menge sein, weil es sich
-        ändern kann
-    .no_key = Es gibt keinen Schlüssel { $key }
-    .no_index = Es gibt keinen Index { $index }: Die Länge ist { $length }
-    .not_found = { $value } ist nicht darin
-    .missing_argument = „{ $function }“ braucht noch ein Argument: { $name }
-    .many_arguments = „{ $function }“ nimmt höchstens { $most } Argumente
-    .wrong_argument = „{ $function }“ kann das Argument { $name } nicht verwenden
-    .unpack = Für { $names } Namen gibt es { $values } Werte
-    .division = Division durch 0
-    .not_a_number = „{ $text }“ ist keine Zahl
-    .empty = „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
+    .expected = SyntaxError: Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
+    .needs_name = SyntaxError: Hier muss ein Name stehen, nicht „{ $found }“
+    .needs_value = SyntaxError: Hier muss ein Wert stehen, nicht „{ $found }“
+    .unexpected = SyntaxError: „{ $found }“ gehört nicht hierher
+    .indentation = IndentationError: Diese Zeile muss in derselben Spalte beginnen wie die Zeilen
+        darüber
+    .no_block = IndentationError: Nach einer Zeile, die mit „:“ endet, muss die nächste Zeile
+        eingerückt sein
+    .tab = TabError: Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
+    .open_text = SyntaxError: Diesem Text fehlt das schließende Anführungszeichen
+    .unsupported = Bivouac unterstützt „{ $feature }“ nicht, anders als Python. { $feature ->
+            [yield] Gib stattdessen eine Liste oder einen Generatorausdruck zurück
+            [with] Nimm stattdessen try und finally
+            [async] Nimm stattdessen receive und me.wake_in
+            [await] Nimm stattdessen receive und me.wake_in
+           *[other] Die Anleitung „Your own algorithm“ nennt, was du verwenden kannst
+        }
+    .unknown_module = Bivouac hat das Modul „{ $name }“ nicht. { $name ->
+            [time] Nimm stattdessen me.now und me.wake_in
+            [logging] Nimm stattdessen print
+            [json] Sende Listen und Dictionarys, wie sie sind, oder nimm repr
+           *[other] Diese kannst du importieren: { $known }
+        }
+    .exception = { $name }: { $message }
+    .irrefutable_pattern = SyntaxError: Dieses Muster passt auf alles und muss deshalb das letzte
+        sein. Um mit einer Konstante zu vergleichen, schreibe ihren Wert oder einen Namen mit Punkt
+        wie Kind.VOTE
+    .not_assignable = SyntaxError: Hier kann nichts einen Wert bekommen. Schreibe ==, um zu
+        vergleichen
+    .outside_loop = SyntaxError: „{ $word }“ ist nur in einer Schleife möglich
+    .outside_function = SyntaxError: „{ $word }“ ist nur in einer Funktion möglich
+    .too_deep = RecursionError: Das ist zu tief verschachtelt, oder eine Funktion ruft sich zu oft
+        selbst auf
+    .unknown_name = NameError: Der Name „{ $name }“ ist nicht definiert
+    .similar_name = NameError: Der Name „{ $name }“ ist nicht definiert. Vielleicht meinst du
+        „{ $nearest }“
+    .no_value = UnboundLocalError: „{ $name }“ hat noch keinen Wert
+    .operation = TypeError: „{ $sign }“ geht nicht mit { $left } und { $right }
+    .type = TypeError: „{ $function }“ geht nicht mit { $found }
+    .not_callable = TypeError: { $found } kann man nicht wie eine Funktion aufrufen
+    .no_attribute = AttributeError: { $of } hat kein Attribut „{ $name }“
+    .not_a_key = TypeError: { $found } kann kein Schlüssel und kein Element einer Menge sein, weil
+        es sich ändern kann
+    .no_key = KeyError: Es gibt keinen Schlüssel { $key }
+    .no_index = IndexError: Es gibt keinen Index { $index }: Die Länge ist { $length }
+    .not_found = ValueError: { $value } ist nicht darin
+    .missing_argument = TypeError: „{ $function }“ braucht noch ein Argument: { $name }
+    .many_arguments = TypeError: „{ $function }“ nimmt höchstens { $most } Argumente
+    .wrong_argument = TypeError: „{ $function }“ kann das Argument { $name } nicht verwenden
+    .unpack = ValueError: Für { $names } Namen gibt es { $values } Werte
+    .division = ZeroDivisionError: Division durch 0
+    .not_a_number = ValueError: „{ $text }“ ist keine Zahl
+    .empty = ValueError: „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
     .too_large = Diese Zahl oder dieser Text ist zu groß
     .too_many_steps = Das braucht zu viele Schritte. Vielleicht endet eine Schleife nie
     .too_much_memory = Dieser Peer merkt sich zu viel
-    .set_order = Eine Menge hat keine Reihenfolge. Schreibe sorted(…) darum
     .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
-    .changed = Das hat sich geändert, während eine Schleife es durchging
-    .assertion = Das ist nicht wahr. { $message }
+    .changed = RuntimeError: Das hat sich geändert, während eine Schleife es durchging
+    .assertion = AssertionError: Das ist nicht wahr. { $message }
     .show_acts = show(me) darf nur Variablen lesen. Es kann me.{ $name } nicht aufrufen
     .show_result = show(me) muss ein Dictionary zurückgeben, gibt aber { $found } zurück
-    .no_node_attribute = „me.{ $name }“ gibt es nicht. Gib ihm zuerst einen Wert, oder nimm eine
-        dieser Methoden: { $known }
-    .similar_attribute = { $of } hat nichts, was „{ $name }“ heißt. Vielleicht meinst du
+    .no_node_attribute = AttributeError: „me.{ $name }“ gibt es nicht. Gib ihm zuerst einen Wert,
+        oder nimm eine dieser Methoden: { $known }
+    .similar_attribute = AttributeError: { $of } hat kein Attribut „{ $name }“. Vielleicht meinst du
         „{ $nearest }“
     .read_only = „me.{ $name }“ kann man nicht ändern. Nimm für eigene Daten einen anderen Namen
         oder eine Kopie
@@ -197,6 +217,10 @@ core-allowed =
     .decided = Dieser Peer hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
+
+core-traceback =
+    .calls = Traceback (letzter Aufruf zuletzt): { $calls }.
+    .call = Zeile { $line } in { $function }
 
 # The built-in algorithms.
 core-algorithms =

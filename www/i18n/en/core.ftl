@@ -113,51 +113,65 @@ core-allowed =
     .nothing = a scenario without this key
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for keys that change
         together
-    .program = a program of at most { $max } characters, without control characters
+    .program = a program of at most { $max } bytes, without control characters
     .fault = line { $line }, column { $column }: { $problem }
-    .expected = “{ $wanted }” belongs here, not “{ $found }”
-    .needs_name = a name belongs here, not “{ $found }”
-    .needs_value = a value belongs here, not “{ $found }”
-    .unexpected = “{ $found }” does not belong here
-    .indentation = this line must begin in the same column as the lines above it
-    .no_block = after a line that ends with “:”, the next line must be indented
-    .tab = the indentation mixes tabs and spaces. Use only one of them
-    .open_text = this text has no closing quote
-    .unsupported = the Python of this page does not have “{ $feature }”
-    .not_assignable = nothing can get a value here. To compare, write ==
-    .outside_loop = “{ $word }” is only possible in a loop
-    .outside_function = “{ $word }” is only possible in a function
-    .too_deep = this is nested too deeply, or a function calls itself too often
-    .unknown_name = nothing is called “{ $name }”
-    .similar_name = nothing is called “{ $name }”. Perhaps you mean “{ $nearest }”
-    .no_value = “{ $name }” has no value yet
-    .operation = “{ $sign }” does not work with { $left } and { $right }
-    .type = “{ $function }” does not work with { $found }
-    .not_callable = { $found } cannot be called like a function
-    .no_attribute = { $of } has nothing that is called “{ $name }”
-    .not_a_key = { $found } cannot be a key or an element of a set, because it can change
-    .no_key = there is no key { $key }
-    .no_index = there is no index { $index }: the length is { $length }
-    .not_found = { $value } is not in it
-    .missing_argument = “{ $function }” needs another argument: { $name }
-    .many_arguments = “{ $function }” takes at most { $most } arguments
-    .wrong_argument = “{ $function }” cannot use the argument { $name }
-    .unpack = there are { $values } values for { $names } names
-    .division = division by 0
-    .not_a_number = “{ $text }” is not a number
-    .empty = “{ $function }” found nothing that it could return
+    .expected = SyntaxError: “{ $wanted }” belongs here, not “{ $found }”
+    .needs_name = SyntaxError: a name belongs here, not “{ $found }”
+    .needs_value = SyntaxError: a value belongs here, not “{ $found }”
+    .unexpected = SyntaxError: “{ $found }” does not belong here
+    .indentation = IndentationError: this line must begin in the same column as the lines above it
+    .no_block = IndentationError: after a line that ends with “:”, the next line must be indented
+    .tab = TabError: the indentation mixes tabs and spaces. Use only one of them
+    .open_text = SyntaxError: this text has no closing quote
+    .unsupported = Bivouac does not support “{ $feature }”, although Python does. { $feature ->
+            [yield] Return a list or a generator expression instead
+            [with] Use try and finally instead
+            [async] Use receive and me.wake_in instead
+            [await] Use receive and me.wake_in instead
+           *[other] The guide “Your own algorithm” lists what you can use
+        }
+    .unknown_module = Bivouac does not have the module “{ $name }”. { $name ->
+            [time] Use me.now and me.wake_in instead
+            [logging] Use print instead
+            [json] Send lists and dictionaries as they are, or use repr
+           *[other] You can import { $known }
+        }
+    .exception = { $name }: { $message }
+    .irrefutable_pattern = SyntaxError: this pattern matches everything, so it must be the last. To
+        compare with a constant, write its value or a dotted name such as Kind.VOTE
+    .not_assignable = SyntaxError: nothing can get a value here. To compare, write ==
+    .outside_loop = SyntaxError: “{ $word }” is only possible in a loop
+    .outside_function = SyntaxError: “{ $word }” is only possible in a function
+    .too_deep = RecursionError: this is nested too deeply, or a function calls itself too often
+    .unknown_name = NameError: name “{ $name }” is not defined
+    .similar_name = NameError: name “{ $name }” is not defined. Perhaps you mean “{ $nearest }”
+    .no_value = UnboundLocalError: “{ $name }” has no value yet
+    .operation = TypeError: “{ $sign }” does not work with { $left } and { $right }
+    .type = TypeError: “{ $function }” does not work with { $found }
+    .not_callable = TypeError: { $found } cannot be called like a function
+    .no_attribute = AttributeError: { $of } has no attribute “{ $name }”
+    .not_a_key = TypeError: { $found } is unhashable, so it cannot be a key or an element of a set
+    .no_key = KeyError: there is no key { $key }
+    .no_index = IndexError: there is no index { $index }: the length is { $length }
+    .not_found = ValueError: { $value } is not in it
+    .missing_argument = TypeError: “{ $function }” needs another argument: { $name }
+    .many_arguments = TypeError: “{ $function }” takes at most { $most } arguments
+    .wrong_argument = TypeError: “{ $function }” cannot use the argument { $name }
+    .unpack = ValueError: there are { $values } values for { $names } names
+    .division = ZeroDivisionError: division by 0
+    .not_a_number = ValueError: “{ $text }” is not a number
+    .empty = ValueError: “{ $function }” found nothing that it could return
     .too_large = this number or text is too large
     .too_many_steps = this takes too many steps. Perhaps a loop never ends
     .too_much_memory = this peer keeps too much
-    .set_order = a set has no order. Write sorted(…) around it
     .identity = “is” does not compare numbers and texts. Write ==
-    .changed = this changed while a loop was going through it
-    .assertion = this is not true. { $message }
+    .changed = RuntimeError: this changed while a loop was going through it
+    .assertion = AssertionError: this is not true. { $message }
     .show_acts = show(me) may only read variables. It cannot call me.{ $name }
     .show_result = show(me) must return a dictionary, but returns { $found }
-    .no_node_attribute = “me.{ $name }” does not exist. Give it a value first, or use one of these
-        methods: { $known }
-    .similar_attribute = { $of } has nothing that is called “{ $name }”. Perhaps you mean
+    .no_node_attribute = AttributeError: “me.{ $name }” does not exist. Give it a value first, or
+        use one of these methods: { $known }
+    .similar_attribute = AttributeError: { $of } has no attribute “{ $name }”. Perhaps you mean
         “{ $nearest }”
     .read_only = “me.{ $name }” cannot be changed. For your own data, use another name or a copy
     .not_called = “{ $name }” is a function. To call it, write { $name }(…)
@@ -186,6 +200,10 @@ core-allowed =
         count=3
     .decided = this peer has already decided “{ $before }” and cannot decide “{ $now }”
     .range = “{ $name }” needs a number from { $least } to { $most }
+
+core-traceback =
+    .calls = Traceback (most recent call last): { $calls }.
+    .call = line { $line } in { $function }
 
 # The built-in algorithms.
 core-algorithms =

@@ -1,13 +1,19 @@
-//! Reads and assigns attributes: the fields of the node and of messages, and methods.
+//! Reads and assigns attributes. The methods of a built-in type such as `str` are partly in Rust,
+//! and partly in the class `_str` of `builtins.py`.
 
 use super::Evaluator;
-use crate::error::{Problem, Result, unsupported};
-use crate::heap::{FIELD_BYTES, Handle, Object};
+use crate::error::{Problem, Result, raise, unsupported};
+use crate::heap::{Attributes, FIELD_BYTES, Handle, Object};
+use crate::library::{self, Module};
 use crate::resolver::nearest;
-use crate::value::Value;
+use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
-/// The methods of a type, and those that it has only in Python.
+/// Attributes are searched one by one, so their number and the length of their names are limited.
+pub(super) const ATTRIBUTES_MAX: usize = 256;
+const NAME_BYTES_MAX: usize = 256;
+
+/// The methods of a type that are in Rust, and those that it has only in `CPython`.
 #[rustfmt::skip]
 fn methods(kind: &str) -> (&'static [&'static str], &'static [&'static str]) {
     match kind {
@@ -19,37 +25,57 @@ fn methods(kind: &str) -> (&'static [&'static str], &'static [&'static str]) {
         "dict" => (&[
             "clear", "copy", "get", "items", "keys", "pop", "popitem", "setdefault", "update",
             "values",
-        ], &["fromkeys"]),
+        ], &[]),
         "set" => (&[
             "add", "clear", "copy", "difference", "difference_update", "discard", "intersection",
             "intersection_update", "isdisjoint", "issubset", "pop", "remove",
             "symmetric_difference", "union", "update",
-        ], &["issuperset", "symmetric_difference_update"]),
+        ], &[]),
+        "frozenset" => (&[
+            "copy", "difference", "intersection", "isdisjoint", "issubset", "symmetric_difference",
+            "union",
+        ], &[]),
         "str" => (&[
             "center", "count", "endswith", "find", "isalnum", "isalpha", "isdigit", "join", "ljust",
             "lower", "lstrip", "replace", "rjust", "rstrip", "split", "startswith", "strip",
             "upper", "zfill",
         ], &[
-            "capitalize", "encode", "format", "index", "islower", "isnumeric", "isspace", "isupper",
-            "partition", "removeprefix", "removesuffix", "rfind", "rsplit", "splitlines",
-            "swapcase", "title",
+            "casefold", "expandtabs", "isascii", "isdecimal", "isidentifier", "isprintable",
+            "istitle", "maketrans", "rindex", "swapcase", "translate",
         ]),
-        "int" => (&[], &["bit_count", "bit_length", "imag", "real"]),
-        "float" => (&[], &["imag", "is_integer", "real"]),
+        "int" => (&[], &["as_integer_ratio", "denominator", "numerator", "imag", "real"]),
+        "float" => (&[], &["as_integer_ratio", "hex", "imag", "real"]),
         "range" => (&[], &["count", "index", "start", "step", "stop"]),
         _ => (&[], &[]),
     }
 }
 
 impl Evaluator<'_> {
-    fn fields(&self, of: Value) -> &[(Arc<str>, Value)] {
+    /// The attributes that are stored in the value itself.
+    pub(super) fn own_attributes(&self, of: Value) -> &[(Arc<str>, Value)] {
         match self.object(of) {
-            Some(Object::Record(_, fields)) => fields,
+            Some(Object::Record(_, attributes)) => attributes,
+            Some(Object::Instance(instance)) => &instance.attributes,
+            Some(Object::Class(class)) => &class.attributes,
             _ => &[],
         }
     }
 
-    fn methods(&self, of: Value) -> &'static [&'static str] {
+    pub(super) fn own_attribute(&self, of: Value, name: &str) -> Option<Value> {
+        self.own_attributes(of).iter().find(|(known, _)| **known == *name).map(|(_, value)| *value)
+    }
+
+    fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {
+        match self.heap.get_mut(of) {
+            Object::Record(_, attributes) => attributes,
+            Object::Instance(instance) => &mut instance.attributes,
+            Object::Class(class) => &mut class.attributes,
+            _ => unreachable!("the type was checked"),
+        }
+    }
+
+    /// The methods that Rust or the host implements.
+    pub(super) fn methods(&self, of: Value) -> &'static [&'static str] {
         if of == Value::Object(self.me) {
             self.host.methods()
         } else {
@@ -57,71 +83,215 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The value of a field; `None` for a method. Any other name is an error.
-    pub(super) fn field(&self, of: Value, name: &str) -> Result<Option<Value>> {
-        match self.fields(of).iter().find(|(known, _)| **known == *name) {
-            Some((_, value)) => Ok(Some(*value)),
-            None if self.methods(of).contains(&name) => Ok(None),
-            None => self.attribute_error(of, name),
+    /// A method of a built-in type that the library implements.
+    pub(super) fn library_method(&self, type_name: &str, name: &str) -> Option<Value> {
+        let class = match type_name {
+            "bool" | "int" => "_int",
+            "dict" => "_dict",
+            "float" => "_float",
+            "frozenset" => "_frozenset",
+            "list" => "_list",
+            "set" => "_set",
+            "str" => "_str",
+            "tuple" => "_tuple",
+            "range" | "dict_keys" | "dict_values" | "dict_items" => "_collection",
+            _ => "_object",
+        };
+        self.lookup(library::builtin(class), name)
+    }
+
+    /// A string that serves as the name of an attribute or an argument.
+    pub(super) fn identifier(&self, function: &str, name: Value) -> Result<Arc<str>> {
+        match self.as_str(name) {
+            Some(name) if name.len() > NAME_BYTES_MAX => Err(Problem::TooLarge.into()),
+            Some(name) => Ok(name),
+            None => self.type_error(function, name),
         }
     }
 
-    /// A field or a method.
+    /// `of.name`.
     pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Value> {
-        Ok(self.field(of, name)?.unwrap_or_else(|| self.add(Object::Method(of, name.clone()))))
+        self.find_attribute(of, name)?.map_or_else(|| self.attribute_error(of, name), Ok)
     }
 
-    pub(super) fn set_attribute(&mut self, of: Value, name: &str, value: Value) -> Result<()> {
-        let (Value::Object(handle), Some(Object::Record(..))) = (of, self.object(of)) else {
-            return self.type_error(&format!(".{name} ="), of);
+    /// The same, with `None` in place of an `AttributeError`.
+    pub(super) fn optional_attribute(
+        &mut self,
+        of: Value,
+        name: &Arc<str>,
+    ) -> Result<Option<Value>> {
+        let found = self.find_attribute(of, name);
+        Ok(self.suppress("AttributeError", found)?.flatten())
+    }
+
+    fn find_attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
+        let (receiver, inherited) = match self.object(of) {
+            Some(Object::Class(_)) => (of, self.lookup(of, name)),
+            _ if let Some(value) = self.own_attribute(of, name) => return Ok(Some(value)),
+            Some(Object::Module(module)) => {
+                return Ok(Some(module.value(module.export(name, Module::MAIN)?)));
+            }
+            Some(&Object::Super(class, receiver)) => {
+                (receiver, self.lookup_after(class, receiver, name))
+            }
+            _ => (of, self.special(of, name)),
         };
-        if handle == self.me {
-            if self.host.is_read_only(name) || self.host.methods().contains(&name) {
-                return Err(Problem::ReadOnly { name: name.into() }.into());
+        if let Some(value) = inherited {
+            return self.bind(value, receiver, name).map(Some);
+        }
+        if let Some(value) = self.native_attribute(receiver, name)? {
+            return Ok(Some(value));
+        }
+        if self.special(of, "__getattr__").is_none() {
+            return Ok(None);
+        }
+        let name = self.new_str(name.clone())?;
+        self.call_special(of, "__getattr__", &[name])
+    }
+
+    /// An attribute that comes from a built-in type.
+    fn native_attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
+        let (plain, native) = (self.plain(of), self.native_type(of));
+        let type_name = native.map_or(self.type_name(plain), Builtin::name);
+        let (present, missing) = methods(type_name);
+        Ok(Some(match &**name {
+            _ if self.methods(plain).contains(&&**name) => {
+                self.add(Object::Method(plain, name.clone()))
             }
-            if self.host.watches(name) {
-                let data = self.export(value)?;
-                self.host.set(name, &data)?;
+            _ if present.contains(&&**name) => {
+                let name = self.new_str(name.clone())?;
+                self.call_library("_unbound", &[of, name])?
             }
+            _ if missing.contains(&&**name) => {
+                return Err(unsupported(&format!("{type_name}.{name}")).into());
+            }
+            "__class__" => self.type_of(of)?,
+            "__dict__" if self.has_attributes(of) => self.call_library("_Namespace", &[of])?,
+            "__name__" if let Some(name) = self.defined_name(of) => {
+                self.new_str(name.to_owned())?
+            }
+            "__mro__" if self.class(of).is_some() => self.mro_tuple(of),
+            "__bases__" | "__context__" | "__doc__" | "__module__" | "__qualname__"
+            | "__subclasses__" | "__traceback__" => return Err(unsupported(name).into()),
+            _ if let Some(method) = self.library_method(type_name, name) => {
+                self.bind(method, of, name)?
+            }
+            _ => return Ok(None),
+        }))
+    }
+
+    fn has_attributes(&self, value: Value) -> bool {
+        matches!(
+            self.object(value),
+            Some(Object::Record(..) | Object::Instance(_) | Object::Class(_))
+        )
+    }
+
+    /// `of.name = value`.
+    pub(super) fn set_attribute(&mut self, of: Value, name: &Arc<str>, value: Value) -> Result<()> {
+        if self.special(of, "__setattr__").is_none() {
+            return self.store_attribute(of, name, value);
+        }
+        let name = self.new_str(name.clone())?;
+        self.call_special(of, "__setattr__", &[name, value]).map(drop)
+    }
+
+    /// `object.__setattr__`.
+    pub(super) fn store_attribute(
+        &mut self,
+        of: Value,
+        name: &Arc<str>,
+        value: Value,
+    ) -> Result<()> {
+        if let Some(descriptor) = self.special(of, name)
+            && self.call_special(descriptor, "__set__", &[of, value])?.is_some()
+        {
+            return Ok(());
+        }
+        let handle = self.check_writable(of, name)?;
+        if handle == self.me && self.host.watches(name) {
+            let data = self.export(value)?;
+            self.host.set(name, &data)?;
         }
         self.set_field(handle, name, value);
+        if self.own_attributes(of).len() > ATTRIBUTES_MAX {
+            return Err(Problem::TooLarge.into());
+        }
         Ok(())
     }
 
-    /// Sets a field of a node or a message.
-    pub(crate) fn set_field(&mut self, record: Handle, name: &str, value: Value) {
-        let Object::Record(_, fields) = self.heap.get_mut(record) else { return };
-        if let Some((_, old)) = fields.iter_mut().find(|(known, _)| **known == *name) {
+    /// `del of.name`.
+    pub(super) fn del_attribute(&mut self, of: Value, name: &str) -> Result<()> {
+        let handle = self.check_writable(of, name)?;
+        if self.own_attribute(of, name).is_none() {
+            return self.attribute_error(of, name);
+        }
+        self.attributes_mut(handle).retain(|(known, _)| **known != *name);
+        Ok(())
+    }
+
+    fn check_writable(&self, of: Value, name: &str) -> Result<Handle> {
+        match of {
+            Value::Object(handle)
+                if handle == self.me
+                    && (self.host.is_read_only(name) || self.host.methods().contains(&name)) =>
+            {
+                Err(Problem::ReadOnly { name: name.into() }.into())
+            }
+            _ if ["__class__", "__dict__"].contains(&name) => {
+                Err(unsupported(&format!(".{name} = …")).into())
+            }
+            Value::Object(handle) if self.has_attributes(of) && !self.heap.is_frozen(handle) => {
+                Ok(handle)
+            }
+            _ if self.has_attributes(of)
+                || ["function", "module"].contains(&self.type_name(of)) =>
+            {
+                Err(unsupported(&format!("{}.{name} = …", self.class_name(of))).into())
+            }
+            _ => raise(
+                "AttributeError",
+                &format!("'{}' object has no attribute '{name}'", self.class_name(of)),
+            ),
+        }
+    }
+
+    /// Stores an attribute without any check.
+    pub(super) fn set_field(&mut self, of: Handle, name: &str, value: Value) {
+        let attributes = self.attributes_mut(of);
+        if let Some((_, old)) = attributes.iter_mut().find(|(known, _)| **known == *name) {
             *old = value;
         } else {
-            fields.push((name.into(), value));
+            attributes.push((name.into(), value));
             self.heap.count_growth(FIELD_BYTES + name.len());
         }
     }
 
-    /// Refuses to change a list that is a read-only field of the node.
+    /// Refuses to change a list that is a read-only field of `me`.
     pub(super) fn check_mutable(&self, list: Value) -> Result<()> {
-        let mut fields = self.fields(Value::Object(self.me)).iter();
+        let mut fields = self.own_attributes(Value::Object(self.me)).iter();
         match fields.find(|(name, value)| *value == list && self.host.is_read_only(name)) {
             Some((name, _)) => Err(Problem::ReadOnly { name: name.to_string() }.into()),
             None => Ok(()),
         }
     }
 
-    pub(super) fn attribute_error<T>(&self, value: Value, name: &str) -> Result<T> {
-        let of = self.type_name(value);
-        if let Value::Builtin(builtin) = value {
-            return Err(unsupported(&format!("{}.{name}", builtin.name())).into());
-        }
-        if methods(of).1.contains(&name) {
-            return Err(unsupported(&format!("{of}.{name}")).into());
-        }
-        let fields = self.fields(value).iter().map(|(known, _)| &**known);
-        let (methods, name) = (self.methods(value), name.to_owned());
-        Err(match nearest(&name, fields.chain(methods.iter().copied())) {
+    fn attribute_names(&self, of: Value) -> impl Iterator<Item = &str> {
+        let owners = [of].into_iter().chain(self.mro(self.type_of(of).unwrap_or(of)));
+        let names = owners.flat_map(|owner| self.own_attributes(owner)).map(|(name, _)| &**name);
+        names.chain(self.methods(self.plain(of)).iter().copied())
+    }
+
+    pub(super) fn attribute_error<T>(&mut self, value: Value, name: &str) -> Result<T> {
+        // The search for a similar name takes time, and a program can repeat it.
+        let bytes: usize = self.attribute_names(value).map(str::len).sum();
+        self.spend((bytes / 64).saturating_mul(name.len()))?;
+        let of = self.defined_name(value).map_or_else(|| self.class_name(value), str::to_owned);
+        let name = name.to_owned();
+        Err(match nearest(&name, self.attribute_names(value)) {
             Some(nearest) => Problem::SimilarAttribute { of, name, nearest },
             None if value == Value::Object(self.me) => {
-                Problem::NoNodeAttribute { name, known: methods.join(", ") }
+                Problem::NoNodeAttribute { name, known: self.methods(value).join(", ") }
             }
             None => Problem::NoAttribute { of, name },
         }

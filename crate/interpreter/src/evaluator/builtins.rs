@@ -5,9 +5,10 @@ use super::calls::Keywords;
 use super::iterate::range_length;
 use super::numbers::Number;
 use crate::ast::Operator;
-use crate::error::{Problem, Result, unsupported};
+use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Iter, Object};
-use crate::value::{Builtin, Value};
+use crate::library;
+use crate::value::{Builtin, Category, Value};
 use num_bigint::BigInt;
 
 impl Evaluator<'_> {
@@ -20,13 +21,28 @@ impl Evaluator<'_> {
         use Builtin::{Enumerate, Filter, Map, Max, Min, Print, Reversed, Sorted, Sum, Zip};
         self.spend(1)?;
         let name = function.name();
+        if let Some(general) = self.general_form(function, args, keywords) {
+            return self.call(library::builtin(general), args.to_vec(), keywords.clone());
+        }
         match function {
+            _ if function.category() == Category::Intrinsic => {
+                return self.intrinsic(function, args);
+            }
+            _ if function.category() == Category::Constant => {
+                return Err(Problem::NotCallable { found: name.into() }.into());
+            }
             Min | Max => return self.min_or_max(function, args, keywords),
             Print => return self.print(args, keywords),
             Sorted => {
                 Self::check_arity(name, args, 1)?;
                 let sorted = self.sorted(Self::argument(name, args, 0)?, keywords)?;
                 return Ok(self.add(Object::List(sorted)));
+            }
+            Builtin::Round
+                if let ([number], [(name, digits)]) = (args, &keywords[..])
+                    && **name == *"ndigits" =>
+            {
+                return self.variadic_builtin(function, &[*number, *digits]);
             }
             Sum | Enumerate
                 if keywords.len() == 1 && *keywords[0].0 == *"start" && args.len() == 1 =>
@@ -39,9 +55,20 @@ impl Evaluator<'_> {
             Enumerate | Filter | Map | Reversed | Zip | Builtin::Iter | Builtin::Next => {
                 self.iterator_builtin(function, args)
             }
-            Builtin::Isinstance | Builtin::Divmod | Builtin::Round | Builtin::Range | Sum => {
-                self.variadic_builtin(function, args)
+            Builtin::Getattr | Builtin::Hasattr | Builtin::Setattr | Builtin::Delattr => {
+                self.attribute_builtin(function, args)
             }
+            Builtin::Type if let &[name, bases, namespace] = args => {
+                self.dynamic_class(name, bases, namespace)
+            }
+            Builtin::Issubclass
+            | Builtin::Super
+            | Builtin::Format
+            | Builtin::Isinstance
+            | Builtin::Divmod
+            | Builtin::Round
+            | Builtin::Range
+            | Sum => self.variadic_builtin(function, args),
             _ => {
                 Self::check_arity(name, args, 1)?;
                 match args.first() {
@@ -52,10 +79,97 @@ impl Evaluator<'_> {
         }
     }
 
+    /// The function of `builtins.py` for a call that is not of the usual form.
+    fn general_form(
+        &self,
+        function: Builtin,
+        args: &[Value],
+        keywords: &Keywords,
+    ) -> Option<&'static str> {
+        let has_keywords = !keywords.is_empty();
+        Some(match function {
+            Builtin::Dict if has_keywords => "_dict_with_keywords",
+            Builtin::Int if has_keywords || args.len() == 2 => "_int_with_base",
+            Builtin::Iter if args.len() == 2 => "_CallIterator",
+            Builtin::Map if args.len() > 2 => "_map_several",
+            Builtin::Zip if has_keywords => "_zip_strict",
+            Builtin::Reversed
+                if self
+                    .special(*args.first()?, "__reversed__")
+                    .or(self.special(args[0], "__getitem__"))
+                    .is_some() =>
+            {
+                "_reversed_instance"
+            }
+            _ => return None,
+        })
+    }
+
+    fn attribute_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
+        let name = self.identifier(function.name(), Self::argument(function.name(), args, 1)?)?;
+        match (function, args) {
+            (Builtin::Getattr, &[of, _]) => self.attribute(of, &name),
+            (Builtin::Getattr, &[of, _, default]) => {
+                Ok(self.optional_attribute(of, &name)?.unwrap_or(default))
+            }
+            (Builtin::Hasattr, &[of, _]) => {
+                Ok(Value::Bool(self.optional_attribute(of, &name)?.is_some()))
+            }
+            (Builtin::Setattr, &[of, _, value]) => {
+                self.set_attribute(of, &name, value).map(|()| Value::None)
+            }
+            (Builtin::Delattr, &[of, _]) => self.del_attribute(of, &name).map(|()| Value::None),
+            _ => {
+                raise("TypeError", &format!("wrong number of arguments for {}()", function.name()))
+            }
+        }
+    }
+
+    /// Functions of one number or one character.
+    fn scalar_builtin(&mut self, function: Builtin, value: Value) -> Result<Value> {
+        let name = function.name();
+        if self.instance(value).is_some()
+            && let Some(result) = self.call_special(value, &format!("__{name}__"), &[])?
+        {
+            return Ok(result);
+        }
+        let value = self.plain(value);
+        match (function, self.number(value)) {
+            (Builtin::Int, _) => self.int_from(value),
+            (Builtin::Float, _) => self.float_from(value),
+            (Builtin::Abs, Some(Number::Float(number))) => Ok(Value::Float(number.abs())),
+            (Builtin::Abs, Some(Number::Int(int))) => self.new_int(int.unsigned_abs().into()),
+            (Builtin::Abs, Some(Number::Big(int))) => self.new_int(int.magnitude().clone().into()),
+            (Builtin::Chr, Some(Number::Int(code))) => {
+                match u32::try_from(code).ok().and_then(char::from_u32) {
+                    Some(ch) => self.new_str(ch.to_string()),
+                    None => raise("ValueError", "chr() arg not in range(0x110000)"),
+                }
+            }
+            (Builtin::Ord, _)
+                if let Some(Ok(ch)) = self.as_str(value).map(|text| text.parse::<char>()) =>
+            {
+                Ok(Value::Int(u32::from(ch).into()))
+            }
+            _ => self.type_error(name, value),
+        }
+    }
+
+    fn new_frozenset(&mut self, items: Vec<Value>) -> Result<Value> {
+        let set = self.new_set(items)?;
+        if let Value::Object(set) = set {
+            self.dict(set).immutable = true;
+        }
+        Ok(set)
+    }
+
     /// `list()` and the like make something empty.
     fn nullary_builtin(&mut self, function: Builtin) -> Result<Value> {
         Ok(match function {
             Builtin::Bool => Value::Bool(false),
+            Builtin::NoneType => Value::None,
+            Builtin::Object => self.new_instance(Value::Builtin(function), None)?,
+            Builtin::Frozenset => self.new_frozenset(Vec::new())?,
             Builtin::Int => Value::Int(0),
             Builtin::Float => Value::Float(0.0),
             Builtin::Str => self.new_str("")?,
@@ -68,29 +182,26 @@ impl Evaluator<'_> {
     }
 
     fn unary_builtin(&mut self, function: Builtin, value: Value) -> Result<Value> {
-        let name = function.name();
         match function {
-            Builtin::Len => match self.length(value) {
-                Some(length) => Ok(Value::Int(length as i64)),
-                None => self.type_error(name, value),
-            },
-            Builtin::Abs => match self.number(value) {
-                Some(Number::Float(number)) => Ok(Value::Float(number.abs())),
-                Some(Number::Int(int)) => self.new_int(BigInt::from(int.unsigned_abs())),
-                Some(Number::Big(int)) => self.new_int(BigInt::from(int.magnitude().clone())),
-                None => self.type_error(name, value),
-            },
+            Builtin::Len => self.len(value).map(Value::Int),
+            Builtin::Type => self.type_of(value),
+            Builtin::Hash => Ok(Value::Int(self.key(value)?.hash())),
+            Builtin::Callable => Ok(Value::Bool(
+                ["function", "type"].contains(&self.type_name(value))
+                    || self.special(value, "__call__").is_some(),
+            )),
+            Builtin::Frozenset => self.items(value).and_then(|items| self.new_frozenset(items)),
             Builtin::Any | Builtin::All => {
                 let all = function == Builtin::All;
-                let items = self.iterator_in_any_order(value)?;
+                let items = self.iterator(value)?;
                 while let Some(item) = self.next(items)? {
-                    if self.truth(item) != all {
+                    if self.truth(item)? != all {
                         return Ok(Value::Bool(!all));
                     }
                 }
                 Ok(Value::Bool(all))
             }
-            Builtin::Bool => Ok(Value::Bool(self.truth(value))),
+            Builtin::Bool => Ok(Value::Bool(self.truth(value)?)),
             Builtin::Str => {
                 let text = self.str(value)?;
                 self.new_str(text)
@@ -99,8 +210,7 @@ impl Evaluator<'_> {
                 let text = self.repr(value)?;
                 self.new_str(text)
             }
-            Builtin::Int => self.int_from(value),
-            Builtin::Float => self.float_from(value),
+
             Builtin::List => {
                 let items = self.items(value)?;
                 Ok(self.add(Object::List(items)))
@@ -110,14 +220,15 @@ impl Evaluator<'_> {
                 Ok(self.add(Object::Tuple(items)))
             }
             Builtin::Set => {
-                let items = self.items_in_any_order(value)?;
+                let items = self.items(value)?;
                 self.new_set(items)
             }
-            _ => {
+            Builtin::Dict => {
                 let dict = self.heap.add(Object::Dict(crate::heap::Dict::default()));
                 self.update(dict, value)?;
                 Ok(Value::Object(dict))
             }
+            _ => self.scalar_builtin(function, value),
         }
     }
 
@@ -130,6 +241,9 @@ impl Evaluator<'_> {
         }
         let Some(text) = self.as_str(value) else { return self.type_error("int", value) };
         self.spend(text.len())?;
+        if text.contains('_') {
+            return self.call_library("_int_with_base", &[value, Value::Int(10)]);
+        }
         let digits = text.trim();
         let plain = digits.trim_start_matches(['-', '+']);
         let valid = digits.len() - plain.len() <= 1 && plain.bytes().all(|b| b.is_ascii_digit());
@@ -139,19 +253,11 @@ impl Evaluator<'_> {
     }
 
     fn float_from(&mut self, value: Value) -> Result<Value> {
-        let number = match self.number(value) {
-            Some(Number::Float(number)) => number,
-            Some(Number::Int(int)) => int as f64,
-            Some(Number::Big(_)) => return Err(Problem::TooLarge.into()),
-            None => {
-                let Some(text) = self.as_str(value) else {
-                    return self.type_error("float", value);
-                };
-                let number = text.trim().parse();
-                number.map_err(|_| Problem::NotANumber { text: text.to_string() })?
-            }
-        };
-        Ok(Value::Float(number))
+        if let Some(number) = self.number(value) {
+            return number.float().map(Value::Float);
+        }
+        let text = self.str_argument("float", &[value], 0)?;
+        text.trim().parse().map(Value::Float).map_err(|_| Problem::NotANumber { text }.into())
     }
 
     fn variadic_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
@@ -174,40 +280,36 @@ impl Evaluator<'_> {
             Builtin::Isinstance => {
                 self.is_instance(first, Self::argument(name, args, 1)?).map(Value::Bool)
             }
+            Builtin::Issubclass => {
+                self.is_subclass(first, Self::argument(name, args, 1)?).map(Value::Bool)
+            }
+            Builtin::Super => match first {
+                Value::Object(class) if self.class(first).is_some() => {
+                    Ok(self.add(Object::Super(class, Self::argument(name, args, 1)?)))
+                }
+                _ => self.type_error(name, first),
+            },
+            Builtin::Format => {
+                let format =
+                    if args.len() > 1 { self.str_argument(name, args, 1)? } else { String::new() };
+                let text = self.format(first, &format)?;
+                self.new_str(text)
+            }
             Builtin::Divmod => {
                 let second = Self::argument(name, args, 1)?;
                 let quotient = self.binary(Operator::FloorDivide, first, second)?;
                 let rest = self.binary(Operator::Modulo, first, second)?;
                 Ok(self.add(Object::Tuple(vec![quotient, rest])))
             }
-            _ => self.round(first, args.get(1).copied().filter(|&one| one != Value::None)),
-        }
-    }
-
-    fn is_instance(&mut self, value: Value, of: Value) -> Result<bool> {
-        let kind = self.type_name(value);
-        match of {
-            Value::Builtin(known) if known.is_type() || known == Builtin::Range => {
-                Ok(known.name() == kind || (known == Builtin::Int && kind == "bool"))
-            }
-            Value::Builtin(known) => {
-                Err(unsupported(&format!("isinstance(…, {})", known.name())).into())
-            }
-            _ if self.type_name(of) == "tuple" => {
-                for one in self.items(of)? {
-                    if self.nested(|inner| inner.is_instance(value, one))? {
-                        return Ok(true);
-                    }
-                }
-                Ok(false)
-            }
-            _ => self.type_error("isinstance", of),
+            _ => self
+                .round(self.plain(first), args.get(1).copied().filter(|&one| one != Value::None)),
         }
     }
 
     fn range(&mut self, args: &[Value]) -> Result<Value> {
         let mut ints = Vec::with_capacity(3);
         for &value in args {
+            let value = self.plain(value);
             let (Value::Int(_) | Value::Bool(_)) = value else {
                 return self.type_error("range", value);
             };
@@ -217,7 +319,7 @@ impl Evaluator<'_> {
             [to] => [0, to, 1],
             [from, to] => [from, to, 1],
             [from, to, step] if step != 0 => [from, to, step],
-            _ => return Err(Problem::Division.into()),
+            _ => return raise("ValueError", "range() arg 3 must not be zero"),
         };
         i64::try_from(range_length(range)).map_err(|_| Problem::TooLarge)?;
         Ok(self.add(Object::Range(range)))
@@ -250,12 +352,12 @@ impl Evaluator<'_> {
         let first = Self::argument(name, args, 0)?;
         let iterator = match function {
             Builtin::Next => {
-                let Value::Object(handle) = first else { return self.type_error(name, first) };
-                if !matches!(self.heap.get(handle), Object::Iterator(_)) {
-                    return self.type_error(name, first);
-                }
+                let handle = self.as_iterator(name, first)?;
                 let next = self.next(handle)?.or(args.get(1).copied());
-                return next.ok_or_else(|| Problem::Empty { function: name.into() }.into());
+                return next.map_or_else(|| raise("StopIteration", ""), Ok);
+            }
+            Builtin::Iter if let Some(result) = self.call_special(first, "__iter__", &[])? => {
+                return self.as_iterator(name, result).map(|_| result);
             }
             Builtin::Iter => return self.iterator(first).map(Value::Object),
             Builtin::Enumerate => {
@@ -263,7 +365,7 @@ impl Evaluator<'_> {
                 let Some(start) = start.as_int() else { return self.type_error(name, start) };
                 Iter::Enumerate(self.iterator(first)?, start)
             }
-            Builtin::Reversed => self.reversed(first)?,
+            Builtin::Reversed => self.reversed(self.plain(first))?,
             _ => {
                 let of = self.iterator(Self::argument(name, args, 1)?)?;
                 if function == Builtin::Map {
@@ -277,17 +379,24 @@ impl Evaluator<'_> {
     }
 
     fn print(&mut self, args: &[Value], keywords: &Keywords) -> Result<Value> {
-        let mut between = String::from(" ");
+        let (mut between, mut end) = (String::from(" "), String::from("\n"));
         for (name, value) in keywords {
             match (&**name, self.as_str(*value)) {
                 ("sep", Some(text)) => between = text.to_string(),
+                ("end", Some(text)) => end = text.to_string(),
+                ("flush", _) => {}
+                ("sep" | "end", _) if *value == Value::None => {}
                 _ => Self::no_keywords("print", &vec![(name.clone(), *value)])?,
             }
         }
-        self.spend(between.len() / 16 * args.len())?;
+        self.spend(between.len() / 16 * args.len() + end.len() / 16)?;
         let words = args.iter().map(|&value| self.str(value));
         let line = words.collect::<Result<Vec<_>>>()?.join(&between);
-        self.host.print(&line)?;
+        self.output.extend([line, end]);
+        if self.output.ends_with('\n') {
+            self.output.pop();
+            self.host.print(&std::mem::take(&mut self.output))?;
+        }
         Ok(Value::None)
     }
 }

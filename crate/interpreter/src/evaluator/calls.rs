@@ -1,11 +1,13 @@
 //! Calls: of the program's functions, of built-in functions, and of methods.
 
 use super::{Evaluator, Flow};
-use crate::ast::{Call, ExpressionKind};
-use crate::error::{At, Problem, Result};
+use crate::ast::{Call, ExpressionKind, Function, ParameterKind};
+use crate::error::{Problem, Result, raise};
 use crate::heap::{Handle, Object};
+use crate::library::{self, Module};
 use crate::machine::Arguments;
 use crate::value::Value;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Arguments with names.
@@ -20,17 +22,12 @@ impl Evaluator<'_> {
             _ => None,
         };
         let function = match method {
-            Some((of, name)) => self.field(of, name)?,
+            Some((of, name)) if self.methods(of).contains(&&**name) => None,
+            Some((of, name)) => Some(self.attribute(of, name)?),
             None => Some(self.eval(&call.function, frame)?),
         };
         let arguments = self.eval_all(&call.arguments, frame)?;
-        let mut keywords = Keywords::new();
-        for (name, argument) in &call.named {
-            if keywords.iter().any(|(other, _)| other == name) {
-                return Err(Problem::Unexpected { found: name.to_string() }.into());
-            }
-            keywords.push((name.clone(), self.eval(argument, frame)?));
-        }
+        let keywords = self.eval_keywords(call, frame)?;
         match (function, method) {
             (Some(function), _) => self.call(function, arguments, keywords),
             (None, Some((of, name))) => self.method(of, name, arguments, keywords),
@@ -42,65 +39,130 @@ impl Evaluator<'_> {
     pub(crate) fn call(
         &mut self,
         function: Value,
-        arguments: Vec<Value>,
+        mut arguments: Vec<Value>,
         keywords: Keywords,
     ) -> Result<Value> {
-        if let Value::Builtin(builtin) = function {
-            return self.builtin(builtin, &arguments, &keywords);
-        }
-        let Value::Object(handle) = function else {
-            return Err(Problem::NotCallable { found: self.type_name(function) }.into());
+        let (receiver, method) = match (function, self.object(function)) {
+            (Value::Builtin(builtin), _) => {
+                return self.nested(|inner| inner.builtin(builtin, &arguments, &keywords));
+            }
+            (_, Some(&Object::Function(id, frame, ref defaults))) => {
+                let code = &self.code(id.0).functions[id.1];
+                let mut slots = Vec::with_capacity(code.variables.len());
+                slots.extend(defaults);
+                let slots = self.bind_arguments(code, slots, &arguments, keywords)?;
+                return self.call_function(id, frame, slots);
+            }
+            (_, Some(Object::Method(of, name))) => {
+                return self.method(*of, &name.clone(), arguments, keywords);
+            }
+            (_, Some(&Object::BoundMethod(receiver, method))) => (receiver, method),
+            _ if let Some(method) = self.special(function, "__call__") => (function, method),
+            (Value::Object(class), Some(Object::Class(_))) => {
+                return self.nested(|inner| inner.instantiate(class, arguments, keywords));
+            }
+            _ => return Err(Problem::NotCallable { found: self.class_name(function) }.into()),
         };
-        match self.heap.get(handle) {
-            Object::Function(number, frame, defaults) => {
-                let (number, frame, defaults) = (*number, *frame, defaults.clone());
-                self.call_function(number, frame, (arguments, keywords, defaults))
+        self.spend(1 + arguments.len() / 8)?;
+        arguments.insert(0, receiver);
+        self.nested(|inner| inner.call(method, arguments, keywords))
+    }
+
+    /// Calls a function of `builtins.py`.
+    pub(super) fn call_library(&mut self, name: &str, arguments: &[Value]) -> Result<Value> {
+        self.call(library::builtin(name), arguments.to_vec(), Keywords::new())
+    }
+
+    fn eval_keywords(&mut self, call: &Call, frame: Handle) -> Result<Keywords> {
+        let (mut keywords, mut unpacked) = (Keywords::new(), false);
+        for (name, argument) in &call.named {
+            let value = self.eval(argument, frame)?;
+            if **name != *"**" {
+                keywords.push((name.clone(), value));
+                continue;
             }
-            Object::Method(of, name) => {
-                let (of, name) = (*of, name.clone());
-                self.method(of, &name, arguments, keywords)
+            unpacked = true;
+            for (name, value) in self.mapping_entries(value)? {
+                keywords.push((self.identifier("**", name)?, value));
             }
-            _ => Err(Problem::NotCallable { found: self.type_name(function) }.into()),
         }
+        let mut seen = BTreeSet::new();
+        if unpacked && let Some((name, _)) = keywords.iter().find(|(name, _)| !seen.insert(name)) {
+            return raise(
+                "TypeError",
+                &format!("got multiple values for keyword argument '{name}'"),
+            );
+        }
+        Ok(keywords)
     }
 
     fn call_function(
         &mut self,
-        number: usize,
+        (module, number): (Module, usize),
         outer: Handle,
-        (mut slots, keywords, defaults): (Vec<Value>, Keywords, Vec<Option<Value>>),
+        slots: Vec<Option<Value>>,
     ) -> Result<Value> {
-        let program = self.program;
-        let function = &program.functions[number];
-        let name = || function.name.to_string();
-        if slots.len() > function.parameters.len() {
-            let most = function.parameters.len();
-            return Err(Problem::ManyArguments { function: name(), most }.into());
-        }
-        let args = slots.len();
-        let mut slots: Vec<Option<Value>> = slots.drain(..).map(Some).collect();
-        slots.resize(function.slots, None);
-        for (argument, value) in keywords {
-            let index = function.parameters.iter().position(|one| one.name == argument);
-            let Some(index) = index.filter(|&index| index >= args) else {
-                let name = argument.to_string();
-                return Err(
-                    Problem::WrongArgument { function: function.name.to_string(), name }.into()
-                );
-            };
-            slots[index] = Some(value);
-        }
-        for (index, parameter) in function.parameters.iter().enumerate() {
-            slots[index] = slots[index].or(defaults[index]);
-            if slots[index].is_none() {
-                let missing = parameter.name.to_string();
-                return Err(Problem::MissingArgument { function: name(), name: missing }.into());
+        let function = &self.code(module).functions[number];
+        self.spend(1 + slots.len() / 8)?;
+        let frame = self.heap.add(Object::Frame(slots, Some(outer)));
+        match self
+            .in_module(module, |inner| inner.nested(|inner| inner.block(&function.body, frame)))
+        {
+            Ok(Flow::Return(value)) => Ok(value),
+            Ok(_) => Ok(Value::None),
+            Err(mut error) => {
+                error.unwind(&function.name);
+                Err(error)
             }
         }
-        self.spend(1 + function.slots / 8)?;
-        let frame = self.heap.add(Object::Frame(slots, Some(outer)));
-        let flow = self.nested(|inner| inner.block(&function.body, frame))?;
-        Ok(if let Flow::Return(value) = flow { value } else { Value::None })
+    }
+
+    /// The variables of a function at the start of a call. `slots` has its defaults.
+    fn bind_arguments(
+        &mut self,
+        function: &Function,
+        mut slots: Vec<Option<Value>>,
+        arguments: &[Value],
+        keywords: Keywords,
+    ) -> Result<Vec<Option<Value>>> {
+        let Function { name, parameters, variables, .. } = function;
+        let slot_of = |kind| parameters.iter().position(|one| one.kind == kind);
+        let most = parameters.partition_point(|one| one.kind <= ParameterKind::Positional);
+        let (positional, extra) = arguments.split_at(most.min(arguments.len()));
+        for (slot, &value) in slots.iter_mut().zip(positional) {
+            *slot = Some(value);
+        }
+        match slot_of(ParameterKind::VarPositional) {
+            Some(slot) => slots[slot] = Some(self.add(Object::Tuple(extra.to_vec()))),
+            None => Self::check_arity(name, arguments, most)?,
+        }
+        let mut unknown = Keywords::new();
+        for (keyword, value) in keywords {
+            let slot = parameters.iter().position(|one| {
+                one.name == keyword
+                    && matches!(one.kind, ParameterKind::Positional | ParameterKind::KeywordOnly)
+            });
+            match slot {
+                Some(slot) if slot < positional.len() => {
+                    Self::no_keywords(name, &vec![(keyword, value)])?;
+                }
+                Some(slot) => slots[slot] = Some(value),
+                None => unknown.push((keyword, value)),
+            }
+        }
+        match slot_of(ParameterKind::VarKeyword) {
+            Some(slot) => slots[slot] = Some(self.new_namespace(unknown)?),
+            None => Self::no_keywords(name, &unknown)?,
+        }
+        if let Some(slot) = slots.iter().position(Option::is_none) {
+            return Err(Problem::MissingArgument {
+                function: name.to_string(),
+                name: parameters[slot].name.to_string(),
+            }
+            .into());
+        }
+        slots.resize(variables.len(), None);
+        Ok(slots)
     }
 
     /// Calls a method of a value, or asks the host where the value is the node.
@@ -116,6 +178,11 @@ impl Evaluator<'_> {
         if handle == self.me {
             return self.call_host(name, arguments, keywords);
         }
+        if self.is_general_form(name, &arguments, &keywords)
+            && let Some(method) = self.library_method(self.type_name(of), name)
+        {
+            return self.call(method, [&[of], &arguments[..]].concat(), keywords);
+        }
         match self.heap.get(handle) {
             Object::Str(text) => {
                 let text = text.clone();
@@ -127,6 +194,26 @@ impl Evaluator<'_> {
             Object::Set(_) => self.set_method(handle, name, &arguments, &keywords),
             _ => self.attribute_error(of, name),
         }
+    }
+
+    /// Rust implements the usual form of these methods, and `builtins.py` the general one.
+    fn is_general_form(&self, name: &str, args: &[Value], keywords: &Keywords) -> bool {
+        let usual = match name {
+            "startswith" | "endswith" => matches!(args, &[one] if self.type_name(one) == "str"),
+            "count"
+            | "difference"
+            | "difference_update"
+            | "find"
+            | "index"
+            | "intersection"
+            | "intersection_update"
+            | "union"
+            | "update" => args.len() == 1,
+            "split" => args.len() <= 1,
+            "replace" => args.len() == 2,
+            _ => return false,
+        };
+        !usual || !keywords.is_empty()
     }
 
     /// Asks the host for something.
@@ -142,7 +229,7 @@ impl Evaluator<'_> {
         let keywords = keywords.map(|(name, value)| Ok((name.to_string(), self.export(value)?)));
         let keywords = keywords.collect::<Result<Vec<_>>>()?;
         let answer = self.host.call(name, Arguments { values, named: keywords })?;
-        Ok(self.import_data(&answer))
+        self.import_data(&answer)
     }
 
     /// Refuses arguments with names.
@@ -158,9 +245,6 @@ impl Evaluator<'_> {
             function: function.into(),
             name: (index + 1).to_string(),
         };
-        args.get(index)
-            .copied()
-            .ok_or_else(|| missing().into())
-            .at(crate::error::Location::default())
+        args.get(index).copied().ok_or_else(|| missing().into())
     }
 }

@@ -3,21 +3,33 @@
 use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::Operator;
-use crate::error::{Problem, Result, unsupported};
+use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Dict, Handle, Object, VALUE_BYTES, View};
+use crate::library;
 use crate::value::Value;
 
 impl Evaluator<'_> {
     /// `of[index]`.
     pub(super) fn get_item(&mut self, of: Value, index: Value) -> Result<Value> {
+        if let Some(item) = self.call_special(of, "__getitem__", &[index])? {
+            return Ok(item);
+        }
+        if self.native_type(of).is_some() {
+            return self.call_library("_subscript_class", &[of, index]);
+        }
+        let (receiver, of) = (of, self.plain(of));
         let Value::Object(handle) = of else { return self.type_error("[]", of) };
         if let Object::Dict(_) = self.heap.get(handle) {
-            let key = self.key(index)?;
-            let found = self.dict(handle).get(&key);
-            return match found {
+            let key = self.key_in(handle, index)?;
+            return match self.dict(handle).get(&key) {
                 Some(value) => Ok(value),
-                None => Err(Problem::NoKey { key: self.preview(index) }.into()),
+                None => self
+                    .call_special(receiver, "__missing__", &[index])?
+                    .ok_or_else(|| self.key_error(index)),
             };
+        }
+        if let Some(ends) = self.as_slice(index) {
+            return self.slice(of, &ends);
         }
         let Some(length) = self.length(of) else { return self.type_error("[]", of) };
         match self.heap.get(handle) {
@@ -36,7 +48,7 @@ impl Evaluator<'_> {
 
     /// The position that an index names; a negative one counts from the end.
     fn position(&self, index: Value, length: u64) -> Result<u64> {
-        let Some(int) = index.as_int() else { return self.type_error("[]", index) };
+        let Some(int) = self.plain(index).as_int() else { return self.type_error("[]", index) };
         let position = if int < 0 { int.saturating_add(length as i64) } else { int };
         let position = u64::try_from(position).ok().filter(|&position| position < length);
         position.ok_or_else(|| {
@@ -83,7 +95,7 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn insert(&mut self, dict: Handle, name: Value, value: Value) -> Result<()> {
-        let key = self.key(name)?;
+        let key = self.key_in(dict, name)?;
         let dict = self.dict(dict);
         let before = dict.bytes();
         dict.set(key, (name, value));
@@ -94,6 +106,13 @@ impl Evaluator<'_> {
 
     /// `of[index] = value`.
     pub(super) fn set_item(&mut self, of: Value, index: Value, value: Value) -> Result<()> {
+        if self.call_special(of, "__setitem__", &[index, value])?.is_some() {
+            return Ok(());
+        }
+        let of = self.plain(of);
+        if let Some(ends) = self.as_slice(index) {
+            return self.set_slice(of, &ends, Some(value));
+        }
         let Value::Object(handle) = of else { return self.type_error("[] =", of) };
         match self.heap.get(handle) {
             Object::Dict(_) => self.insert(handle, index, value),
@@ -109,12 +128,19 @@ impl Evaluator<'_> {
 
     /// `del of[index]`.
     pub(super) fn del_item(&mut self, of: Value, index: Value) -> Result<()> {
+        if self.call_special(of, "__delitem__", &[index])?.is_some() {
+            return Ok(());
+        }
+        let of = self.plain(of);
+        if let Some(ends) = self.as_slice(index) {
+            return self.set_slice(of, &ends, None);
+        }
         let Value::Object(handle) = of else { return self.type_error("del", of) };
         match self.heap.get(handle) {
             Object::Dict(_) => {
-                let key = self.key(index)?;
+                let key = self.key_in(handle, index)?;
                 let removed = self.dict(handle).remove(&key).map(drop);
-                removed.ok_or_else(|| Problem::NoKey { key: self.preview(index) }.into())
+                removed.ok_or_else(|| self.key_error(index))
             }
             Object::List(items) => {
                 self.check_mutable(of)?;
@@ -140,15 +166,7 @@ impl Evaluator<'_> {
         }
         if name == "sort" {
             Self::check_arity(name, args, 0)?;
-            // As in CPython, a key function sees an empty list.
-            let items = Object::List(std::mem::take(self.sequence(list)));
-            let items = self.add(items);
-            let sorted = self.sorted(items, keywords)?;
-            if !self.sequence(list).is_empty() {
-                return Err(Problem::Changed.into());
-            }
-            *self.sequence(list) = sorted;
-            return Ok(Value::None);
+            return self.sort_in_place(list, keywords).map(|()| Value::None);
         }
         Self::no_keywords(name, keywords)?;
         let length = self.sequence(list).len();
@@ -164,7 +182,7 @@ impl Evaluator<'_> {
             "append" => self.append(list, first()?),
             "extend" => self.extend(list, first()?)?,
             "insert" => {
-                let Some(position) = first()?.as_int() else {
+                let Some(position) = self.plain(first()?).as_int() else {
                     return self.type_error(name, first()?);
                 };
                 let position =
@@ -176,11 +194,14 @@ impl Evaluator<'_> {
             }
             "remove" => {
                 let position = self.index_of(list, first()?)?;
-                self.sequence(list).remove(position);
+                // An `__eq__` method may have shortened the list.
+                if position < self.sequence(list).len() {
+                    self.sequence(list).remove(position);
+                }
             }
             "pop" => {
                 if length == 0 {
-                    return Err(Problem::Empty { function: name.into() }.into());
+                    return raise("IndexError", "pop from empty list");
                 }
                 let position = args.first().map_or(Ok(length - 1), |&at| self.index(at, length))?;
                 self.spend((length - position) / 16)?;
@@ -198,6 +219,22 @@ impl Evaluator<'_> {
             _ => return self.tuple_method(list, name, args, keywords),
         }
         Ok(Value::None)
+    }
+
+    /// As in Python, a key function sees an empty list. After an error the list is as it was.
+    fn sort_in_place(&mut self, list: Handle, keywords: &Keywords) -> Result<()> {
+        let items = std::mem::take(self.sequence(list));
+        let items = self.heap.add(Object::List(items));
+        let sorted = self
+            .sorted(Value::Object(items), keywords)
+            .map(|sorted| *self.sequence(items) = sorted);
+        let changed = !self.sequence(list).is_empty();
+        *self.sequence(list) = std::mem::take(self.sequence(items));
+        if changed && sorted.is_ok() {
+            raise("ValueError", "list modified during sort")
+        } else {
+            sorted
+        }
     }
 
     /// What lists and tuples have in common.
@@ -260,7 +297,9 @@ impl Evaluator<'_> {
             "clear" => self.dict(dict).clear(),
             "popitem" => {
                 let last = self.dict(dict).entries().next_back();
-                let (key, value) = last.ok_or(Problem::Empty { function: name.into() })?;
+                let Some((key, value)) = last else {
+                    return raise("KeyError", "popitem(): dictionary is empty");
+                };
                 self.del_item(Value::Object(dict), key)?;
                 return Ok(self.add(Object::Tuple(vec![key, value])));
             }
@@ -273,7 +312,7 @@ impl Evaluator<'_> {
     /// `get`, `pop` and `setdefault`.
     fn dict_lookup(&mut self, dict: Handle, name: &str, args: &[Value]) -> Result<Value> {
         let index = Self::argument(name, args, 0)?;
-        let key = self.key(index)?;
+        let key = self.key_in(dict, index)?;
         let found = match name {
             "pop" => self.dict(dict).remove(&key).map(|(_, value)| value),
             _ => self.dict(dict).get(&key),
@@ -281,9 +320,7 @@ impl Evaluator<'_> {
         let default = args.get(1).copied();
         match (found, name) {
             (Some(value), _) => Ok(value),
-            (None, "pop") if default.is_none() => {
-                Err(Problem::NoKey { key: self.preview(index) }.into())
-            }
+            (None, "pop") if default.is_none() => Err(self.key_error(index)),
             (None, "setdefault") => {
                 let value = default.unwrap_or(Value::None);
                 self.insert(dict, index, value)?;
@@ -295,16 +332,30 @@ impl Evaluator<'_> {
 
     /// Adds the entries of another dictionary, or pairs. An iterator sees those that it has added.
     pub(super) fn update(&mut self, dict: Handle, more: Value) -> Result<()> {
-        if let Some(Object::Dict(more)) = self.object(more) {
+        if let Some(Object::Dict(more)) = self.object(self.plain(more)) {
             let entries: Vec<_> = more.entries().collect();
             return entries.into_iter().try_for_each(|(key, value)| self.insert(dict, key, value));
         }
         let pairs = self.iterator(more)?;
         while let Some(pair) = self.next(pairs)? {
-            let [name, value] = self.items(pair)?[..] else { return self.type_error("dict", pair) };
+            let [name, value] = self.items(pair)?[..] else {
+                return raise(
+                    "ValueError",
+                    "dictionary update sequence element must have length 2",
+                );
+            };
             self.insert(dict, name, value)?;
         }
         Ok(())
+    }
+
+    /// The entries of the operand of `**`.
+    pub(super) fn mapping_entries(&mut self, of: Value) -> Result<Vec<(Value, Value)>> {
+        let Some(Object::Dict(dict)) = self.object(self.plain(of)) else {
+            return self.type_error("**", of);
+        };
+        let entries: Vec<_> = dict.entries().collect();
+        self.spend(entries.len()).map(|()| entries)
     }
 
     /// A copy of a dictionary or a set.
@@ -337,13 +388,14 @@ impl Evaluator<'_> {
                 return Ok(Value::None);
             }
             "pop" => {
-                let items = self.items(value)?;
-                let &item = items.first().ok_or(Problem::Empty { function: name.into() })?;
-                self.dict(set).clear();
+                let Some(item) = self.dict(set).elements(1).pop() else {
+                    return raise("KeyError", "pop from an empty set");
+                };
+                self.set_element(set, "discard", &[item])?;
                 return Ok(item);
             }
             "isdisjoint" => {
-                let items = self.iterator_in_any_order(other()?)?;
+                let items = self.iterator(other()?)?;
                 while let Some(item) = self.next(items)? {
                     if self.contains(value, item)? {
                         return Ok(Value::Bool(false));
@@ -372,14 +424,14 @@ impl Evaluator<'_> {
         if operator == Operator::And {
             return self.intersect(set, other);
         }
-        if operator == Operator::Xor || other == Value::Object(set) {
-            let items = self.items_in_any_order(other)?;
+        if operator == Operator::Xor || self.plain(other) == Value::Object(set) {
+            let items = self.items(other)?;
             other = self.new_set(items)?;
         }
-        let items = self.iterator_in_any_order(other)?;
+        let items = self.iterator(other)?;
         while let Some(item) = self.next(items)? {
             let removed = operator != Operator::Or && {
-                let key = self.key(item)?;
+                let key = self.key_in(set, item)?;
                 self.dict(set).remove(&key).is_some()
             };
             if !removed && operator != Operator::Subtract {
@@ -395,7 +447,7 @@ impl Evaluator<'_> {
         let larger = self.type_name(other) == "set" && self.length(other) > self.length(own);
         let (source, filter) = if larger { (own, other) } else { (other, own) };
         let mut common = Vec::new();
-        for item in self.items_in_any_order(source)? {
+        for item in self.items(source)? {
             if self.contains(filter, item)? {
                 common.push(item);
             }
@@ -409,10 +461,10 @@ impl Evaluator<'_> {
         if name == "add" {
             return self.insert(set, item, Value::None).map(|()| Value::None);
         }
-        let key = self.key(item)?;
+        let key = self.key_in(set, item)?;
         let removed = self.dict(set).remove(&key).is_some();
         if name == "remove" && !removed {
-            return Err(Problem::NoKey { key: self.preview(item) }.into());
+            return Err(self.key_error(item));
         }
         Ok(Value::None)
     }
@@ -421,11 +473,16 @@ impl Evaluator<'_> {
 impl Evaluator<'_> {
     /// `of[first:end:step]`.
     pub(super) fn slice(&mut self, of: Value, ends: &[Value]) -> Result<Value> {
+        if self.special(of, "__getitem__").is_some() {
+            let slice = self.call_library("slice", ends)?;
+            return self.get_item(of, slice);
+        }
+        let of = self.plain(of);
         let Some(length) = self.length(of) else { return self.type_error("[:]", of) };
         if self.type_name(of) == "range" {
             return Err(unsupported("range(…)[:]").into());
         }
-        let indices = self.slice_indices(ends, length)?;
+        let (_, indices) = self.slice_indices(ends, length)?;
         self.spend(indices.len())?;
         let Value::Object(handle) = of else { return self.type_error("[:]", of) };
         let object = match self.heap.get(handle) {
@@ -442,10 +499,57 @@ impl Evaluator<'_> {
         Ok(self.add(object))
     }
 
-    fn slice_indices(&mut self, ends: &[Value], length: u64) -> Result<Vec<usize>> {
+    /// The start, stop and step of a `slice` object.
+    fn as_slice(&self, value: Value) -> Option<Vec<Value>> {
+        self.instance(value)?
+            .class
+            .filter(|&class| Value::Object(class) == library::builtin("slice"))?;
+        ["start", "stop", "step"].iter().map(|name| self.own_attribute(value, name)).collect()
+    }
+
+    /// `of[first:end:step] = value`, or `del` without a value.
+    pub(super) fn set_slice(
+        &mut self,
+        of: Value,
+        ends: &[Value],
+        value: Option<Value>,
+    ) -> Result<()> {
+        let method = if value.is_some() { "__setitem__" } else { "__delitem__" };
+        if self.special(of, method).is_some() {
+            let slice = self.call_library("slice", ends)?;
+            return self.call_special(of, method, &[&[slice], value.as_slice()].concat()).map(drop);
+        }
+        let of = self.plain(of);
+        let (Value::Object(list), Some(Object::List(_))) = (of, self.object(of)) else {
+            return self.type_error("[:] =", of);
+        };
+        self.check_mutable(of)?;
+        let new = value.map_or(Ok(Vec::new()), |value| self.items(value))?;
+        let length = self.sequence(list).len();
+        self.spend(length / 16)?;
+        self.heap.count_growth(2 * VALUE_BYTES * new.len());
+        let (first, mut indices) = self.slice_indices(ends, length as u64)?;
+        let contiguous = self.plain(ends[2]).as_int().is_none_or(|step| step == 1);
+        let items = self.sequence(list);
+        if contiguous {
+            items.splice(first..first + indices.len(), new);
+        } else if value.is_none() {
+            indices.sort_unstable();
+            let remaining = (0..length).filter(|index| indices.binary_search(index).is_err());
+            *items = remaining.map(|index| items[index]).collect();
+        } else if indices.len() == new.len() {
+            indices.into_iter().zip(new).for_each(|(index, item)| items[index] = item);
+        } else {
+            return raise("ValueError", "the sequence and the extended slice differ in size");
+        }
+        Ok(())
+    }
+
+    /// Where a slice begins, and its indices.
+    fn slice_indices(&mut self, ends: &[Value], length: u64) -> Result<(usize, Vec<usize>)> {
         let mut ints = [None; 3];
         for (int, &end) in ints.iter_mut().zip(ends) {
-            *int = end.as_int();
+            *int = self.plain(end).as_int();
             if end != Value::None && int.is_none() {
                 return self.type_error("[:]", end);
             }
@@ -453,7 +557,7 @@ impl Evaluator<'_> {
         let [first, end, step] = ints;
         let (step, length) = (step.unwrap_or(1), length as i64);
         if step == 0 {
-            return Err(Problem::Range { name: "[::0]".into(), least: 1, most: u32::MAX }.into());
+            return raise("ValueError", "slice step cannot be zero");
         }
         let from_end =
             |position: i64| if position < 0 { position.saturating_add(length) } else { position };
@@ -464,6 +568,6 @@ impl Evaluator<'_> {
         let before_end = |&position: &i64| if step > 0 { position < end } else { position > end };
         let next = |&position: &i64| position.checked_add(step);
         let indices = std::iter::successors(Some(first), next).take_while(before_end);
-        Ok(indices.map(|position| position as usize).collect())
+        Ok((first.max(0) as usize, indices.map(|position| position as usize).collect()))
     }
 }

@@ -4,7 +4,7 @@ use super::Evaluator;
 use super::calls::Keywords;
 use crate::ast::Comparison;
 use crate::error::{Problem, Result, unsupported};
-use crate::heap::{Object, View};
+use crate::heap::{Handle, Object, View};
 use crate::value::{Builtin, Value};
 use std::cmp::Ordering;
 
@@ -15,6 +15,15 @@ fn is_nan(value: Value) -> bool {
 impl Evaluator<'_> {
     pub(super) fn compare(&mut self, sign: Comparison, left: Value, right: Value) -> Result<bool> {
         Ok(match sign {
+            Comparison::NotEqual if self.has_instance(left, right) => {
+                match self.call_operator(["__ne__"; 2], left, right)? {
+                    Some(result) => self.truth(result)?,
+                    None => !self.instances_equal(left, right)?,
+                }
+            }
+            Comparison::Equal if self.has_instance(left, right) => {
+                self.instances_equal(left, right)?
+            }
             Comparison::Equal | Comparison::NotEqual if is_nan(left) => {
                 sign == Comparison::NotEqual
             }
@@ -47,9 +56,55 @@ impl Evaluator<'_> {
         Err(Problem::Identity.into())
     }
 
-    /// Whether two values are equal.
+    pub(super) fn has_instance(&self, left: Value, right: Value) -> bool {
+        self.instance(left).is_some() || self.instance(right).is_some()
+    }
+
+    fn instances_equal(&mut self, left: Value, right: Value) -> Result<bool> {
+        if let Some(result) = self.call_operator(["__eq__"; 2], left, right)? {
+            return self.truth(result);
+        }
+        let (left, right) = (self.plain(left), self.plain(right));
+        if self.has_instance(left, right) {
+            Ok(left == right)
+        } else {
+            self.nested(|inner| inner.equal(left, right))
+        }
+    }
+
+    /// An order for which `sign` gives the answer of the special method, if there is one.
+    fn instance_order(
+        &mut self,
+        left: Value,
+        right: Value,
+        sign: &str,
+    ) -> Result<Option<Ordering>> {
+        let (names, order) = match sign {
+            "<" => (["__lt__", "__gt__"], Ordering::Less),
+            "<=" => (["__le__", "__ge__"], Ordering::Less),
+            ">" => (["__gt__", "__lt__"], Ordering::Greater),
+            _ => (["__ge__", "__le__"], Ordering::Greater),
+        };
+        let Some(result) = self.call_operator(names, left, right)? else { return Ok(None) };
+        Ok(Some(if self.truth(result)? { order } else { order.reverse() }))
+    }
+
+    fn dicts_equal(&mut self, left: Value, right: Handle) -> Result<bool> {
+        let mut pairs = Vec::new();
+        for (key, value) in self.mapping_entries(left)? {
+            let key = self.key_in(right, key)?;
+            let Some(other) = self.dict(right).get(&key) else { return Ok(false) };
+            pairs.push((value, other));
+        }
+        self.all_equal(pairs)
+    }
+
+    /// Whether two values are the same or equal, as collections compare their items.
     pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
         self.spend(1)?;
+        if self.has_instance(left, right) {
+            return Ok(left == right || self.instances_equal(left, right)?);
+        }
         if let Some(order) = self.number_order(left, right) {
             // In a list, Python takes NaN as equal to itself only if it is the same object.
             if is_nan(left) && is_nan(right) {
@@ -80,14 +135,11 @@ impl Evaluator<'_> {
                 let pairs: Vec<_> = one.iter().copied().zip(other.iter().copied()).collect();
                 self.all_equal(pairs)
             }
-            (Object::Dict(one), Object::Dict(other)) => {
-                if one.len() != other.len() {
-                    return Ok(false);
-                }
-                let pair = |key| Some((one.get(key)?, other.get(key)?));
-                let pairs: Option<Vec<_>> = one.keys().map(pair).collect();
-                self.spend(one.len())?;
-                pairs.map_or(Ok(false), |pairs| self.all_equal(pairs))
+            (Object::Dict(first), Object::Dict(second)) => {
+                Ok(first.len() == second.len() && self.dicts_equal(left, other)?)
+            }
+            (Object::BoundMethod(one, first), Object::BoundMethod(other, second)) => {
+                Ok((one, first) == (other, second))
             }
             (Object::Range(_), Object::Range(_)) => {
                 let same = |index| self.item(one, index) == self.item(other, index);
@@ -109,7 +161,7 @@ impl Evaluator<'_> {
     }
 
     fn is_subset(&mut self, part: Value, superset: Value) -> Result<bool> {
-        let items = self.iterator_in_any_order(part)?;
+        let items = self.iterator(part)?;
         while let Some(item) = self.next(items)? {
             if !self.nested(|inner| inner.contains(superset, item))? {
                 return Ok(false);
@@ -139,11 +191,17 @@ impl Evaluator<'_> {
         sign: &'static str,
     ) -> Result<Option<Ordering>> {
         self.spend(1)?;
+        if self.has_instance(left, right)
+            && let Some(order) = self.instance_order(left, right, sign)?
+        {
+            return Ok(Some(order));
+        }
+        let (left, right) = (self.plain(left), self.plain(right));
         if let Some(order) = self.number_order(left, right) {
             return Ok(order);
         }
         let wrong = |inner: &Self| {
-            let (left, right) = (inner.type_name(left), inner.type_name(right));
+            let (left, right) = (inner.class_name(left), inner.class_name(right));
             Err(Problem::Operation { sign, left, right }.into())
         };
         let (Value::Object(one), Value::Object(other)) = (left, right) else { return wrong(self) };
@@ -187,6 +245,10 @@ impl Evaluator<'_> {
 
     /// Whether a value has an item, a key or a part.
     pub(super) fn contains(&mut self, of: Value, item: Value) -> Result<bool> {
+        if let Some(result) = self.call_special(of, "__contains__", &[item])? {
+            return self.truth(result);
+        }
+        let of = self.plain(of);
         let Value::Object(handle) = of else { return self.type_error("in", of) };
         match self.heap.get(handle) {
             Object::Str(text) => {
@@ -198,16 +260,20 @@ impl Evaluator<'_> {
                 }
             }
             Object::Dict(_) | Object::Set(_) => {
-                let key = self.key(item)?;
-                let (Object::Dict(dict) | Object::Set(dict)) = self.heap.get(handle) else {
-                    unreachable!("a key changes nothing")
+                // Python looks for a set among the frozen sets.
+                let is_set = self.type_name(item) == "set" && self.is_set_like(of);
+                let item = if is_set {
+                    self.builtin(Builtin::Frozenset, &[item], &Vec::new())?
+                } else {
+                    item
                 };
-                Ok(dict.contains(&key))
+                let key = self.key_in(handle, item)?;
+                Ok(self.dict(handle).contains(&key))
             }
             &Object::View(View::Items, dict) => {
                 let Some(Object::Tuple(pair)) = self.object(item) else { return Ok(false) };
                 let [key, value] = pair[..] else { return Ok(false) };
-                let key = self.key(key)?;
+                let key = self.key_in(dict, key)?;
                 self.dict(dict).get(&key).map_or(Ok(false), |own| self.equal(own, value))
             }
             Object::View(View::Keys, dict) => self.contains(Value::Object(*dict), item),
@@ -246,10 +312,10 @@ impl Evaluator<'_> {
         Ok(sorted.into_iter().map(|(_, value)| value).collect())
     }
 
-    /// The values with their keys. With keys, the order of equal ones matters, and a set has none.
+    /// The values with their keys.
     fn keyed(&mut self, values: Value, key: Value) -> Result<Vec<Keyed>> {
         if key == Value::None {
-            let items = self.items_in_any_order(values)?;
+            let items = self.items(values)?;
             return Ok(items.into_iter().map(|item| (item, item)).collect());
         }
         let items = self.items(values)?;
@@ -262,25 +328,22 @@ impl Evaluator<'_> {
             return Ok(keyed);
         }
         let right = keyed.split_off(keyed.len() / 2);
-        let left = self.merge_sorted(keyed, reverse)?;
-        let right = self.merge_sorted(right, reverse)?;
+        let left = self.nested(|inner| inner.merge_sorted(keyed, reverse))?;
+        let right = self.nested(|inner| inner.merge_sorted(right, reverse))?;
         let mut merged = Vec::with_capacity(left.len() + right.len());
         let (mut left, mut right) = (left.into_iter().peekable(), right.into_iter().peekable());
         while let (Some(&(one, _)), Some(&(other, _))) = (left.peek(), right.peek()) {
-            let order = self.full_order(one, other)?;
-            let swaps = order == if reverse { Ordering::Less } else { Ordering::Greater };
+            let (lower, upper) = if reverse { (one, other) } else { (other, one) };
+            // Without a total order, the result would depend on the sorting algorithm.
+            let swaps = self
+                .order(lower, upper, "<")?
+                .ok_or_else(|| unsupported("sorted([{1}, {2}])"))?
+                .is_lt();
             merged.extend(if swaps { right.next() } else { left.next() });
         }
         merged.extend(left);
         merged.extend(right);
         Ok(merged)
-    }
-
-    /// The order of two values that must have one.
-    fn full_order(&mut self, one: Value, other: Value) -> Result<Ordering> {
-        let order = self.order(one, other, "<")?;
-        let (left, right) = (self.type_name(one), self.type_name(other));
-        order.ok_or_else(|| Problem::Operation { sign: "<", left, right }.into())
     }
 
     /// `min` and `max`: of one list, or of several values.
@@ -302,18 +365,14 @@ impl Evaluator<'_> {
         let first = Self::argument(name, args, 0)?;
         let several = args.len() > 1;
         let values = if several { self.add(Object::List(args.to_vec())) } else { first };
-        let wanted = if function == Builtin::Max { Ordering::Greater } else { Ordering::Less };
+        let wanted = if function == Builtin::Max { Comparison::Greater } else { Comparison::Less };
         let mut best: Option<Keyed> = None;
-        let items = if key == Value::None {
-            self.iterator_in_any_order(values)?
-        } else {
-            self.iterator(values)?
-        };
+        let items = self.iterator(values)?;
         while let Some(value) = self.next(items)? {
             let by =
                 if key == Value::None { value } else { self.call(key, vec![value], Vec::new())? };
             let better = match best {
-                Some((before, _)) => self.full_order(by, before)? == wanted,
+                Some((before, _)) => self.compare(wanted, by, before)?,
                 None => true,
             };
             best = if better { Some((by, value)) } else { best };

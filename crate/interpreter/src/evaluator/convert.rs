@@ -1,11 +1,11 @@
-//! The types and truth of values, keys, and conversions to and from [`Data`].
+//! The types and truth of values, and their keys in dictionaries.
 
 use super::Evaluator;
 use super::iterate::range_length;
-use crate::data::Data;
+
 use crate::error::{Problem, Result, unsupported};
-use crate::heap::{Dict, Key, Object, View};
-use crate::value::Value;
+use crate::heap::{Handle, Key, Object, View};
+use crate::value::{Category, Value};
 use num_bigint::BigInt;
 use num_traits::{FromPrimitive, ToPrimitive};
 use std::sync::Arc;
@@ -14,14 +14,17 @@ use std::sync::Arc;
 const STR_BYTES_MAX: usize = 65_536;
 
 impl Evaluator<'_> {
-    /// The name of a value's type.
+    /// The name of a value's built-in type. It is `object` for every instance.
     pub(crate) fn type_name(&self, value: Value) -> &'static str {
         let handle = match value {
-            Value::None => return "None",
+            Value::None => return "NoneType",
             Value::Bool(_) => return "bool",
             Value::Int(_) => return "int",
             Value::Float(_) => return "float",
             Value::Builtin(builtin) if builtin.is_type() => return "type",
+            Value::Builtin(builtin) if builtin.category() == Category::Constant => {
+                return builtin.name();
+            }
             Value::Builtin(_) => return "function",
             Value::Object(handle) => handle,
         };
@@ -31,28 +34,55 @@ impl Evaluator<'_> {
             Object::Tuple(_) => "tuple",
             Object::List(_) => "list",
             Object::Dict(_) => "dict",
+            Object::Set(set) if set.immutable => "frozenset",
             Object::Set(_) => "set",
+            Object::Class(_) => "type",
+            Object::Instance(_) => "object",
+            Object::Super(..) => "super",
+            Object::Module(_) => "module",
             Object::Range(_) => "range",
             Object::View(View::Keys, _) => "dict_keys",
             Object::View(View::Values, _) => "dict_values",
             Object::View(View::Items, _) => "dict_items",
             Object::Iterator(_) => "iterator",
             Object::Record(kind, _) => kind,
-            Object::Function(..) | Object::Method(..) | Object::Frame(..) | Object::Free => {
-                "function"
-            }
+            Object::Function(..)
+            | Object::Method(..)
+            | Object::BoundMethod(..)
+            | Object::Frame(..)
+            | Object::Free => "function",
         }
     }
 
     /// Whether a condition with this value holds.
-    pub(crate) fn truth(&self, value: Value) -> bool {
-        match value {
+    pub(crate) fn truth(&mut self, value: Value) -> Result<bool> {
+        Ok(match value {
             Value::None => false,
             Value::Bool(truth) => truth,
             Value::Int(int) => int != 0,
             Value::Float(number) => number != 0.0,
-            Value::Builtin(_) => true,
-            Value::Object(_) => self.length(value) != Some(0),
+            _ if self.instance(value).is_some() => return self.instance_truth(value),
+            _ => self.length(value) != Some(0),
+        })
+    }
+
+    fn instance_truth(&mut self, value: Value) -> Result<bool> {
+        match self.call_special(value, "__bool__", &[])? {
+            Some(Value::Bool(truth)) => Ok(truth),
+            Some(other) => self.type_error("__bool__", other),
+            None if self.special(value, "__len__").is_some() => Ok(self.len(value)? > 0),
+            None => Ok(self.plain(value) == value || self.truth(self.plain(value))?),
+        }
+    }
+
+    /// `len(value)`.
+    pub(super) fn len(&mut self, value: Value) -> Result<i64> {
+        match self.call_special(value, "__len__", &[])? {
+            Some(Value::Int(length @ 0..)) => Ok(length),
+            Some(other) => self.type_error("__len__", other),
+            None => self
+                .length(self.plain(value))
+                .map_or_else(|| self.type_error("len", value), |length| Ok(length as i64)),
         }
     }
 
@@ -70,7 +100,39 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The key of a value in a dictionary or a set.
+    /// The key under which a dictionary or a set has a value, or would add it.
+    pub(super) fn key_in(&mut self, dict: Handle, value: Value) -> Result<Key> {
+        let key = self.key(value)?;
+        if !key.needs_eq() {
+            return Ok(key);
+        }
+        let hash = key.hash();
+        let bucket = self.dict(dict).bucket(hash);
+        self.spend(bucket.len())?;
+        for (key, other) in bucket {
+            if self.nested(|inner| inner.equal(other, value))? {
+                return Ok(key);
+            }
+        }
+        Ok(Key::Bucket(hash, self.dict(dict).version()))
+    }
+
+    fn instance_key(&mut self, handle: Handle) -> Result<Key> {
+        let value = Value::Object(handle);
+        if self.special(value, "__hash__") == Some(Value::None) {
+            return Err(Problem::NotAKey { found: self.class_name(value) }.into());
+        }
+        match self.call_special(value, "__hash__", &[])? {
+            Some(hash) if ["int", "bool"].contains(&self.type_name(hash)) => {
+                Ok(Key::Hash(self.key(hash)?.hash()))
+            }
+            Some(other) => self.type_error("__hash__", other),
+            None if self.plain(value) == value => Ok(Key::Object(handle)),
+            None => self.key(self.plain(value)),
+        }
+    }
+
+    /// The key of a hashable value.
     pub(super) fn key(&mut self, value: Value) -> Result<Key> {
         self.spend(1)?;
         let handle = match value {
@@ -99,11 +161,27 @@ impl Evaluator<'_> {
                 self.nested(|inner| items.iter().map(|&item| inner.key(item)).collect())
                     .map(Key::Tuple)
             }
-            Object::Function(..) | Object::Record(..) => Ok(Key::Object(handle)),
-            Object::Range(_) | Object::Iterator(_) | Object::Method(..) => {
-                self.type_error("dict", value)
+            Object::Set(set) if set.immutable => {
+                let items = self.items(value)?;
+                let keys: Result<Vec<_>> =
+                    self.nested(|inner| items.iter().map(|&item| inner.key(item)).collect());
+                keys.map(|mut keys| {
+                    keys.sort();
+                    Key::Set(keys)
+                })
             }
-            _ => Err(Problem::NotAKey { found: self.type_name(value) }.into()),
+            Object::Instance(_) => self.instance_key(handle),
+            Object::Function(..) | Object::Record(..) | Object::Class(_) | Object::Iterator(_) => {
+                Ok(Key::Object(handle))
+            }
+            Object::Range(_)
+            | Object::Method(..)
+            | Object::BoundMethod(..)
+            | Object::Module(_)
+            | Object::View(View::Values, _) => {
+                Err(unsupported(&format!("hash({})", self.type_name(value))).into())
+            }
+            _ => Err(Problem::NotAKey { found: self.class_name(value) }.into()),
         }
     }
 
@@ -119,107 +197,11 @@ impl Evaluator<'_> {
 
     /// The text in a value.
     pub(super) fn as_str(&self, value: Value) -> Option<Arc<str>> {
-        let Value::Object(handle) = value else { return None };
-        match self.heap.get(handle) {
-            Object::Str(text) => Some(text.clone()),
-            _ => None,
+        if let Object::Str(text) = self.object(self.plain(value))? {
+            Some(text.clone())
+        } else {
+            None
         }
-    }
-
-    /// The value as [`Data`]. Functions and the node itself cannot leave the program.
-    pub(crate) fn export(&mut self, value: Value) -> Result<Data> {
-        self.spend(1)?;
-        let handle = match value {
-            Value::None => return Ok(Data::None),
-            Value::Bool(truth) => return Ok(Data::Bool(truth)),
-            Value::Int(int) => return Ok(Data::Int(int)),
-            Value::Float(number) => return Ok(Data::Float(number)),
-            Value::Builtin(_) => return self.type_error("send", value),
-            Value::Object(handle) => handle,
-        };
-        match self.heap.get(handle) {
-            Object::Str(text) => {
-                let text = text.to_string();
-                self.spend(text.len() / 16)?;
-                Ok(Data::Text(text))
-            }
-            Object::List(items) => {
-                let items = items.clone();
-                self.export_all(items).map(Data::List)
-            }
-            Object::Tuple(items) => {
-                let items = items.clone();
-                self.export_all(items).map(Data::Tuple)
-            }
-            Object::Set(set) => {
-                let in_order = set.keys().filter_map(|key| Some(set.entry_of(key)?.0)).collect();
-                self.export_all(in_order).map(Data::Set)
-            }
-            Object::Dict(dict) => {
-                let (keys, values) = dict.entries().unzip();
-                let (keys, values) = (self.export_all(keys)?, self.export_all(values)?);
-                Ok(Data::Dict(keys.into_iter().zip(values).collect()))
-            }
-            Object::Record(kind, fields) if handle != self.me => {
-                let (kind, fields) = (*kind, fields.clone());
-                let (names, values): (Vec<_>, _) = fields.into_iter().unzip();
-                self.spend(names.iter().map(|name| name.len() / 16).sum())?;
-                let names = names.iter().map(ToString::to_string);
-                Ok(Data::Record(kind, names.zip(self.export_all(values)?).collect()))
-            }
-            Object::Big(int) => match int.to_i64() {
-                Some(small) => Ok(Data::Int(small)),
-                None => Err(Problem::TooLarge.into()),
-            },
-            _ => self.type_error("send", value),
-        }
-    }
-
-    fn export_all(&mut self, values: Vec<Value>) -> Result<Vec<Data>> {
-        // The step of each value is reserved before its memory: a long list may contain itself.
-        self.spend(values.len())?;
-        let mut all = Vec::with_capacity(values.len());
-        for value in values {
-            self.steps += 1;
-            all.push(self.nested(|inner| inner.export(value))?);
-        }
-        Ok(all)
-    }
-
-    /// A value from [`Data`].
-    pub(crate) fn import_data(&mut self, data: &Data) -> Value {
-        let mut all = |items: &[Data]| items.iter().map(|item| self.import_data(item)).collect();
-        let object = match data {
-            Data::None => return Value::None,
-            Data::Bool(truth) => return Value::Bool(*truth),
-            Data::Int(int) => return Value::Int(*int),
-            Data::Float(number) => return Value::Float(*number),
-            Data::Text(text) => Object::Str((&**text).into()),
-            Data::List(items) => Object::List(all(items)),
-            Data::Tuple(items) => Object::Tuple(all(items)),
-            Data::Set(items) => Object::Set(self.dict_of(items.iter().map(|item| (item, None)))),
-            Data::Dict(pairs) => {
-                Object::Dict(self.dict_of(pairs.iter().map(|(key, value)| (key, Some(value)))))
-            }
-            Data::Record(kind, fields) => {
-                let field =
-                    |(name, data): &(String, Data)| ((&**name).into(), self.import_data(data));
-                Object::Record(kind, fields.iter().map(field).collect())
-            }
-        };
-        self.add(object)
-    }
-
-    fn dict_of<'d>(&mut self, pairs: impl Iterator<Item = (&'d Data, Option<&'d Data>)>) -> Dict {
-        let mut dict = Dict::default();
-        for (name, value) in pairs {
-            let value = value.map_or(Value::None, |value| self.import_data(value));
-            let name = self.import_data(name);
-            if let Ok(key) = self.key(name) {
-                dict.set(key, (name, value));
-            }
-        }
-        dict
     }
 }
 

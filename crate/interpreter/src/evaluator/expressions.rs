@@ -4,8 +4,9 @@ use super::Evaluator;
 use crate::ast::{
     Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
 };
-use crate::error::{At, Problem, Result, error};
-use crate::heap::{Dict, Handle, Iter, Object};
+use crate::error::{At, Problem, Result, error, raise};
+use crate::heap::{Attributes, Dict, Handle, Iter, Object};
+use crate::library::Module;
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -14,7 +15,9 @@ impl Evaluator<'_> {
     pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
         match &expression.kind {
             ExpressionKind::Value(value) => Ok(*value),
-            ExpressionKind::Constant(number) => Ok(self.constants[*number]),
+            ExpressionKind::Constant(number) => {
+                Ok(Value::Object(Handle::new(self.module, *number)))
+            }
             ExpressionKind::Name(name, binding) => {
                 self.load(name, *binding, frame).at(expression.location)
             }
@@ -25,12 +28,20 @@ impl Evaluator<'_> {
         }
     }
 
-    fn load(&mut self, name: &Arc<str>, binding: Binding, frame: Handle) -> Result<Value> {
-        if let Binding::Builtin(builtin) = binding {
-            return Ok(Value::Builtin(builtin));
+    fn load(&self, name: &Arc<str>, binding: Binding, frame: Handle) -> Result<Value> {
+        let (frame, slot) = match binding {
+            Binding::Variable(levels, slot) => (self.frame(frame, levels), slot as usize),
+            Binding::Builtin(builtin) => return Ok(Value::Builtin(builtin)),
+            Binding::Library(slot) => return Ok(Module::BUILTINS.value(slot as usize)),
+            Binding::Unresolved => unreachable!("the resolver has run"),
+        };
+        match self.heap.get(frame) {
+            Object::Frame(slots, _) if let Some(value) = slots[slot] => Ok(value),
+            _ if frame == self.globals => {
+                raise("NameError", &format!("name '{name}' is not defined"))
+            }
+            _ => Err(Problem::NoValue { name: name.to_string() }.into()),
         }
-        let value = *self.variable(binding, frame);
-        value.ok_or_else(|| Problem::NoValue { name: name.to_string() }.into())
     }
 
     fn compound(&mut self, kind: &ExpressionKind, frame: Handle) -> Result<Value> {
@@ -47,16 +58,16 @@ impl Evaluator<'_> {
                 self.add(Object::List(parts))
             }
             ExpressionKind::Set(parts) => {
-                let parts = self.eval_all(parts, frame)?;
-                self.new_set(parts)?
+                self.eval_all(parts, frame).and_then(|parts| self.new_set(parts))?
             }
-            ExpressionKind::Dict(parts) => {
-                let mut dict = Dict::default();
-                for pair in parts.chunks(2) {
-                    let (name, value) = (self.eval(&pair[0], frame)?, self.eval(&pair[1], frame)?);
-                    dict.set(self.key(name).at(pair[0].location)?, (name, value));
-                }
-                self.add(Object::Dict(dict))
+            ExpressionKind::Dict(parts) => self.dict_display(parts, frame)?,
+            ExpressionKind::Starred(_) => {
+                unreachable!("the resolver allows a star only among items")
+            }
+            ExpressionKind::Walrus(two) => {
+                let value = self.eval(&two[1], frame)?;
+                self.assign(&two[0], value, frame)?;
+                value
             }
             ExpressionKind::Format(pieces) => self.formatted(pieces, frame)?,
             ExpressionKind::Not(one) => Value::Bool(!self.test(one, frame)?),
@@ -68,11 +79,11 @@ impl Evaluator<'_> {
             }
             ExpressionKind::And(two) => {
                 let left = self.condition(&two[0], frame)?;
-                if self.truth(left) { self.condition(&two[1], frame)? } else { left }
+                if self.truth(left)? { self.condition(&two[1], frame)? } else { left }
             }
             ExpressionKind::Or(two) => {
                 let left = self.condition(&two[0], frame)?;
-                if self.truth(left) { left } else { self.eval(&two[1], frame)? }
+                if self.truth(left)? { left } else { self.eval(&two[1], frame)? }
             }
             ExpressionKind::If(three) => {
                 let way = if self.test(&three[0], frame)? { 1 } else { 2 };
@@ -94,9 +105,8 @@ impl Evaluator<'_> {
                 self.get_item(of, index)?
             }
             ExpressionKind::Slice(four) => {
-                let of = self.eval(&four[0], frame)?;
-                let ends = self.eval_all(&four[1..], frame)?;
-                self.slice(of, &ends)?
+                let parts = self.eval_all(&four[..], frame)?;
+                self.slice(parts[0], &parts[1..])?
             }
             ExpressionKind::Call(call) => self.eval_call(call, frame)?,
             ExpressionKind::Comprehension(comprehension) => {
@@ -126,7 +136,32 @@ impl Evaluator<'_> {
 
     pub(super) fn eval_all(&mut self, parts: &[Expression], frame: Handle) -> Result<Vec<Value>> {
         self.spend(parts.len() / 8)?;
-        parts.iter().map(|part| self.eval(part, frame)).collect()
+        let mut values = Vec::with_capacity(parts.len());
+        for part in parts {
+            if let ExpressionKind::Starred(inner) = &part.kind {
+                let items = self.eval(inner, frame)?;
+                values.extend(self.items(items)?);
+            } else {
+                values.push(self.eval(part, frame)?);
+            }
+        }
+        Ok(values)
+    }
+
+    fn dict_display(&mut self, parts: &[Expression], frame: Handle) -> Result<Value> {
+        let dict = self.heap.add(Object::Dict(Dict::default()));
+        for pair in parts.chunks(2) {
+            if let ExpressionKind::Starred(other) = &pair[0].kind {
+                let other = self.eval(other, frame)?;
+                for (key, value) in self.mapping_entries(other)? {
+                    self.insert(dict, key, value)?;
+                }
+            } else {
+                let (key, value) = (self.eval(&pair[0], frame)?, self.eval(&pair[1], frame)?);
+                self.insert(dict, key, value).at(pair[0].location)?;
+            }
+        }
+        Ok(Value::Object(dict))
     }
 
     /// The object that a value refers to.
@@ -140,11 +175,19 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn new_set(&mut self, values: Vec<Value>) -> Result<Value> {
-        let mut set = Dict::default();
-        for value in values {
-            set.set(self.key(value)?, (value, Value::None));
+        let set = self.heap.add(Object::Set(Dict::default()));
+        values.into_iter().try_for_each(|value| self.insert(set, value, Value::None))?;
+        Ok(Value::Object(set))
+    }
+
+    /// A dictionary whose keys are names.
+    pub(super) fn new_namespace(&mut self, entries: Attributes) -> Result<Value> {
+        let dict = self.heap.add(Object::Dict(Dict::default()));
+        for (name, value) in entries {
+            let name = self.new_str(name)?;
+            self.insert(dict, name, value)?;
         }
-        Ok(self.add(Object::Set(set)))
+        Ok(Value::Object(dict))
     }
 
     fn formatted(&mut self, pieces: &[FormatPart], frame: Handle) -> Result<Value> {
@@ -152,13 +195,16 @@ impl Evaluator<'_> {
         for piece in pieces {
             match piece {
                 FormatPart::Text(plain) => text.push_str(plain),
-                FormatPart::Value { value, repr, format } => {
+                FormatPart::Value { value, conversion, format } => {
                     let location = value.location;
                     let mut value = self.eval(value, frame)?;
-                    if *repr {
-                        let written = self.repr(value).at(location)?;
-                        value = self.new_str(written).at(location)?;
+                    if let Some(conversion) = conversion {
+                        value = self.builtin(*conversion, &[value], &Vec::new()).at(location)?;
                     }
+                    let format =
+                        format.as_ref().map(|format| self.eval(format, frame)).transpose()?;
+                    let format = format.and_then(|format| self.as_str(format));
+                    let format = format.as_deref().unwrap_or("");
                     text.push_str(&self.format(value, format).at(location)?);
                 }
             }
@@ -222,18 +268,18 @@ impl Evaluator<'_> {
 
     /// The function of a definition, with its defaults.
     pub(super) fn function(&mut self, number: usize, frame: Handle) -> Result<Value> {
-        let program = self.program;
+        let program = self.code(self.module);
         let mut defaults = Vec::new();
         for parameter in &program.functions[number].parameters {
             let default = parameter.default.as_ref();
             defaults.push(default.map(|default| self.eval(default, frame)).transpose()?);
         }
-        Ok(self.add(Object::Function(number, frame, defaults)))
+        Ok(self.add(Object::Function((self.module, number), frame, defaults)))
     }
 
     /// An error about an argument of a function.
     pub(super) fn type_error<T>(&self, function: &str, value: Value) -> Result<T> {
-        Err(Problem::Type { function: function.into(), found: self.type_name(value) }.into())
+        Err(Problem::Type { function: function.into(), found: self.class_name(value) }.into())
     }
 
     /// Refuses more arguments than a function takes.

@@ -8,6 +8,10 @@ use crate::value::Value;
 impl Evaluator<'_> {
     /// An iterator over a value.
     pub(super) fn iterator(&mut self, of: Value) -> Result<Handle> {
+        if let Some(result) = self.call_special(of, "__iter__", &[])? {
+            return self.as_iterator("__iter__", result);
+        }
+        let of = self.plain(of);
         let Value::Object(handle) = of else { return self.type_error("for", of) };
         let iterator = match self.heap.get(handle) {
             Object::Iterator(_) => return Ok(handle),
@@ -19,20 +23,29 @@ impl Evaluator<'_> {
             }
             Object::Dict(_) => self.entries(View::Keys, handle, false),
             &Object::View(view, of) => self.entries(view, of, false),
-            Object::Set(set) if set.len() <= 1 => self.entries(View::Keys, handle, false),
-            Object::Set(_) => return Err(Problem::SetOrder.into()),
+            Object::Set(set) => {
+                let (version, mut elements) = (set.version(), set.elements(set.len()));
+                self.spend(elements.len() / 16)?;
+                elements.reverse();
+                Iter::Set(handle, version, elements)
+            }
+            _ if self.special(of, "__getitem__").is_some() => {
+                Iter::Instance(self.call_library("_IndexIterator", &[of])?)
+            }
             _ => return self.type_error("for", of),
         };
         Ok(self.heap.add(Object::Iterator(iterator)))
     }
 
-    /// The same for a function whose result does not depend on the order. So a set is allowed.
-    pub(super) fn iterator_in_any_order(&mut self, of: Value) -> Result<Handle> {
-        let (Value::Object(set), Some(Object::Set(_))) = (of, self.object(of)) else {
-            return self.iterator(of);
-        };
-        let iterator = self.entries(View::Keys, set, false);
-        Ok(self.heap.add(Object::Iterator(iterator)))
+    /// A value that must already be an iterator.
+    pub(super) fn as_iterator(&mut self, function: &str, value: Value) -> Result<Handle> {
+        match (value, self.object(value)) {
+            (Value::Object(handle), Some(Object::Iterator(_))) => Ok(handle),
+            _ if self.special(value, "__next__").is_some() => {
+                Ok(self.heap.add(Object::Iterator(Iter::Instance(value))))
+            }
+            _ => self.type_error(function, value),
+        }
     }
 
     /// An iterator that begins at the end of a value.
@@ -71,17 +84,30 @@ impl Evaluator<'_> {
             unreachable!("only an iterator has a next value")
         };
         let mut state = std::mem::replace(state, Iter::Running);
-        let found = self.nested(|inner| inner.step(&mut state))?;
-        let state = if found.is_some() { state } else { Iter::Exhausted };
+        let found = self.nested(|inner| inner.step(&mut state));
+        // An exception ends a generator, but no other iterator.
+        if matches!((&found, &state), (Ok(None), _) | (Err(_), Iter::Generator(..))) {
+            state = Iter::Exhausted;
+        }
         *self.heap.get_mut(iterator) = Object::Iterator(state);
-        Ok(found)
+        found
     }
 
     fn step(&mut self, state: &mut Iter) -> Result<Option<Value>> {
         match state {
             Iter::Exhausted => Ok(None),
             Iter::Running => Err(unsupported("g = (next(g) for …)").into()),
-            Iter::Generator(code, frame, open) => self.next_element(code, *frame, open),
+            Iter::Generator(code, frame, open) => {
+                self.in_module(code.module, |inner| inner.next_element(code, *frame, open))
+            }
+            Iter::Set(of, version, _) if self.dict(*of).version() != *version => {
+                Err(Problem::Changed.into())
+            }
+            Iter::Set(_, _, left) => Ok(left.pop()),
+            Iter::Instance(of) => {
+                let item = self.call_special(*of, "__next__", &[]);
+                self.suppress("StopIteration", item).map(Option::flatten)
+            }
             Iter::Sequence(of, next) => {
                 *next += 1;
                 Ok(self.item(*of, *next - 1))
@@ -124,11 +150,11 @@ impl Evaluator<'_> {
             }
             Iter::Filter(function, of) => loop {
                 let Some(item) = self.next(*of)? else { return Ok(None) };
-                let live = match function {
+                let accepted = match function {
                     Value::None => item,
                     _ => self.call(*function, vec![item], Vec::new())?,
                 };
-                if self.truth(live) {
+                if self.truth(accepted)? {
                     return Ok(Some(item));
                 }
             },
@@ -161,12 +187,6 @@ impl Evaluator<'_> {
             items.push(item);
         }
         Ok(items)
-    }
-
-    /// The same for a function whose result does not depend on the order. So a set is allowed.
-    pub(super) fn items_in_any_order(&mut self, of: Value) -> Result<Vec<Value>> {
-        let iterator = self.iterator_in_any_order(of)?;
-        self.items(Value::Object(iterator))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::Evaluator;
 use crate::ast::{ExpressionKind, Operator};
-use crate::error::{Problem, Result};
+use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::Object;
 use crate::value::Value;
 use num_bigint::BigInt;
@@ -23,7 +23,7 @@ pub(super) enum Number {
 }
 
 impl Number {
-    fn big(self) -> Option<BigInt> {
+    pub(super) fn big(self) -> Option<BigInt> {
         match self {
             Self::Int(int) => Some(int.into()),
             Self::Big(big) => Some(big),
@@ -31,13 +31,20 @@ impl Number {
         }
     }
 
-    /// The number as an `f64`, if that is exact.
-    fn float(&self) -> Option<f64> {
+    /// The nearest `f64`.
+    pub(super) fn float(&self) -> Result<f64> {
         match self {
-            Self::Int(int) => (int.unsigned_abs() <= EXACT_MAX).then_some(*int as f64),
-            Self::Big(_) => None,
-            Self::Float(number) => Some(*number),
+            Self::Int(int) => Ok(*int as f64),
+            Self::Big(int) => int
+                .to_f64()
+                .filter(|number| number.is_finite())
+                .ok_or_else(|| Problem::TooLarge.into()),
+            Self::Float(number) => Ok(*number),
         }
+    }
+
+    fn is_exact(&self) -> bool {
+        matches!(self, Self::Int(int) if int.unsigned_abs() <= EXACT_MAX)
     }
 }
 
@@ -83,11 +90,15 @@ impl Evaluator<'_> {
 
     /// `-value` and the like.
     pub(super) fn unary(&mut self, kind: &ExpressionKind, value: Value) -> Result<Value> {
-        let sign = match kind {
-            ExpressionKind::Negative(_) => "-",
-            ExpressionKind::Positive(_) => "+",
-            _ => "~",
+        let (sign, method) = match kind {
+            ExpressionKind::Negative(_) => ("-", "__neg__"),
+            ExpressionKind::Positive(_) => ("+", "__pos__"),
+            _ => ("~", "__invert__"),
         };
+        if let Some(result) = self.call_special(value, method, &[])? {
+            return Ok(result);
+        }
+        let value = self.plain(value);
         match (sign, self.number(value)) {
             ("-", Some(Number::Float(number))) => Ok(Value::Float(-number)),
             ("+", Some(Number::Float(_))) => Ok(value),
@@ -115,12 +126,15 @@ impl Evaluator<'_> {
         {
             return Ok(Some(Value::Int(result)));
         }
-        if operator == Operator::Divide
-            || matches!((&left, &right), (Number::Float(_), _) | (_, Number::Float(_)))
+        let has_float = matches!((&left, &right), (Number::Float(_), _) | (_, Number::Float(_)));
+        if operator == Operator::Divide && !has_float && !(left.is_exact() && right.is_exact()) {
+            return quotient(left, right).map(|number| Some(Value::Float(number)));
+        }
+        if has_float
+            || operator == Operator::Divide
+            || (operator == Operator::Power && right.float()? < 0.0)
         {
-            let (Some(left), Some(right)) = (left.float(), right.float()) else {
-                return Err(Problem::TooLarge.into());
-            };
+            let (left, right) = (left.float()?, right.float()?);
             return Ok(floats(operator, left, right)?.map(Value::Float));
         }
         let (Some(left), Some(right)) = (left.big(), right.big()) else { return Ok(None) };
@@ -131,9 +145,36 @@ impl Evaluator<'_> {
 
     /// The whole part of a float.
     pub(super) fn truncated(&mut self, number: f64) -> Result<Value> {
+        if number.is_infinite() {
+            return raise("OverflowError", "cannot convert float infinity to integer");
+        }
         let int = BigInt::from_f64(number.trunc());
         let int = int.ok_or_else(|| Problem::NotANumber { text: format!("{number}") })?;
         self.new_int(int)
+    }
+}
+
+/// The quotient of large integers, rounded only once.
+fn quotient(left: Number, right: Number) -> Result<f64> {
+    let negative = (left.float()? < 0.0) != (right.float()? < 0.0);
+    let [left, right] = [left, right].map(|number| number.big().unwrap_or_default().abs());
+    if right.is_zero() {
+        return Err(Problem::Division.into());
+    }
+    let shift = (right.bits() + 64).saturating_sub(left.bits());
+    let scaled = left << shift;
+    let inexact = BigInt::from(!(&scaled % &right).is_zero());
+    let result = libm::scalbn(Number::Big((scaled / right) | inexact).float()?, -(shift as i32));
+    Ok(if negative { -result } else { result })
+}
+
+/// `libm` gives the same bits on every machine.
+fn power(base: f64, exponent: f64) -> Result<f64> {
+    match libm::pow(base, exponent) {
+        result if result.is_finite() || !base.is_finite() || !exponent.is_finite() => Ok(result),
+        _ if base == 0.0 => Err(Problem::Division.into()),
+        result if result.is_nan() => Err(unsupported("complex").into()),
+        _ => raise("OverflowError", "Numerical result out of range"),
     }
 }
 
@@ -189,8 +230,8 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<Big
                 _ => rest,
             }
         }
-        Operator::Power | Operator::LeftShift | Operator::RightShift if right.is_negative() => {
-            return Ok(None);
+        Operator::LeftShift | Operator::RightShift if right.is_negative() => {
+            return raise("ValueError", "negative shift count");
         }
         Operator::Power => {
             let exponent = right.to_u32().filter(|&exponent| {
@@ -217,7 +258,7 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<Big
     Ok(Some(result))
 }
 
-/// The result for floats. There are no powers, because they differ between machines.
+/// The result for floats.
 fn floats(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
     let divides = matches!(operator, Operator::Divide | Operator::FloorDivide | Operator::Modulo);
     if divides && right == 0.0 {
@@ -228,6 +269,7 @@ fn floats(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
         Operator::Subtract => left - right,
         Operator::Multiply => left * right,
         Operator::Divide => left / right,
+        Operator::Power => power(left, right)?,
         Operator::FloorDivide => floored(left, right).0,
         Operator::Modulo => floored(left, right).1,
         _ => return Ok(None),

@@ -2,9 +2,9 @@
 
 use super::{Evaluator, count};
 use crate::ast::Operator;
-use crate::error::{Problem, Result, unsupported};
+use crate::error::{Problem, Result};
 use crate::heap::{Dict, Object};
-use crate::value::Value;
+use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
 impl Evaluator<'_> {
@@ -17,9 +17,7 @@ impl Evaluator<'_> {
         if let (Some(one), Some(other)) = (self.number(left), self.number(right)) {
             let truths = matches!((left, right), (Value::Bool(_), Value::Bool(_)));
             let logical = matches!(operator, Operator::And | Operator::Or | Operator::Xor);
-            if operator == Operator::Power && !self.has_power(left, right) {
-                return Err(unsupported("1.5 ** 0.5").into());
-            }
+
             let Some(result) = self.arithmetic(operator, one, other)? else {
                 return self.operand_error(operator, left, right);
             };
@@ -29,9 +27,15 @@ impl Evaluator<'_> {
             });
         }
         match operator {
+            Operator::Modulo if self.type_name(left) == "str" => {
+                self.call_library("_percent_format", &[left, right])
+            }
+            _ if self.has_instance(left, right) => self.instance_binary(operator, left, right),
+            Operator::Or if self.native_type(left).or(self.native_type(right)).is_some() => {
+                self.call_library("_union", &[left, right])
+            }
             Operator::Add => self.concat(left, right),
             Operator::Multiply => self.repeat(left, right),
-            Operator::Modulo if self.as_str(left).is_some() => Err(unsupported("\"%\"").into()),
             Operator::Or | Operator::And | Operator::Subtract | Operator::Xor => {
                 self.set_operation(operator, left, right)
             }
@@ -39,28 +43,46 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Only powers of integers are the same on every machine.
-    fn has_power(&self, base: Value, exponent: Value) -> bool {
-        let negative = exponent.as_int().is_some_and(|int| int < 0);
-        self.type_name(base) != "float" && self.type_name(exponent) != "float" && !negative
+    fn instance_binary(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
+        let name = spelling(operator).1;
+        if let Some(result) =
+            self.call_operator([&format!("__{name}__"), &format!("__r{name}__")], left, right)?
+        {
+            return Ok(result);
+        }
+        let (left, right) = (self.plain(left), self.plain(right));
+        if self.has_instance(left, right) {
+            self.operand_error(operator, left, right)
+        } else {
+            self.binary(operator, left, right)
+        }
     }
 
     /// `old += value` and the like change a list, a set or a dictionary in place, as Python does.
     pub(super) fn in_place(&mut self, operator: Operator, old: Value, new: Value) -> Result<Value> {
-        let Value::Object(handle) = old else { return self.binary(operator, old, new) };
+        if self.instance(old).is_some() {
+            match self.call_special(old, &format!("__i{}__", spelling(operator).1), &[new])? {
+                None | Some(Value::Builtin(Builtin::NotImplemented)) => {}
+                Some(result) => return Ok(result),
+            }
+        }
+        let Value::Object(handle) = self.plain(old) else { return self.binary(operator, old, new) };
         self.check_mutable(old)?;
         match (self.heap.get(handle), operator) {
             (Object::List(_), Operator::Add) => self.extend(handle, new)?,
             (Object::List(_), Operator::Multiply) => {
-                if let Value::Object(repeat) = self.repeat(old, new)? {
+                if let Value::Object(repeat) =
+                    self.repeat(Value::Object(handle), self.plain(new))?
+                {
                     let repeat = std::mem::replace(self.heap.get_mut(repeat), Object::Free);
                     *self.heap.get_mut(handle) = repeat;
                 }
             }
             (Object::Dict(_), Operator::Or) => self.update(handle, new)?,
-            (Object::Set(_), Operator::Or | Operator::And | Operator::Subtract | Operator::Xor)
-                if self.type_name(new) == "set" =>
-            {
+            (
+                Object::Set(set),
+                Operator::Or | Operator::And | Operator::Subtract | Operator::Xor,
+            ) if !set.immutable && matches!(self.object(self.plain(new)), Some(Object::Set(_))) => {
                 self.change_set(handle, operator, new)?;
             }
             _ => return self.binary(operator, old, new),
@@ -69,8 +91,8 @@ impl Evaluator<'_> {
     }
 
     fn operand_error<T>(&self, operator: Operator, left: Value, right: Value) -> Result<T> {
-        let (left, right) = (self.type_name(left), self.type_name(right));
-        Err(Problem::Operation { sign: sign(operator), left, right }.into())
+        let (left, right) = (self.class_name(left), self.class_name(right));
+        Err(Problem::Operation { sign: spelling(operator).0, left, right }.into())
     }
 
     fn concat(&mut self, left: Value, right: Value) -> Result<Value> {
@@ -126,29 +148,34 @@ impl Evaluator<'_> {
             self.update(both, right)?;
             return Ok(Value::Object(both));
         }
-        if !(self.is_set_like(left) && self.is_set_like(right)) {
+        // A view of a dictionary takes any iterable.
+        let has_view =
+            [kinds.0, kinds.1].iter().any(|kind| ["dict_keys", "dict_items"].contains(kind));
+        if !(has_view || (self.is_set_like(left) && self.is_set_like(right))) {
             return self.operand_error(operator, left, right);
         }
         let set = self.heap.add(Object::Set(Dict::default()));
         self.change_set(set, Operator::Or, left)?;
         self.change_set(set, operator, right)?;
+        self.dict(set).immutable = kinds.0 == "frozenset" && !has_view;
         Ok(Value::Object(set))
     }
 }
 
-fn sign(operator: Operator) -> &'static str {
+/// The symbol of an operator, and the stem of its special methods.
+fn spelling(operator: Operator) -> (&'static str, &'static str) {
     match operator {
-        Operator::Add => "+",
-        Operator::Subtract => "-",
-        Operator::Multiply => "*",
-        Operator::Divide => "/",
-        Operator::FloorDivide => "//",
-        Operator::Modulo => "%",
-        Operator::Power => "**",
-        Operator::And => "&",
-        Operator::Or => "|",
-        Operator::Xor => "^",
-        Operator::LeftShift => "<<",
-        Operator::RightShift => ">>",
+        Operator::Add => ("+", "add"),
+        Operator::Subtract => ("-", "sub"),
+        Operator::Multiply => ("*", "mul"),
+        Operator::Divide => ("/", "truediv"),
+        Operator::FloorDivide => ("//", "floordiv"),
+        Operator::Modulo => ("%", "mod"),
+        Operator::Power => ("**", "pow"),
+        Operator::And => ("&", "and"),
+        Operator::Or => ("|", "or"),
+        Operator::Xor => ("^", "xor"),
+        Operator::LeftShift => ("<<", "lshift"),
+        Operator::RightShift => (">>", "rshift"),
     }
 }

@@ -47,14 +47,19 @@ impl Evaluator<'_> {
             "startswith" | "endswith" | "find" | "count" | "replace" => {
                 self.str_search(text, name, args)
             }
-            _ => Err(Problem::NoAttribute { of: "str", name: name.into() }.into()),
+            _ => Err(Problem::NoAttribute { of: "str".into(), name: name.into() }.into()),
         }
     }
 
-    fn str_argument(&mut self, name: &str, args: &[Value], index: usize) -> Result<String> {
+    pub(super) fn str_argument(
+        &mut self,
+        name: &str,
+        args: &[Value],
+        index: usize,
+    ) -> Result<String> {
         let value = Self::argument(name, args, index)?;
         match self.as_str(value) {
-            Some(_) => self.str(value),
+            Some(_) => self.str(self.plain(value)),
             None => self.type_error(name, value),
         }
     }
@@ -88,7 +93,11 @@ impl Evaluator<'_> {
 
     fn str_strip(&mut self, text: &str, name: &str, args: &[Value]) -> Result<Value> {
         Self::check_arity(name, args, 1)?;
-        let chars = if args.is_empty() { None } else { Some(self.str_argument(name, args, 0)?) };
+        let chars = if matches!(args, [] | [Value::None]) {
+            None
+        } else {
+            Some(self.str_argument(name, args, 0)?)
+        };
         self.spend(text.len() * (chars.as_ref().map_or(0, String::len) / 256))?;
         let strips = |ch: char| match &chars {
             Some(chars) => chars.contains(ch),

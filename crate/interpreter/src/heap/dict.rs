@@ -19,14 +19,53 @@ pub(crate) enum Key {
     Tuple(Vec<Key>),
     Builtin(&'static str),
     Object(Handle),
+    /// The sorted keys of a `frozenset`.
+    Set(Vec<Key>),
+    /// The result of a `__hash__` method. Only `__eq__` can tell whether two such values are equal.
+    Hash(i64),
+    /// How a dictionary stores a key that needs `__eq__`: its hash, and a serial number.
+    Bucket(i64, u64),
 }
 
 impl Key {
+    pub(crate) fn needs_eq(&self) -> bool {
+        match self {
+            Self::Tuple(keys) | Self::Set(keys) => keys.iter().any(Self::needs_eq),
+            _ => matches!(self, Self::Hash(_)),
+        }
+    }
+
+    /// Whether its order is that of its value.
+    fn is_sortable(&self) -> bool {
+        match self {
+            Self::Tuple(keys) => keys.iter().all(Self::is_sortable),
+            _ => matches!(self, Self::None | Self::Int(_) | Self::Str(_)),
+        }
+    }
+
+    /// The result of `hash`. It does not depend on where an object is in the heap.
+    pub(crate) fn hash(&self) -> i64 {
+        fn fnv(parts: impl Iterator<Item = i64>) -> i64 {
+            parts.fold(0x4bf2_9ce4_8422_2325, |hash, part| {
+                (hash ^ part).wrapping_mul(0x100_0000_01b3)
+            })
+        }
+        match self {
+            Self::None | Self::Object(_) | Self::Builtin(_) => 0,
+            Self::Int(int) | Self::Hash(int) | Self::Bucket(int, _) => *int,
+            Self::Big(int) => fnv(int.iter_u32_digits().map(i64::from)),
+            Self::Float(bits) => *bits as i64,
+            Self::Str(text) => fnv(text.bytes().map(i64::from)),
+            Self::Tuple(keys) => fnv(keys.iter().map(Self::hash)),
+            Self::Set(keys) => keys.iter().map(Self::hash).fold(1, i64::wrapping_add),
+        }
+    }
+
     /// About how much memory it takes. A string shares its memory with the value.
     fn bytes(&self) -> usize {
         32 + match self {
             Self::Big(int) => int.bits() as usize / 8,
-            Self::Tuple(keys) => keys.iter().map(Self::bytes).sum(),
+            Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::bytes).sum(),
             _ => 0,
         }
     }
@@ -45,8 +84,12 @@ pub(crate) struct Dict {
     entries: Vec<Option<(Value, Value)>>,
     indices: BTreeMap<Key, usize>,
     key_bytes: usize,
+    /// How many keys are not sortable.
+    unsortable: u32,
     /// It changes whenever a key is added or removed.
     version: u64,
+    /// Whether it is a `frozenset`.
+    pub(crate) immutable: bool,
 }
 
 impl Dict {
@@ -60,7 +103,11 @@ impl Dict {
     }
 
     pub(crate) fn clear(&mut self) {
-        *self = Self { version: self.version + self.len() as u64, ..Self::default() };
+        *self = Self {
+            version: self.version + self.len() as u64,
+            immutable: self.immutable,
+            ..Self::default()
+        };
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -68,12 +115,7 @@ impl Dict {
     }
 
     pub(crate) fn get(&self, key: &Key) -> Option<Value> {
-        self.entry_of(key).map(|(_, value)| value)
-    }
-
-    /// The key as it was first given, and the value.
-    pub(crate) fn entry_of(&self, key: &Key) -> Option<(Value, Value)> {
-        self.entry(*self.indices.get(key)?)
+        self.entry(*self.indices.get(key)?).map(|(_, value)| value)
     }
 
     pub(crate) fn contains(&self, key: &Key) -> bool {
@@ -94,8 +136,24 @@ impl Dict {
         self.entries.iter().flatten().copied()
     }
 
-    pub(crate) fn keys(&self) -> impl Iterator<Item = &Key> {
-        self.indices.keys()
+    /// The keys with this hash that need `__eq__`, each with the value from which it was made.
+    pub(crate) fn bucket(&self, hash: i64) -> Vec<(Key, Value)> {
+        let bucket = self.indices.range(Key::Bucket(hash, 0)..=Key::Bucket(hash, u64::MAX));
+        bucket.filter_map(|(key, &index)| Some((key.clone(), self.entry(index)?.0))).collect()
+    }
+
+    /// The first elements of a set: ascending if all are `None`, integers, strings or tuples of
+    /// these, and else in the order in which they were added.
+    pub(crate) fn elements(&self, most: usize) -> Vec<Value> {
+        if self.unsortable == 0 {
+            self.indices
+                .values()
+                .take(most)
+                .filter_map(|&index| Some(self.entry(index)?.0))
+                .collect()
+        } else {
+            self.entries().take(most).map(|(element, _)| element).collect()
+        }
     }
 
     /// Sets an entry. A key that is there keeps its position.
@@ -105,6 +163,7 @@ impl Dict {
         } else {
             self.version += 1;
             self.key_bytes += key.bytes();
+            self.unsortable += u32::from(!key.is_sortable());
             self.indices.insert(key, self.entries.len());
             self.entries.push(Some((name, value)));
         }
@@ -114,6 +173,7 @@ impl Dict {
         let index = self.indices.remove(key)?;
         self.version += 1;
         self.key_bytes -= key.bytes();
+        self.unsortable -= u32::from(!key.is_sortable());
         let entry = self.entries[index].take();
         while self.entries.last().is_some_and(Option::is_none) {
             self.entries.pop();

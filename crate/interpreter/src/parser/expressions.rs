@@ -1,13 +1,14 @@
 //! Parses expressions. Each function reads the operators of one precedence, the lowest first.
 
-use super::{KEYWORDS, Parser, assignable, operator, variable};
+use super::{KEYWORDS, MISSING, Parser, assignable, operator, variable};
 use crate::ast::{
-    Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
+    Binding, Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
     ExpressionKind, Function, Operator, Statement, StatementKind,
 };
 use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::lexer::Token;
-use crate::value::Value;
+use crate::library::Module;
+use crate::value::{Builtin, Value};
 use num_traits::ToPrimitive;
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ impl Parser {
     /// One expression, or several with commas, which are a tuple.
     pub(super) fn expressions(&mut self) -> Result<Expression> {
         let location = self.location();
-        let first = self.expression()?;
+        let first = self.starred_or(Self::expression)?;
         if !self.check(",") {
             return Ok(first);
         }
@@ -32,9 +33,21 @@ impl Parser {
             if over {
                 break;
             }
-            parts.push(self.expression()?);
+            parts.push(self.starred_or(Self::expression)?);
         }
         Expression::new(location, ExpressionKind::Tuple(parts))
+    }
+
+    /// What `read` reads, with or without a star before it.
+    pub(super) fn starred_or(
+        &mut self,
+        read: fn(&mut Self) -> Result<Expression>,
+    ) -> Result<Expression> {
+        let location = self.location();
+        if !self.eat("*") {
+            return read(self);
+        }
+        Expression::new(location, ExpressionKind::Starred(Box::new(read(self)?)))
     }
 
     pub(super) fn expression(&mut self) -> Result<Expression> {
@@ -43,10 +56,13 @@ impl Parser {
             if parser.eat("lambda") {
                 return parser.lambda(location);
             }
-            let value = parser.disjunction()?;
-            if parser.check(":=") {
-                return error(parser.location(), unsupported(":="));
+            if *parser.peek_second() == Token::Symbol(":=") {
+                let target = parser.bound_name()?;
+                parser.advance();
+                let two = Box::new([target, parser.expression()?]);
+                return Expression::new(location, ExpressionKind::Walrus(two));
             }
+            let value = parser.disjunction()?;
             if !parser.eat("if") {
                 return Ok(value);
             }
@@ -60,9 +76,15 @@ impl Parser {
     /// A lambda is a function that returns its expression.
     fn lambda(&mut self, location: Location) -> Result<Expression> {
         let parameters = self.parameters(":", false)?;
-        let value = self.expression()?;
+        let (value, variables) = self.function_body(Self::expression)?;
         let body = vec![Statement { location, kind: StatementKind::Return(Some(value)) }];
-        let number = self.function(Function { name: "lambda".into(), parameters, body, slots: 0 });
+        let number = self.function(Function {
+            name: "<lambda>".into(),
+            parameters,
+            body,
+            variables,
+            decorators: Vec::new(),
+        });
         Expression::new(location, ExpressionKind::Lambda(number))
     }
 
@@ -143,7 +165,7 @@ impl Parser {
         Ok(left)
     }
 
-    fn unary(&mut self) -> Result<Expression> {
+    pub(super) fn unary(&mut self) -> Result<Expression> {
         let location = self.location();
         let Some(sign) = ["-", "+", "~"].into_iter().find(|sign| self.eat(sign)) else {
             return self.power();
@@ -203,17 +225,20 @@ impl Parser {
     }
 
     #[allow(clippy::type_complexity, reason = "the two kinds of arguments of a call")]
-    fn arguments(&mut self) -> Result<(Vec<Expression>, Vec<(Arc<str>, Expression)>)> {
+    pub(super) fn arguments(&mut self) -> Result<(Vec<Expression>, Vec<(Arc<str>, Expression)>)> {
         let (mut arguments, mut named) = (Vec::new(), Vec::new());
         while !self.eat(")") {
             let location = self.location();
-            if self.check("*") || self.check("**") {
-                return error(location, unsupported("*"));
-            }
-            let argument = self.expression()?;
+            let is_mapping = self.eat("**");
+            let argument = self.starred_or(Self::expression)?;
             match argument.kind {
+                _ if is_mapping => named.push(("**".into(), argument)),
+                ExpressionKind::Starred(_) => arguments.push(argument),
+                ExpressionKind::Name(name, _) if named.iter().any(|(other, _)| *other == name) => {
+                    return error(location, Problem::Unexpected { found: name.to_string() });
+                }
                 ExpressionKind::Name(name, _) if self.eat("=") => {
-                    named.push((name, self.expression()?))
+                    named.push((name, self.expression()?));
                 }
                 _ if self.check("for") && arguments.is_empty() && named.is_empty() => {
                     let kind = ComprehensionKind::Generator;
@@ -239,10 +264,11 @@ impl Parser {
                 "None" => ExpressionKind::Value(Value::None),
                 "True" => ExpressionKind::Value(Value::Bool(true)),
                 "False" => ExpressionKind::Value(Value::Bool(false)),
+                word if MISSING.contains(&word) => return error(location, unsupported(word)),
                 word if KEYWORDS.contains(&word) => {
                     return error(location, Problem::Unexpected { found });
                 }
-                _ => return variable(location, name),
+                _ => return variable(location, self.mangle(name)),
             },
             Token::Int(int) => match int.to_i64() {
                 Some(small) => ExpressionKind::Value(Value::Int(small)),
@@ -254,13 +280,23 @@ impl Parser {
             Token::Symbol("(") => return self.nested(|parser| parser.parentheses(location)),
             Token::Symbol("[") => return self.nested(|parser| parser.list(location)),
             Token::Symbol("{") => return self.nested(|parser| parser.braces(location)),
-            Token::Symbol("*") => return error(location, unsupported("*")),
+            Token::Symbol("...") => ExpressionKind::Value(Value::Builtin(Builtin::Ellipsis)),
+            Token::Bytes(text) => self.bytes(location, text)?,
             Token::Newline | Token::Indent | Token::Dedent | Token::End => {
                 return error(location, Problem::NeedsValue { found });
             }
             Token::Symbol(_) => return error(location, Problem::Unexpected { found }),
         };
         Expression::new(location, kind)
+    }
+
+    /// A literal such as `b'a'` is a call, because `bytes` is a class of the library.
+    fn bytes(&mut self, location: Location, text: String) -> Result<ExpressionKind> {
+        let binding =
+            Binding::Library(Module::BUILTINS.slot("_bytes").expect("it is defined") as u32);
+        let function = Expression::new(location, ExpressionKind::Name("_bytes".into(), binding))?;
+        let arguments = vec![Expression::new(location, self.constant(Constant::Str(text)))?];
+        Ok(ExpressionKind::Call(Box::new(Call { function, arguments, named: Vec::new() })))
     }
 
     pub(super) fn constant(&mut self, constant: Constant) -> ExpressionKind {
@@ -287,7 +323,7 @@ impl Parser {
     fn list(&mut self, location: Location) -> Result<Expression> {
         let mut parts = Vec::new();
         while !self.eat("]") {
-            parts.push(self.expression()?);
+            parts.push(self.starred_or(Self::expression)?);
             if parts.len() == 1 && self.check("for") {
                 let list = self.comprehension(location, ComprehensionKind::List, parts)?;
                 self.expect("]")?;
@@ -305,7 +341,18 @@ impl Parser {
         let (mut parts, mut dict) = (Vec::new(), self.check("}"));
         while !self.eat("}") {
             let first = parts.is_empty();
-            parts.push(self.expression()?);
+            if (first || dict) && self.eat("**") {
+                dict = true;
+                let other = ExpressionKind::Starred(Box::new(self.operand()?));
+                for kind in [other, ExpressionKind::Value(Value::None)] {
+                    parts.push(Expression::new(location, kind)?);
+                }
+                if !self.check("}") {
+                    self.expect(",")?;
+                }
+                continue;
+            }
+            parts.push(self.starred_or(Self::expression)?);
             dict |= first && self.check(":");
             if dict {
                 self.expect(":")?;
@@ -345,7 +392,8 @@ impl Parser {
             }
             clauses.push(Clause { target, source, conditions });
         }
-        let comprehension = Comprehension { kind, elements, clauses, slots: 0 };
+        let comprehension =
+            Comprehension { module: self.module, kind, elements, clauses, slots: 0 };
         Expression::new(location, ExpressionKind::Comprehension(Arc::new(comprehension)))
     }
 }

@@ -2,8 +2,9 @@
 
 use super::Parser;
 use crate::ast::{Constant, Expression, ExpressionKind, FormatPart};
-use crate::error::{Location, Problem, Result, error, unsupported};
+use crate::error::{Location, Problem, Result, error};
 use crate::lexer::{Token, tokens_inside, unescape};
+use crate::value::Builtin;
 
 impl Parser {
     /// A string, and those that follow it directly.
@@ -61,30 +62,44 @@ impl Parser {
                 let found = rest[..1].into();
                 return error(location, Problem::Unexpected { found });
             };
-            out.push(self.value_piece(&rest[1..=end], location)?);
+            self.replacement_field(&rest[1..=end], location, out)?;
             at += end + 2;
         }
         Ok(())
     }
 
     /// Reads the text between two braces: a value, its conversion and its format.
-    fn value_piece(&mut self, text: &str, location: Location) -> Result<FormatPart> {
+    fn replacement_field(
+        &mut self,
+        text: &str,
+        location: Location,
+        out: &mut Vec<FormatPart>,
+    ) -> Result<()> {
         let (value, format) = text.split_at(top_level(text, ':').unwrap_or(text.len()));
         let (value, conversion) = match top_level(value, '!') {
             Some(at) => (&value[..at], &value[at..]),
             None => (value, ""),
         };
         let format = format.strip_prefix(':').unwrap_or(format);
-        if value.trim_end().ends_with('=') || format.contains('{') {
-            return error(location, unsupported(&format!("{{{text}}}")));
-        }
-        let repr = match conversion {
-            "" | "!s" => false,
-            "!r" => true,
+        let labelled = value.trim_end().strip_suffix('=');
+        out.extend(labelled.map(|_| FormatPart::Text(value.into())));
+        let conversion = match conversion {
+            "" => (labelled.is_some() && format.is_empty()).then_some(Builtin::Repr),
+            "!s" => Some(Builtin::Str),
+            "!r" => Some(Builtin::Repr),
             _ => return error(location, Problem::Unexpected { found: conversion.into() }),
         };
-        let inner = self.inner_expression(value, location)?;
-        Ok(FormatPart::Value { value: inner, repr, format: format.into() })
+        let value = self.inner_expression(labelled.unwrap_or(value), location)?;
+        let mut parts = Vec::new();
+        self.nested(|parser| parser.pieces(format, location, &mut parts))?;
+        let format = (!parts.is_empty())
+            .then(|| Expression::new(value.location, ExpressionKind::Format(parts)));
+        out.push(FormatPart::Value {
+            value,
+            conversion,
+            format: format.transpose()?.map(Box::new),
+        });
+        Ok(())
     }
 
     fn inner_expression(&mut self, text: &str, location: Location) -> Result<Expression> {

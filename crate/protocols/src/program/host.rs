@@ -5,6 +5,7 @@ use super::run::Shared;
 use super::signatures::{Signatures, Signers};
 use super::{ProgramConfig, Promise, SENDER};
 use crate::protocol::Scenario;
+use crate::protocol::purposes;
 use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem};
 use bivouac_scenario::ValueTable;
 use bivouac_sim::message_key::Step;
@@ -18,8 +19,8 @@ use std::rc::Rc;
 /// The functions of `me`. The error about an unknown function lists them.
 pub(super) const METHODS: &[&str] =
     &["send", "broadcast", "decide", "toss", "wake_in", "cancel", "silent", "sign"];
-/// The fields that every message has.
-pub(super) const OWN_FIELDS: [&str; 5] = ["sender", "value", "round", "phase", "signers"];
+/// The fields of every message that a program cannot replace, as it can `round` and `phase`.
+pub(super) const OWN_FIELDS: [&str; 3] = ["sender", "value", "signers"];
 /// The fields of `me` that a program cannot change.
 const READ_ONLY: &[&str] =
     &["id", "n", "f", "rounds", "input", "values", "neighbours", "now", "payment"];
@@ -55,6 +56,8 @@ pub(super) struct Outbox {
     /// How many messages of this round each node has got.
     sent: (Round, BTreeMap<NodeId, u8>),
     tosses: (Round, u64),
+    /// How many random numbers its program has drawn.
+    draws: u64,
     /// From whom it has received a message of each round.
     heard: BTreeSet<(Round, NodeId)>,
     pub(super) timers: Vec<Data>,
@@ -102,6 +105,7 @@ impl Outbox {
             ending: None,
             sent: (0, BTreeMap::new()),
             tosses: (0, 0),
+            draws: 0,
             heard: BTreeSet::new(),
             timers: Vec::new(),
             held: input,
@@ -256,6 +260,11 @@ impl Host for NodeHost<'_> {
         Ok(Data::None)
     }
 
+    fn random(&mut self) -> Result<u64, Problem> {
+        self.outbox.draws += 1;
+        Ok(self.cx.draw(purposes::PROGRAM, &[self.outbox.me.into(), self.outbox.draws]))
+    }
+
     fn watches(&self, field: &str) -> bool {
         ["value", "round"].contains(&field)
     }
@@ -279,7 +288,7 @@ impl Host for NodeHost<'_> {
 fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
     let whole = match data {
         Data::Float(number) if number.fract() != 0.0 => {
-            return Err(Problem::Type { function: name.into(), found: "float" });
+            return Err(Problem::Type { function: name.into(), found: "float".into() });
         }
         Data::Int(whole) => u32::try_from(*whole).ok(),
         Data::Float(number) => Some(*number as u32),

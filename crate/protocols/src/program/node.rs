@@ -185,6 +185,13 @@ impl Node for ProgramNode {
     fn kind_of(message: &ProgramMessage) -> MessageKind {
         match message.fields.named.iter().find(|(name, _)| name == "kind") {
             Some((_, Data::Text(kind))) if kind.len() <= KIND_MAX => MessageKind::new(kind.clone()),
+            // A member of an enumeration.
+            Some((_, Data::Name(name)))
+                if let Some((_, kind)) = name.split_once('.')
+                    && kind.len() <= KIND_MAX =>
+            {
+                MessageKind::new(kind.to_owned())
+            }
             _ => MessageKind::new(""),
         }
     }
@@ -288,7 +295,10 @@ impl Node for ProgramNode {
             ("phase", Data::from(u32::from(phase))),
             ("signers", names_of(&signers)),
         ];
-        let own = own.into_iter().map(|(name, data)| (name.to_owned(), data));
+        let own = own
+            .into_iter()
+            .filter(|(name, _)| fields.named.iter().all(|(other, _)| other != name))
+            .map(|(name, data)| (name.to_owned(), data));
         let fields = own.chain(fields.named.iter().cloned()).collect();
         self.call("receive", vec![Argument::Data(Data::Record("message", fields))], cx);
     }

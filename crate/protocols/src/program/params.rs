@@ -114,7 +114,8 @@ const PARAMS: &[Param] = &[
 ];
 
 /// The program's text.
-pub(super) const PROGRAM: Param = param(KEY, Algorithm, ParamType::Program { max: 8_192 }, Nothing);
+pub(super) const PROGRAM: Param =
+    param(KEY, Algorithm, ParamType::Program { max: 32_768 }, Nothing);
 
 /// Everybody reaches everybody, unless the scenario says otherwise.
 const GRAPH: &[Param] = &[param("topo", Network, choice(Topology::NAMES), Value("complete"))];

@@ -1,0 +1,344 @@
+//! Classes, instances and special methods.
+//!
+//! An operation on an instance first looks for its special method. Without one, it works on the
+//! instance's plain value: the `dict` inside a `Counter`, the `int` inside an `IntEnum`.
+
+use super::Evaluator;
+use super::calls::Keywords;
+use crate::ast::{Binding, ClassDef};
+use crate::error::{Problem, Result, raise, unsupported};
+use crate::heap::{Attributes, Class, Handle, Instance, Object};
+use crate::value::{Builtin, Value};
+use std::sync::Arc;
+
+const ANCESTORS_MAX: usize = 16;
+
+impl Evaluator<'_> {
+    pub(super) fn class(&self, value: Value) -> Option<&Class> {
+        if let Object::Class(class) = self.object(value)? { Some(class) } else { None }
+    }
+
+    pub(super) fn instance(&self, value: Value) -> Option<&Instance> {
+        if let Object::Instance(instance) = self.object(value)? { Some(instance) } else { None }
+    }
+
+    /// The built-in value inside an instance, or else the value itself.
+    pub(crate) fn plain(&self, value: Value) -> Value {
+        self.instance(value).and_then(|instance| instance.plain).unwrap_or(value)
+    }
+
+    /// The built-in type that a type is or extends; `None` if the value is no type.
+    pub(super) fn native_type(&self, class: Value) -> Option<Builtin> {
+        match class {
+            Value::Builtin(builtin) => builtin.is_type().then_some(builtin),
+            _ => Some(self.class(class)?.native),
+        }
+    }
+
+    fn class_of(&self, value: Value) -> Option<Value> {
+        let class = self.instance(value).and_then(|instance| instance.class);
+        class.map(Value::Object).or_else(|| {
+            Builtin::named(self.type_name(value)).filter(|one| one.is_type()).map(Value::Builtin)
+        })
+    }
+
+    /// `type(value)`.
+    pub(super) fn type_of(&self, value: Value) -> Result<Value> {
+        self.class_of(value)
+            .ok_or_else(|| unsupported(&format!("type({})", self.type_name(value))).into())
+    }
+
+    /// The name of a value's class.
+    pub(crate) fn class_name(&self, value: Value) -> String {
+        self.class_of(value)
+            .and_then(|class| self.defined_name(class))
+            .unwrap_or(self.type_name(value))
+            .into()
+    }
+
+    /// The `__name__` of a class or a function.
+    pub(super) fn defined_name(&self, value: Value) -> Option<&str> {
+        if let Value::Builtin(builtin) = value {
+            return Some(builtin.name());
+        }
+        let value = if let Object::BoundMethod(_, function) = self.object(value)? {
+            *function
+        } else {
+            value
+        };
+        match self.object(value)? {
+            Object::Class(class) => Some(&class.name),
+            Object::Function((module, number), ..) => {
+                Some(&self.code(*module).functions[*number].name)
+            }
+            Object::Method(_, name) => Some(name),
+            _ => None,
+        }
+    }
+
+    /// A class and its ancestors, without built-in types.
+    pub(super) fn mro(&self, class: Value) -> impl Iterator<Item = Value> {
+        self.class(class).into_iter().flat_map(move |found| {
+            [class].into_iter().chain(found.ancestors.iter().copied().map(Value::Object))
+        })
+    }
+
+    pub(super) fn mro_tuple(&mut self, class: Value) -> Value {
+        let natives = self.native_type(class).into_iter().chain([Builtin::Object]);
+        let mut classes: Vec<_> = self.mro(class).chain(natives.map(Value::Builtin)).collect();
+        classes.dedup();
+        self.add(Object::Tuple(classes))
+    }
+
+    /// An attribute of a class or of its ancestors.
+    pub(super) fn lookup(&self, class: Value, name: &str) -> Option<Value> {
+        self.mro(class).find_map(|class| self.own_attribute(class, name))
+    }
+
+    /// The same for `super(class, receiver)`.
+    pub(super) fn lookup_after(&self, class: Handle, receiver: Value, name: &str) -> Option<Value> {
+        let start =
+            if self.class(receiver).is_some() { receiver } else { self.class_of(receiver)? };
+        let mut later = self.mro(start).skip_while(|&one| one != Value::Object(class)).skip(1);
+        later.find_map(|class| self.own_attribute(class, name))
+    }
+
+    /// An attribute of a value's class. In place of a metaclass, `Enum` names the class with its own
+    /// special methods in `_metaclass_`.
+    pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
+        match self.object(value)? {
+            Object::Instance(instance) => self.lookup(Value::Object(instance.class?), name),
+            Object::Class(_) => self.lookup(self.lookup(value, "_metaclass_")?, name),
+            _ => None,
+        }
+    }
+
+    /// Calls a special method, if the value has it.
+    pub(super) fn call_special(
+        &mut self,
+        value: Value,
+        name: &str,
+        args: &[Value],
+    ) -> Result<Option<Value>> {
+        let Some(method) = self.special(value, name) else { return Ok(None) };
+        self.nested(|inner| inner.call(method, [&[value], args].concat(), Keywords::new()))
+            .map(Some)
+    }
+
+    /// Calls the method of an operator, or the reflected one of the right operand. That of a subclass
+    /// comes first in comparisons, and if it overrides the reflected method.
+    pub(super) fn call_operator(
+        &mut self,
+        [name, reflected]: [&str; 2],
+        left: Value,
+        right: Value,
+    ) -> Result<Option<Value>> {
+        let mut attempts = [(left, name, right), (right, reflected, left)];
+        if let (Some(base), Some(class)) = (self.class_of(left), self.class_of(right))
+            && self.mro(class).skip(1).any(|ancestor| ancestor == base)
+            && (!reflected.starts_with("__r")
+                || self.lookup(base, reflected) != self.lookup(class, reflected))
+        {
+            attempts.reverse();
+        }
+        for (receiver, name, other) in attempts {
+            match self.call_special(receiver, name, &[other])? {
+                None | Some(Value::Builtin(Builtin::NotImplemented)) => {}
+                result => return Ok(result),
+            }
+        }
+        Ok(None)
+    }
+
+    /// What an attribute of a class becomes when it is read from an instance or from a class.
+    pub(super) fn bind(&mut self, attribute: Value, receiver: Value, name: &str) -> Result<Value> {
+        let is_class = self.native_type(receiver).is_some();
+        if let Some(Object::Function(..)) = self.object(attribute) {
+            let binds = if is_class {
+                ["__init_subclass__", "__class_getitem__"].contains(&name)
+            } else {
+                name != "__new__"
+            };
+            return Ok(if binds {
+                self.add(Object::BoundMethod(receiver, attribute))
+            } else {
+                attribute
+            });
+        }
+        if self.special(attribute, "__get__").is_none() {
+            return Ok(attribute);
+        }
+        let args =
+            if is_class { [Value::None, receiver] } else { [receiver, self.type_of(receiver)?] };
+        Ok(self.call_special(attribute, "__get__", &args)?.unwrap_or(attribute))
+    }
+
+    pub(super) fn is_instance(&mut self, value: Value, of: Value) -> Result<bool> {
+        self.is_subclass(self.class_of(value).unwrap_or(Value::Builtin(Builtin::Object)), of)
+    }
+
+    pub(super) fn is_subclass(&mut self, class: Value, of: Value) -> Result<bool> {
+        let Some(native) = self.native_type(class) else {
+            return self.type_error("issubclass", class);
+        };
+        match of {
+            Value::Builtin(base) if base.is_type() => Ok(base == native
+                || base == Builtin::Object
+                || (native, base) == (Builtin::Bool, Builtin::Int)),
+            _ if self.class(of).is_some() => Ok(self.mro(class).any(|ancestor| ancestor == of)),
+            _ if self.type_name(self.plain(of)) == "tuple" => {
+                for one in self.items(of)? {
+                    if self.nested(|inner| inner.is_subclass(class, one))? {
+                        return Ok(true);
+                    }
+                }
+                Ok(false)
+            }
+            _ if matches!(of, Value::Builtin(_)) || self.instance(of).is_some() => {
+                Err(unsupported(&format!("isinstance(…, {})", self.preview(of))).into())
+            }
+            _ => self.type_error("isinstance", of),
+        }
+    }
+
+    /// Runs the body of a `class` statement, and makes the class from its variables.
+    pub(super) fn class_body(&mut self, definition: &ClassDef, outer: Handle) -> Result<Value> {
+        let bases = self.eval_all(&definition.bases, outer)?;
+        let code = &self.code(self.module).functions[definition.body];
+        let frame = self.heap.add(Object::Frame(vec![None; code.variables.len()], Some(outer)));
+        self.block(&code.body, frame)?;
+        let Object::Frame(slots, _) = self.heap.get(frame) else { unreachable!("it is a frame") };
+        let variables = code.variables.iter().zip(slots);
+        let mut attributes: Attributes =
+            variables.filter_map(|(name, value)| Some((name.clone(), (*value)?))).collect();
+        if !definition.annotations.is_empty() {
+            let annotations = definition
+                .annotations
+                .iter()
+                .map(|(name, source)| Ok((name.clone(), self.new_str(&**source)?)));
+            let annotations = annotations.collect::<Result<_>>()?;
+            attributes.push(("__annotations__".into(), self.new_namespace(annotations)?));
+        }
+        let class = self.new_class(code.name.clone(), &bases, attributes)?;
+        *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
+        self.init_subclass(class)
+    }
+
+    /// `type(name, bases, namespace)`.
+    pub(super) fn dynamic_class(
+        &mut self,
+        name: Value,
+        bases: Value,
+        namespace: Value,
+    ) -> Result<Value> {
+        let (name, bases) = (self.identifier("type", name)?, self.items(bases)?);
+        let class = self.new_class(name, &bases, Attributes::new())?;
+        for (name, value) in self.mapping_entries(namespace)? {
+            self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
+        }
+        self.init_subclass(class)
+    }
+
+    /// Bases must have no common ancestor. Then Python's order of resolution is one after the other.
+    fn new_class(
+        &mut self,
+        name: Arc<str>,
+        bases: &[Value],
+        attributes: Attributes,
+    ) -> Result<Handle> {
+        use Builtin::{Dict, Float, Int, List, Set, Str, Tuple};
+        let mut class = Class { name, ancestors: Vec::new(), native: Builtin::Object, attributes };
+        for &base in bases {
+            let Some(native) = self.native_type(base) else {
+                return self.type_error("class", base);
+            };
+            if native != Builtin::Object {
+                if class.native != Builtin::Object
+                    || ![Dict, Float, Int, List, Set, Str, Tuple].contains(&native)
+                {
+                    return Err(
+                        unsupported(&format!("class {}({})", class.name, native.name())).into()
+                    );
+                }
+                class.native = native;
+            }
+            for ancestor in self.mro(base).filter_map(Value::as_handle) {
+                if class.ancestors.contains(&ancestor) {
+                    return Err(unsupported("diamond inheritance").into());
+                }
+                class.ancestors.push(ancestor);
+            }
+            if class.ancestors.len() > ANCESTORS_MAX {
+                return Err(Problem::TooDeep.into());
+            }
+        }
+        Ok(self.heap.add(Object::Class(Box::new(class))))
+    }
+
+    fn init_subclass(&mut self, handle: Handle) -> Result<Value> {
+        let class = Value::Object(handle);
+        if self.own_attribute(class, "__eq__").is_some()
+            && self.own_attribute(class, "__hash__").is_none()
+        {
+            self.set_field(handle, "__hash__", Value::None);
+        }
+        if let Some(hook) = self.lookup_after(handle, class, "__init_subclass__") {
+            let hook = self.bind(hook, class, "__init_subclass__")?;
+            self.call(hook, Vec::new(), Keywords::new())?;
+        }
+        Ok(class)
+    }
+
+    /// An instance without attributes. `plain` must have the built-in type that the class extends.
+    pub(super) fn new_instance(&mut self, class: Value, plain: Option<Value>) -> Result<Value> {
+        let found = plain.map_or("object", |plain| self.type_name(plain));
+        if self.native_type(class).map(Builtin::name) != Some(found)
+            || plain.is_some() == (found == "object")
+        {
+            return raise(
+                "TypeError",
+                &format!("cannot create {} from {found}", self.preview(class)),
+            );
+        }
+        Ok(match (class.as_handle(), plain) {
+            (None, Some(plain)) => plain,
+            (class, _) => {
+                self.add(Object::Instance(Instance { class, plain, attributes: Vec::new() }))
+            }
+        })
+    }
+
+    /// Calls a class.
+    pub(super) fn instantiate(
+        &mut self,
+        class: Handle,
+        mut args: Vec<Value>,
+        keywords: Keywords,
+    ) -> Result<Value> {
+        let class = Value::Object(class);
+        let native = self.native_type(class).filter(|&native| native != Builtin::Object);
+        let find =
+            |name| self.lookup(class, name).or_else(|| self.library_method(native?.name(), name));
+        let (new, init) = (find("__new__"), find("__init__"));
+        self.spend(1 + (args.len() + keywords.len()) / 8)?;
+        if new.is_none() && init.is_none() {
+            let name = self.defined_name(class).unwrap_or_default();
+            Self::check_arity(name, &args, 0)?;
+            Self::no_keywords(name, &keywords)?;
+        }
+        args.insert(0, class);
+        let instance = match new {
+            Some(new) => self.call(new, args.clone(), keywords.clone())?,
+            None => self.new_instance(class, None)?,
+        };
+        if let Some(init) = self.special(instance, "__init__").or(init)
+            && self.is_instance(instance, class)?
+        {
+            args[0] = instance;
+            if self.call(init, args, keywords)? != Value::None {
+                return raise("TypeError", "__init__() should return None");
+            }
+        }
+        Ok(instance)
+    }
+}

@@ -1,0 +1,127 @@
+//! `raise` and `try`. An error of the interpreter gets an exception object only when a handler looks
+//! at it. Limits, missing features and the host's rules pass through `except` and `finally`.
+
+use super::{Evaluator, Flow};
+use crate::ast::{Except, Expression, ExpressionKind, Try};
+use crate::error::{Error, Problem, Result, raise};
+use crate::heap::Handle;
+use crate::library;
+use crate::value::Value;
+
+/// The most characters of an exception's message that the host gets.
+const MESSAGE_MAX: usize = 500;
+
+impl Evaluator<'_> {
+    pub(super) fn key_error(&mut self, key: Value) -> Box<Error> {
+        let mut error: Box<Error> = Problem::NoKey { key: self.preview(key) }.into();
+        error.argument = Some(key);
+        error
+    }
+
+    pub(super) fn raise_statement(&mut self, parts: &[Expression], frame: Handle) -> Result<()> {
+        let parts = self.eval_all(parts, frame)?;
+        let Some(&(mut exception)) = parts.first() else {
+            return match self.handling.last() {
+                Some(error) => Err(error.clone().into()),
+                None => raise("RuntimeError", "No active exception to reraise"),
+            };
+        };
+        if self.class(exception).is_some() {
+            exception = self.call(exception, Vec::new(), Vec::new())?;
+        }
+        if !self.is_instance(exception, library::builtin("BaseException"))? {
+            return raise("TypeError", "exceptions must derive from BaseException");
+        }
+        if let Some(&cause) = parts.get(1) {
+            self.store_attribute(exception, &"__cause__".into(), cause)?;
+        }
+        // `finish` adds the message, because `__str__` must not run for an exception that is caught.
+        let mut error: Box<Error> =
+            Problem::Exception { name: self.class_name(exception), message: String::new() }.into();
+        error.exception = Some(exception);
+        Err(error)
+    }
+
+    pub(super) fn try_statement(&mut self, statement: &Try, frame: Handle) -> Result<Flow> {
+        let result = match self.block(&statement.body, frame) {
+            Ok(Flow::Next) => self.block(&statement.orelse, frame),
+            Err(error) => self.handle(error, &statement.handlers, frame),
+            jump => jump,
+        };
+        if result.as_ref().is_err_and(|error| error.problem.catchable().is_none()) {
+            return result;
+        }
+        match self.block(&statement.finally, frame)? {
+            Flow::Next => result,
+            jump => Ok(jump),
+        }
+    }
+
+    fn handle(
+        &mut self,
+        mut error: Box<Error>,
+        handlers: &[Except],
+        frame: Handle,
+    ) -> Result<Flow> {
+        let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
+        for Except { class, target, body } in handlers {
+            if let Some(class) = class {
+                self.spend(1)?;
+                let class = self.eval(class, frame)?;
+                if !self.is_instance(exception, class)? {
+                    continue;
+                }
+            }
+            if let Some(target) = target {
+                self.assign(target, exception, frame)?;
+            }
+            self.handling.push(*error);
+            let result = self.block(body, frame);
+            self.handling.pop();
+            if let Some(Expression { kind: ExpressionKind::Name(_, binding), .. }) = target {
+                *self.variable(*binding, frame) = None;
+            }
+            return result;
+        }
+        Err(error)
+    }
+
+    /// The exception object of an error; `None` if the error cannot be caught.
+    fn exception_of(&mut self, error: &mut Error) -> Result<Option<Value>> {
+        if error.exception.is_none()
+            && let Some((class, message)) = error.problem.catchable()
+        {
+            let argument = match error.argument {
+                None if !message.is_empty() => Some(self.new_str(message)?),
+                argument => argument,
+            };
+            error.exception = Some(self.call_library(class, argument.as_slice())?);
+        }
+        Ok(error.exception)
+    }
+
+    /// Turns an exception of a built-in class into `None`.
+    pub(super) fn suppress<T>(&mut self, class: &str, result: Result<T>) -> Result<Option<T>> {
+        result.map(Some).or_else(|mut error| match self.exception_of(&mut error)? {
+            Some(exception) if self.is_instance(exception, library::builtin(class))? => Ok(None),
+            _ => Err(error),
+        })
+    }
+
+    /// Ends a call from the host: completes an uncaught error, and prints an unfinished line.
+    pub(crate) fn finish<T>(&mut self, mut result: Result<T>) -> Result<T> {
+        if let Err(error) = &mut result {
+            error.unwind("<module>");
+            if let (Some(exception), Problem::Exception { message, .. }) =
+                (error.exception.take(), &mut error.problem)
+            {
+                *message =
+                    self.str(exception).unwrap_or_default().chars().take(MESSAGE_MAX).collect();
+            }
+        }
+        if !self.output.is_empty() {
+            self.host.print(&std::mem::take(&mut self.output))?;
+        }
+        result
+    }
+}

@@ -1,0 +1,112 @@
+//! The functions with which the library does what Python alone cannot. Their arguments may come from
+//! a program, so they are checked.
+
+use super::Evaluator;
+use crate::error::{Result, unsupported};
+use crate::heap::{Handle, Instance, Object};
+use crate::value::{Builtin, Value};
+use sha2::{Digest, Sha256};
+
+impl Evaluator<'_> {
+    pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
+        match (function, args) {
+            (Builtin::Attributes, &[of]) => self.new_namespace(self.own_attributes(of).to_vec()),
+            (Builtin::Bind, &[function, receiver]) => {
+                Ok(self.add(Object::BoundMethod(receiver, function)))
+            }
+            (Builtin::Clone, &[value]) => self.shallow_copy(value),
+            (Builtin::Identity, &[value]) => Ok(self
+                .mutable_handle(value)
+                .map_or(Value::None, |handle| Value::Int(handle.index() as i64))),
+            (Builtin::Libm, &[name, Value::Float(x)]) => {
+                Ok(Value::Float(libm_function(&self.str(name)?)(x)))
+            }
+            (Builtin::New, &[class, ref plain @ ..]) => {
+                self.new_instance(class, plain.first().copied())
+            }
+            (Builtin::Plain, &[value]) => Ok(self.plain(value)),
+            (Builtin::Random, &[Value::Int(state)]) => Ok(random_bits(split_mix(state))),
+            (Builtin::Random, []) => match self.seed {
+                Some(state) => {
+                    *state = state.wrapping_add(1);
+                    Ok(random_bits(split_mix(*state)))
+                }
+                None => Ok(random_bits(self.host.random()?)),
+            },
+            (Builtin::Seed, &[state]) => {
+                *self.seed = state.as_int();
+                Ok(Value::None)
+            }
+            (Builtin::Select, &[of, names]) => {
+                let mut values = self.items(names)?;
+                for value in &mut values {
+                    *value = self.attribute(of, &self.identifier("getattr", *value)?)?;
+                }
+                Ok(self.add(Object::Tuple(values)))
+            }
+            (Builtin::Sha256, &[text]) => {
+                let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
+                self.new_str(format!("{:x}", Sha256::digest(bytes)))
+            }
+            (Builtin::Store, &[of, name, value]) => self
+                .store_attribute(of, &self.identifier("setattr", name)?, value)
+                .map(|()| Value::None),
+            (Builtin::Unsupported, &[feature]) => Err(unsupported(&self.str(feature)?).into()),
+            (Builtin::Utf8, &[text]) => {
+                let bytes: String = self.str(text)?.bytes().map(char::from).collect();
+                self.new_str(bytes)
+            }
+            _ => self.type_error(function.name(), args.last().copied().unwrap_or(Value::None)),
+        }
+    }
+
+    /// The handle of a value that can change.
+    fn mutable_handle(&self, value: Value) -> Option<Handle> {
+        let mutable = matches!(
+            self.object(value)?,
+            Object::List(_)
+                | Object::Dict(_)
+                | Object::Set(_)
+                | Object::Record(..)
+                | Object::Instance(_)
+        );
+        value.as_handle().filter(|&handle| mutable && !self.heap.is_frozen(handle))
+    }
+
+    fn shallow_copy(&mut self, value: Value) -> Result<Value> {
+        let Some(handle) = self.mutable_handle(value) else { return Ok(value) };
+        self.spend(self.length(value).unwrap_or(0) as usize + self.own_attributes(value).len())?;
+        let mut copy = self.heap.get(handle).clone();
+        if let Object::Instance(Instance { plain: Some(plain), .. }) = &mut copy {
+            *plain = self.shallow_copy(*plain)?;
+        }
+        Ok(self.add(copy))
+    }
+}
+
+/// These give the same bits on every machine.
+fn libm_function(name: &str) -> fn(f64) -> f64 {
+    match name {
+        "cos" => libm::cos,
+        "exp" => libm::exp,
+        "log" => libm::log,
+        "log10" => libm::log10,
+        "log2" => libm::log2,
+        "sin" => libm::sin,
+        "sqrt" => libm::sqrt,
+        _ => unreachable!("math.py asks for no other"),
+    }
+}
+
+/// As many bits as a float has.
+fn random_bits(bits: u64) -> Value {
+    Value::Int((bits >> 11) as i64)
+}
+
+/// The output of `SplitMix64` at an index (Steele, Lea and Flood, 2014).
+fn split_mix(index: i64) -> u64 {
+    let bits = (index as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    let bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    bits ^ (bits >> 31)
+}

@@ -1,0 +1,97 @@
+//! The standard library, which is written in Python.
+//!
+//! A module is parsed and run once in a process, when it is first needed. Its objects are then
+//! frozen and shared by all machines. So an import takes none of a machine's steps or memory, and a
+//! module has no mutable state. Names that begin with `_` are private to the library.
+
+use crate::ast::Program;
+use crate::error::{Problem, Result, unsupported};
+use crate::heap::{Handle, Object};
+use crate::machine::Machine;
+use crate::value::Value;
+use std::sync::{Arc, OnceLock};
+
+macro_rules! sources {
+    ($($name:literal)+) => { &[$(($name, include_str!(concat!("library/", $name, ".py")))),+] };
+}
+
+const SOURCES: &[(&str, &str)] = sources! {
+    "builtins" "collections" "abc" "copy" "dataclasses" "enum" "functools" "hashlib" "itertools"
+    "math" "operator" "random" "statistics" "string" "typing"
+};
+
+static PROGRAMS: [OnceLock<Arc<Program>>; SOURCES.len()] = [const { OnceLock::new() }; _];
+static OBJECTS: [OnceLock<(Vec<Object>, Handle)>; SOURCES.len()] = [const { OnceLock::new() }; _];
+
+/// The user's program, or a module of the library.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Module(pub(crate) u8);
+
+impl Module {
+    pub(crate) const MAIN: Self = Self(0);
+    pub(crate) const BUILTINS: Self = Self(1);
+    pub(crate) const COLLECTIONS: Self = Self(2);
+
+    /// The module that `import name` means.
+    pub(crate) fn named(name: &str) -> Result<Self> {
+        let mut names: Vec<_> = SOURCES[1..].iter().map(|source| source.0).collect();
+        if let Some(index) = names.iter().position(|&known| known == name) {
+            return Ok(Self(index as u8 + 2));
+        }
+        names.sort_unstable();
+        Err(Problem::UnknownModule { name: name.into(), known: names.join(", ") }.into())
+    }
+
+    fn index(self) -> usize {
+        usize::from(self.0) - 1
+    }
+
+    pub(crate) fn name(self) -> &'static str {
+        SOURCES[self.index()].0
+    }
+
+    pub(crate) fn program(self) -> &'static Arc<Program> {
+        PROGRAMS[self.index()].get_or_init(|| {
+            Program::parse_module(SOURCES[self.index()].1, self)
+                .expect("the library is valid")
+                .into()
+        })
+    }
+
+    /// Its objects, and the frame of its global variables.
+    pub(crate) fn frozen(self) -> &'static (Vec<Object>, Handle) {
+        OBJECTS[self.index()]
+            .get_or_init(|| Machine::freeze(self.program()).expect("the library is valid"))
+    }
+
+    pub(crate) fn public_names(self) -> impl Iterator<Item = &'static Arc<str>> {
+        self.program().globals().iter().filter(|name| !is_private(name))
+    }
+
+    pub(crate) fn slot(self, name: &str) -> Option<usize> {
+        self.program().globals().iter().position(|known| **known == *name)
+    }
+
+    /// The slot of a name that the code of `importer` asks for.
+    pub(crate) fn export(self, name: &str, importer: Self) -> Result<usize> {
+        let slot = self.slot(name).filter(|_| importer != Self::MAIN || !is_private(name));
+        slot.ok_or_else(|| unsupported(&format!("{}.{name}", self.name())).into())
+    }
+
+    pub(crate) fn value(self, slot: usize) -> Value {
+        let (objects, globals) = self.frozen();
+        let Object::Frame(slots, _) = &objects[globals.index()] else {
+            unreachable!("variables are in frames")
+        };
+        slots[slot].expect("a module assigns all its variables")
+    }
+}
+
+pub(crate) fn is_private(name: &str) -> bool {
+    name.starts_with('_') && !name.ends_with("__")
+}
+
+/// A definition of `builtins.py` that the evaluator relies on.
+pub(crate) fn builtin(name: &str) -> Value {
+    Module::BUILTINS.value(Module::BUILTINS.slot(name).expect(name))
+}

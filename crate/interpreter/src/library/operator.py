@@ -1,0 +1,22 @@
+# The common parts of operator.
+
+def add(a, b): return a + b
+def sub(a, b): return a - b
+def mul(a, b): return a * b
+def and_(a, b): return a & b
+def or_(a, b): return a | b
+def xor(a, b): return a ^ b
+
+
+def _getter(get, keys):
+    return lambda x: get(x, keys[0]) if len(keys) == 1 else tuple(get(x, key) for key in keys)
+
+
+def _follow(x, path):
+    for name in path.split('.'):
+        x = getattr(x, name)
+    return x
+
+
+def itemgetter(*keys): return _getter(lambda x, key: x[key], keys)
+def attrgetter(*paths): return _getter(_follow, paths)

@@ -1,0 +1,51 @@
+# The common parts of statistics.
+
+from collections import Counter as _Counter
+from math import _exact, fsum as _fsum, sqrt as _sqrt
+
+
+class StatisticsError(ValueError): pass
+
+
+def _points(data, least=1):
+    if len(data := list(data)) < least:
+        raise StatisticsError(f'at least {least} data points are required')
+    return data
+
+
+# The result is an integer if it can be and all data are.
+def _divide(a, b, data):
+    return a // b if a % b == 0 and all(isinstance(x, int) for x in data) else a / b
+
+
+def _variance(data, lost):
+    integers, scale = _exact(data := _points(data, 1 + lost))
+    n = len(data)
+    spread = n * sum(x * x for x in integers) - sum(integers) ** 2
+    return _divide(spread, n * (n - lost) * scale * scale, data)
+
+
+def mean(data):
+    integers, scale = _exact(data := _points(data))
+    return _divide(sum(integers), scale * len(data), data)
+
+
+def median(data):
+    data = sorted(_points(data))
+    middle = len(data) // 2
+    return data[middle] if len(data) % 2 else (data[middle - 1] + data[middle]) / 2
+
+
+def multimode(data):
+    counts = _Counter(iter(data)).most_common()
+    return [value for value, count in counts if count == counts[0][1]]
+
+
+def fmean(data): return _fsum(data := _points(data)) / len(data)
+def median_low(data): return sorted(data := _points(data))[(len(data) - 1) // 2]
+def median_high(data): return sorted(data := _points(data))[len(data) // 2]
+def mode(data): return multimode(_points(data))[0]
+def variance(data): return _variance(data, 1)
+def pvariance(data): return _variance(data, 0)
+def stdev(data): return _sqrt(variance(data))
+def pstdev(data): return _sqrt(pvariance(data))
