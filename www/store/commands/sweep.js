@@ -78,9 +78,9 @@ export function hasResults(state) {
 export const caseText = (scenario, cell) => withParams(sharedBy(scenario), cell);
 
 /** @param {Description | null} description
- * @param {Pick<Valid, 'algorithm' | 'traits'> | null | undefined} valid
- * @returns {string[]} the algorithms that can decide after this scenario; a reader's program only
- * if the scenario has one */
+ * @param {Valid | null | undefined} valid
+ * @returns {string[]} the algorithms that can decide after this scenario; a program only if the
+ * scenario uses it */
 export function methodsOf(description, valid) {
   if (!description || !valid) return [];
   const then = description.params.find(

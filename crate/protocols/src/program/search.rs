@@ -154,7 +154,7 @@ fn harm(scenario: &Scenario, report: &Report, goal: Goal) -> Option<u32> {
 fn apart(scenario: &Scenario, report: &Report) -> u32 {
     let decisions: Vec<Option<&str>> =
         deciders(scenario).map(|node| report.decisions[node as usize].as_deref()).collect();
-    let same = |one: &Option<&str>| decisions.iter().filter(|other| *other == one).count();
+    let same = |one: &Option<_>| decisions.iter().filter(|other| *other == one).count();
     let most = decisions.iter().filter(|one| one.is_some()).map(same).max().unwrap_or(0);
     (decisions.len() - most) as u32
 }

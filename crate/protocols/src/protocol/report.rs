@@ -298,9 +298,9 @@ fn nodes(
     decisions: &[Option<Value>],
     names: &[ValueName],
 ) -> Vec<NodeReport> {
-    let named =
+    let entry =
         |(value, count): (Value, u32)| Some((names.get(usize::from(value.0))?.clone(), count));
-    let heard = |id: usize| trace.tally().heard_by(id as NodeId).filter_map(named).collect();
+    let heard = |id: usize| trace.tally().heard_by(id as NodeId).filter_map(entry).collect();
     let node = |id: usize| NodeReport {
         id: id as NodeId,
         loyal: scenario.is_honest(id as NodeId),

@@ -1,5 +1,5 @@
-// The skin of networks: nodes are discs. A message is a flag with its value, a tag with its kind, a
-// row of symbols for several items, or a square for a block.
+// The skin of networks: nodes are discs. A message is a flag with its value, a tag with its kind or
+// literal, a row of symbols for several items, or a square for a block.
 
 import { flag, glyph, mask } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -8,7 +8,7 @@ import { messageLabel, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { programKindOf } from '../../../trace/fields.js';
 import { carriedBy } from '../../../trace/message-types.js';
-import { valueName } from '../../../trace/votes.js';
+import { literalOf, valueName } from '../../../trace/votes.js';
 import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
@@ -49,14 +49,14 @@ export const dots = {
 const flagScale = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
 
 /** @param {Scene} scene @param {DotLayout} layout @param {Message} message @returns {Box} */
-function messageBox({ trace }, layout, { id, x, y, content }) {
+function messageBox({ trace }, layout, { id, x, y, content, value }) {
   if (content === 'block') return boxAround({ x, y }, 4.5);
   if (content === 'items') {
     const { length } = carriedBy(trace, id);
     const box = boxAround({ x, y }, 4.5 + 4.5 * Math.min(ITEMS_MAX, length), 4.5);
     return length > ITEMS_MAX ? { ...box, width: box.width + 16 } : box;
   }
-  if (programKindOf(trace, id)) {
+  if (programKindOf(trace, id) || literalOf(value)) {
     const width = textWidth(messageLabel(trace, id), TEXT_SIZE, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
     return { x: left, y: y - 14, width, height: 17 };
@@ -73,7 +73,7 @@ function drawMessage(pen, frame, message, box) {
     pen.ellipse(center, box.y + box.height / 2, box.width / 2 + 10, 17).paint('halo');
   if (content === 'block') pen.group({ x, y }, () => drawBlock(pen));
   else if (content === 'items') pen.group({ x, y }, () => drawItems(pen, frame, id));
-  else if (programKindOf(frame.trace, id)) {
+  else if (programKindOf(frame.trace, id) || literalOf(value)) {
     for (const style of ['flag-rim', `flag.${value}`, ...(isLie ? ['flag-lie'] : [])]) {
       pen.rect(box.x, box.y, box.width, box.height).paint(style);
     }
