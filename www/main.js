@@ -1,25 +1,25 @@
 // Where the page begins, whether it has many files or, as embed.html, one. While the engine starts,
 // it loads the sentences of the reader's language, and then the page, whose modules need them.
 
-import { containedCore, startEngine } from './worker/index.js';
+import { inlinedCore, startEngine } from './worker/index.js';
 import { setLanguage } from './i18n/index.js';
 import { applyLanguage, languageOf, translateMarkup } from './i18n/preference.js';
 import { scriptPolicy } from './platform/browser.js';
 
-/** Not at the top level: files that share code with this one would wait for it for ever. */
-async function open() {
+/** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
+async function main() {
   const policy = scriptPolicy(window);
   const engine = startEngine(window, policy);
   const { searchParams } = new URL(window.location.href);
   /** A page in a frame shows what its author chose. */
-  const framed = containedCore(document) !== null || searchParams.has('controls');
-  const request = framed ? (await import('./embed/request.js')).readRequest(window) : null;
+  const isEmbedded = inlinedCore(document) !== null || searchParams.has('controls');
+  const request = isEmbedded ? (await import('./embed/request.js')).readRequest(window) : null;
   const query = request?.query ?? searchParams;
   const language = languageOf(window, query);
   await setLanguage(language);
   applyLanguage(window, language, query);
   translateMarkup(document);
-  if (request) (await import('./embed/page.js')).open(engine, request);
-  else (await import('./app/site.js')).open(engine, policy);
+  if (request) (await import('./embed/page.js')).startEmbed(engine, request);
+  else (await import('./app/site.js')).startSite(engine, policy);
 }
-open();
+main();

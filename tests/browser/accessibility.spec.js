@@ -13,7 +13,7 @@ async function open(page, address) {
   await page.goto(address);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   // The keyboard shortcuts start last, after the area for dropped files.
-  await expect.poll(() => page.evaluate(() => document.body.dataset.whole)).toBe('');
+  await expect.poll(() => page.evaluate(() => document.body.dataset.mounted)).toBe('');
 }
 
 /** @param {Page} page */

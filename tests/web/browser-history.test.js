@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { followState } from '../../www/app/browser-history.js';
+import { syncHistory } from '../../www/app/browser-history.js';
 import { LINK_MAX } from '../../www/store/link.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 
 /** @import { Entry } from '../../www/app/browser-history.js' */
@@ -13,7 +13,12 @@ import { createStore } from '../../www/store/store.js';
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
-const READY = { ...START, phase: /** @type {const} */ ('ready'), scenario: TEXT, ticks: 90 };
+const READY = {
+  ...INITIAL_STATE,
+  phase: /** @type {const} */ ('ready'),
+  scenario: TEXT,
+  ticks: 90,
+};
 
 /** A page with a recorded address. @returns what it wrote, and its timers, which the test fires */
 function watched() {
@@ -35,7 +40,7 @@ function watched() {
     },
   };
   const store = createStore(reduce, READY, (notify) => notify());
-  followState(store, place);
+  syncHistory(store, place);
   const seek = (/** @type {number} */ t) => store.dispatch({ type: 'seek', t });
   return { store, written, timers, place, seek, ring: () => timers.shift()?.() };
 }
@@ -79,7 +84,7 @@ test('while the playhead moves, the address is written late, but it is written',
 function open(store, scenario, from) {
   store.dispatch({ type: 'open', text: scenario, from });
   const preview = /** @type {any} */ ({ valid: null });
-  store.dispatch({ type: 'read', preview, scenario, notices: [], matchesLink: true });
+  store.dispatch({ type: 'parsed', preview, scenario, notices: [], matchesLink: true });
 }
 
 test('opening a scenario first writes the last moment of the old one, then adds an entry', () => {

@@ -69,7 +69,7 @@ test('results are shown only beside the scenario and the behaviour that they are
   assert.ok(!shown(`${PROGRAM}&promise=sender`) && !shown(PROGRAM.replace('equivocate', 'flip')));
   const chosen = storeAt(PROGRAM, 0, { sweep: { ...NO_SWEEP, adv: 'same' } }).state();
   const reopened = reduce(chosen, {
-    type: 'read',
+    type: 'parsed',
     preview: parse(PROGRAM),
     scenario: PROGRAM,
     notices: [],

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { questionOf } from '../../www/ui/why.js';
 import { plainText } from '../../www/ui/values.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { absent, decode } from '../../www/trace/decode.js';
 import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
@@ -124,7 +124,7 @@ test('a question stays while something else is selected, and ends when nothing i
     { type: 'select', target: { kind: 'node', id: 3 } },
     { type: 'why', row: 40 },
   ];
-  const state = /** @type {any[]} */ (asked).reduce(reduce, START);
+  const state = /** @type {any[]} */ (asked).reduce(reduce, INITIAL_STATE);
   assert.equal(state.why, 40);
   const other = reduce(state, { type: 'select', target: { kind: 'message', id: 2 } });
   assert.equal(other.why, 40);

@@ -3,10 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createFrame } from '../../www/app/animation-frame.js';
+import { createScheduler } from '../../www/app/animation-frame.js';
 import { startPlayer } from '../../www/app/player.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { rateCounter, PER_SECOND } from '../../www/embed/port.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
@@ -26,13 +26,13 @@ function playing(savePower, reducedMotion) {
   const frames = [];
   const store = createStore(
     reduce,
-    { ...START, phase: 'ready', ticks: trace.header.ticks, savePower },
+    { ...INITIAL_STATE, phase: 'ready', ticks: trace.header.ticks, savePower },
     (notify) => notify(),
   );
-  store.attach({ trace, index: indexTrace(trace), report });
+  store.setRun({ trace, index: indexTrace(trace), report });
   startPlayer(
     store,
-    createFrame((callback) => frames.push(callback)),
+    createScheduler((callback) => frames.push(callback)),
     () => reducedMotion,
   );
   store.dispatch({ type: 'play', on: true });
@@ -70,14 +70,14 @@ test('while it plays, at most one sentence in a second and a half is read aloud'
   const region = { textContent: '' };
   /** @type {[() => void, number][]} */
   const timers = [];
-  const say = createAnnouncer(region, (task, ms) => timers.push([task, ms]));
-  for (const text of ['one', 'two', 'three']) say(text);
+  const announce = createAnnouncer(region, (task, ms) => timers.push([task, ms]));
+  for (const text of ['one', 'two', 'three']) announce(text);
   assert.deepEqual([region.textContent, timers.length, timers[0][1]], ['one', 1, READING_MS]);
   timers[0][0]();
   assert.deepEqual([region.textContent, timers.length], ['three', 2]);
   timers[1][0]();
   assert.equal(timers.length, 2, 'nothing new is nothing to say');
-  say('four');
+  announce('four');
   assert.equal(region.textContent, 'four');
 });
 

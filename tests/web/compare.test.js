@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { has } from '../../www/i18n/index.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { firstDifference, inboxes } from '../../www/trace/compare.js';
 import { decode } from '../../www/trace/decode.js';
 import { withParams } from '../../www/trace/scenario.js';
@@ -125,7 +125,7 @@ test('runs that differ only in their rule are told apart, even if their rows are
 
 test('two runs share the longer clock, and a new run ends the comparison', () => {
   const ready = reduce(
-    { ...START, phase: 'running' },
+    { ...INITIAL_STATE, phase: 'running' },
     { type: 'ready', ticks: 100, n: 4, bad: [], at: 60 },
   );
   const both = reduce(ready, { type: 'compare', change: { phase: 'ready' }, ticks: 140 });
@@ -137,7 +137,7 @@ test('two runs share the longer clock, and a new run ends the comparison', () =>
   });
   assert.deepEqual([alone.ticks, alone.t], [100, 100]);
   const next = reduce(both, {
-    type: 'read',
+    type: 'parsed',
     preview: parse('v=1&alg=om&n=4'),
     scenario: 'x',
     notices: [],

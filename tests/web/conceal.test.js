@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hiddenRun } from '../../www/trace/run.js';
+import { concealedRun } from '../../www/trace/run.js';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { viewNamed } from '../../www/views/index.js';
@@ -35,7 +35,7 @@ function hiding(store, bad) {
     traitors: bad,
     verdicts: bad === state.bad ? trace.header.verdicts : [],
   };
-  const run = hiddenRun({
+  const run = concealedRun({
     ...known,
     trace: { ...trace, header },
     report: {

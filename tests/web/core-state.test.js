@@ -9,7 +9,7 @@ import { rowToNarrate } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { itemName } from '../../www/ui/names.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { decode } from '../../www/trace/decode.js';
 import { tableModel } from '../../www/views/table/model.js';
 import { answers, run as compute } from './core.js';
@@ -88,7 +88,7 @@ function heldByCore(text, t) {
 /** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
  * @param {Items} items */
 function compareTable(known, t, core, items) {
-  const model = tableModel(known, t, START.table, { columns: Infinity, rows: Infinity });
+  const model = tableModel(known, t, INITIAL_STATE.table, { columns: Infinity, rows: Infinity });
   model.heads.forEach(({ item, made }, column) => {
     if (!made) return;
     const inputs = core.get(itemName([], item)) ?? new Array(items.peers).fill(null);

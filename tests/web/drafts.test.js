@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programOf, START } from '../../www/store/state.js';
+import { programOf, INITIAL_STATE } from '../../www/store/state.js';
 import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
 import { createEditProgram } from '../../www/store/commands/edit-program.js';
@@ -25,7 +25,7 @@ const engine = /** @type {any} */ ({
 
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
-  const store = createStore(reduce, START, queueMicrotask);
+  const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
   const { openRun } = createOpenRun(store, engine, () => {});
   const commands = createEditProgram(store, engine, openRun, createDocuments(tab).python);
   await openRun(link, { from: 'link' });
@@ -96,7 +96,7 @@ test('a full storage keeps the version before, and takes the new one when there 
 
 test('the preview of a lesson does not close the list of drafts', () => {
   const editing = reduce(
-    { ...START, dialog: 'drafts' },
+    { ...INITIAL_STATE, dialog: 'drafts' },
     { type: 'lesson', change: { editing: true } },
   );
   assert.equal(reduce(editing, { type: 'open', from: 'lesson', text: RUN }).dialog, 'drafts');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createEditDraft } from '../../www/store/commands/edit-draft.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { formFor } from '../../www/ui/settings.js';
 import { describe, parse } from './core.js';
@@ -27,7 +27,7 @@ function page() {
         answers.push(() => resolve(parse(text)));
       }),
   });
-  const store = createStore(reduce, START, () => {});
+  const store = createStore(reduce, INITIAL_STATE, () => {});
   const openRun = async (/** @type {string} */ text, how = {}) => {
     ran.push(text);
     store.dispatch({ type: 'open', from: 'settings', ...how, text });
@@ -80,13 +80,13 @@ test('a random seed that arrives late does not replace a typed seed', async () =
   ]) {
     const { store, editDraft } = page();
     store.dispatch({
-      type: 'read',
+      type: 'parsed',
       preview: parse(TEXT),
       scenario: TEXT,
       notices: [],
       matchesLink: true,
     });
-    store.dispatch({ type: 'described', description: describe() });
+    store.dispatch({ type: 'descriptionLoaded', description: describe() });
     const commands = /** @type {any} */ ({ editDraft, randomSeed: async () => '7' });
     const form = formFor(store.state(), store, commands);
     const rolled = form.rollSeed();

@@ -9,7 +9,7 @@ import { BYTES_MAX, rateCounter, estimateSize } from '../../www/embed/port.js';
 import { loopSection } from '../../www/embed/playback.js';
 import { snippet } from '../../www/ui/embed-snippet.js';
 import { reduce } from '../../www/store/reducer.js';
-import { hasPart, START } from '../../www/store/state.js';
+import { hasPart, INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { viewsOf } from '../../www/views/index.js';
 
@@ -137,18 +137,21 @@ test('messages are counted for each second', () => {
 
 test('a locked seed stays the same when a scenario is typed', () => {
   const lock = withSeedLocked(reduce);
-  const state = { ...START, scenario: 'v=1&alg=om&n=4&seed=9' };
+  const state = { ...INITIAL_STATE, scenario: 'v=1&alg=om&n=4&seed=9' };
   /** @type {import('../../www/store/state.js').Action} */
   const typed = { type: 'draft', text: 'v=1&alg=om&n=5&seed=77', autoRun: true, editedField: null };
   assert.equal(lock(state, typed).draft, 'v=1&alg=om&n=5&seed=9');
-  assert.equal(lock({ ...START, scenario: 'v=1&alg=om&n=4' }, typed).draft, 'v=1&alg=om&n=5');
+  assert.equal(
+    lock({ ...INITIAL_STATE, scenario: 'v=1&alg=om&n=4' }, typed).draft,
+    'v=1&alg=om&n=5',
+  );
   const other = lock(state, { type: 'open', from: 'gallery', text: 'v=1&alg=om&n=7&seed=3' });
   assert.equal(other.opened?.text, 'v=1&alg=om&n=7&seed=3');
 });
 
 test('a dialog, a panel or a tab that a frame does not show cannot be opened', () => {
   const frame = (/** @type {Parameters<typeof hiddenParts>} */ ...asked) => ({
-    ...START,
+    ...INITIAL_STATE,
     hiddenParts: hiddenParts(...asked),
   });
   const basic = frame('basic', 'stage', true);
@@ -178,9 +181,13 @@ test('with few controls another view takes the place of the stage', () => {
 test('a passage repeats while it plays, and the reader can still seek', () => {
   /** @type {() => void} */
   let paint = () => {};
-  const store = createStore(reduce, { ...START, phase: 'ready', ticks: 100, t: 10 }, (notify) => {
-    paint = notify;
-  });
+  const store = createStore(
+    reduce,
+    { ...INITIAL_STATE, phase: 'ready', ticks: 100, t: 10 },
+    (notify) => {
+      paint = notify;
+    },
+  );
   loopSection(store, 10, 50);
   store.dispatch({ type: 'play', on: true });
   paint();
@@ -197,7 +204,7 @@ test('a passage repeats while it plays, and the reader can still seek', () => {
 });
 
 test('the embed code has the chosen options, and escapes every text', () => {
-  const chosen = { ...START.embed, theme: 'dark', seedlock: /** @type {const} */ ('on') };
+  const chosen = { ...INITIAL_STATE.embed, theme: 'dark', seedlock: /** @type {const} */ ('on') };
   const text = 'v=1&alg=om&n=4';
   const iframe = snippet(chosen, 'https://example.org/a/', text, '"><script>');
   assert.match(String(iframe), /embed\.html\?controls=basic&amp;theme=dark&amp;seedlock=on#v=1/);

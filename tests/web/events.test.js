@@ -8,7 +8,7 @@ import { plainText } from '../../www/ui/values.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { findEvent } from '../../www/views/events/view.js';
-import { hiddenRun } from '../../www/trace/run.js';
+import { concealedRun } from '../../www/trace/run.js';
 import { run } from './core.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -23,7 +23,7 @@ function runOf(text) {
 const SEVEN = runOf('v=1&alg=om&n=7&t=2&rule=flat');
 /** @param {number} row @param {boolean} hideTraitors */
 const sentence = (row, hideTraitors) =>
-  plainText(eventText(hideTraitors ? hiddenRun(SEVEN) : SEVEN, row));
+  plainText(eventText(hideTraitors ? concealedRun(SEVEN) : SEVEN, row));
 
 test('a search finds the next and the previous event, and continues at the other end', () => {
   const { length } = SEVEN.trace.rows;
@@ -65,7 +65,7 @@ test('a search finds neither hidden texts, nor missing ones, nor the empty text'
   const how = /** @type {const} */ ({ from: 0, step: 1, hideTraitors: true });
   const { length } = SEVEN.trace.rows;
   for (const wanted of ['This is a lie', 'no such words']) {
-    assert.deepEqual(findEvent(hiddenRun(SEVEN), wanted, how), { row: null, searched: length });
+    assert.deepEqual(findEvent(concealedRun(SEVEN), wanted, how), { row: null, searched: length });
   }
   assert.deepEqual(findEvent(SEVEN, '  ', how), { row: null, searched: 0 });
   assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, limit: 10 }), {

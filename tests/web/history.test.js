@@ -14,7 +14,7 @@ import {
 } from '../../www/store/history.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createHistoryCommands } from '../../www/store/commands/history.js';
 import { call } from './core.js';
@@ -86,7 +86,7 @@ test('a history has a limit, and the oldest steps are dropped', () => {
 
 /** A page whose runs are there at once: the reducer and the commands, without an engine. */
 function page() {
-  const store = createStore(reduce, START, () => {});
+  const store = createStore(reduce, INITIAL_STATE, () => {});
   /** @type {OpenRun} */
   async function openRun(text, how = {}) {
     store.dispatch({ type: 'open', from: 'gallery', ...how, text });
@@ -96,7 +96,7 @@ function page() {
       errors: [],
       valid: { algorithm: 'om', scenario, names: [] },
     });
-    store.dispatch({ type: 'read', preview, scenario, notices: [], matchesLink: true });
+    store.dispatch({ type: 'parsed', preview, scenario, notices: [], matchesLink: true });
     store.dispatch({
       type: 'ready',
       n: 4,

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createControl } from '../../www/lessons/control.js';
 import { parseLesson } from '../../www/lessons/parse.js';
@@ -16,7 +16,7 @@ const TEXT = new URL('../../www/lessons/en/three-generals.md', import.meta.url);
 /** An open lesson, whose engine answers when the test says so.
  * @param {(notify: () => void) => void} [schedule] */
 function openLesson(schedule = () => {}) {
-  const store = createStore(reduce, START, schedule);
+  const store = createStore(reduce, INITIAL_STATE, schedule);
   /** @type {(found: { answer: string, scenario: string | null }) => void} */
   let reply = () => {};
   const answered = new Promise((resolve) => {

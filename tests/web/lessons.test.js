@@ -10,7 +10,7 @@ import { sentencesOf } from './fluent.js';
 import { withoutMoment } from '../../www/trace/scenario.js';
 import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { readPresentation } from '../../www/embed/parameters.js';
 import { lessonAddress, lessonIn } from '../../www/store/link.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
@@ -266,7 +266,7 @@ const lessonAt = (name, step) => ({
 
 test('before the reader has guessed, the page shows no more of the run', () => {
   const asking = reduce(
-    { ...START, phase: 'ready', ticks: 9 },
+    { ...INITIAL_STATE, phase: 'ready', ticks: 9 },
     { type: 'lesson', change: { name: 'x', phase: 'asking' } },
   );
   const playing = reduce(asking, { type: 'lesson', change: { phase: 'playing' } });
@@ -282,11 +282,11 @@ test('before the reader has guessed, the page shows no more of the run', () => {
     assert.notEqual(reduce(closed, action), closed, action.type);
   }
   assert.equal(reduce(asking, { type: 'dialog', dialog: 'export' }).dialog, null);
-  assert.deepEqual(closed.hiddenParts, START.hiddenParts);
+  assert.deepEqual(closed.hiddenParts, INITIAL_STATE.hiddenParts);
 });
 
 test('another run on the page closes the lesson', () => {
-  const open = reduce(START, { type: 'lesson', change: { name: 'x' } });
+  const open = reduce(INITIAL_STATE, { type: 'lesson', change: { name: 'x' } });
   const text = 'v=1&alg=om&n=4';
   assert.notEqual(reduce(open, { type: 'open', text, from: 'lesson' }).lesson, null);
   assert.equal(reduce(open, { type: 'open', text, from: 'gallery' }).lesson, null);

@@ -4,11 +4,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LINK_MAX, linkText, linkTo, readLink } from '../../www/store/link.js';
 import { encodeValue, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 
 const TEXT = 'v=1&alg=om&n=7&bad=5.6&title=Six%20%26%20one';
 const PAGE = 'https://host.example/a/path/?theme=dark';
-const READY = { ...START, phase: /** @type {const} */ ('ready'), scenario: TEXT, ticks: 90 };
+const READY = {
+  ...INITIAL_STATE,
+  phase: /** @type {const} */ ('ready'),
+  scenario: TEXT,
+  ticks: 90,
+};
 
 test('the fragment is the scenario; a query can hold it where fragments are lost', () => {
   assert.equal(readLink(`${PAGE}#${TEXT}`).text, TEXT);

@@ -22,7 +22,7 @@ import {
   wantsSample,
   withRandomLies,
 } from '../../www/store/map.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { costCard } from '../../www/ui/cost.js';
 import { programFault } from '../../www/ui/many-runs.js';
 import { drawMap, layOutMap } from '../../www/views/map/diagram.js';
@@ -232,7 +232,7 @@ test('where the flat count decides, settings and map say so and do not judge OM'
   assert.ok(plan);
   assert.equal(plan.down.values[0], '3');
   const cells = cellsOf(plan).map(() => cellOf('alg=om&n=5&t=1&rule=flat', false));
-  const store = storeAt(text, 0, { description, map: { ...START.map, plan, cells } });
+  const store = storeAt(text, 0, { description, map: { ...INITIAL_STATE.map, plan, cells } });
   const commands = /** @type {any} */ ({});
   const settings = markupOf(costCard(parse(text).valid, () => {}));
   assert.ok(settings.includes(t('cost-no-theorem')));
@@ -255,7 +255,7 @@ test('a map of runs names what the faulty do, and cells in which too few are hon
   const shown = (/** @type {number} */ selectedCell) => {
     const store = storeAt(text, 0, {
       description,
-      map: { ...START.map, plan, cells, selectedCell },
+      map: { ...INITIAL_STATE.map, plan, cells, selectedCell },
     });
     const commands = /** @type {any} */ ({});
     return markupOf([tools(store.state(), store, commands), card(store, commands)]);
@@ -310,7 +310,7 @@ test('as a table the map has a line a cell, and as a picture its cells, signs an
   assert.equal(at('scenario')[0], 'v=1&alg=om&n=4&t=1');
 
   const preview = parse('v=1&alg=om&n=4');
-  const state = { ...START, preview, map: { ...START.map, plan, cells } };
+  const state = { ...INITIAL_STATE, preview, map: { ...INITIAL_STATE.map, plan, cells } };
   const made = sceneOf(state, 500, false);
   assert.ok(made);
   const { pen, tree } = svgPen(made.layout.size, LIGHT);

@@ -10,7 +10,7 @@ import { linkTo } from '../../www/store/link.js';
 import { pack, unpack } from '../../www/platform/packed-text.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { createControl, createOpener } from '../../www/lessons/control.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
@@ -33,7 +33,7 @@ const BROKEN = { ...CORE, ask: () => Promise.reject(new Error('No worker.')) };
 
 /** A tab with an open lesson. Its runs never end. */
 async function openTab({ text = TEXT, storage = createStorage(), core = CORE } = {}) {
-  const store = createStore(reduce, START, () => {});
+  const store = createStore(reduce, INITIAL_STATE, () => {});
   /** @type {any} */
   const services = {
     commands: { ...core, openRun: async () => true },

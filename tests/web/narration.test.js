@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { fullName, titleOf } from '../../www/ui/names.js';
 import { plainText } from '../../www/ui/values.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/text-layout.js';
 import { rowToNarrate } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
@@ -26,7 +26,15 @@ function open(text) {
   const run = { trace, index: indexTrace(trace), report };
   const { n, bad, ticks } = trace.header;
   /** @type {State} */
-  const state = { ...START, phase: 'ready', preview: parse(text), n, bad, ticks, scenario: text };
+  const state = {
+    ...INITIAL_STATE,
+    phase: 'ready',
+    preview: parse(text),
+    n,
+    bad,
+    ticks,
+    scenario: text,
+  };
   return { run, state };
 }
 

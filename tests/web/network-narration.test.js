@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { endingOf } from '../../www/views/narration/ending.js';
 import { eventText } from '../../www/ui/events.js';
 import { plainText } from '../../www/ui/values.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { itemResults } from '../../www/views/table/item-results.js';
 import { countItems, heldAt } from '../../www/trace/network-counts.js';
 import { formatPercent, has } from '../../www/i18n/index.js';
@@ -33,14 +33,14 @@ function small() {
 
 /** @param {Run} run @param {number} t @returns {string} the row of verdicts */
 const rowAt = (run, t) =>
-  markupOf(verdicts({ ...START, preview: parse(run.trace.header.scenario), t }, run));
+  markupOf(verdicts({ ...INITIAL_STATE, preview: parse(run.trace.header.scenario), t }, run));
 
 test('before the first message the page says what to look for, and no sentence is empty', () => {
   for (const text of [CRASHES, THEN, LOTTERY]) {
     const run = realIndex(text);
     const { ticks } = run.trace.header;
     /** @type {import('../../www/store/state.js').State} */
-    const state = { ...START, phase: 'ready', preview: parse(text), ticks };
+    const state = { ...INITIAL_STATE, phase: 'ready', preview: parse(text), ticks };
     assert.equal(narrationOf(state, run, 'Look here.').sentence, 'Look here.');
     assert.match(plainText(narrationOf(state, run, null).sentence), /[Ww]atch w/);
     for (let i = 1; i <= 60; i++) {

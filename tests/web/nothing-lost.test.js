@@ -9,7 +9,7 @@ import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/link.
 import { reportOf } from '../../www/ui/notices.js';
 import { qrPath } from '../../www/ui/qr-code.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 
 /** @typedef {import('../../www/store/state.js').Action} Action */
 /** @typedef {import('../../www/store/state.js').State} State */
@@ -22,7 +22,7 @@ const PREVIEW = /** @type {any} */ ({ valid: { algorithm: 'om', names: [] } });
 function opened(state, from, text) {
   const requested = reduce(state, { type: 'open', text, from });
   return reduce(requested, {
-    type: 'read',
+    type: 'parsed',
     preview: PREVIEW,
     scenario: text,
     notices: [],
@@ -34,7 +34,7 @@ function opened(state, from, text) {
 const draft = (text) => ({ type: 'draft', text, autoRun: false, editedField: null });
 
 test('an edited text that never ran is kept when something else is opened', () => {
-  const shown = opened(START, 'link', LINK);
+  const shown = opened(INITIAL_STATE, 'link', LINK);
   const drafted = reduce(shown, draft(`${LINK}&bad=9`));
   for (const from of /** @type {const} */ (['link', 'file', 'gallery'])) {
     const over = opened(drafted, from, 'v=1&alg=om&n=5');
@@ -44,7 +44,7 @@ test('an edited text that never ran is kept when something else is opened', () =
 });
 
 test('an unchanged text is not kept, nor one that the reader restored or discarded', () => {
-  const shown = opened(START, 'link', LINK);
+  const shown = opened(INITIAL_STATE, 'link', LINK);
   assert.equal(opened(shown, 'gallery', 'v=1&alg=om&n=5').unsavedDraft, null);
   const drafted = reduce(shown, draft(`${LINK}&seed=7`));
   const over = opened(drafted, 'gallery', 'v=1&alg=om&n=5');
@@ -54,7 +54,10 @@ test('an unchanged text is not kept, nor one that the reader restored or discard
 });
 
 test('an error report says what failed and how to repeat it, and nothing about the reader', () => {
-  const state = { ...opened(START, 'link', LINK), description: /** @type {any} */ ({ engine: 1 }) };
+  const state = {
+    ...opened(INITIAL_STATE, 'link', LINK),
+    description: /** @type {any} */ ({ engine: 1 }),
+  };
   const notice = { code: 'CRASH', key: null, message: 'It broke.', detail: 'unreachable' };
   assert.equal(
     reportOf(state, notice, 'A browser'),
@@ -64,7 +67,7 @@ test('an error report says what failed and how to repeat it, and nothing about t
 
 test('a link can say how the run is shown, and invalid values are ignored', () => {
   const state = {
-    ...START,
+    ...INITIAL_STATE,
     view: /** @type {const} */ ('graph'),
     followedItem: 3,
     layout: /** @type {const} */ ('race'),
@@ -81,7 +84,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     const { view = 'graph', ...rest } = readViewOptions(`https://host.example/?${query}`);
     assert.deepEqual([view, rest], ['graph', {}]);
   }
-  assert.deepEqual(viewOptionsOf(START), {});
+  assert.deepEqual(viewOptionsOf(INITIAL_STATE), {});
 });
 
 test('a name written from the right does not turn its sentence, and its braces are text', () => {

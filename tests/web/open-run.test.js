@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { describe, parse, run } from './core.js';
 
@@ -21,7 +21,7 @@ const engine = /** @type {any} */ ({
 });
 
 function page() {
-  const store = createStore(reduce, START, () => {});
+  const store = createStore(reduce, INITIAL_STATE, () => {});
   return {
     store,
     ...createOpenRun(store, engine, () => {}),

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { parse, pathMessages } from './core.js';
 import { createQueries } from '../../www/store/commands/queries.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 
 const settle = () =>
@@ -52,7 +52,7 @@ function stage() {
         asked.push({ path, resolve, reject });
       }),
   };
-  const store = createStore(reduce, { ...START, scenario: 'alg=om' }, (notify) => notify());
+  const store = createStore(reduce, { ...INITIAL_STATE, scenario: 'alg=om' }, (notify) => notify());
   return {
     store,
     asked,

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createSearch } from '../../www/store/commands/search.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { searchText } from '../../www/i18n/core.js';
 import { call } from './core.js';
@@ -34,7 +34,7 @@ function stage() {
         asked.push({ text, goal, budget, ...work, resolve, reject });
       }),
   };
-  const store = createStore(reduce, { ...START, scenario: 'alg=om' }, (notify) => notify());
+  const store = createStore(reduce, { ...INITIAL_STATE, scenario: 'alg=om' }, (notify) => notify());
   return { store, asked, search: createSearch(store, /** @type {any} */ (engine)) };
 }
 

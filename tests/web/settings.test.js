@@ -6,7 +6,7 @@ import { has } from '../../www/i18n/index.js';
 import { settingsOf } from '../../www/store/algorithms.js';
 import { withoutMethod } from '../../www/store/commands/sweep.js';
 import { toggledFromStart } from '../../www/store/fault-schedule.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
 import { formFor, GROUPS } from '../../www/ui/settings.js';
@@ -147,7 +147,7 @@ test('an algorithm that cannot decide after gossip has a reason beside the condi
     ['v=1&alg=gossip&n=25&t=5&produce_count=6&then=om', /possible: This run .* can compute/],
   ])) {
     const sweep = {
-      ...START.sweep,
+      ...INITIAL_STATE.sweep,
       text: withoutMethod(text),
       rows: [{ cell: { then: 'om' }, scenario: text, preview: parse(text), outcome: null }],
     };

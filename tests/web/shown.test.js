@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chordOf } from '../../www/app/keyboard.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { commandsFor } from '../../www/embed/commands.js';
 import { playInView } from '../../www/embed/playback.js';
@@ -18,7 +18,8 @@ import { storeAt } from './store.js';
 const READY = { type: 'ready', n: 4, bad: [3], ticks: 900, at: 0 };
 
 /** @param {Partial<State>} state */
-const storeWith = (state) => createStore(reduce, { ...START, ...state }, (notify) => notify());
+const storeWith = (state) =>
+  createStore(reduce, { ...INITIAL_STATE, ...state }, (notify) => notify());
 
 test('a frame begins when half of it is visible, and pauses when it leaves the window', () => {
   const store = storeWith({ phase: 'starting' });

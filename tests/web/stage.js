@@ -2,7 +2,7 @@
 
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { drawFrame, frameOf, layOut } from '../../www/views/stage/frame.js';
 import { sceneOf } from '../../www/views/stage/scene.js';
 
@@ -10,7 +10,8 @@ import { sceneOf } from '../../www/views/stage/scene.js';
 /** @import { Frame, Scene } from '../../www/views/stage/scene.js' */
 
 /** @param {Pick<Run, 'trace' | 'index'>} run @param {object} [state] what differs from the start */
-export const sceneAt = (run, state) => sceneOf(/** @type {Run} */ (run), { ...START, ...state });
+export const sceneAt = (run, state) =>
+  sceneOf(/** @type {Run} */ (run), { ...INITIAL_STATE, ...state });
 
 /** @param {Scene} scene @returns {Frame & {text: string, drawn: number[]}} */
 export function draw(scene, size = { width: 1060, height: 700 }) {

@@ -3,16 +3,19 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createFrame } from '../../www/app/animation-frame.js';
+import { createScheduler } from '../../www/app/animation-frame.js';
 import { reduce } from '../../www/store/reducer.js';
-import { SPEEDS, START } from '../../www/store/state.js';
+import { SPEEDS, INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 
 /** @typedef {import('../../www/store/state.js').Action} Action */
 /** @typedef {import('../../www/store/state.js').State} State */
 
 const READY = /** @type {State} */ (
-  reduce({ ...START, phase: 'running' }, { type: 'ready', ticks: 100, n: 4, bad: [3], at: 0 })
+  reduce(
+    { ...INITIAL_STATE, phase: 'running' },
+    { type: 'ready', ticks: 100, n: 4, bad: [3], at: 0 },
+  )
 );
 
 /** @param {State} state @param {Action[]} actions */
@@ -55,17 +58,17 @@ test('playing stops at the end, and Play at the end starts again', () => {
 });
 
 test('nothing plays unless there is a run', () => {
-  assert.equal(reduce(START, { type: 'play', on: true }).playing, false);
+  assert.equal(reduce(INITIAL_STATE, { type: 'play', on: true }).playing, false);
 });
 
 test('a link that names a moment opens there, without the large Play button', () => {
-  const state = reduce(START, { type: 'ready', ticks: 100, n: 4, bad: [], at: 40 });
+  const state = reduce(INITIAL_STATE, { type: 'ready', ticks: 100, n: 4, bad: [], at: 40 });
   assert.deepEqual([state.t, state.notStarted, state.playing], [40, false, false]);
 });
 
 test('a run that was requested with Play plays as soon as it arrives', () => {
   const state = after(
-    START,
+    INITIAL_STATE,
     { type: 'open', text: 'x', from: 'settings', play: true },
     { type: 'ready', ticks: 9, n: 3, bad: [], at: 0 },
   );
@@ -90,7 +93,7 @@ test('normal speed is among the speeds, which ascend', () => {
 test('listeners are called once a frame, with the first state and the last', () => {
   /** @type {((now: number) => void)[]} */
   const asked = [];
-  const frame = createFrame((callback) => asked.push(callback));
+  const frame = createScheduler((callback) => asked.push(callback));
   const store = createStore(reduce, READY, frame.paint);
   /** @type {number[][]} */
   const heard = [];
@@ -107,7 +110,7 @@ test('listeners are called once a frame, with the first state and the last', () 
 test('a frame moves time before it paints', () => {
   /** @type {((now: number) => void)[]} */
   const asked = [];
-  const frame = createFrame((callback) => asked.push(callback));
+  const frame = createScheduler((callback) => asked.push(callback));
   /** @type {string[]} */
   const order = [];
   frame.paint(() => order.push('paint'));

@@ -3,7 +3,7 @@
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { parse, reportTree, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../www/ui/values.js';
@@ -33,8 +33,8 @@ export function storeAt(text, share = 0.5, change = {}, other = null) {
   const known = load(text);
   const { n, bad, ticks, commander } = known.trace.header;
   const t = Math.round(ticks * share);
-  let state = reduce(START, {
-    type: 'read',
+  let state = reduce(INITIAL_STATE, {
+    type: 'parsed',
     preview: parse(text),
     scenario: text,
     notices: [],
@@ -42,7 +42,7 @@ export function storeAt(text, share = 0.5, change = {}, other = null) {
   });
   state = reduce({ ...state, phase: 'running' }, { type: 'ready', n, bad, ticks, at: t });
   if (commander !== null && n > 1) {
-    state = reduce(state, { type: 'answered', change: { reportTree: reportTree(t, 1) } });
+    state = reduce(state, { type: 'detailsLoaded', change: { reportTree: reportTree(t, 1) } });
   }
   if (other !== null) {
     state = reduce(state, {
@@ -54,10 +54,10 @@ export function storeAt(text, share = 0.5, change = {}, other = null) {
   return {
     state: () => state,
     run: () => known,
-    other: () => beside,
+    otherRun: () => beside,
     dispatch() {},
-    attach() {},
-    attachOther() {},
+    setRun() {},
+    setOtherRun() {},
     subscribe: () => () => {},
   };
 }
@@ -70,6 +70,6 @@ export const inspect = (store, selection) =>
  * @param {Run} known @param {number} t @param {Partial<State>} [change] */
 export function narrationAt(known, t, change) {
   const { ticks } = known.trace.header;
-  const { kicker, sentence } = narrate({ ...START, t, ticks, ...change }, known, null);
+  const { kicker, sentence } = narrate({ ...INITIAL_STATE, t, ticks, ...change }, known, null);
   return { kicker, sentence: plainText(sentence) };
 }

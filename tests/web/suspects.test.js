@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { accuseText, checkAccusation, liesText, textOfDay } from '../../www/lessons/games.js';
 import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
 import { parseLesson } from '../../www/lessons/parse.js';
@@ -31,7 +31,7 @@ function shown(text) {
   const run = open(text);
   const { n, bad, ticks } = run.trace.header;
   const state = {
-    ...START,
+    ...INITIAL_STATE,
     phase: /** @type {const} */ ('ready'),
     preview: parse(text),
     n,
@@ -82,7 +82,7 @@ test('every game can be played, and the date chooses the puzzle of the day', asy
 });
 
 test('the roles stay hidden until the reader has accused', () => {
-  const accusing = reduce(START, { type: 'lesson', change: { phase: 'accusing' } });
+  const accusing = reduce(INITIAL_STATE, { type: 'lesson', change: { phase: 'accusing' } });
   assert.equal(accusing.hideTraitors, true);
   assert.equal(reduce(accusing, { type: 'hideTraitors', on: false }).hideTraitors, true);
   const over = reduce(accusing, { type: 'lesson', change: { phase: 'done' } });

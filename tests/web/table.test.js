@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { methodsOf, methodText, settledOf, withoutMethod } from '../../www/store/commands/sweep.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { wilsonInterval } from '../../www/store/wilson-interval.js';
 import { decode } from '../../www/trace/decode.js';
 import { settlementOf } from '../../www/trace/settlement.js';
@@ -38,7 +38,7 @@ function open(text) {
 }
 
 /** @param {Partial<TableSettings>} [change] @returns {TableSettings} */
-const settings = (change) => ({ ...START.table, ...change });
+const settings = (change) => ({ ...INITIAL_STATE.table, ...change });
 
 // Seed rows 40, 41.
 test('at every moment cells and sums agree with the rows', () => {
@@ -203,10 +203,10 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
 });
 
 test('a new run shows its table from the start, in the chosen form', () => {
-  const chosen = reduce(START, { type: 'table', change: { show: 'delays', column: 60 } });
+  const chosen = reduce(INITIAL_STATE, { type: 'table', change: { show: 'delays', column: 60 } });
   const preview = parse(BASE);
   const { table } = reduce(chosen, {
-    type: 'read',
+    type: 'parsed',
     preview,
     scenario: BASE,
     notices: [],

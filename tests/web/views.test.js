@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readViewOptions, viewOptionsOf } from '../../www/store/link.js';
 import { reduce } from '../../www/store/reducer.js';
-import { START } from '../../www/store/state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { activeView, TABS, viewInTab, VIEWS, viewsOf, viewTitle } from '../../www/views/index.js';
 import { parse } from './core.js';
 
@@ -22,7 +22,7 @@ const RUNS = [
 
 /** @param {string} text @param {string} [query] */
 const stateOf = (text, query = '') => ({
-  ...START,
+  ...INITIAL_STATE,
   preview: parse(text),
   ...readViewOptions(`https://host.example/?${query}`),
 });

@@ -2,7 +2,7 @@
 // that draw, so that a change is visible in the same frame.
 
 /**
- * @typedef {object} Frame
+ * @typedef {object} Scheduler
  * @property {(task: (now: number) => void) => void} update run once in the next frame, before all
  *   paints
  * @property {(task: () => void) => void} paint run once in the next frame, however often asked
@@ -10,9 +10,9 @@
 
 /**
  * @param {(callback: (now: number) => void) => unknown} request such as requestAnimationFrame
- * @returns {Frame}
+ * @returns {Scheduler}
  */
-export function createFrame(request) {
+export function createScheduler(request) {
   /** @type {Set<(now: number) => void>} */
   let updates = new Set();
   /** @type {Set<() => void>} */

@@ -27,7 +27,7 @@ const WRITE_MS = 500;
  */
 const WAITS_MAX = 5;
 /** Where a scenario comes from that changes the run on the page. */
-const CHANGES = ['settings', 'faults', 'history'];
+const EDIT_SOURCES = ['settings', 'faults', 'history'];
 
 /** What an entry is about: a lesson of the page, or a text, however often somebody changes it.
  * @param {{ name: string, packed: string } | null} lesson */
@@ -54,7 +54,7 @@ const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from
  * @param {Browser} browser
  * @returns {() => void} writes the address now
  */
-export function followState(store, { href, write, setTimer }) {
+export function syncHistory(store, { href, write, setTimer }) {
   let waiting = false;
   /** What was opened when the scenario on the page was read. */
   let { opened } = store.state();
@@ -64,7 +64,7 @@ export function followState(store, { href, write, setTimer }) {
   let isChanged = false;
 
   /** @param {State} state @param {boolean} [isNew] */
-  function put(state, isNew = false) {
+  function writeEntry(state, isNew = false) {
     written = state.scenario;
     const text = linkText(state);
     const link = addressOf(href(), text);
@@ -79,7 +79,7 @@ export function followState(store, { href, write, setTimer }) {
   /** Writes the address, unless another scenario is being read. */
   function update() {
     const state = store.state();
-    if (state.scenario && state.opened === opened && !isOpeningLink(state)) put(state);
+    if (state.scenario && state.opened === opened && !isOpeningLink(state)) writeEntry(state);
   }
 
   /** @param {number} t where the playhead is @param {number} waits that are left */
@@ -98,26 +98,26 @@ export function followState(store, { href, write, setTimer }) {
    * @param {State} state @param {State} before */
   function onLesson(state, before) {
     const isNew = isElsewhere(state, href()) && before.scenario !== '';
-    if (isNew && !before.lesson) put(before);
-    put(state, isNew);
+    if (isNew && !before.lesson) writeEntry(before);
+    writeEntry(state, isNew);
   }
 
   /** @param {State} state @param {State} before */
-  function onRead(state, before) {
+  function onParsed(state, before) {
     const from = state.opened?.from ?? 'link';
-    const changes = CHANGES.includes(from);
+    const changes = EDIT_SOURCES.includes(from);
     const isNew = !['link', 'lesson'].includes(from) && !(changes && isChanged);
     ({ opened } = state);
     isChanged = changes;
     if (!isNew) return;
     // The entry of a lesson stays: Back opens it again.
-    if (!lessonOf(href())) put(before);
-    put(state, true);
+    if (!lessonOf(href())) writeEntry(before);
+    writeEntry(state, true);
   }
 
   store.subscribe((state, before) => {
     if (isLessonStep(state, before)) onLesson(state, before);
-    if (state.scenario !== before.scenario) onRead(state, before);
+    if (state.scenario !== before.scenario) onParsed(state, before);
     else if (state.preview !== before.preview) ({ opened } = state);
     else if (state.t === before.t && state.phase === before.phase && state.lesson === before.lesson)
       return;

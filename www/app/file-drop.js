@@ -15,13 +15,13 @@ const carriesFiles = ({ dataTransfer }) => [...(dataTransfer?.types ?? [])].incl
 /**
  * @param {HTMLElement} el shows that a file can be dropped
  * @param {Store} store
- * @param {{ commands: Commands, say: (text: string) => void }} services
+ * @param {{ commands: Commands, announce: (text: string) => void }} services
  */
-export function mount(el, store, { commands, say }) {
+export function mount(el, store, { commands, announce }) {
   const show = (/** @type {boolean} */ over) => {
     render(over ? html`<p class="file-drop-text">${t('file-drop')}</p>` : nothing, el);
     el.classList.toggle('file-drop-over', over);
-    if (over) say(t('file-drop'));
+    if (over) announce(t('file-drop'));
   };
 
   /** @param {DragEvent} event */

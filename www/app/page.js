@@ -1,8 +1,8 @@
-// Starts the page: creates the store and the engine, and mounts each part in its element.
-// app/site.js starts it as a site, embed/page.js as a frame in another page.
+// Creates the store and the commands, and mounts each part in its element.
+// app/site.js starts the page as a site, embed/page.js in an iframe.
 
 import { Client } from '../worker/client.js';
-import { containedCore } from '../worker/index.js';
+import { inlinedCore } from '../worker/index.js';
 import { workerCountFor, Pool } from '../worker/pool.js';
 import * as selectionLink from './selection-link.js';
 import * as settingsPanel from '../ui/settings.js';
@@ -13,7 +13,7 @@ import * as panel from './panel.js';
 import * as print from './print.js';
 import * as dialogs from './dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
-import { createFrame } from './animation-frame.js';
+import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { sameRun } from '../trace/scenario.js';
 import { createDocuments } from '../platform/documents.js';
@@ -25,7 +25,7 @@ import { allowTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
-import { hasPart, START, showNotice } from '../store/state.js';
+import { hasPart, INITIAL_STATE, showNotice } from '../store/state.js';
 import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
@@ -40,7 +40,7 @@ import * as timeline from '../views/timeline/view.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Frame } from './animation-frame.js' */
+/** @import { Scheduler } from './animation-frame.js' */
 /** @import { Lessons } from '../lessons/index.js' */
 /** @import { LanguageMenu } from '../i18n/preference.js' */
 /** @import { Engine } from '../worker/index.js' */
@@ -50,15 +50,16 @@ import * as timeline from '../views/timeline/view.js';
 /**
  * @typedef {object} PageOptions what differs between the site and a frame
  * @property {Engine} engine
- * @property {Partial<State>} first what the state begins with
+ * @property {Partial<State>} initialState what the state begins with
  * @property {() => string} href the address that links are made of
  * @property {Record<string, string>} thumbnails the addresses of the gallery's pictures, by file
  * @property {LanguageMenu | null} languageMenu the languages to choose from
  * @property {typeof reduce} [reduce] replaces the usual reducer
- * @property {(callback: (now: number) => void) => void} [request] the next frame
+ * @property {(callback: (now: number) => void) => void} [requestFrame] replaces
+ *   requestAnimationFrame
  */
 
-/** The page waits so long for its first run. */
+/** The longest wait for the first run before the page is shown without it. */
 const FIRST_RUN_MS = 100;
 
 /** @param {string} id */
@@ -93,28 +94,35 @@ function syncWindowTitle(store) {
 }
 
 /** The functions that mount the parts of the page.
- * @param {Store} store @param {Commands} commands @param {Lessons} lessons @param {Frame} frame
+ * @param {Store} store @param {Commands} commands @param {Lessons} lessons @param {Scheduler} scheduler
  * @param {Documents} documents
  * @param {Pick<PageOptions, 'href' | 'thumbnails' | 'languageMenu'>} options
  * @returns {Record<string, () => void>} */
-function parts(store, commands, lessons, frame, documents, { href, thumbnails, languageMenu }) {
-  const say = createAnnouncer(byId('live-region'), setTimer);
+function partsOfPage(
+  store,
+  commands,
+  lessons,
+  scheduler,
+  documents,
+  { href, thumbnails, languageMenu },
+) {
+  const announce = createAnnouncer(byId('live-region'), setTimer);
   return {
     unsaved: () =>
       mountWarning(byId('unsaved'), { documents, unsavedAnswers: lessons.unsavedAnswers }),
     keyboard: () => keys.listen(store, commands),
     header: () => header.mount(byId('header'), store, { commands, languageMenu, href, lessons }),
-    stage: () => stage.mount(byId('stage'), store, { soon: frame.paint }),
+    stage: () => stage.mount(byId('stage'), store, { defer: scheduler.paint }),
     toolbar: () => stageToolbar.mount(byId('stage-toolbar'), store),
     placeholder: () => placeholder.mount(byId('placeholder'), store),
     narration: () =>
       narration.mount(byId('narration'), store, {
         commands,
-        say,
+        announce,
         hintFor: createHintFinder(),
       }),
     selectionLink: () => selectionLink.mount(byId('selection-link'), store),
-    drop: () => drop.mount(byId('file-drop'), store, { commands, say }),
+    drop: () => drop.mount(byId('file-drop'), store, { commands, announce }),
     verdicts: () => verdicts.mount(byId('verdicts'), store),
     timeline: () => timeline.mount(byId('timeline'), store),
     print: () => print.mount(byId('print'), store),
@@ -144,10 +152,16 @@ function parts(store, commands, lessons, frame, documents, { href, thumbnails, l
  * @returns {{ store: Store, commands: Commands, lessons: Lessons, documents: Documents,
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
-export function start(options) {
+export function createPage(options) {
   const { client, environment } = options.engine;
-  const frame = createFrame(options.request ?? ((callback) => requestAnimationFrame(callback)));
-  const store = createStore(options.reduce ?? reduce, { ...START, ...options.first }, frame.paint);
+  const scheduler = createScheduler(
+    options.requestFrame ?? ((callback) => requestAnimationFrame(callback)),
+  );
+  const store = createStore(
+    options.reduce ?? reduce,
+    { ...INITIAL_STATE, ...options.initialState },
+    scheduler.paint,
+  );
   client.onStall = (stalled) => store.dispatch({ type: 'stalled', stalled });
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   applyTheme(store, window);
@@ -167,11 +181,11 @@ export function start(options) {
     otherClient: new Client(environment),
     pool: new Pool(environment, workerCountFor(navigator)),
     // embed.html has no editor, so it shows the program of its run and never a draft.
-    programDrafts: (containedCore(document) ? createDocuments(null) : documents).python,
+    programDrafts: (inlinedCore(document) ? createDocuments(null) : documents).python,
     openAnswers: (file) => lessons.openAnswers(file),
     openLesson: (text) => lessons.openText(text),
   });
-  startPlayer(store, frame, () => reducedMotion.matches);
+  startPlayer(store, scheduler, () => reducedMotion.matches);
   syncWindowTitle(store);
   const lessons = createLessons(byId('lesson'), store, {
     commands,
@@ -182,9 +196,11 @@ export function start(options) {
    * @param {Promise<unknown>} firstRun */
   async function mount(firstRun) {
     await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
-    const all = Object.entries(parts(store, commands, lessons, frame, documents, options));
+    const all = Object.entries(
+      partsOfPage(store, commands, lessons, scheduler, documents, options),
+    );
     for (const [name, mountPart] of all) if (hasPart(store.state(), name)) mountPart();
-    document.body.dataset.whole = '';
+    document.body.dataset.mounted = '';
   }
   return { store, commands, lessons, documents, mount };
 }

@@ -4,7 +4,7 @@
 import { playbackSpeedAt, startOf } from '../trace/playback-speed.js';
 
 /** @import { Store } from '../store/store.js' */
-/** @import { Frame } from './animation-frame.js' */
+/** @import { Scheduler } from './animation-frame.js' */
 
 /** After a longer gap between frames, for example in a hidden tab, time does not jump. */
 const GAP_MAX_MS = 250;
@@ -15,11 +15,11 @@ const SAVING_MS = 1000 / 30 - 2;
 
 /**
  * @param {Store} store
- * @param {Frame} frame
+ * @param {Scheduler} scheduler
  * @param {() => boolean} reducedMotion true where motion is to be reduced
  * @returns {() => void} stop
  */
-export function startPlayer(store, frame, reducedMotion) {
+export function startPlayer(store, scheduler, reducedMotion) {
   let last = 0;
   let exact = 0;
 
@@ -35,7 +35,7 @@ export function startPlayer(store, frame, reducedMotion) {
     const passed = last === 0 ? 0 : now - last;
     const rate = playbackSpeedAt(run.trace, exact) * state.speed;
     if (!reducedMotion()) {
-      if (state.savePower && last > 0 && passed < SAVING_MS) return frame.update(update);
+      if (state.savePower && last > 0 && passed < SAVING_MS) return scheduler.update(update);
       last = now;
       exact += Math.min(passed, GAP_MAX_MS) * rate;
       store.dispatch({ type: 'tick', t: exact });
@@ -46,10 +46,10 @@ export function startPlayer(store, frame, reducedMotion) {
       exact = run.index.nextTick(exact + STEP_MS * rate - 1) ?? state.ticks;
       store.dispatch({ type: 'tick', t: exact });
     }
-    frame.update(update);
+    scheduler.update(update);
   }
 
   return store.subscribe((state, before) => {
-    if (state.playing && !before.playing) frame.update(update);
+    if (state.playing && !before.playing) scheduler.update(update);
   });
 }

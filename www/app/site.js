@@ -1,7 +1,7 @@
 // The page as a site of its own. The address names the scenario, and changes with it.
 
 import { languageMenuOf } from '../i18n/preference.js';
-import { followState } from './browser-history.js';
+import { syncHistory } from './browser-history.js';
 import {
   addressOf,
   LINK_MAX,
@@ -11,7 +11,7 @@ import {
   viewOptionsOf,
   readViewOptions,
 } from '../store/link.js';
-import { isSupported, start } from './page.js';
+import { isSupported, createPage } from './page.js';
 import { registerServiceWorker, setTimer } from '../platform/browser.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
@@ -63,23 +63,23 @@ function followWhenReady(store, item) {
 }
 
 /** Shows the page, where this browser can. @param {Engine} engine @param {ScriptPolicy} policy */
-export function open(engine, policy) {
+export function startSite(engine, policy) {
   if (!isSupported()) return;
   const { followedItem = null, ...viewSettings } = readViewOptions(href());
   /** The address of what is shown now, with its view options. @returns {string} */
-  function here() {
+  function currentAddress() {
     const state = store.state();
     return (state.scenario && addressOf(href(), linkText(state), viewOptionsOf(state))) || href();
   }
-  const { store, commands, lessons, documents, mount } = start({
+  const { store, commands, lessons, documents, mount } = createPage({
     engine,
-    first: { theme: firstTheme(window), savePower: firstSavePower(window), ...viewSettings },
+    initialState: { theme: firstTheme(window), savePower: firstSavePower(window), ...viewSettings },
     href,
     thumbnails: THUMBNAILS,
-    languageMenu: languageMenuOf(window, () => here()),
+    languageMenu: languageMenuOf(window, () => currentAddress()),
   });
   rememberAppearance(store, window);
-  const writeAddress = followState(store, {
+  const writeAddress = syncHistory(store, {
     href,
     setTimer,
     write: ({ href: next, text, isNew }) =>

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { mount as mountBar, mountPoster } from '../app/frame-header.js';
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { lessonIn, LINK_MAX, linkText } from '../store/link.js';
-import { isSupported, start } from '../app/page.js';
+import { isSupported, createPage } from '../app/page.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { reduce } from '../store/reducer.js';
 import { activeView, VIEWS, viewsOf } from '../views/index.js';
@@ -139,7 +139,7 @@ function connectParent(store, options, loader) {
 }
 
 /** @param {Engine} engine @param {FrameRequest} request */
-export function open(engine, request) {
+export function startEmbed(engine, request) {
   if (!isSupported()) return;
   const { options, problems } = readPresentation(request.query, {
     preset: GALLERY.map(({ file }) => file),
@@ -155,10 +155,10 @@ export function open(engine, request) {
     ...(options.graded === 'on' ? ['practice'] : []),
   ];
   applyAppearance(document.documentElement, options);
-  const { store, commands, lessons, mount } = start({
+  const { store, commands, lessons, mount } = createPage({
     engine,
-    request: requestFrame,
-    first: {
+    requestFrame,
+    initialState: {
       theme: options.theme,
       speed: options.speed,
       hiddenParts: hidden,

@@ -78,6 +78,6 @@ const REVEALING = ['play', 'seek', 'tick', 'select'];
  * given one.
  * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
  */
-export const isWithheld = ({ lesson }, { type }) =>
+export const isBlockedByLesson = ({ lesson }, { type }) =>
   (lesson?.phase === 'asking' && REVEALING.includes(type)) ||
   (lesson?.phase === 'accusing' && type === 'hideTraitors');

@@ -2,7 +2,7 @@
 // (`#lesson=three-generals.2`), or the compressed text of any other lesson (`#lesson-text=7Vdt….2`).
 
 import { atTick, decodeValue, withoutParams } from '../trace/scenario.js';
-import { START } from './state.js';
+import { INITIAL_STATE } from './state.js';
 
 /** @import { State, Layout } from './state.js' */
 /** @import { LessonState } from './lesson-state.js' */
@@ -110,8 +110,8 @@ const isLayout = (name) => LAYOUTS.includes(/** @type {Layout} */ (name));
 /** @param {State} state @returns {ViewOptions} the options that differ from the default */
 export function viewOptionsOf({ view, layout, followedItem }) {
   return {
-    ...(view === START.view ? {} : { view }),
-    ...(layout === START.layout ? {} : { layout }),
+    ...(view === INITIAL_STATE.view ? {} : { view }),
+    ...(layout === INITIAL_STATE.layout ? {} : { layout }),
     ...(followedItem === null ? {} : { follow: String(followedItem) }),
   };
 }

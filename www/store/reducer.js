@@ -3,7 +3,7 @@
 import { isolateName } from '../i18n/given-name.js';
 import { movedTo, withPlayhead, withStep } from './history.js';
 import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, sameTarget } from './state.js';
-import { isWithheld, withLesson } from './lesson-state.js';
+import { isBlockedByLesson, withLesson } from './lesson-state.js';
 
 /** @import { Action, Target, State } from './state.js' */
 
@@ -64,7 +64,7 @@ const CHANGES = {
       ...(from === 'lesson' && state.lesson?.editing ? { dialog: state.dialog } : {}),
     };
   },
-  read: (state, { preview, scenario, notices, matchesLink }) => ({
+  parsed: (state, { preview, scenario, notices, matchesLink }) => ({
     ...NO_RUN,
     preview,
     scenario,
@@ -103,12 +103,12 @@ const CHANGES = {
     playing: false,
     notices: [...state.notices, notice],
   }),
-  described: (_, { description }) => ({ description }),
+  descriptionLoaded: (_, { description }) => ({ description }),
   draft: (_, { text, autoRun, editedField }) => ({ draft: text, autoRun, editedField }),
   leaveField: () => ({ editedField: null }),
   draftPreview: (state, { text, preview }) =>
     state.draft === text ? { draftPreview: preview } : {},
-  answered: (_, { change }) => change,
+  detailsLoaded: (_, { change }) => change,
   tick: (state, { t }) => {
     const now = clampTick(state, t);
     return { t: now, playing: state.playing && now < state.ticks };
@@ -160,7 +160,10 @@ const CHANGES = {
   notice: (state, { notice }) => ({
     notices: [...state.notices.filter((one) => one.message !== notice.message), notice],
   }),
-  differs: (state, { notice }) => ({ notices: [...state.notices, notice], matchesLink: false }),
+  linkMismatch: (state, { notice }) => ({
+    notices: [...state.notices, notice],
+    matchesLink: false,
+  }),
   dismiss: (state, { notice }) => ({ notices: state.notices.filter((one) => one !== notice) }),
 };
 
@@ -169,7 +172,7 @@ const CHANGES = {
  * @returns {State} the same object when nothing changed
  */
 export function reduce(state, action) {
-  if (isWithheld(state, action)) return state;
+  if (isBlockedByLesson(state, action)) return state;
   const change = /** @type {(state: State, action: Action) => Partial<State>} */ (
     CHANGES[action.type]
   )(state, action);

@@ -94,7 +94,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} text the scenario that was asked for
  * @property {'off' | 'running' | 'ready' | 'failed'} phase
  * @property {string} message what went wrong
- * @property {Preview | null} preview the core's reading of it
+ * @property {Preview | null} preview the result of parsing it
  * @property {number | null} first the tick at which the two first differ
  */
 /**
@@ -136,7 +136,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Phase} phase
  * @property {Opened | null} opened
  * @property {string} scenario canonical text of what is shown, without the playhead
- * @property {Preview | null} preview the core's reading of it
+ * @property {Preview | null} preview the result of parsing it
  * @property {string[]} names given names of the nodes, may be shorter than n
  * @property {number} n @property {number[]} bad ids of the traitors
  * @property {number} t the playhead, a tick @property {number} ticks the last tick
@@ -158,7 +158,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string | null} draft the scenario text in the settings, null until it is edited
  * @property {boolean} autoRun the draft runs by itself when it is cheap
  * @property {EditedField | null} editedField
- * @property {Preview | null} draftPreview the core's reading of the draft
+ * @property {Preview | null} draftPreview the result of parsing the draft
  * @property {Description | null} description the parameter table
  * @property {Progress | null} progress of the run that is computed
  * @property {Reply | null} answers how the selected general would vote now
@@ -178,22 +178,22 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {boolean} stalled the engine has been silent for a while
  * @property {LessonState | null} lesson the one that is open
  * @property {readonly string[]} hiddenParts what this page does not show: names of views, dialogs,
- *   tools and places; a page in a frame leaves some to the whole page (embed/parameters.js)
+ *   tools and regions; a page in a frame leaves some to the whole page (embed/parameters.js)
  */
 
 /**
  * @typedef {({ type: 'open', text: string, from: Opened['from'], step?: number }
  *     & Partial<Opened>)
- *   | { type: 'read', preview: Preview, scenario: string, notices: Notice[], matchesLink: boolean }
+ *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[], matchesLink: boolean }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, n: number, bad: number[], at: number, messages?: number }
  *   | { type: 'failed', notice: Notice }
- *   | { type: 'described', description: Description }
+ *   | { type: 'descriptionLoaded', description: Description }
  *   | ({ type: 'draft' } & Draft) | { type: 'leaveField' }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
  *   | { type: 'draftPreview', text: string, preview: Preview }
- *   | { type: 'answered', change: Details }
+ *   | { type: 'detailsLoaded', change: Details }
  *   | { type: 'tick', t: number } | { type: 'seek', t: number }
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
@@ -213,7 +213,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'map', change: Partial<MapState> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
  *   | { type: 'stalled', stalled: boolean } | { type: 'discardDraft' }
- *   | { type: 'notice', notice: Notice } | { type: 'differs', notice: Notice }
+ *   | { type: 'notice', notice: Notice } | { type: 'linkMismatch', notice: Notice }
  *   | { type: 'dismiss', notice: Notice }} Action
  */
 
@@ -318,7 +318,7 @@ export const NO_RUN = Object.freeze({
 });
 
 /** @type {State} */
-export const START = Object.freeze({
+export const INITIAL_STATE = Object.freeze({
   ...NO_RUN,
   bad: [],
   phase: 'starting',
@@ -358,7 +358,7 @@ export const START = Object.freeze({
 });
 
 /** @param {{ hiddenParts: readonly string[] }} state @param {string} part
- * @returns {boolean} whether the page shows a view, a dialog, a tool or a place */
+ * @returns {boolean} whether the page shows a view, a dialog, a tool or a region */
 export const hasPart = ({ hiddenParts }, part) => !hiddenParts.includes(part);
 
 /** @param {{ preview: Preview | null }} state

@@ -2,7 +2,7 @@
 // actions changed the state. The large buffers of a run are beside the state, so they are never
 // copied.
 
-import { hiddenRun } from '../trace/run.js';
+import { concealedRun } from '../trace/run.js';
 
 /** @import { State, Action } from './state.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -15,10 +15,10 @@ import { hiddenRun } from '../trace/run.js';
  * @property {() => Run | null} run the finished run on the page; while the traitors are hidden, it
  *   does not say who they are
  * @property {(action: Action) => void} dispatch
- * @property {() => Run | null} other the run that is compared with it
- * @property {(run: Run | null) => void} attach sets the run on the page; only commands/open-run.js
+ * @property {() => Run | null} otherRun the run that is compared with it
+ * @property {(run: Run | null) => void} setRun sets the run on the page; only commands/open-run.js
  *   calls it
- * @property {(run: Run | null) => void} attachOther sets the other run; only commands/compare.js
+ * @property {(run: Run | null) => void} setOtherRun sets the other run; only commands/compare.js
  *   calls it
  * @property {(listener: Listener) => () => void} subscribe returns how to stop listening
  */
@@ -40,7 +40,7 @@ export function createStore(reduce, initial, schedule) {
   const listeners = new Set();
 
   /** @param {Run | null} known */
-  const shown = (known) => (known && state.hideTraitors ? hiddenRun(known) : known);
+  const shown = (known) => (known && state.hideTraitors ? concealedRun(known) : known);
 
   function notify() {
     const previous = announced;
@@ -55,11 +55,11 @@ export function createStore(reduce, initial, schedule) {
   return {
     state: () => state,
     run: () => shown(run),
-    other: () => shown(other),
-    attach(next) {
+    otherRun: () => shown(other),
+    setRun(next) {
       run = next;
     },
-    attachOther(next) {
+    setOtherRun(next) {
       other = next;
     },
     dispatch(action) {

@@ -14,7 +14,11 @@
  *   message: Column, cause: Column, value: Column, round: Column, about: Column}} Rows
  */
 /**
- * One entry for each message. `held` is the value that an honest sender would have sent. `about`
+ * One entry for each message: `from[id]` is the sender of message `id`. `queued`, `departed` and
+ * `arrived` are ticks. An empty cell, such as the departure of a message that never left, holds a
+ * number above all ticks (`absent`).
+ *
+ * `held` is the value that an honest sender would have sent. `about`
  * and the columns after it are empty if all messages are votes.
  * @typedef {{length: number, from: Column, to: Column, value: Column, held: Column,
  *   round: Column, phase: Column, queued: Column, departed: Column, arrived: Column,

@@ -33,13 +33,13 @@ export function indexMessages(trace, kinds) {
   const sent = kinds.messages('send');
   // In a network of peers a message departs at the moment when it is sent, so there is no second
   // row.
-  const left = header.network ? sent : kinds.messages('depart');
+  const departures = header.network ? sent : kinds.messages('depart');
   const [delivered, silences] = [kinds.messages('arrive'), kinds.messages('withhold')];
-  const inFlightDuring = intervals(left, departed, arrived);
+  const inFlightDuring = intervals(departures, departed, arrived);
   return {
     inFlight: (t) => inFlightDuring(t),
     inFlightDuring,
-    ...provenance(trace, left, kinds.messages('alter')),
+    ...provenance(trace, departures, kinds.messages('alter')),
     ...queues(header.n, sent, messages),
     withheld: (t, span) =>
       silences.subarray(
@@ -48,7 +48,7 @@ export function indexMessages(trace, kinds) {
       ),
     counts: (t) => ({
       queued: upperBoundBy(sent, queued, t),
-      departed: upperBoundBy(left, departed, t),
+      departed: upperBoundBy(departures, departed, t),
       arrived: upperBoundBy(delivered, arrived, t),
     }),
   };
@@ -70,11 +70,11 @@ function queues(n, sent, { from, queued, departed, arrived }) {
   for (let i = 0; i < items.length; i++) {
     leaves[i] = departed[items[i]] === never ? arrived[items[i]] : departed[items[i]];
   }
-  const gone = (/** @type {number} */ t, /** @type {number} */ node) =>
+  const queueHead = (/** @type {number} */ t, /** @type {number} */ node) =>
     upperBound(leaves, t, start[node], start[node + 1]);
   return {
     waiting: (t, node) => {
-      const first = gone(t, node);
+      const first = queueHead(t, node);
       const joined = upperBoundBy(items, queued, t, start[node], start[node + 1]);
       const ids = items.subarray(first, Math.max(first, joined));
       return { count: ids.length, ids };
@@ -83,7 +83,7 @@ function queues(n, sent, { from, queued, departed, arrived }) {
       !shared
         ? []
         : Array.from({ length: n }, (_, node) => {
-            const last = gone(t, node) - 1;
+            const last = queueHead(t, node) - 1;
             return last < start[node] ? -1 : items[last];
           }).filter((id) => id >= 0 && isReturning(t, departed[id], arrived[id], never)),
   };
@@ -113,18 +113,18 @@ function isReturning(t, departed, arrived, never) {
 
 /**
  * @param {Trace} trace
- * @param {Uint32Array} left  messages, by departure
+ * @param {Uint32Array} departures  messages, by departure
  * @param {Uint32Array} forged  messages that a fault changed
  * @returns {Provenance}
  */
-function provenance({ header, messages, hops, signatures }, left, forged) {
+function provenance({ header, messages, hops, signatures }, departures, forged) {
   const { value, held, outcome, path, round, from } = messages;
   const silent = header.outcomes.indexOf('withheld');
   const isLie = (/** @type {number} */ id) =>
     outcome[id] !== silent && value[id] !== held[id] && !forged.includes(id);
   return {
     isLie,
-    lies: left.filter(isLie),
+    lies: departures.filter(isLie),
     path: (id) =>
       header.commander === null
         ? [from[id]]

@@ -12,8 +12,8 @@ import { indexTrace } from './trace-index.js';
  *   vote, the report lacks the parts about generals */
 
 /** The run without anything that shows who is faulty. */
-export const hiddenRun = oncePer((/** @type {Run} */ { trace, report }) => {
-  const hidden = concealed(trace);
+export const concealedRun = oncePer((/** @type {Run} */ { trace, report }) => {
+  const hidden = concealedTrace(trace);
   return { trace: hidden, index: indexTrace(hidden), report };
 });
 
@@ -27,7 +27,7 @@ const OF_A_CRASH = ['crash_stop', 'restart', 'miss'];
  * known to be a lie, and revealing events are hidden. So are the verdicts on correct nodes.
  * @param {Trace} trace @returns {Trace}
  */
-export function concealed({ header, messages, ...rest }) {
+export function concealedTrace({ header, messages, ...rest }) {
   const { kind, node } = rest.rows;
   const crash = header.kinds.indexOf('crash_stop');
   const crashes = kind.some((one, row) => one === crash && header.traitors.includes(node[row]));

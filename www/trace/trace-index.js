@@ -46,7 +46,7 @@ export function indexTrace(trace) {
   return step.value;
 }
 
-/** So many rows are indexed sooner than a pause is over. */
+/** Fewer rows are indexed in one step, because a pause would take longer than the work. */
 const ROWS_AT_ONCE = 20_000;
 
 /**

@@ -160,7 +160,7 @@ export function trackHover({ el, store, signal }, hitTest = selectionAt) {
   /** @param {Target | null} target */
   const hover = (target) => {
     el.classList.toggle('points', target !== null);
-    store.dispatch({ type: 'hover', target: target });
+    store.dispatch({ type: 'hover', target });
   };
   el.addEventListener('pointermove', (event) => hover(hitTest(event)), { signal });
   el.addEventListener('pointerleave', () => hover(null), { signal });

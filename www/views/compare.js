@@ -42,11 +42,13 @@ const HEAD = 36;
 function otherStore(store) {
   return {
     ...store,
-    run: store.other,
+    run: store.otherRun,
     state: () => {
       const state = store.state();
       const onlyNode = (/** @type {State['hover']} */ target) =>
-        target?.kind === 'node' && target.id < (store.other()?.trace.header.n ?? 0) ? target : null;
+        target?.kind === 'node' && target.id < (store.otherRun()?.trace.header.n ?? 0)
+          ? target
+          : null;
       return {
         ...state,
         why: null,
@@ -62,13 +64,13 @@ function otherStore(store) {
 }
 
 /** @param {Store} store @returns {boolean} whether there is a second run */
-export const hasPicture = (store) => store.other() !== null;
+export const hasPicture = (store) => store.otherRun() !== null;
 
 /** Both stages at the moment shown, side by side.
  * @param {Store} store @param {Size} size @returns {Picture | null} */
 export function picture(store, { width, height }) {
   const half = { width: (width - GAP) / 2, height };
-  if (!store.other()) return null;
+  if (!store.otherRun()) return null;
   const [here, there] = [stage.picture(store, half), stage.picture(otherStore(store), half)];
   if (!here || !there) return null;
   const title = titleOf({ ...store.state(), preview: store.state().compare.preview });
@@ -255,7 +257,7 @@ export const mount = defineView(({ store }, services) => {
   return {
     reads: ['t', 'phase', 'compare', 'selection', 'preview'],
     render({ compare }) {
-      const [here, there] = [store.run(), store.other()];
+      const [here, there] = [store.run(), store.otherRun()];
       if (compare.phase !== 'ready' || !here || !there) return choices(store, services);
       return html`<div class="compare">${headOf(store, services.commands)}${stageBox}
         <article class="card">${differencePart(store, here, there, differenceOf(here, there))}

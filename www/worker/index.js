@@ -11,7 +11,7 @@ import { Client } from './client.js';
 /** @param {Document} page
  * @returns {HTMLElement | null} in embed.html, the element that holds the core, gzipped and as
  *   base64 */
-export const containedCore = (page) => page.getElementById('core');
+export const inlinedCore = (page) => page.getElementById('core');
 
 /** @param {string} packed @returns {Response} what a server would answer */
 function unpacked(packed) {
@@ -28,7 +28,7 @@ let core = null;
 /** Compiles the core, once for all workers. @param {Document} page */
 function loadCore(page) {
   if (!core) {
-    const packed = containedCore(page)?.textContent;
+    const packed = inlinedCore(page)?.textContent;
     core = compile(async () => (packed ? unpacked(packed) : download(wasmUrl)));
     // Without a network, the next request tries again.
     core.catch(() => {

@@ -3,7 +3,7 @@
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { START } from '../../../www/store/state.js';
+import { INITIAL_STATE } from '../../../www/store/state.js';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
@@ -87,7 +87,7 @@ function draw({ scenario: text, names }, share) {
     trace.header.traits.editable && arrived[middle] > departed[middle]
       ? (departed[middle] + arrived[middle]) / 2
       : trace.header.ticks * share;
-  const state = { ...START, names, t: Math.round(Math.min(t, trace.header.ticks)) };
+  const state = { ...INITIAL_STATE, names, t: Math.round(Math.min(t, trace.header.ticks)) };
   const { pen, tree } = svgPen(SIZE, NAMED);
   pen.rect(0, 0, SIZE.width, SIZE.height).paint('paper');
   picture({ run: () => run, state: () => state }, SIZE, { isThumbnail: true })?.draw(pen);

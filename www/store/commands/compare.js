@@ -32,7 +32,7 @@ export function createCompare(store, client) {
     const { trace } = other;
     const here = store.run()?.trace;
     if (!here) return set(failed(t('panel-no-run')));
-    store.attachOther(other);
+    store.setOtherRun(other);
     set(
       { phase: 'ready', preview, first: firstDifference(here, trace)?.t ?? null },
       Math.max(here.header.ticks, trace.header.ticks),
@@ -52,7 +52,7 @@ export function createCompare(store, client) {
   function endComparison() {
     compareWith.abort();
     if (store.state().compare.phase === 'off') return;
-    store.attachOther(null);
+    store.setOtherRun(null);
     set({ phase: 'off', text: '', first: null }, store.run()?.trace.header.ticks);
   }
   return { compareWith, endComparison };

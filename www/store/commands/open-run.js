@@ -1,4 +1,4 @@
-// Opens a scenario: reads its text, runs it if its cost allows, and shows the run. Opening another
+// Opens a scenario: parses its text, runs it if its cost allows, and shows the run. Opening another
 // scenario stops the one before.
 
 import { EngineError } from '../../worker/supervised-worker.js';
@@ -44,7 +44,7 @@ export const HARMLESS = [
   'TOO_LATE',
 ];
 
-/** Says what the page uses fallbackText of a wrong value. @param {string} key
+/** Says what the page uses instead of a wrong value. @param {string} key
  * @param {Preview['valid']} valid */
 function fallbackText(key, valid) {
   if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario'].includes(key)) return [];
@@ -78,8 +78,8 @@ const isEdited = ({ from, confirmed }) => !EXTERNAL.includes(from) && !confirmed
 export const isQuick = ({ ok, valid }) => ok && ['draw', 'run'].includes(valid?.cost.band ?? '');
 
 /** @param {Request} request @param {Preview} preview
- * @returns {Extract<Action, { type: 'read' }>} */
-function readAction(request, preview) {
+ * @returns {Extract<Action, { type: 'parsed' }>} */
+function parsedAction(request, preview) {
   const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
   const isIntact = notices.every(({ code }) => HARMLESS.includes(code));
   const matchesLink = isIntact || (!EXTERNAL.includes(request.from) && !request.notice);
@@ -87,7 +87,7 @@ function readAction(request, preview) {
     at: null,
     ...(isEdited(request) ? { d: null } : {}),
   });
-  return { type: 'read', preview, notices, matchesLink, scenario };
+  return { type: 'parsed', preview, notices, matchesLink, scenario };
 }
 
 /** @param {unknown} cause @returns {Action} a sentence for the reader; the scenario stays */
@@ -108,7 +108,7 @@ function noticesAfterRun(request, preview, { digest, interventions = [] }) {
   const expected = isEdited(request) ? '' : (preview.valid?.digest ?? '');
   if (!digest.startsWith(expected)) {
     const message = t('notice-other-digest', { expected, digest });
-    found.push({ type: 'differs', notice: { code: 'E_DIGEST', key: null, message } });
+    found.push({ type: 'linkMismatch', notice: { code: 'E_DIGEST', key: null, message } });
   }
   const noOp = interventions.find(({ missed }) => missed !== null);
   if (noOp?.missed) {
@@ -146,39 +146,39 @@ export async function computeRun(client, scenario, options) {
 /**
  * @param {Store} store
  * @param {Client} client
- * @param {() => void} endOthers ends the work that is about the run on the page
+ * @param {() => void} abortTasks ends the work that is about the run on the page
  */
-export function createOpenRun(store, client, endOthers) {
+export function createOpenRun(store, client, abortTasks) {
   const { dispatch } = store;
 
   /** The settings need the table of parameters. If the worker is broken, the run says so. */
   async function describe() {
     if (store.state().description) return;
     const description = await client.describe().catch(() => null);
-    if (description) dispatch({ type: 'described', description });
+    if (description) dispatch({ type: 'descriptionLoaded', description });
   }
 
   /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
   async function run(request, preview, signal) {
-    const read = readAction(request, preview);
+    const parsed = parsedAction(request, preview);
     // A branch takes the place of the run on the page at once, without an empty stage between them.
     const isBranch = ['faults', 'history'].includes(request.from);
     const replaces = isBranch && isQuick(preview) && store.state().phase === 'ready';
     if (!replaces) {
-      store.attach(null);
-      dispatch(read);
+      store.setRun(null);
+      dispatch(parsed);
       const band = preview.valid?.cost.band ?? 'refuse';
       if (band === 'refuse') return dispatch({ type: 'refused' });
       if (band === 'ask' && !request.confirmed) return dispatch({ type: 'asking' });
       dispatch({ type: 'running' });
     }
-    const result = await computeRun(client, read.scenario, {
+    const result = await computeRun(client, parsed.scenario, {
       signal,
       onProgress: (progress) => dispatch({ type: 'progress', progress }),
     });
     const { trace, report } = result;
-    store.attach(result);
-    if (replaces) dispatch(read);
+    store.setRun(result);
+    if (replaces) dispatch(parsed);
     for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
     const { n, bad, ticks } = trace.header;
     dispatch({
@@ -200,20 +200,20 @@ export function createOpenRun(store, client, endOthers) {
       if (signal.aborted) return;
       const action = failureOf(cause);
       // If a run failed, the one before is not shown any longer.
-      if (action.type === 'failed') store.attach(null);
+      if (action.type === 'failed') store.setRun(null);
       dispatch(action);
     }
   });
 
   /**
    * @param {string} text
-   * @param {Partial<Opened> & Options} [how]
+   * @param {Partial<Opened> & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(text, { confirmed, notice, at, defaultAt, ...how } = {}) {
-    endOthers();
+  async function openRun(text, { confirmed, notice, at, defaultAt, ...options } = {}) {
+    abortTasks();
     describe();
-    dispatch({ type: 'open', from: 'gallery', ...how, text });
+    dispatch({ type: 'open', from: 'gallery', ...options, text });
     const opened = /** @type {Opened} */ (store.state().opened);
     await open({ ...opened, confirmed, notice, at, defaultAt });
     return store.state().opened === opened;

@@ -26,7 +26,7 @@ export function createQueries(store, client, sleep) {
       last = { preview, key };
       send(async () => {
         const change = await client.request(request).then(toState, () => ({}));
-        if (store.state().preview === preview) store.dispatch({ type: 'answered', change });
+        if (store.state().preview === preview) store.dispatch({ type: 'detailsLoaded', change });
         await sleep(THROTTLE_MS);
       });
     };
@@ -68,7 +68,7 @@ export function createQueries(store, client, sleep) {
       const request = { path_messages: { text: store.state().scenario, path } };
       const pathMessages = await client.request(request).catch(() => null);
       if (!pathMessages || signal.aborted) return;
-      store.dispatch({ type: 'answered', change: { pathMessages } });
+      store.dispatch({ type: 'detailsLoaded', change: { pathMessages } });
     }),
   };
 }

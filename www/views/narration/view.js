@@ -20,7 +20,7 @@ import { narrate } from './narrate.js';
 /**
  * @typedef {object} Services
  * @property {Commands} commands
- * @property {(text: string) => void} say gives a text to screen readers
+ * @property {(text: string) => void} announce gives a text to screen readers
  * @property {(scenario: string) => string | null} hintFor what to look for in a known run
  */
 
@@ -164,7 +164,7 @@ export const mount = defineView(({ el, store }, /** @type {Services} */ services
     },
     updated(state) {
       el.classList.toggle('narration-strip', needsStrip(state));
-      services.say(announcement(state, narration.sentence));
+      services.announce(announcement(state, narration.sentence));
     },
     reads: [
       't',

@@ -17,7 +17,7 @@ import { sceneOf } from './scene.js';
 
 /**
  * @typedef {object} Options
- * @property {(task: () => void) => void} [soon] postpones the first picture of a run
+ * @property {(task: () => void) => void} [defer] postpones the first picture of a run
  * @property {string} [prefix] of the ids of the nodes, unique in the page
  */
 
@@ -29,7 +29,7 @@ const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** @type {Mount<Options & {[service: string]: unknown}>} */
 export const mount = defineView((host, options) => {
-  const { soon, prefix = 'stage-node' } = options;
+  const { defer, prefix = 'stage-node' } = options;
   const { el, store, query, signal } = host;
   const layoutOf = layoutCache();
   /** The picture on the canvas, and how much a projector enlarges it. @type {Frame | null} */
@@ -52,15 +52,15 @@ export const mount = defineView((host, options) => {
   }
 
   /** @param {MouseEvent} event */
-  const under = ({ target, offsetX, offsetY }) =>
+  const targetAt = ({ target, offsetX, offsetY }) =>
     frame && target === query('canvas') ? hitTest(frame, offsetX / zoom, offsetY / zoom) : null;
-  trackHover(host, under);
+  trackHover(host, targetAt);
 
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => listBox(store, prefix, under),
-    updated: () => (soon && store.run() !== frame?.run ? soon(repaint) : repaint()),
+    render: () => listBox(store, prefix, targetAt),
+    updated: () => (defer && store.run() !== frame?.run ? defer(repaint) : repaint()),
   };
 });
 
@@ -87,16 +87,16 @@ function layoutCache() {
 
 /**
  * @param {Store} store @param {string} prefix
- * @param {(event: MouseEvent) => State['selection']} under
+ * @param {(event: MouseEvent) => State['selection']} targetAt
  */
-function listBox(store, prefix, under) {
+function listBox(store, prefix, targetAt) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection } = store.state();
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
-  const select = (target) => store.dispatch({ type: 'select', target: target });
+  const select = (target) => store.dispatch({ type: 'select', target });
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     const next = selectionAfter(event.key, n, store.state().selection);
@@ -111,7 +111,7 @@ function listBox(store, prefix, under) {
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `${prefix}-${active}`}
-    @click=${(/** @type {MouseEvent} */ event) => select(under(event))} @keydown=${onKey}>
+    @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>
     ${guard([n, active, description], () => Array.from(Array(n).keys(), option))}
   </canvas>`;
 }
