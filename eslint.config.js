@@ -22,7 +22,6 @@ const FOLDERS = [
   'lessons',
   'app',
   'embed',
-  'guides',
 ];
 
 const ZONES = [

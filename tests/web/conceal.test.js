@@ -8,7 +8,7 @@ import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { viewNamed } from '../../www/views/index.js';
 import { narrationOf } from '../../www/views/narration/view.js';
-import { marks } from '../../www/views/timeline/view.js';
+import { marks } from '../../www/views/timeline.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { titleOf } from '../../www/ui/names.js';
 import { storeAt, inspect } from './store.js';

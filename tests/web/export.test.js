@@ -12,7 +12,7 @@ import { valueName } from '../../www/trace/votes.js';
 import { asPng, asSvg } from '../../www/ui/picture.js';
 import { fileName } from '../../www/platform/browser.js';
 import { VIEWS, viewsOf } from '../../www/views/index.js';
-import * as log from '../../www/views/events/picture.js';
+import * as log from '../../www/views/log/picture.js';
 import * as spacetime from '../../www/views/spacetime/view.js';
 import { load, storeAt } from './store.js';
 import { outcomeTable } from '../../www/ui/many-runs.js';

@@ -7,7 +7,7 @@ import { parseAst } from 'vite';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { has, setLanguage, t } from '../../www/i18n/index.js';
-import { termsIn } from '../../www/ui/glossary-links.js';
+import { termsIn } from '../../www/ui/glossary.js';
 import { nodesOf, sentencesOf } from './fluent.js';
 
 /** @import { Sentence } from './fluent.js' */

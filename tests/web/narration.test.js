@@ -13,7 +13,7 @@ import { playbackSpeedAt, playbackSections } from '../../www/trace/playback-spee
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
-import { windowOf } from '../../www/views/events/view.js';
+import { windowOf } from '../../www/views/log/view.js';
 import { parse, run as compute } from './core.js';
 import { REFUSED, goldens } from './gallery.js';
 

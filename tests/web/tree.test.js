@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { lieutenantOf } from '../../www/store/lieutenant.js';
+import { lieutenantOf } from '../../www/store/commands/queries.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { drawTree } from '../../www/views/tree/draw.js';

@@ -30,13 +30,13 @@ import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
 import { t } from '../i18n/index.js';
-import * as branches from '../views/branches/view.js';
+import * as branches from '../views/branches.js';
 import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/narration/view.js';
 import * as stageToolbar from '../views/stage/toolbar.js';
 import * as stage from '../views/stage/view.js';
-import * as placeholder from '../views/placeholder/view.js';
-import * as timeline from '../views/timeline/view.js';
+import * as placeholder from '../views/placeholder.js';
+import * as timeline from '../views/timeline.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */

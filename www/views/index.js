@@ -60,7 +60,7 @@ export const VIEWS = [
   view('tree', 'diagram', () => import('./tree/view.js'), (run) => run.commander),
   view('editor', 'code', () => import('./editor/view.js'), (run) => run.editable),
   view('algorithm', 'code', () => import('./algorithm/view.js')),
-  view('log', 'events', () => import('./events/view.js')),
+  view('log', 'events', () => import('./log/view.js')),
   view('map', 'runs', () => import('./map/view.js')),
   view('sweep', 'runs', () => import('./sweep.js')),
   view('compare', 'runs', () => import('./compare.js'), (run) => !run.payments),

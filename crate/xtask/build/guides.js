@@ -121,6 +121,6 @@ export function writeGuides(site) {
   }
   write('sections.js', `window.SECTIONS = ${JSON.stringify(sections, null, 1)};\n`);
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
-  cpSync(new URL('guides/search.js', WWW), new URL('search.js', folder));
+  cpSync(new URL('app/guide-search.js', WWW), new URL('search.js', folder));
   for (const path of FILES) cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
 }

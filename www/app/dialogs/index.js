@@ -8,7 +8,7 @@ import * as icons from '../../ui/icons.js';
 import { embedDialog } from './embed.js';
 import { exportDialog } from './export.js';
 import { gallery } from './gallery.js';
-import { glossary } from './glossary.js';
+import { glossary } from '../../ui/glossary.js';
 import { shareDialog } from './share.js';
 
 /** @import { Store } from '../../store/store.js' */

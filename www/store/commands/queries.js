@@ -1,16 +1,42 @@
 // Asks the core for details that are not in the trace. A view calls these commands whenever it is
 // drawn. The core is asked only if the request or the run is new.
 
-import { lieutenantOf } from '../lieutenant.js';
 import { latest } from './task.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
 /** @import { Client } from '../../worker/client.js' */
-/** @import { Details } from '../state.js' */
+/** @import { Details, State } from '../state.js' */
+/** @import { Run } from '../../trace/run.js' */
 /** @import { Store } from '../store.js' */
 
 /** While time moves, two requests of one kind are at least this far apart. */
 const THROTTLE_MS = 120;
+
+/**
+ * The lieutenant whose report tree is shown: the selected one, or else the first loyal one.
+ * @param {Pick<State, 'selection' | 'why' | 'reportTree'>} state
+ * @param {Run} run
+ * @returns {number | null}  null if there is no lieutenant
+ */
+export function lieutenantOf(
+  { selection, why, reportTree },
+  { trace: { header, rows, messages } },
+) {
+  const { n, bad, commander } = header;
+  if (commander === null || n < 2) return null;
+  const all = Array.from({ length: n }, (_, node) => node).filter((node) => node !== commander);
+  const requested = [
+    why === null ? null : rows.node[why],
+    selection?.kind === 'node' ? selection.id : null,
+    selection?.kind === 'message' ? messages.to[selection.id] : null,
+    reportTree?.node ?? null,
+  ];
+  return (
+    requested.find((node) => node !== null && all.includes(node)) ??
+    all.find((node) => !bad.includes(node)) ??
+    all[0]
+  );
+}
 
 /** @param {Store} store @param {Client} client @param {(ms: number) => Promise<void>} sleep */
 export function createQueries(store, client, sleep) {

@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit';
 import { suffixesOf, t } from '../../i18n/index.js';
 import { conditionList } from '../../ui/cost.js';
-import { withGlossaryLinks } from '../../ui/glossary-links.js';
+import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
 import { SOURCES } from '../../i18n/citations.js';

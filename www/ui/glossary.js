@@ -1,7 +1,7 @@
-// Turns [terms] in a sentence into buttons that open the glossary. Everything else stays text.
+// The glossary, and the buttons that open it from the [terms] in a sentence.
 
 import { html } from 'lit';
-import { t } from '../i18n/index.js';
+import { suffixesOf, t } from '../i18n/index.js';
 
 /** @import { Store } from '../store/store.js' */
 
@@ -28,3 +28,16 @@ export function withGlossaryLinks(sentence, store) {
 /** @param {string} sentence @returns {string[]} the terms in it */
 export const termsIn = (sentence) =>
   [...sentence.matchAll(new RegExp(TERM, 'g'))].map(([, term]) => term);
+
+/** The content of the glossary dialog. It marks the term that the reader asked about.
+ * @param {Store} store */
+export function glossary(store) {
+  const asked = store.state().term;
+  return html`<p class="dialog-intro">${t('glossary-intro')}</p>
+    <dl class="terms">${suffixesOf('term-').map(
+      (key) => html`<div
+      id="term-${key}" class="term-entry ${key === asked ? 'term-asked' : ''}"
+      tabindex=${key === asked ? 0 : -1}><dt>${t(`term-${key}`)}</dt>
+      <dd>${t(`term-${key}.text`)}</dd></div>`,
+    )}</dl>`;
+}

@@ -2,19 +2,19 @@
 // opens a branch or compares it; two buttons undo and redo changes.
 
 import { html, nothing } from 'lit';
-import { branchesOf, current, redoStep, undoStep } from '../../store/history.js';
-import { linkText } from '../../store/link.js';
-import { branchName } from '../../ui/fault-menus.js';
-import * as icons from '../../ui/icons.js';
-import { defineView } from '../../ui/view.js';
-import { viewsOf } from '../index.js';
-import { t } from '../../i18n/index.js';
+import { branchesOf, current, redoStep, undoStep } from '../store/history.js';
+import { linkText } from '../store/link.js';
+import { branchName } from '../ui/fault-menus.js';
+import * as icons from '../ui/icons.js';
+import { defineView } from '../ui/view.js';
+import { viewsOf } from './index.js';
+import { t } from '../i18n/index.js';
 
-/** @import { Commands } from '../../store/commands/index.js' */
-/** @import { History, Step } from '../../store/history.js' */
-/** @import { State } from '../../store/state.js' */
-/** @import { Store } from '../../store/store.js' */
-/** @import { Mount } from '../../ui/view.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { History, Step } from '../store/history.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { Mount } from '../ui/view.js' */
 
 /** @param {Store} store @param {Step} step @returns {string} */
 function nameOf(store, step) {

@@ -2,18 +2,18 @@
 // and the buttons to play and step.
 
 import { html, svg } from 'lit';
-import { defineView, inputValue } from '../../ui/view.js';
-import * as icons from '../../ui/icons.js';
-import { branchesOf } from '../../store/history.js';
-import { SPEEDS } from '../../store/state.js';
-import { placeLabels } from '../../draw/text-layout.js';
-import { t } from '../../i18n/index.js';
-import { MS } from '../../trace/network.js';
-import { stepFrom } from '../narration/step.js';
+import { defineView, inputValue } from '../ui/view.js';
+import * as icons from '../ui/icons.js';
+import { branchesOf } from '../store/history.js';
+import { SPEEDS } from '../store/state.js';
+import { placeLabels } from '../draw/text-layout.js';
+import { t } from '../i18n/index.js';
+import { MS } from '../trace/network.js';
+import { stepFrom } from './narration/step.js';
 
-/** @import { Run } from '../../trace/run.js' */
-/** @import { Store } from '../../store/store.js' */
-/** @import { State } from '../../store/state.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
 
 const PAGE_STEP = 0.1;
 /** Each round has a lane above the slider. */
@@ -53,7 +53,7 @@ const share = (state, t) => (state.ticks > 0 ? Math.min(t / state.ticks, 1) : 0)
 const percent = (state, t) => `${(100 * share(state, t)).toFixed(3)}%`;
 
 /** Merges rounds until their bands are wide enough to see.
- * @param {import('../../trace/timeline.js').Band[]} bands */
+ * @param {import('../trace/timeline.js').Band[]} bands */
 function mergeBands(bands) {
   const every = Math.ceil(bands.length / ROUNDS_MAX);
   if (every === 1) return bands;

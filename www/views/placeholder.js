@@ -1,8 +1,8 @@
 // A small picture of the camps or peers while there is no run: it is computed, stopped or refused.
 
 import { nothing } from 'lit';
-import { circle, ring } from '../../ui/participants.js';
-import { defineView } from '../../ui/view.js';
+import { circle, ring } from '../ui/participants.js';
+import { defineView } from '../ui/view.js';
 
 export const mount = defineView(() => ({
   reads: ['phase', 'preview', 'hideTraitors'],
