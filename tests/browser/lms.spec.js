@@ -37,7 +37,7 @@ test('a run that was watched to its end is completed, and continues where it was
     expect((await told()).data['cmi.core.lesson_status']).toBe('incomplete');
 
     await scene.getByRole('button', { name: 'To the end' }).click();
-    const note = page.frameLocator('iframe').locator('#told');
+    const note = page.frameLocator('iframe').locator('#status');
     await expect(note).toHaveText('Watch the whole run to complete it.');
     expect((await told()).data['cmi.core.lesson_status']).toBe('incomplete');
     await page
@@ -133,6 +133,6 @@ test('a lesson keeps its results when it is resumed, also with a new step', asyn
       });
     const { calls } = await told();
     expect(calls).toContain('cmi.core.score.raw = 33');
-    await expect(page.frameLocator('iframe').locator('#told')).toBeEmpty();
+    await expect(page.frameLocator('iframe').locator('#status')).toBeEmpty();
   });
 });

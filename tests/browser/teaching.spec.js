@@ -104,7 +104,7 @@ async function writeLecture(page) {
   await page.locator('[data-action=more]').click();
   await page.locator('[data-action=lessonEditor]').click();
   const text = page.locator('.lesson-editor > textarea');
-  const place = page.locator('#lesson .lesson-place');
+  const place = page.locator('#lesson .lesson-position');
   for (const part of ['question', ...Array(STEPS - 1).fill('step'), 'goal', 'notes']) {
     // Waits for the preview before the goal is added, so that the preview has an older text.
     if (part === 'goal') await expect(place).toHaveAttribute('aria-label', LAST);
@@ -126,7 +126,7 @@ async function present(page, lesson) {
   await expect(outcome).toContainText('The answer');
   for (let step = 2; step <= STEPS; step++) {
     await next();
-    await expect(lesson.locator('.lesson-place')).toHaveAttribute(
+    await expect(lesson.locator('.lesson-position')).toHaveAttribute(
       'aria-label',
       `Step ${step} of ${STEPS}`,
     );

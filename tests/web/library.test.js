@@ -7,7 +7,7 @@ import { helpOf } from '../../www/i18n/core.js';
 import { t } from '../../www/i18n/index.js';
 import { withSettings } from '../../www/lessons/tasks.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
-import { how } from '../../www/views/algorithm/view.js';
+import { algorithmPage } from '../../www/views/algorithm/view.js';
 import { ringOf } from '../../www/views/editor/tools.js';
 import { describe, parse, run, sample } from './core.js';
 import { storeAt } from './store.js';
@@ -29,7 +29,7 @@ for (const algorithm of LIBRARY) {
       assert.equal(run(scenarioOf(algorithm, key)).report.digest, digest, key);
     }
     const store = storeAt(scenarioOf(algorithm));
-    const page = markupOf(how(store.state(), store, /** @type {any} */ ({})));
+    const page = markupOf(algorithmPage(store.state(), store, /** @type {any} */ ({})));
     for (const text of [t(`about-${name}.summary`).split('[')[0], sources[0]]) {
       assert.ok(page.includes(text), text);
     }

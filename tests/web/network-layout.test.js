@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { byHops, byPlace, byRace, hopsFrom } from '../../www/views/stage/dots/arrangements.js';
+import { byHops, byRegion, byRace, hopsFrom } from '../../www/views/stage/dots/arrangements.js';
 import { realIndex, smallIndex } from './network-run.js';
 import { arrangementsOf, layOut } from '../../www/views/stage/dots/layout.js';
 import { sceneAt } from './stage.js';
@@ -74,7 +74,7 @@ test('by hops, peers that are farther away are farther out', () => {
 test('by place, every peer is in its own region, and no two regions touch', () => {
   for (const places of [1, 2, 3, 4, 6]) {
     const place = Array.from({ length: 30 }, (_, id) => (id * 7) % places);
-    const arranged = byPlace(place, places, AREA);
+    const arranged = byRegion(place, places, AREA);
     apart(arranged, `${places} places`);
     const regions = arranged.regions ?? [];
     arranged.nodes.forEach(({ x, y }, id) =>

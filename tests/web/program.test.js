@@ -11,8 +11,8 @@ import { PROGRAM_AFTER_GOSSIP } from '../../www/scenarios/built-in.js';
 import { plainText } from '../../www/ui/values.js';
 import { eventWithOutput } from '../../www/ui/events.js';
 import { endingOf } from '../../www/views/narration/ending.js';
-import { how } from '../../www/views/algorithm/view.js';
-import { uncalledIn } from '../../www/views/editor/view.js';
+import { algorithmPage } from '../../www/views/algorithm/view.js';
+import { uncalledFunctions } from '../../www/views/editor/view.js';
 import { stepFrom } from '../../www/views/narration/step.js';
 import { picture } from '../../www/views/stage/view.js';
 import { itemResults } from '../../www/views/table/item-results.js';
@@ -36,7 +36,7 @@ const log = (run) =>
 
 test('how many faulty peers a program tolerates is an aim, not a fact', () => {
   const store = storeAt('v=1&alg=program&n=4&t=2', 1);
-  const text = markupOf(how(store.state(), store, SERVICES));
+  const text = markupOf(algorithmPage(store.state(), store, SERVICES));
   assert.match(text, /should tolerate 2 faulty peers \(f\)\. In this run 2 peers are faulty\./);
   assert.match(text, /What it should guarantee/);
   assert.doesNotMatch(text, /condition-holds|<h3>Questions/);
@@ -71,12 +71,12 @@ test('a decision that is not valid stands beside what the peers started with', (
 
 test('a function that nobody calls is named, and every one of the library is called', () => {
   assert.deepEqual(
-    uncalledIn(
+    uncalledFunctions(
       'def start(me):\n    go()\ndef go():\n    pass\n' + 'def recieve(me, message):\n    pass',
     ),
     ['recieve'],
   );
-  for (const { name, program } of LIBRARY) assert.deepEqual(uncalledIn(program), [], name);
+  for (const { name, program } of LIBRARY) assert.deepEqual(uncalledFunctions(program), [], name);
 });
 
 test('an error of a program names its line, and ends like a sentence', () => {

@@ -11,7 +11,7 @@ import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { drawSpacetime, lineOf, messagesIn } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
-import { nextMessage, whatIsAt } from '../../www/views/spacetime/view.js';
+import { nextMessage, hitTest } from '../../www/views/spacetime/view.js';
 import { run } from './core.js';
 
 /** @import { By } from '../../www/trace/time-scale.js' */
@@ -146,11 +146,11 @@ test('arrows and nodes are found where they are drawn, and keys move between arr
   for (const id of (messagesIn(scene, layout) ?? []).slice(0, 8)) {
     const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
     const found = [0.3, 0.5, 0.7].map(
-      (u) => whatIsAt(scene, layout, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
+      (u) => hitTest(scene, layout, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
     );
     assert.ok(found.includes(id), String(id));
   }
-  assert.deepEqual(whatIsAt(scene, layout, layout.x(4), 20), { kind: 'node', id: 4 });
+  assert.deepEqual(hitTest(scene, layout, layout.x(4), 20), { kind: 'node', id: 4 });
   const start = nextMessage({ ...scene, t: 0 }, 1);
   assert.equal(start, 0);
   const walk = [Number(start)];

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { brickWorth } from '../../www/views/stage/camps/tally.js';
+import { messagesPerBrick } from '../../www/views/stage/camps/tally.js';
 import { picture, selectionAfter } from '../../www/views/stage/view.js';
 import { load, storeAt } from './store.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
@@ -153,7 +153,7 @@ test('once a general has decided by OM(2), its blocks are the votes of that deci
 test('a block stands for one, two or five times a power of ten', () => {
   const worth = (/** @type {number} */ mostHeard) => {
     const scene = sceneOf('v=1&alg=om&n=4&m=1&bad=3&order=a');
-    return brickWorth({ ...scene, index: { ...scene.index, mostHeard } });
+    return messagesPerBrick({ ...scene, index: { ...scene.index, mostHeard } });
   };
   assert.deepEqual([0, 16, 17, 33, 81, 161, 2000].map(worth), [1, 1, 2, 5, 10, 20, 200]);
 });

@@ -25,7 +25,7 @@ import { THEMES } from './theme.js';
  *   lessons: Lessons }} Services `href` returns the whole page's address */
 
 /** Dialogs that have a button where the page is wide, and else an item in the menu. */
-const WIDE_TOOLS = { export: icons.take, embed: icons.frame };
+const WIDE_TOOLS = { export: icons.download, embed: icons.code };
 
 /** @param {Store} store @param {string} name @returns {() => void} */
 const opener = (store, name) => () =>

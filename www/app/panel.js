@@ -84,7 +84,7 @@ export const mount = defineView(({ el, store }, services) => {
     reads: ['view', 'preview', 'hiddenParts', 'why', ({ map }) => map.fullWidth],
     render(state) {
       const active = activeView(state);
-      return html`<div class="why-place">${whyBar(store)}</div>${tabList(store, active)}
+      return html`<div class="why-container">${whyBar(store)}</div>${tabList(store, active)}
         <div id="tab-panel" class="tab-panel" role="tabpanel" aria-labelledby="tab-${active.tab}">
           ${viewChoice(store, active)}${body}</div>`;
     },

@@ -10,7 +10,7 @@ import { activeView, viewNamed } from '../views/index.js';
 /** @import { Tree } from '../draw/svg.js' */
 /** @import { Store } from '../store/store.js' */
 
-const SPACE = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 /** The height of a sheet as a share of its width, with room for its margins. */
 const SHEET = 1.3;
 const STAGE = 'stage';
@@ -54,7 +54,7 @@ export function mount(el, store) {
     const picture = has && view?.picture?.(store, size);
     if (!picture) return false;
     for (const tree of sheetsOf(picture)) {
-      const sheet = el.ownerDocument.createElementNS(SPACE, 'svg');
+      const sheet = el.ownerDocument.createElementNS(SVG_NAMESPACE, 'svg');
       show(sheet, tree);
       el.append(sheet);
     }

@@ -1,7 +1,7 @@
 // A pen that draws on a canvas.
 
 import { styleOf } from './styles.js';
-import { oncePer } from '../trace/memoize.js';
+import { memoizeWeak } from '../trace/memoize.js';
 
 /** @import { Palette } from './palette.js' */
 /** @import { Ink, Pen, Box } from './pen.js' */
@@ -146,7 +146,7 @@ const STEPS = 4;
 /** @typedef {{bitmaps: Map<string, HTMLCanvasElement>, pixels: number}} BitmapCache */
 
 /** @type {(palette: Palette) => BitmapCache} */
-const cacheFor = oncePer(() => ({ bitmaps: new Map(), pixels: 0 }));
+const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
 
 /**
  * Draws a part from its bitmap, which it makes the first time: drawing a camp takes a dozen paths,

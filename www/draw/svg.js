@@ -12,7 +12,7 @@ import { styleOf } from './styles.js';
  *   children: (Tree | string)[]}} Tree
  */
 
-const SPACE = 'http://www.w3.org/2000/svg';
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 /** @param {number} number @returns {string} */
 const short = (number) => String(Math.round(number * 100) / 100);
@@ -25,7 +25,7 @@ const short = (number) => String(Math.round(number * 100) / 100);
 export function svgPen({ width, height }, palette) {
   /** @type {Tree} */
   const tree = branch('svg', {
-    xmlns: SPACE,
+    xmlns: SVG_NAMESPACE,
     viewBox: `0 0 ${short(width)} ${short(height)}`,
     width: short(width),
     height: short(height),
@@ -192,7 +192,7 @@ function showChild(element, child, old) {
     show(/** @type {Element} */ (old), child);
     return;
   }
-  const fresh = element.ownerDocument.createElementNS(SPACE, child.tag);
+  const fresh = element.ownerDocument.createElementNS(SVG_NAMESPACE, child.tag);
   show(fresh, child);
   if (old) old.replaceWith(fresh);
   else element.append(fresh);

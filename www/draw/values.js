@@ -151,8 +151,8 @@ const ORDER = ['a', 'r'];
  */
 export function shownOrder(values) {
   const rank = (/** @type {number} */ i) => {
-    const place = ORDER.indexOf(values[i]);
-    return place < 0 ? ORDER.length + i : place;
+    const position = ORDER.indexOf(values[i]);
+    return position < 0 ? ORDER.length + i : position;
   };
   return values.map((_, i) => i).sort((a, b) => rank(a) - rank(b));
 }

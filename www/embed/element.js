@@ -36,7 +36,7 @@ class BivouacError extends Error {
 }
 
 /** @param {string} code @param {string} message */
-const trouble = (code, message) => new BivouacError({ code, message, key: null, estimate: null });
+const errorOf = (code, message) => new BivouacError({ code, message, key: null, estimate: null });
 
 /** Adds a meta element with the parameters to a page that has no address.
  * @param {string} page @param {string} request */
@@ -55,13 +55,13 @@ class Connection {
   #last = 0;
   #port;
 
-  /** @param {MessagePort} port @param {(news: FrameEvent) => void} hear */
-  constructor(port, hear) {
+  /** @param {MessagePort} port @param {(frameEvent: FrameEvent) => void} onEvent */
+  constructor(port, onEvent) {
     this.#port = port;
     port.onmessage = ({ data }) => {
       if (!isEvent(data)) return;
       if (data.type === 'reply') this.#settle(data);
-      else hear(data);
+      else onEvent(data);
     };
   }
 
@@ -239,7 +239,7 @@ export class BivouacScene extends HTMLElement {
   #nextConnection() {
     /** @type {Promise<Connection>} */
     const taken = new Promise((resolve, reject) => {
-      const late = () => reject(trouble('E_SILENT', 'The frame did not start within 30 s.'));
+      const late = () => reject(errorOf('E_SILENT', 'The frame did not start within 30 s.'));
       const timer = setTimeout(late, START_MS);
       this.#setConnected = (connection) => {
         clearTimeout(timer);
@@ -307,8 +307,8 @@ export class BivouacScene extends HTMLElement {
     if (!isHandshake(data) || data.type !== 'ready' || !data.versions.includes(1)) return;
     const { port1, port2 } = new MessageChannel();
     const nonce = String(crypto.getRandomValues(new Uint32Array(1))[0]);
-    const connection = new Connection(port1, (news) => {
-      if (source === this.#frame?.contentWindow) this.#onEvent(news, nonce, connection);
+    const connection = new Connection(port1, (frameEvent) => {
+      if (source === this.#frame?.contentWindow) this.#onEvent(frameEvent, nonce, connection);
     });
     this.#frame.contentWindow?.postMessage({ ...HEADER, type: 'hello', nonce }, '*', [port2]);
     this.#engine = data.engine;
@@ -317,9 +317,9 @@ export class BivouacScene extends HTMLElement {
   /** @type {number | null} */
   #engine = null;
 
-  /** @param {FrameEvent} news @param {string} nonce @param {Connection} connection */
-  #onEvent(news, nonce, connection) {
-    const { ns, v, type, ...detail } = /** @type {any} */ (news);
+  /** @param {FrameEvent} frameEvent @param {string} nonce @param {Connection} connection */
+  #onEvent(frameEvent, nonce, connection) {
+    const { ns, v, type, ...detail } = /** @type {any} */ (frameEvent);
     if (type === 'hello') {
       if (detail.nonce !== nonce) return;
       this.#disconnect();

@@ -8,8 +8,8 @@ import './element.js';
 
 /** @typedef {{ get: (name: string) => any, set: (name: string, value: unknown) => void,
  *   save_changes: () => void, send: (content: unknown) => void,
- *   on: (event: string, hear: (content: any) => void) => void,
- *   off: (event: string, hear: (content: any) => void) => void }} Model */
+ *   on: (event: string, listener: (content: any) => void) => void,
+ *   off: (event: string, listener: (content: any) => void) => void }} Model */
 
 /** The traits of the Python class that are attributes of the element. */
 const ATTRIBUTES = ['controls', 'view', 'theme', 'lang', 'width', 'height'];
@@ -21,18 +21,18 @@ let page = null;
 function pageFrom(model) {
   page ??= new Promise((resolve) => {
     /** @param {{ page?: string }} message */
-    const hear = (message) => {
+    const listener = (message) => {
       if (message.page === undefined) return;
-      model.off('msg:custom', hear);
+      model.off('msg:custom', listener);
       resolve(message.page);
     };
-    model.on('msg:custom', hear);
+    model.on('msg:custom', listener);
     model.send('page');
   });
   return page;
 }
 
-/** @param {{ model: Model, el: HTMLElement }} place @returns {Promise<() => void>} */
+/** @param {{ model: Model, el: HTMLElement }} context @returns {Promise<() => void>} */
 async function render({ model, el }) {
   const scene = /** @type {BivouacScene} */ (document.createElement('bivouac-scene'));
   scene.page = await pageFrom(model);
@@ -60,21 +60,21 @@ function follow(scene, model) {
   };
   /** The last state of the frame. If Python sets the same value, no command is needed.
    * @type {any} */
-  let told = { scenario: model.get('scenario'), t: 0, selection: null, playing: false };
+  let lastState = { scenario: model.get('scenario'), t: 0, selection: null, playing: false };
   scene.addEventListener('bivouac-state', (event) => {
-    told = /** @type {CustomEvent} */ (event).detail;
-    for (const name of Object.keys(commands)) model.set(name, told[name]);
+    lastState = /** @type {CustomEvent} */ (event).detail;
+    for (const name of Object.keys(commands)) model.set(name, lastState[name]);
     model.save_changes();
   });
   const ends = Object.entries(commands).map(([name, command]) => {
-    const hear = () => {
+    const listener = () => {
       const value = model.get(name);
       // Python checks a scenario before it sends it. The frame itself shows other errors.
-      if (value !== told[name]) command(value).catch(() => {});
+      if (value !== lastState[name]) command(value).catch(() => {});
     };
-    hear();
-    model.on(`change:${name}`, hear);
-    return () => model.off(`change:${name}`, hear);
+    listener();
+    model.on(`change:${name}`, listener);
+    return () => model.off(`change:${name}`, listener);
   });
   return () => ends.forEach((end) => end());
 }

@@ -149,9 +149,9 @@ export function startEmbed(engine, request) {
   const { controls = 'full', view = 'stage' } = options;
   const home = options.links === 'on' ? homeOf(href()) : null;
   // Links out of a frame lead to this file by itself.
-  const isWhole = window.parent === window && !request.query.has('controls');
+  const isStandalone = window.parent === window && !request.query.has('controls');
   const hidden = [
-    ...(isWhole ? WHOLE_PAGE : hiddenParts(controls, view, home !== null)),
+    ...(isStandalone ? WHOLE_PAGE : hiddenParts(controls, view, home !== null)),
     ...(options.graded === 'on' ? ['practice'] : []),
   ];
   applyAppearance(document.documentElement, options);

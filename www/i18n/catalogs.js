@@ -51,6 +51,6 @@ export const ENGLISH = readCatalog('en');
 export const loadCatalog = async (language) => readCatalog(language);
 
 /** Stops a test or a build. A browser only logs the mistake. @type {(message: string) => void} */
-export const reportMistake = (message) => {
+export const reportBug = (message) => {
   throw new Error(message);
 };

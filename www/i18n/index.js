@@ -7,7 +7,7 @@
 // the name of a node into a grammatical case, as names.ftl defines it.
 
 import { FluentBundle, FluentResource } from '@fluent/bundle';
-import { ENGLISH, loadCatalog, reportMistake } from './catalogs.js';
+import { ENGLISH, loadCatalog, reportBug } from './catalogs.js';
 
 /** Numbers are formatted by the locale. A boolean selects [true] or [false]. Null and undefined
  * count as missing.
@@ -100,10 +100,10 @@ function format(candidates, id, args) {
     /** @type {Error[]} */
     const errors = [];
     const text = bundle.formatPattern(pattern, args && toVariables(args), errors);
-    if (errors.length > 0) reportMistake(`Sentence ${id}: ${errors[0].message}`);
+    if (errors.length > 0) reportBug(`Sentence ${id}: ${errors[0].message}`);
     return text;
   }
-  reportMistake(`Sentence ${id}: no Fluent file defines it`);
+  reportBug(`Sentence ${id}: no Fluent file defines it`);
   return id;
 }
 

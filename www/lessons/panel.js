@@ -68,7 +68,7 @@ function head({ name, packed, step }, title, steps, control) {
   const position = t('lesson-step', { step: step + 1, steps });
   return html`<header class="lesson-head">
     <p class="kicker">${kicker}</p>
-    <p class="lesson-place" role="img" aria-label=${position}>${Array.from(
+    <p class="lesson-position" role="img" aria-label=${position}>${Array.from(
       { length: steps },
       (_, index) =>
         html`<span class=${index <= step ? 'lesson-mark lesson-mark-on' : 'lesson-mark'}></span>`,

@@ -2,7 +2,7 @@
 // other. So no other part of the page has to know algorithms by name.
 
 import {
-  LISTED,
+  SCRIPTED,
   paramsOf,
   listOf,
   sameRun,
@@ -35,7 +35,7 @@ export function behaviourOf({ preview, description }, text) {
   );
   const choices = param?.kind.type === 'choice' ? param.kind.values : [];
   const usual = param?.default.type === 'value' ? param.default.text : '';
-  return { choices: choices.filter((one) => one !== LISTED), now: paramsOf(text).adv ?? usual };
+  return { choices: choices.filter((one) => one !== SCRIPTED), now: paramsOf(text).adv ?? usual };
 }
 
 /**
@@ -103,7 +103,7 @@ export function forAlgorithm(text, alg) {
 function impliedChanges(text, changes) {
   // The faulty nodes are either listed or counted. Lies belong to their nodes and their strategy.
   if (changes.t || changes.t_pm) return { bad: null, t: null, t_pm: null, ...withoutList(text) };
-  if (changes.adv && changes.adv !== LISTED) return { say: null };
+  if (changes.adv && changes.adv !== SCRIPTED) return { say: null };
   const before = paramsOf(text);
   const n = Number(changes.n ?? NaN);
   if (!Number.isInteger(n) || n === Number(before.n)) return {};

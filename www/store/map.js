@@ -2,7 +2,7 @@
 // of a cell says whether a property holds there, how that is known, and which run shows it. Only a
 // theorem or a complete search may say that it holds.
 
-import { forManyRuns, LISTED, withParams } from '../trace/scenario.js';
+import { forManyRuns, SCRIPTED, withParams } from '../trace/scenario.js';
 import { wilsonInterval } from './wilson-interval.js';
 
 /** @import { Algorithm, Description, Distribution, Finding, InputError, Judgement, Outcome, Param, Valid } from '../pkg/types.js' */
@@ -122,7 +122,7 @@ export function variable({ params }, algorithm) {
 /** The first values for a newly chosen setting. @param {Param} param @param {string} now
  * @returns {string} */
 export function valuesFor({ kind }, now) {
-  if (kind.type === 'choice') return kind.values.filter((value) => value !== LISTED).join(', ');
+  if (kind.type === 'choice') return kind.values.filter((value) => value !== SCRIPTED).join(', ');
   if (kind.type !== 'int' && kind.type !== 'int_or') return now;
   const [min, max] = [Number(kind.min), Number(kind.max)];
   const middle = Number(now) || min;
@@ -297,10 +297,10 @@ export function lieState({ judgement, outcome, refused }, asked) {
     outcome && asked === 'validity'
       ? countOf(outcome, 'valid') + countOf(outcome, 'invalid')
       : (outcome?.runs ?? 0);
-  const broke = outcome ? names.reduce((sum, name) => sum + countOf(outcome, name), 0) : 0;
-  const share = sampled(broke, applicable);
+  const violations = outcome ? names.reduce((sum, name) => sum + countOf(outcome, name), 0) : 0;
+  const share = sampled(violations, applicable);
   const known = { ...PLAIN, tried, runs: outcome?.runs ?? 0, share };
-  if (ground !== 'violated' && broke === 0) return { ...known, kind: ground };
+  if (ground !== 'violated' && violations === 0) return { ...known, kind: ground };
   const worst = found.find((one) => one.ground === 'violated');
   const shows = worst?.scenario ?? (outcome && runOf(outcome, names));
   return {

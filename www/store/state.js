@@ -14,8 +14,8 @@ import { decodeValue } from '../trace/scenario.js';
  *   | 'failed'} Phase */
 /** @typedef {{ kind: 'node' | 'message' | 'item' | 'block', id: number }} Target what is selected or
  *   hovered */
-/** @typedef {import('../trace/time-scale.js').By} By */
-/** @typedef {{ by: By, zoom: number, folded: number | null }} ViewSettings the time scale, the
+/** @typedef {import('../trace/time-scale.js').TimeScaleKind} TimeScaleKind */
+/** @typedef {{ by: TimeScaleKind, zoom: number, folded: number | null }} ViewSettings the time scale, the
  *   zoom, and how many levels of a report tree are folded (null: all) */
 /** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export'

@@ -3,10 +3,10 @@
 // The genesis block is in no table and has the position -1.
 
 import { upperBound, groupItems, groupBy, lastUpTo } from './binary-search.js';
-import { keepLast } from './memoize.js';
+import { memoizeLast } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 
 /** The position of the genesis block, which is also its id in the tables. */
 export const GENESIS = -1;
@@ -65,7 +65,7 @@ export const GENESIS_ID = 2 ** 32 - 2;
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Chain | null}  null if nobody mines
  */
 export function chainOf(trace, kinds) {
@@ -86,7 +86,7 @@ export function chainOf(trace, kinds) {
   };
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
   const heads = (/** @type {number} */ t) => groupBy(Array(peers).keys(), (node) => head(t, node));
-  const best = keepLast((/** @type {number} */ t) => mostOf(heads(t), heightOf));
+  const best = memoizeLast((/** @type {number} */ t) => mostOf(heads(t), heightOf));
   const ticks = blocks.map((block) => block.tick);
   const minedBy = (/** @type {number} */ t) => upperBound(ticks, t);
   const placements = placementsOf(blocks);

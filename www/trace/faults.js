@@ -5,7 +5,7 @@ import { present } from './decode.js';
 import { groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kind, Kinds } from './rows-by-kind.js' */
+/** @import { Kind, RowsByKind } from './rows-by-kind.js' */
 
 /** @typedef {{row: number, t: number, kind: Kind, node: number, peer: number | null,
  *   message: number | null}} AppliedFault */
@@ -47,7 +47,7 @@ const LINKS_MAX = 300;
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Faults}
  */
 export function faultsOf({ header, rows, messages }, kinds) {

@@ -11,10 +11,10 @@ import {
   itemsUpTo,
   sumsUpTo,
 } from './binary-search.js';
-import { oncePer } from './memoize.js';
+import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 /** @import { Groups } from './binary-search.js' */
 
 /**
@@ -80,7 +80,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Items | null}  null if nothing is passed on
  */
 export function itemsOf(trace, kinds) {
@@ -101,7 +101,7 @@ export function itemsOf(trace, kinds) {
   const settling = known(kinds.rows('hold', 'decide', 'confirm', 'reverse'));
   const byItem = groupItems(stores, about, list.length);
   const itemOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
-  const wave = oncePer((/** @type {Item} */ item) =>
+  const wave = memoizeWeak((/** @type {Item} */ item) =>
     waveOf(trace, item, itemsUpTo(byItem, item.position, rows.time, Infinity), peers),
   );
   const falses = sumsUpTo(byNode, rows.time, (row) =>
@@ -174,8 +174,8 @@ function holder({ rows }, byNode, about, count) {
     const end = upperBoundBy(upToNode, time, t, from);
     if (end === from) return null;
     const row = upToNode[end - 1];
-    const giver = peer[row] === nobody || peer[row] === who ? null : peer[row];
-    return { value: value[row], since: time[row], from: giver, row };
+    const sender = peer[row] === nobody || peer[row] === who ? null : peer[row];
+    return { value: value[row], since: time[row], from: sender, row };
   };
 }
 

@@ -6,7 +6,7 @@ import { absent, present } from './decode.js';
 import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 /** @import { VoteHistory } from './votes.js' */
 
 /**
@@ -28,7 +28,7 @@ import { upperBoundBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.j
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @param {VoteHistory | null} votes  if peers vote
  * @returns {Knowledge}
  */

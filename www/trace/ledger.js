@@ -7,7 +7,7 @@ import { GENESIS } from './chain.js';
 import { groupBy } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 /** @import { Chain } from './chain.js' */
 /** @import { Item, Items } from './items.js' */
 
@@ -36,7 +36,7 @@ import { groupBy } from './binary-search.js';
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @param {Items | null} items
  * @param {Chain | null} chain
  * @returns {Ledger | null}  null if there is no merchant, or nobody who could pay

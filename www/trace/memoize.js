@@ -6,7 +6,7 @@
  * @param {(...args: A) => R} make
  * @returns {(...args: A) => R}
  */
-export function keepLast(make) {
+export function memoizeLast(make) {
   /** @type {{ args: A, result: R } | null} */
   let last = null;
   return (...args) => {
@@ -23,7 +23,7 @@ export function keepLast(make) {
  * @param {(object: O) => R} make
  * @returns {(object: O) => R}
  */
-export function oncePer(make) {
+export function memoizeWeak(make) {
   /** @type {WeakMap<O, R>} */
   const results = new WeakMap();
   return (object) => {

@@ -5,7 +5,7 @@ import { absent } from './decode.js';
 import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 
 /**
  * @typedef {Object} InTransit
@@ -24,7 +24,7 @@ import { intervals, upperBoundBy, upperBound, groupItems } from './binary-search
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {InTransit & Provenance}
  */
 export function indexMessages(trace, kinds) {

@@ -6,7 +6,7 @@ import { intervals, upperBoundBy, groupBy } from './binary-search.js';
 /** @import { Trace } from './decode.js' */
 /** @import { Network as NetworkHeader } from '../pkg/types.js' */
 /** @import { Items } from './items.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 
 /** One tick is a microsecond of simulated time. */
 export const MS = 1000;
@@ -51,7 +51,7 @@ export const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @param {NetworkHeader} info
  * @param {Items} items
  * @returns {Network}
@@ -80,7 +80,7 @@ export function network(trace, kinds, info, items) {
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Pick<Peers, 'offline' | 'offlinePeriods'>}
  */
 function downtime({ header, rows }, kinds) {
@@ -107,7 +107,7 @@ function downtime({ header, rows }, kinds) {
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Links}
  */
 function linksOf({ header, rows }, kinds) {
@@ -145,7 +145,7 @@ function inboxesOf({ messages, header }) {
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Peers['undelivered']}
  */
 function undeliveredOf({ rows }, kinds) {
@@ -159,7 +159,7 @@ function undeliveredOf({ rows }, kinds) {
 /**
  * The version that each node settled on, and the items on which the observer saw that all agree.
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {Pick<Peers, 'decided' | 'unanimous' | 'reversals'>}
  */
 function decisionsOf({ rows, header }, kinds) {

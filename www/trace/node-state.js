@@ -3,7 +3,7 @@
 import { groupItems, upperBound, upperBoundBy } from './binary-search.js';
 import { absent, textAt } from './decode.js';
 import { dataText } from './fields.js';
-import { oncePer } from './memoize.js';
+import { memoizeWeak } from './memoize.js';
 
 /** @import { Cells } from './csv.js' */
 /** @import { Trace } from './decode.js' */
@@ -16,7 +16,7 @@ import { oncePer } from './memoize.js';
  * @property {{name: string, due: number}[]} timers those that are set, the next one first
  */
 
-const indexOf = oncePer((/** @type {Trace} */ trace) => {
+const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const all = Array.from(trace.changes.kind.keys());
   return {
     ...groupItems(all, trace.changes.node, trace.header.n),
@@ -95,7 +95,7 @@ export function changeCells(trace) {
 }
 
 /** Whether any node ever has a field `log`. */
-export const hasLogs = oncePer((/** @type {Trace} */ trace) =>
+export const hasLogs = memoizeWeak((/** @type {Trace} */ trace) =>
   indexOf(trace).names.includes('log'),
 );
 

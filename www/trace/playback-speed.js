@@ -2,7 +2,7 @@
 // enough for a lesson. The time before the first item and the time after gossip have speeds of
 // their own, so that the reader neither waits long nor misses them.
 
-import { oncePer } from './memoize.js';
+import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 
@@ -54,7 +54,7 @@ function section(trace, from, to, most) {
 }
 
 /** The sections of a run, from 0 to the end. */
-export const playbackSections = oncePer((/** @type {Trace} */ trace) => {
+export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   const { ticks, network } = trace.header;
   const second = network?.phase ?? null;
   const first = trace.items.length > 0 ? trace.items.tick[0] : 0;

@@ -9,14 +9,14 @@
  *   | 'cut_link' | 'crash_stop' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
  *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
 /**
- * @typedef {Object} Kinds
+ * @typedef {Object} RowsByKind
  * @property {(...kinds: Kind[]) => Uint32Array} rows  of any of these kinds, in order
  * @property {(kind: Kind) => Uint32Array} messages  the messages of those rows, in order
  */
 
 /**
  * @param {Trace} trace
- * @returns {Kinds}
+ * @returns {RowsByKind}
  */
 export function byKind({ header, rows }) {
   const { kind, message, length } = rows;

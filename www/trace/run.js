@@ -1,7 +1,7 @@
 // A finished run, as all views read it: its trace, the index that answers questions about a moment,
 // and the core's report.
 
-import { oncePer } from './memoize.js';
+import { memoizeWeak } from './memoize.js';
 import { indexTrace } from './trace-index.js';
 
 /** @import { Generals, Report } from '../pkg/types.js' */
@@ -12,7 +12,7 @@ import { indexTrace } from './trace-index.js';
  *   vote, the report lacks the parts about generals */
 
 /** The run without anything that shows who is faulty. */
-export const concealedRun = oncePer((/** @type {Run} */ { trace, report }) => {
+export const concealedRun = memoizeWeak((/** @type {Run} */ { trace, report }) => {
   const hidden = concealedTrace(trace);
   return { trace: hidden, index: indexTrace(hidden), report };
 });

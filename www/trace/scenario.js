@@ -113,13 +113,13 @@ export function checkedPart(text, tick, knownKeys) {
 }
 
 /** The strategy of faulty nodes that tell only the lies in `say`. */
-export const LISTED = 'scripted';
+export const SCRIPTED = 'scripted';
 
 /** @param {string} text @returns {Changes} they remove the scripted lies, so that the faulty nodes
  * behave as usual again */
 export const withoutList = (text) => ({
   say: null,
-  ...(paramsOf(text).adv === LISTED ? { adv: null } : {}),
+  ...(paramsOf(text).adv === SCRIPTED ? { adv: null } : {}),
 });
 
 /** @param {string} text @returns {string} without the lies and faults that fit only one run */

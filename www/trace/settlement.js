@@ -4,7 +4,7 @@
 // again.
 
 import { VERSION } from './items.js';
-import { oncePer } from './memoize.js';
+import { memoizeWeak } from './memoize.js';
 
 /** @import { Run } from './run.js' */
 /** @import { Items } from './items.js' */
@@ -23,7 +23,7 @@ export function settlementOf(run) {
   return settle(run);
 }
 
-const settle = oncePer((/** @type {Run} */ run) => {
+const settle = memoizeWeak((/** @type {Run} */ run) => {
   const {
     trace: { header },
     report,

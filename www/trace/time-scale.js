@@ -8,7 +8,7 @@ import { upperBound } from './binary-search.js';
 /** @import { Index } from './trace-index.js' */
 /** @import { Numbers } from './binary-search.js' */
 
-/** @typedef {'events' | 'rounds' | 'time'} By */
+/** @typedef {'events' | 'rounds' | 'time'} TimeScaleKind */
 /**
  * @typedef {Object} TimeScale
  * @property {number} length  the height of the whole run in steps
@@ -16,17 +16,17 @@ import { upperBound } from './binary-search.js';
  * @property {(height: number) => number} moment
  */
 
-/** @type {readonly By[]} */
+/** @type {readonly TimeScaleKind[]} */
 export const TIME_SCALES = Object.freeze(['events', 'rounds', 'time']);
 /** The height of the time before the first round and after the last one, in steps. */
 const MARGIN = 0.12;
 
-/** @type {WeakMap<Trace, Map<By, TimeScale>>} */
+/** @type {WeakMap<Trace, Map<TimeScaleKind, TimeScale>>} */
 const known = new WeakMap();
 
 /**
  * @param {{trace: Trace, index: Index}} run
- * @param {By} by
+ * @param {TimeScaleKind} by
  * @returns {TimeScale}  the same object for the same run
  */
 export function timeScaleOf({ trace, index }, by) {
@@ -37,7 +37,7 @@ export function timeScaleOf({ trace, index }, by) {
   return found;
 }
 
-/** @param {Trace} trace @param {Index} index @param {By} by @returns {TimeScale} */
+/** @param {Trace} trace @param {Index} index @param {TimeScaleKind} by @returns {TimeScale} */
 function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'events') {

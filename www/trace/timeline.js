@@ -6,7 +6,7 @@ import { TAMPERED } from './votes.js';
 import { present } from './decode.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 
 /** @typedef {import('../pkg/types.js').RoundSpan} Band */
 /**
@@ -38,7 +38,7 @@ export const UNDECIDED = { status: 'undecided', nodes: [] };
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @param {Uint32Array} lies  messages, by departure
  * @returns {Timeline}
  */
@@ -80,7 +80,7 @@ const milestoneAt = (rows, kind, row) => ({
   value: present(rows.value, row),
 });
 
-/** @param {Trace} trace @param {Kinds} kinds @param {Uint32Array} lies @returns {MilestoneRows} */
+/** @param {Trace} trace @param {RowsByKind} kinds @param {Uint32Array} lies @returns {MilestoneRows} */
 function decisionRows({ header, rows }, kinds, lies) {
   const ignored = new Set(header.commander === null ? header.bad : []);
   const decisions = kinds

@@ -4,7 +4,7 @@
 import { upperBound, groupItems, lastUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
-/** @import { Kinds } from './rows-by-kind.js' */
+/** @import { RowsByKind } from './rows-by-kind.js' */
 
 /**
  * @typedef {Object} VoteHistory
@@ -79,7 +79,7 @@ export function valueCode(header, name) {
 
 /**
  * @param {Trace} trace
- * @param {Kinds} kinds
+ * @param {RowsByKind} kinds
  * @returns {VoteHistory}
  */
 export function voteHistory(trace, kinds) {
@@ -136,7 +136,7 @@ export function voteHistory(trace, kinds) {
 /**
  * Where peer 0 gives an order, a peer gets its value by its decision. The row of such a decision
  * names no round, so the round follows from its time.
- * @param {Trace} trace @param {Kinds} kinds @param {number[]} ends
+ * @param {Trace} trace @param {RowsByKind} kinds @param {number[]} ends
  */
 function ofLieutenants({ rows }, kinds, ends) {
   const rounds = rows.round.slice();

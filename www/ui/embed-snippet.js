@@ -5,7 +5,7 @@ import { addressOf } from '../store/link.js';
 /** @import { EmbedSettings } from '../store/state.js' */
 
 /** The defaults of a frame. They are left out of the HTML. @type {[string, string][]} */
-const USUAL = [
+const DEFAULTS = [
   ['controls', 'full'],
   ['view', 'stage'],
   ['theme', 'auto'],
@@ -28,7 +28,7 @@ const escaped = (text) =>
 
 /** @param {EmbedSettings} settings @returns {[string, string][]} */
 const chosen = (settings) =>
-  USUAL.flatMap(([key, usual]) => {
+  DEFAULTS.flatMap(([key, usual]) => {
     const value = /** @type {Record<string, any>} */ (settings)[key];
     return value === usual ? [] : [/** @type {[string, string]} */ ([key, value])];
   });

@@ -6,7 +6,7 @@ import { has, t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js';
-import { oncePer } from '../trace/memoize.js';
+import { memoizeWeak } from '../trace/memoize.js';
 import { itemsIn, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
 import { itemName, namesIn, nodeNamesOf, timeText } from './names.js';
@@ -182,7 +182,7 @@ export const sentences = (...parts) => parts.filter(Boolean).join(' ');
 
 /** A printed line is no event, so that it does not change the digest. It belongs to its node's
  * first row at that tick, or else to the last row up to that tick. */
-const printedByRow = oncePer((/** @type {Run} */ { trace: { rows }, report }) => {
+const printedByRow = memoizeWeak((/** @type {Run} */ { trace: { rows }, report }) => {
   /** @type {Map<number, Printed[]>} */
   const byRow = new Map();
   for (const line of report.output?.printed ?? []) {

@@ -11,19 +11,28 @@ export const pause = icon(svg`<path class="solid" d="M3.5 2.5h3v11h-3zM9.5 2.5h3
 export const toStart = icon(
   svg`<path class="solid"
   d="M2.5 3h2v10h-2zM13.5 3v10L5.5 8z"/>`,
-  'aims',
+  'directional',
 );
-export const toEnd = icon(svg`<path class="solid" d="M11.5 3h2v10h-2zM2.5 3v10l8-5z"/>`, 'aims');
+export const toEnd = icon(
+  svg`<path class="solid" d="M11.5 3h2v10h-2zM2.5 3v10l8-5z"/>`,
+  'directional',
+);
 export const stepBack = icon(
   svg`<path class="solid"
   d="M12 3v10h-1.8V3zM8.8 3v10L2.5 8z"/>`,
-  'aims',
+  'directional',
 );
-export const stepOn = icon(svg`<path class="solid" d="M4 3v10h1.8V3zM7.2 3v10l6.3-5z"/>`, 'aims');
-export const undo = icon(svg`<path d="M6.5 3 3 6.5 6.5 10M3 6.5h6a3.5 3.5 0 0 1 0 7H6"/>`, 'aims');
+export const stepForward = icon(
+  svg`<path class="solid" d="M4 3v10h1.8V3zM7.2 3v10l6.3-5z"/>`,
+  'directional',
+);
+export const undo = icon(
+  svg`<path d="M6.5 3 3 6.5 6.5 10M3 6.5h6a3.5 3.5 0 0 1 0 7H6"/>`,
+  'directional',
+);
 export const redo = icon(
   svg`<path d="M9.5 3 13 6.5 9.5 10M13 6.5H7a3.5 3.5 0 0 0 0 7h3"/>`,
-  'aims',
+  'directional',
 );
 export const close = icon(svg`<path d="m4 4 8 8m0-8-8 8"/>`);
 export const plus = icon(svg`<path d="M8 3v10M3 8h10"/>`);
@@ -31,9 +40,9 @@ export const minus = icon(svg`<path d="M3 8h10"/>`);
 export const fit = icon(svg`<path d="M8 2.5v11M5.5 5 8 2.5 10.5 5m-5 6L8 13.5l2.5-2.5"/>`);
 export const split = icon(svg`<rect x="2" y="3" width="12" height="10" rx="1.5"/>
   <path d="M8 3v10"/>`);
-export const widen = icon(svg`<path d="M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10"/>`);
-export const take = icon(svg`<path d="M8 2v8m-3-3 3 3.2L11 7M2.5 11v2.5h11V11"/>`);
-export const frame = icon(svg`<path d="m5.5 5-3 3 3 3m5-6 3 3-3 3M9 3.5 7 12.5"/>`);
+export const expand = icon(svg`<path d="M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10"/>`);
+export const download = icon(svg`<path d="M8 2v8m-3-3 3 3.2L11 7M2.5 11v2.5h11V11"/>`);
+export const code = icon(svg`<path d="m5.5 5-3 3 3 3m5-6 3 3-3 3M9 3.5 7 12.5"/>`);
 export const dice = icon(svg`<rect x="2.5" y="2.5" width="11" height="11" rx="2.5"/>
   <path class="dots" d="M5.5 5.5h.01M10.5 5.5h.01M8 8h.01M5.5 10.5h.01M10.5 10.5h.01"/>`);
 export const sliders = icon(svg`<path d="M2 4.5h6m4 0h2M2 11.5h2m4 0h6"/>

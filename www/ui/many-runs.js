@@ -19,7 +19,7 @@ export function behaviourLine(valid, adv) {
 }
 
 /** @param {Record<string, string>} settings of the runs */
-export function fewHonest(settings) {
+export function fewHonestNote(settings) {
   const count = Number(settings.n) - Number(settings.t);
   if (count !== 0 && count !== 1) return null;
   return html`<div class="small quiet">${t('sweep-honest', { count })}</div>`;

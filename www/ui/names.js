@@ -3,7 +3,7 @@
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import { capitalize, formatNumber, t } from '../i18n/index.js';
-import { oncePer } from '../trace/memoize.js';
+import { memoizeWeak } from '../trace/memoize.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Header } from '../pkg/types.js' */
@@ -15,7 +15,7 @@ import { oncePer } from '../trace/memoize.js';
 export const COMMANDER = 0;
 
 /** The names that a scenario gives to its nodes. */
-export const namesIn = oncePer((/** @type {{ names: string[] }} */ { names }) =>
+export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }) =>
   names.map(isolateName),
 );
 

@@ -31,7 +31,7 @@ function camp(x, y, scale, { bad, first }) {
  * @param {number} n
  * @param {number[]} bad
  */
-export function ring(n, bad) {
+export function generalsPicture(n, bad) {
   const shown = Math.min(n, CAMPS_MAX);
   const scale = Math.min(Math.max(7 / shown, 0.45), 1);
   const camps = Array.from({ length: shown }, (_, id) => {
@@ -49,7 +49,7 @@ export function ring(n, bad) {
  * @param {number} n
  * @param {number[]} bad
  */
-export function circle(n, bad) {
+export function peersPicture(n, bad) {
   const shown = Math.min(n, PEERS_MAX);
   const r = Math.min(6, 80 / shown);
   const spots = Array.from({ length: shown }, (_, id) => {

@@ -42,7 +42,7 @@ function isReadable(context) {
     return [1, 3, 5].map((at) => parseInt(colour.slice(at, at + 2), 16)).concat(255);
   });
   const { data } = context.getImageData(0, 0, colours.length, 1);
-  return drawn.every((part, place) => data[place] === part);
+  return drawn.every((part, index) => data[index] === part);
 }
 
 /**

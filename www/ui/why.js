@@ -25,7 +25,7 @@ export function questionOf({ trace: { header, rows } }, row) {
 }
 
 /** @param {Store} store @param {Run} run @param {number} row */
-export function ask(store, run, row) {
+export function showCauses(store, run, row) {
   store.dispatch({ type: 'select', target: { kind: 'node', id: run.trace.rows.node[row] } });
   store.dispatch({ type: 'why', row });
 }
@@ -41,7 +41,7 @@ export function whySection(state, store, run, node) {
   const question = questionOf(run, row);
   if (asked === null) {
     return html`<section class="part why-part"><h3>${t('why-title')}</h3>
-      <button class="why-ask" @click=${() => ask(store, run, row)}>
+      <button class="why-ask" @click=${() => showCauses(store, run, row)}>
         <span>${coloredText(question)}</span></button></section>`;
   }
   if (run.index.votes) return null;
@@ -98,5 +98,5 @@ export function whyButton(store, run, row) {
   const asks = kind === 'decide' || (kind === 'hold' && rows.round[row] > 0);
   if (!asks || rows.node[row] === header.commander) return null;
   return html`<button class="why-row" aria-label=${plainText(questionOf(run, row))}
-    @click=${() => ask(store, run, row)}>${t('why-title')}</button>`;
+    @click=${() => showCauses(store, run, row)}>${t('why-title')}</button>`;
 }

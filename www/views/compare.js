@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
 import { linkText, readLink } from '../store/link.js';
 import { firstDifference, inboxes } from '../trace/compare.js';
-import { keepLast } from '../trace/memoize.js';
+import { memoizeLast } from '../trace/memoize.js';
 import { changedKeys, paramsOf, shortened, withParams } from '../trace/scenario.js';
 import { valueName } from '../trace/votes.js';
 import { eventSentence } from '../ui/events.js';
@@ -28,7 +28,7 @@ import * as stage from './stage/view.js';
 
 export const pictureSize = { width: 1600, height: 700 };
 
-const differenceOf = keepLast((/** @type {Run} */ here, /** @type {Run} */ there) =>
+const differenceOf = memoizeLast((/** @type {Run} */ here, /** @type {Run} */ there) =>
   firstDifference(here.trace, there.trace),
 );
 
@@ -148,7 +148,7 @@ function side(run, row, there) {
 
 /** A sentence for two runs without a different event: their rules may still count the reports
  * differently. @param {State} state */
-function sameness({ preview, compare }) {
+function noDifferenceText({ preview, compare }) {
   const [one, other] = [preview?.valid, compare.preview?.valid];
   const m = one?.m ?? 0;
   return m > 0 && differInRule(one, other) ? t('compare-same-counted', { m }) : t('compare-same');
@@ -157,7 +157,7 @@ function sameness({ preview, compare }) {
 /** @param {Store} store @param {Run} here @param {Run} there @param {Difference | null} found */
 function differencePart(store, here, there, found) {
   if (!found) {
-    return html`<section class="part"><h3>${t('compare-first')}</h3><p class="small same">${sameness(
+    return html`<section class="part"><h3>${t('compare-first')}</h3><p class="small same">${noDifferenceText(
       store.state(),
     )}</p></section>`;
   }
@@ -182,11 +182,11 @@ function viewPart(store, here, there) {
   const node = observerPart(state, here, there);
   const nodeNames = nodeNamesOf(here.trace.header);
   const pairs = inboxes(here, there, node, state.t);
-  const unlike = pairs.filter((pair) => pair.here !== pair.there).length;
+  const differing = pairs.filter((pair) => pair.here !== pair.there).length;
   const both = Math.min(here.trace.header.n, there.trace.header.n);
   const who = nodeNames.name(node);
   const shown = pairs.slice(-PAIRS_MAX).reverse();
-  return html`<section class="part" data-alike=${unlike === 0 ? 'yes' : 'no'}>
+  return html`<section class="part" data-alike=${differing === 0 ? 'yes' : 'no'}>
     <h3>${t('compare-observer')}</h3>
     <label class="field-row"><span>${t('compare-whose')}</span><select class="field"
       @change=${(/** @type {Event} */ event) =>
@@ -202,10 +202,10 @@ function viewPart(store, here, there) {
         (_, id) => html`<option value=${id}
         .selected=${id === node}>${capitalize(nodeNames.name(id))}</option>`,
       )}</select></label>
-    <p class=${unlike === 0 ? 'alike' : ''}>${
-      unlike === 0
+    <p class=${differing === 0 ? 'alike' : ''}>${
+      differing === 0
         ? t('compare-alike', { who, count: pairs.length })
-        : t('compare-unlike', { who, count: unlike, all: pairs.length })
+        : t('compare-unlike', { who, count: differing, all: pairs.length })
     }</p>
     <dl class="facts"><div class="fact"><dt>${t('compare-holds')}</dt><dd>${held(
       here,

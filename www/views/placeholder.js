@@ -1,7 +1,7 @@
 // A small picture of the camps or peers while there is no run: it is computed, stopped or refused.
 
 import { nothing } from 'lit';
-import { circle, ring } from '../ui/participants.js';
+import { peersPicture, generalsPicture } from '../ui/participants.js';
 import { defineView } from '../ui/view.js';
 
 export const mount = defineView(() => ({
@@ -10,6 +10,9 @@ export const mount = defineView(() => ({
     const valid = preview?.valid;
     const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
     if (!valid || !bare) return nothing;
-    return (valid.traits.commander ? ring : circle)(valid.n, hideTraitors ? [] : valid.bad);
+    return (valid.traits.commander ? generalsPicture : peersPicture)(
+      valid.n,
+      hideTraitors ? [] : valid.bad,
+    );
   },
 }));

@@ -18,7 +18,7 @@ import { conditionList, refusalOf } from '../ui/cost.js';
 import { labelOf, optionName } from '../ui/fields.js';
 import {
   behaviourLine,
-  fewHonest,
+  fewHonestNote,
   formatDecimal,
   formatShare,
   outcomeTable,
@@ -148,7 +148,7 @@ function resultRow(row, columns, { openRun }) {
       <td colspan=${columns.length + 1}>${conditionList(preview.valid)}${note}</td></tr>`;
   return html`<tr data-case=${Object.values(cell).join()}><th scope="row">
       <button class="plain link" aria-label=${label}
-        @click=${() => openRun(scenario)}>${name}</button>${fewHonest(cell)}</th>
+        @click=${() => openRun(scenario)}>${name}</button>${fewHonestNote(cell)}</th>
     ${resultCells(row, columns)}</tr>${conditions}`;
 }
 

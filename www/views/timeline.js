@@ -244,7 +244,7 @@ function controls(state, store) {
       off,
       'tool-play',
     )}
-    ${button(t('timeline-next'), icons.stepOn, () => seek(stepFrom(store, 1))(), off)}
+    ${button(t('timeline-next'), icons.stepForward, () => seek(stepFrom(store, 1))(), off)}
     ${button(t('timeline-end'), icons.toEnd, seek(ticks), off)}
     <label class="speed"><span class="unseen">${t('timeline-speed')}</span>
       <select @change=${(/** @type {Event} */ event) =>

@@ -7,7 +7,7 @@ import { textWidth } from '../draw/pen.js';
 import { wrapText } from '../draw/text-layout.js';
 import { countedValue, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
-import { keepLast } from '../trace/memoize.js';
+import { memoizeLast } from '../trace/memoize.js';
 import { literalOf, reportedValue, valueName, valueNames } from '../trace/votes.js';
 import { defineView, paint, trackHover } from '../ui/view.js';
 
@@ -24,7 +24,7 @@ import { defineView, paint, trackHover } from '../ui/view.js';
 
 export const pictureSize = { width: 1000, height: 700 };
 
-const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
+const layoutFor = memoizeLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
   run?.index.votes ? layOutVotes(run.trace, run.index.votes, width) : null,
 );
 

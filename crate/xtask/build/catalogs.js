@@ -14,7 +14,7 @@ const FOR_BROWSERS = `
   export const LANGUAGES = ${JSON.stringify(LANGUAGES)};
   const LOADERS = { ${loaders.join(', ')} };
   export const loadCatalog = async (language) => (await LOADERS[language]()).default;
-  export const reportMistake = (message) => console.error(message);`;
+  export const reportBug = (message) => console.error(message);`;
 
 /** @type {import('vite').Plugin} */
 export const catalogs = {

@@ -4,7 +4,7 @@ import { html } from 'lit';
 import { GALLERY } from '../../scenarios/gallery.js';
 import { t } from '../../i18n/index.js';
 import { paramsOf } from '../../trace/scenario.js';
-import { circle, ring } from '../../ui/participants.js';
+import { peersPicture, generalsPicture } from '../../ui/participants.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { GalleryEntry } from '../../scenarios/gallery.js' */
@@ -26,7 +26,7 @@ function thumbnail({ text, group }, address) {
   }
   const { n, bad } = participantsOf(text);
   return html`<span class="gallery-ring">${
-    group === 'generals' ? ring(n, bad) : circle(n, bad)
+    group === 'generals' ? generalsPicture(n, bad) : peersPicture(n, bad)
   }</span>`;
 }
 

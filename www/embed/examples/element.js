@@ -3,14 +3,14 @@
 const scene = /** @type {import('../element.js').BivouacScene} */ (
   document.getElementById('scene')
 );
-const told = /** @type {HTMLElement} */ (document.getElementById('told'));
+const statusLine = /** @type {HTMLElement} */ (document.getElementById('status'));
 
 scene.addEventListener('bivouac-ready', () => {
-  told.textContent = 'The scene is ready.';
+  statusLine.textContent = 'The scene is ready.';
 });
 scene.addEventListener('bivouac-finish', (event) => {
   const { verdict, digest } = /** @type {CustomEvent} */ (event).detail;
-  told.textContent = `The run is over: agreement ${verdict.agreement}, digest ${digest}.`;
+  statusLine.textContent = `The run is over: agreement ${verdict.agreement}, digest ${digest}.`;
 });
 
 /** @param {string} name @returns {Promise<string>} */
@@ -32,6 +32,6 @@ async function command(name) {
 
 for (const button of document.querySelectorAll('button')) {
   button.addEventListener('click', async () => {
-    told.textContent = await command(button.dataset.do ?? '').catch((error) => error.message);
+    statusLine.textContent = await command(button.dataset.do ?? '').catch((error) => error.message);
   });
 }

@@ -34,7 +34,7 @@ const SEEN_LEAST = 15;
 const scene = /** @type {import('../element.js').BivouacScene} */ (
   document.getElementById('scene')
 );
-const told = /** @type {HTMLElement} */ (document.getElementById('told'));
+const statusLine = /** @type {HTMLElement} */ (document.getElementById('status'));
 
 /** @param {Window} from @returns {Api | null} the platform in this window or in one around it */
 function findApi(from) {
@@ -56,13 +56,13 @@ function findApi(from) {
  * @returns {boolean} whether the platform stored it */
 function report(api, name, value) {
   if (api.LMSSetValue(name, value) === 'true' && api.LMSCommit('') === 'true') return true;
-  told.textContent =
+  statusLine.textContent =
     `The learning platform did not store ${name} (error ` + `${api.LMSGetLastError()}).`;
   return false;
 }
 
 /** @param {import('../../pkg/messages.js').Status} state */
-const placeOf = ({ t }) => JSON.stringify({ t });
+const bookmarkOf = ({ t }) => JSON.stringify({ t });
 
 /** Remembers which parts of the run were seen. @param {string} known one character for each part, 1
  * if it was seen */
@@ -81,16 +81,16 @@ function watched(known) {
 /** @param {Api} api */
 function follow(api) {
   const seen = watched(api.LMSGetValue('cmi.core.lesson_location'));
-  let place = '';
-  let kept = '';
+  let bookmark = '';
+  let lastSaved = '';
   let waiting = false;
   let done = OPEN.includes(api.LMSGetValue('cmi.core.lesson_status'));
 
   function keep() {
     waiting = false;
-    if (place === kept) return;
-    kept = place;
-    report(api, 'cmi.suspend_data', place);
+    if (bookmark === lastSaved) return;
+    lastSaved = bookmark;
+    report(api, 'cmi.suspend_data', bookmark);
     report(api, 'cmi.core.lesson_location', seen.text());
   }
 
@@ -98,19 +98,20 @@ function follow(api) {
   function complete({ t, ticks }) {
     if (done || t < ticks) return;
     if (!seen.isEnough()) {
-      told.textContent = 'Watch the whole run to complete it.';
+      statusLine.textContent = 'Watch the whole run to complete it.';
       return;
     }
     done = report(api, 'cmi.core.lesson_status', 'completed');
     if (!done) return;
-    told.textContent = 'You have watched the whole run. The learning platform knows this now.';
+    statusLine.textContent =
+      'You have watched the whole run. The learning platform knows this now.';
   }
 
   if (!done) report(api, 'cmi.core.lesson_status', 'incomplete');
   scene.addEventListener('bivouac-state', (event) => {
     const state = /** @type {CustomEvent} */ (event).detail;
     if (state.phase !== 'ready') return;
-    place = placeOf(state);
+    bookmark = bookmarkOf(state);
     seen.see(state);
     complete(state);
     if (waiting) return;
@@ -121,7 +122,7 @@ function follow(api) {
     // The event with the last state comes a moment later.
     scene.getState().then(
       (state) => {
-        place = placeOf(state);
+        bookmark = bookmarkOf(state);
         keep();
       },
       () => {},
@@ -143,7 +144,7 @@ function leaveWith(api, keep) {
 }
 
 /** @param {Api} api @param {Result} result @param {number} step */
-function tellResult(api, { task, given, right }, step) {
+function reportResult(api, { task, given, right }, step) {
   const name = `cmi.interactions.${Number(api.LMSGetValue('cmi.interactions._count'))}`;
   // The standard does not require a platform to store interactions.
   api.LMSSetValue(`${name}.id`, `step-${step + 1}-${task}`);
@@ -174,13 +175,13 @@ function followLesson(api, before) {
     before.results?.map(([task, given, right]) => [task, { task, given, right }]),
   );
   let done = OPEN.includes(api.LMSGetValue('cmi.core.lesson_status'));
-  let kept = '';
+  let lastSaved = '';
   /** Opening a lesson does not change its score. A report that failed is tried again. */
   let isScoreDue = false;
   if (!done) report(api, 'cmi.core.lesson_status', 'incomplete');
   scene.addEventListener('bivouac-ready', () =>
     scene.restore([...results.values()]).catch((error) => {
-      told.textContent = error.message;
+      statusLine.textContent = error.message;
     }),
   );
   scene.addEventListener('bivouac-lesson', (event) => {
@@ -192,18 +193,19 @@ function followLesson(api, before) {
       if (!next || (first && (first.right !== null || first.given !== next.given))) continue;
       results.set(task.id, next);
       if (next.right === null) continue;
-      tellResult(api, next, task.step);
+      reportResult(api, next, task.step);
       isScoreDue = true;
     }
     const all = tasks.flatMap(({ id }) => results.get(id) ?? []);
     const data = suspendData(step, all);
-    if (data !== kept && report(api, 'cmi.suspend_data', data)) kept = data;
+    if (data !== lastSaved && report(api, 'cmi.suspend_data', data)) lastSaved = data;
     const completes = !done && all.filter(({ right }) => right !== null).length === tasks.length;
     const score = Math.round((100 * all.filter(({ right }) => right).length) / tasks.length);
     if (isScoreDue || completes) isScoreDue = !report(api, 'cmi.core.score.raw', String(score));
     if (!completes || isScoreDue) return;
     done = report(api, 'cmi.core.lesson_status', 'completed');
-    if (done) told.textContent = 'You have done all tasks. The learning platform knows this now.';
+    if (done)
+      statusLine.textContent = 'You have done all tasks. The learning platform knows this now.';
   });
   leaveWith(api, () => {});
 }
@@ -230,6 +232,6 @@ scene.setAttribute(
 if (before.t && !isLesson) scene.seek(before.t).catch(() => {});
 if (api && begun && isLesson) followLesson(api, before);
 else if (api && begun) follow(api);
-else told.textContent = 'There is no learning platform here, so nothing is reported.';
+else statusLine.textContent = 'There is no learning platform here, so nothing is reported.';
 
 export {};

@@ -92,7 +92,7 @@ const questions = (algorithm, { commands, galleryEntries }) =>
   });
 
 /** @param {State} state @param {Store} store @param {ViewServices} services */
-export function how(state, store, services) {
+export function algorithmPage(state, store, services) {
   const { algorithm, step, own } = shownIn(state, store);
   const sources = libraryAlgorithm(algorithm)?.sources ?? SOURCES[algorithm];
   const valid = algorithm === own ? state.preview?.valid : null;
@@ -122,5 +122,5 @@ export function how(state, store, services) {
 /** @type {Mount<ViewServices>} */
 export const mount = defineView(({ store }, services) => ({
   reads: ['t', 'phase', 'preview', 'description', 'explainedAlgorithm'],
-  render: (state) => how(state, store, services),
+  render: (state) => algorithmPage(state, store, services),
 }));

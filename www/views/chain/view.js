@@ -6,7 +6,7 @@ import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { GENESIS } from '../../trace/chain.js';
-import { keepLast } from '../../trace/memoize.js';
+import { memoizeLast } from '../../trace/memoize.js';
 import { itemName, nodeName } from '../../ui/names.js';
 import { coloredText, versionLabel, versionLetter } from '../../ui/values.js';
 import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';
@@ -35,7 +35,7 @@ function sceneOf({ t: tick, selection, hover, names }, chain, top, bottom) {
   return { chain, t: tick, selection, hover, top, bottom, name };
 }
 
-const layoutFor = keepLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
+const layoutFor = memoizeLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
   run?.index.chain && width > 0
     ? layOutChain(run.index.chain, run.trace.header.ticks, width)
     : null,

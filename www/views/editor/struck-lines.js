@@ -23,14 +23,14 @@ export function markIn(text) {
 }
 
 /** @param {Text} doc @param {number} number */
-const wentAlong = (doc, number) =>
+const isContinuation = (doc, number) =>
   number > 0 && number <= doc.lines && doc.line(number).text.trimStart().startsWith(MORE);
 
 /** The lines that were taken out together. @param {Text} doc @param {number} number one of them */
 function takenTogether(doc, number) {
   let [first, last] = [number, number];
-  while (wentAlong(doc, first)) first -= 1;
-  while (wentAlong(doc, last + 1)) last += 1;
+  while (isContinuation(doc, first)) first -= 1;
+  while (isContinuation(doc, last + 1)) last += 1;
   return { first, last };
 }
 

@@ -19,7 +19,7 @@ import { defineView } from '../../ui/view.js';
 const CALLED = ['start', 'receive', 'end_round', 'wake', 'recover', 'request', 'show'];
 
 /** @param {string} program @returns {string[]} the functions that no peer and no other one calls */
-export function uncalledIn(program) {
+export function uncalledFunctions(program) {
   const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
   const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));
   return names.filter((name) => !CALLED.includes(name) && count(name)?.length === 1);
@@ -27,7 +27,9 @@ export function uncalledIn(program) {
 
 /** A sentence for each of them. @param {string} program */
 const uncalled = (program) =>
-  uncalledIn(program).map((name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`);
+  uncalledFunctions(program).map(
+    (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
+  );
 
 /** How many printed lines are shown. */
 const PRINTED = 20;

@@ -8,7 +8,7 @@ import { countedValue, shownOrder, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { upperBoundBy } from '../../trace/binary-search.js';
 import { causalPastOf } from '../../trace/causal-past.js';
-import { keepLast } from '../../trace/memoize.js';
+import { memoizeLast } from '../../trace/memoize.js';
 import { defineView, paint, selectionAt, trackHover } from '../../ui/view.js';
 import { LABEL_SIZE, layOutGraph, layOutLabels } from './layout.js';
 import { valueName, valueNames, literalOf } from '../../trace/votes.js';
@@ -25,7 +25,7 @@ import { valueName, valueNames, literalOf } from '../../trace/votes.js';
 
 export const pictureSize = { width: 900, height: 940 };
 
-const layoutFor = keepLast(
+const layoutFor = memoizeLast(
   (/** @type {Run} */ run, /** @type {number} */ width, /** @type {number} */ height) =>
     layOutGraph(run.trace, { width, height }),
 );
@@ -245,14 +245,14 @@ function drawNodes(pen, scene, { nodes, radius }) {
   const names = graphNames(scene);
   const size = Math.max(8, Math.min(14, radius * 0.78));
   nodes.forEach(({ x, y }, id) => {
-    const picked = [scene.selection, scene.hover].some(
+    const isHighlighted = [scene.selection, scene.hover].some(
       (one) => one?.kind === 'node' && one.id === id,
     );
     const traitor = !scene.hideTraitors && scene.index.faults.traitor(scene.t, id);
     const held = scene.index.valueHeld(scene.t, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
     pen.group({ opacity, data: { node: id } }, () => {
-      if (picked) pen.ellipse(x, y, radius + 7).paint('selected');
+      if (isHighlighted) pen.ellipse(x, y, radius + 7).paint('selected');
       if (traitor) pen.ellipse(x, y, radius + 3.5).paint('traitor-ring');
       const style = held === null ? 'node' : `node-held.${valueName(header, held)}`;
       pen.ellipse(x, y, radius).paint(style);

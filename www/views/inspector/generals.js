@@ -5,7 +5,7 @@ import { html } from 'lit';
 import { searchText } from '../../i18n/core.js';
 import { formatNumber, t } from '../../i18n/index.js';
 import { hasPart, SEARCH_BUDGET, SEARCH_BUDGET_MAX } from '../../store/state.js';
-import { oncePer } from '../../trace/memoize.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { sameRun, withParams } from '../../trace/scenario.js';
 import { COMMANDER, nodeNamesOf } from '../../ui/names.js';
 import { coloredText, markedOrders, orderNumber, valueLabel } from '../../ui/values.js';
@@ -55,7 +55,7 @@ export function ruleColumns(received, results) {
 }
 
 /** The commander's orders, and the messages that pass them on for the first time. */
-const firstMessages = oncePer((/** @type {Trace} */ { messages }) =>
+const firstMessages = memoizeWeak((/** @type {Trace} */ { messages }) =>
   [...messages.round.keys()].filter((id) => messages.round[id] <= 2),
 );
 

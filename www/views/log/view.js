@@ -94,7 +94,7 @@ function searchBar(store, search, onChange) {
     <button class="tool" type="button" data-find="back" aria-label=${t('events-find.previous')}
       title=${t('events-find.previous')} @click=${find(-1)}>${icons.stepBack}</button>
     <button class="tool" data-find="on" aria-label=${t('events-find.next')}
-      title=${t('events-find.next')}>${icons.stepOn}</button>
+      title=${t('events-find.next')}>${icons.stepForward}</button>
     <span class="small quiet" role="status">${row === null && searched > 0 ? failure : ''}</span>
   </form>`;
 }
@@ -148,12 +148,12 @@ export const mount = defineView(({ el, store, query, update }) => {
       return html`${hasPart(state, 'findInLog') ? searchBar(store, search, setSearch) : null}
         <div class="log-list" @scroll=${update}>
           ${run ? null : html`<p class="quiet pad">${t('inspector-no-run')}</p>`}
-          <div class="log-whole"><ol class="events log-window">${rows}</ol></div>
+          <div class="log-spacer"><ol class="events log-window">${rows}</ol></div>
         </div>`;
     },
     updated(state, previous) {
       const { height, top } = measure();
-      query('.log-whole').style.setProperty('block-size', `${height}px`);
+      query('.log-spacer').style.setProperty('block-size', `${height}px`);
       query('.log-window').style.setProperty('transform', `translateY(${top}px)`);
       const moved = state.t !== previous?.t || state.phase !== previous.phase;
       const resized = query('.log-list').clientHeight !== viewport;

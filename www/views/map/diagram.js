@@ -42,8 +42,8 @@ export function layOutMap({ columns, rows, down = '', legend }, width, touch) {
   const cellWidth = Math.min(CELL.wide, available / columns.length);
   const cellHeight = touch ? CELL.touch : rows.length > 20 ? CELL.flat : CELL.high;
   const foot = HEAD + rows.length * cellHeight + GAP_BEFORE_LEGEND;
-  const places = layOutLegend(legend, width, foot);
-  const last = places.at(-1)?.y ?? foot;
+  const positions = layOutLegend(legend, width, foot);
+  const last = positions.at(-1)?.y ?? foot;
   return {
     size: { width, height: last + LINE },
     left,
@@ -52,7 +52,7 @@ export function layOutMap({ columns, rows, down = '', legend }, width, touch) {
     cellHeight,
     columns: columns.length,
     rows: rows.length,
-    legend: places,
+    legend: positions,
   };
 }
 

@@ -18,7 +18,7 @@ import {
 import { paramsOf, sameRun, shortened } from '../../trace/scenario.js';
 import { labelOf } from '../../ui/fields.js';
 import * as icons from '../../ui/icons.js';
-import { behaviourLine, fewHonest, programFault, settingsText } from '../../ui/many-runs.js';
+import { behaviourLine, fewHonestNote, programFault, settingsText } from '../../ui/many-runs.js';
 import { defineView, inputValue, paint } from '../../ui/view.js';
 import { drawMap } from './diagram.js';
 import {
@@ -267,7 +267,7 @@ export function tools(state, store, { drawMap }) {
           aria-pressed=${map.fullWidth}
           aria-label=${map.fullWidth ? t('map-narrow') : t('map-wide')}
           title=${map.fullWidth ? t('map-narrow') : t('map-wide')}
-          @click=${() => set({ fullWidth: !map.fullWidth })}>${icons.widen}</button></span></div>
+          @click=${() => set({ fullWidth: !map.fullWidth })}>${icons.expand}</button></span></div>
     ${plan ? aboutRuns(state, plan) : nothing}`;
 }
 
@@ -434,7 +434,7 @@ export function card(store, commands) {
         : nothing
     }</h3>
     <p data-cell-says>${cellSentence(cell, what)}</p>
-    ${plan.about === 'runs' ? fewHonest(cellsOf(plan)[state.map.selectedCell]) : nothing}
+    ${plan.about === 'runs' ? fewHonestNote(cellsOf(plan)[state.map.selectedCell]) : nothing}
     <div class="map-ways">${runButtons(cell, store, commands)}</div>
     ${outcome && plan.about === 'runs' ? histogram(outcome, store, commands) : nothing}</section>`;
 }

@@ -5,7 +5,7 @@
 import { capitalize, t } from '../../i18n/index.js';
 import { current } from '../../store/history.js';
 import { upperBound } from '../../trace/binary-search.js';
-import { oncePer } from '../../trace/memoize.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { madeBy, offlineAt, settling } from '../../trace/network-counts.js';
 import { playbackSectionAt, playbackSpeedAt } from '../../trace/playback-speed.js';
 import { settlementOf } from '../../trace/settlement.js';
@@ -163,7 +163,7 @@ function decidedText(run, tick, row) {
 }
 
 /** By round, when its first proposal departs. */
-const firstProposals = oncePer((/** @type {Run} */ { trace: { messages } }) => {
+const firstProposals = memoizeWeak((/** @type {Run} */ { trace: { messages } }) => {
   const { round, phase, departed, length } = messages;
   /** @type {number[]} */
   const first = [];

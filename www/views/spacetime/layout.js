@@ -5,7 +5,7 @@ import { timeScaleOf } from '../../trace/time-scale.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
-/** @import { By } from '../../trace/time-scale.js' */
+/** @import { TimeScaleKind } from '../../trace/time-scale.js' */
 /** @import { Index } from '../../trace/trace-index.js' */
 
 /**
@@ -24,13 +24,13 @@ import { timeScaleOf } from '../../trace/time-scale.js';
  */
 /**
  * @typedef {Object} LayoutRequest
- * @property {By} by
+ * @property {TimeScaleKind} by
  * @property {number} zoom      powers of two
  * @property {number} scrolled  how much of the whole lies above the window
  */
 
 /** The height of a step without zoom. The scale "time" has one step, and the run is twice as high
- * as the panel. @type {Record<By, (room: number) => number>} */
+ * as the panel. @type {Record<TimeScaleKind, (room: number) => number>} */
 const STEP = { events: () => 15, rounds: () => 300, time: (available) => 2 * available };
 const HEAD = 54;
 const FOOT = 44;
@@ -73,7 +73,7 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled }) {
 /**
  * @param {{trace: Trace, index: Index}} run
  * @param {Size} size
- * @param {By} by
+ * @param {TimeScaleKind} by
  * @returns {number}  the greatest zoom at which the whole run is visible
  */
 export function zoomToFit(run, size, by) {

@@ -59,22 +59,22 @@ function tools(store, size) {
   const { by, zoom } = store.state().viewSettings;
   const run = store.run();
   const least = run ? zoomToFit(run, size, by) : 0;
-  const look = (/** @type {Partial<State['viewSettings']>} */ change) => () =>
+  const changeView = (/** @type {Partial<State['viewSettings']>} */ change) => () =>
     store.dispatch({ type: 'viewSettings', change });
   return html`<fieldset class="segmented"><legend class="unseen">${t('spacetime-by')}</legend>
     ${TIME_SCALES.map(
       (scale) => html`<label><input type="radio" name="spacetime-by" value=${scale}
-      .checked=${scale === by} @change=${look({ by: scale, zoom: 0 })}><span>${t(
+      .checked=${scale === by} @change=${changeView({ by: scale, zoom: 0 })}><span>${t(
         `spacetime-scale.${scale}`,
       )}</span></label>`,
     )}</fieldset>
     <span class="zooms">
       <button class="icon-only" aria-label=${t('spacetime-zoom-out')} title=${t('spacetime-zoom-out')}
-        ?disabled=${zoom <= least} @click=${look({ zoom: zoom - 1 })}>${icons.minus}</button>
+        ?disabled=${zoom <= least} @click=${changeView({ zoom: zoom - 1 })}>${icons.minus}</button>
       <button class="icon-only" aria-label=${t('spacetime-zoom-in')} title=${t('spacetime-zoom-in')}
-        ?disabled=${zoom >= ZOOM_MAX} @click=${look({ zoom: zoom + 1 })}>${icons.plus}</button>
+        ?disabled=${zoom >= ZOOM_MAX} @click=${changeView({ zoom: zoom + 1 })}>${icons.plus}</button>
       <button class="icon-only" aria-label=${t('spacetime-whole')} title=${t('spacetime-whole')}
-        ?disabled=${zoom <= least} @click=${look({ zoom: least })}>${icons.fit}</button></span>`;
+        ?disabled=${zoom <= least} @click=${changeView({ zoom: least })}>${icons.fit}</button></span>`;
 }
 
 /** @param {Element} box @returns {Size} */
@@ -150,7 +150,7 @@ export const mount = defineView((host) => {
   function hitTest({ target, offsetX, offsetY }) {
     const run = store.run();
     if (!run || !painted || target !== query('canvas')) return null;
-    return whatIsAt(sceneOf(store, run), painted, offsetX, offsetY);
+    return hitTest(sceneOf(store, run), painted, offsetX, offsetY);
   }
   /** @param {MouseEvent} event */
   function onClick(event) {
@@ -197,7 +197,7 @@ const REACH = 7;
  * @param {number} y
  * @returns {Target | null}
  */
-export function whatIsAt(scene, layout, x, y) {
+export function hitTest(scene, layout, x, y) {
   const { n } = scene.trace.header;
   if (y < layout.head) {
     const node = Math.floor((x - layout.left) / layout.lane);

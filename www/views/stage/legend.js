@@ -5,7 +5,7 @@ import { cross } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { has, t } from '../../i18n/index.js';
-import { oncePer } from '../../trace/memoize.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
 import { crossbar } from './route.js';
 import { sum } from './scene.js';
@@ -97,7 +97,7 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 }
 
 /** Which faults occur at any time of a run. */
-const faultsIn = oncePer((/** @type {Run} */ { trace: { header }, index }) => ({
+const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
   crashes: index.faults.all.some(({ t, node }) => index.faults.crashed(t, node)),
   lies: index.lies.length > 0,
   withheld: !index.network && index.withheld(header.ticks, Infinity).length > 0,

@@ -64,6 +64,6 @@ function itemMenu(store, items) {
         <option value="" .selected=${current < 0}>${t('stage-follow.all')}</option>${options}
       </select></label>
     ${button(t('stage-follow.previous'), icons.stepBack, items[current - 1])}
-    ${button(t('stage-follow.next'), icons.stepOn, items[current + 1])}
+    ${button(t('stage-follow.next'), icons.stepForward, items[current + 1])}
   </div>`;
 }

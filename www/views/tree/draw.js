@@ -297,7 +297,7 @@ function drawCells(pen, scene, layout) {
   layout.counts.forEach((count, depth) => {
     const wide = available / count;
     const top = layout.at(depth, 0).y - layout.r;
-    if (wide < CELL_MIN) drawShares(pen, scene, layout, { depth, top, room: available });
+    if (wide < CELL_MIN) drawShares(pen, scene, layout, { depth, top, available });
     else
       for (let position = 0; position < count; position++) {
         drawCell(pen, scene, layout, { depth, position, top, wide });
@@ -341,9 +341,9 @@ function drawCell(pen, scene, layout, { depth, position, top, wide }) {
 
 /**
  * @param {Pen} pen @param {TreeScene} scene @param {TreeLayout} layout
- * @param {{depth: number, top: number, room: number}} row
+ * @param {{depth: number, top: number, available: number}} row
  */
-function drawShares(pen, scene, layout, { depth, top, room: available }) {
+function drawShares(pen, scene, layout, { depth, top, available }) {
   const { answer } = scene.reportTree.levels[depth];
   const shown = depth === layout.counts.length - 1 || depth >= scene.folded;
   const columns = Math.floor(available / CELL_MIN);

@@ -51,7 +51,7 @@ export function layOutTree(reportTree, available) {
  * @param {number} position */
 const share = (counts, depth, position) => (position + 0.5) / Math.max(counts[depth], 1);
 
-/** @param {Size} room @param {Shape} shape @returns {TreeLayout} */
+/** @param {Size} available @param {Shape} shape @returns {TreeLayout} */
 function down({ width, height }, { counts, levels, widest }) {
   const foot = Math.max(height, HEAD + 90 * levels + FOOT) - FOOT;
   const row = Math.min(250, (foot - HEAD - 30) / levels);
@@ -70,7 +70,7 @@ function down({ width, height }, { counts, levels, widest }) {
   };
 }
 
-/** @param {Size} room @param {Shape} shape @returns {TreeLayout} */
+/** @param {Size} available @param {Shape} shape @returns {TreeLayout} */
 function right({ width, height }, { counts, levels, widest }) {
   const step = Math.max(LEAF_RIGHT, (height - HEAD - FOOT) / widest);
   const foot = HEAD + step * widest;
@@ -89,7 +89,7 @@ function right({ width, height }, { counts, levels, widest }) {
   };
 }
 
-/** @param {Size} room @param {Shape} shape @returns {TreeLayout} */
+/** @param {Size} available @param {Shape} shape @returns {TreeLayout} */
 function icicle({ width, height }, { counts, levels, widest }) {
   const foot = Math.max(height, HEAD + 34 * levels + FOOT) - FOOT;
   const row = Math.min(150, (foot - HEAD - 8) / levels);

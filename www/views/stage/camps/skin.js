@@ -8,7 +8,7 @@ import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, nodeOpacity } from '../scene.js';
 import { arrangeCamps, CAMP } from './layout.js';
-import { brickWorth, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
+import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -246,7 +246,7 @@ function legend(frame) {
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
-  const count = brickWorth(frame);
+  const count = messagesPerBrick(frame);
   const bricks = isDeep(header)
     ? t('stage-bricks.deep')
     : count > 1 && t('stage-bricks', { count });

@@ -26,7 +26,7 @@ const BRICK = { width: 14, height: 4.4, gap: 1.3 };
  * @param {Scene} scene
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
-export function brickWorth({ index }) {
+export function messagesPerBrick({ index }) {
   return niceStep(index.mostHeard / BRICKS);
 }
 
@@ -49,7 +49,7 @@ function countsOf(scene, id) {
   const counts = decided && isDeep(scene.trace.header) && scene.run.report.votes?.[id];
   return counts
     ? { counts, decided, worth: niceStep(scene.trace.header.n / BRICKS) }
-    : { counts: scene.index.heard(scene.t, id), decided, worth: brickWorth(scene) };
+    : { counts: scene.index.heard(scene.t, id), decided, worth: messagesPerBrick(scene) };
 }
 
 /**

@@ -23,7 +23,7 @@ import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY
 
 const RADIUS = { least: 4, most: 22 };
 /** The smallest radius at which a node shows its name below it. */
-export const NAMED = 9;
+export const LABEL_RADIUS_MIN = 9;
 /** The height of the name over a region. */
 const NAME = 18;
 /** Half of the least height of a region or a ring. */
@@ -141,16 +141,16 @@ export function asSquares(n, area) {
 /**
  * One region for each place, on a ring. The nodes inside are arranged like the seeds of a
  * sunflower.
- * @param {number[]} place  by node
- * @param {number} places   the number of places
+ * @param {number[]} regionOf  by node
+ * @param {number} regionCount   the number of places
  * @param {Box} area
  * @returns {Arrangement}
  */
-export function byPlace(place, places, area) {
-  const regions = regionsIn(places, area);
-  const seen = new Array(places).fill(0);
-  const counts = regions.map((_, region) => place.filter((one) => one === region).length);
-  const nodes = place.map((region) => {
+export function byRegion(regionOf, regionCount, area) {
+  const regions = regionsIn(regionCount, area);
+  const seen = new Array(regionCount).fill(0);
+  const counts = regions.map((_, region) => regionOf.filter((one) => one === region).length);
+  const nodes = regionOf.map((region) => {
     const { x, y, rx, ry } = regions[region];
     const at = seen[region]++;
     if (counts[region] === 1) return { x, y };
@@ -316,7 +316,7 @@ export function byRace(ticks, area) {
 }
 
 /** The distance between two lanes, with space for the names if they are shown. @param {number} r */
-const laneHeight = (r) => Math.max(2.6 * r, r >= NAMED ? 2 * r + 14 : 0);
+const laneHeight = (r) => Math.max(2.6 * r, r >= LABEL_RADIUS_MIN ? 2 * r + 14 : 0);
 
 /** @param {Box} area @param {number} r @returns {number} */
 const lanesIn = (area, r) => Math.floor((area.height - 46) / laneHeight(r));

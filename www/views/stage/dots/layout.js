@@ -4,18 +4,18 @@
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { oncePer } from '../../../trace/memoize.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { cacheRoutes, straightRoute } from '../route.js';
 import {
   asSquares,
   byHops,
   byLinks,
-  byPlace,
+  byRegion,
   byRace,
   centerOf,
   hopsFrom,
-  NAMED,
+  LABEL_RADIUS_MIN,
 } from './arrangements.js';
 import { linesBetween } from './background.js';
 import { layOutCharts } from './charts.js';
@@ -86,7 +86,7 @@ export function layOut(scene, size) {
   };
 }
 
-const byLinksOf = oncePer((/** @type {Run['trace']} */ { header: { n, edges, settings } }) =>
+const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header: { n, edges, settings } }) =>
   byLinks(n, edges, settings.topo ?? 'complete'),
 );
 
@@ -96,7 +96,7 @@ function arrange({ trace, index, followed, arrangement }, area) {
   const { shown } = arrangementsOf({ trace }, arrangement);
   if (!network || shown === 'force') return byLinksOf(trace)(area);
   const inner = { x: area.x + 12, y: area.y + 6, width: area.width - 24, height: area.height - 22 };
-  if (shown === 'place') return byPlace(network.place, network.places.length, inner);
+  if (shown === 'place') return byRegion(network.place, network.places.length, inner);
   const wave = followed ?? index.items?.wave(trace.items.id[0]);
   if (shown === 'race' && wave)
     return byRace(
@@ -137,7 +137,7 @@ function layOutNames({ names, index }, arranged, area) {
       const width = textWidth(text, size);
       const at = race ? below : freePosition(node, width, arranged, area, taken);
       if (!at) continue;
-      const isShown = r >= NAMED && (isMerchant || width <= Math.max(2.4 * r, 30));
+      const isShown = r >= LABEL_RADIUS_MIN && (isMerchant || width <= Math.max(2.4 * r, 30));
       taken.push(textBox(at, width));
       return { ...at, text, size, box: isShown ? textBox(at, width) : null };
     }

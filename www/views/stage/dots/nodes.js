@@ -9,7 +9,7 @@ import { groupBy } from '../../../trace/binary-search.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { faultOf, highlightOf, isCrashed, nodeOpacity, sum } from '../scene.js';
-import { NAMED } from './arrangements.js';
+import { LABEL_RADIUS_MIN } from './arrangements.js';
 import { countVersions, valueOf } from './charts.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -55,7 +55,7 @@ export function drawDiscs(pen, frame) {
       } else drawBody(pen, frame, id);
       drawMarks(pen, frame, id);
       const waiting = inboxes?.get(id);
-      if (waiting && (r >= NAMED || highlight)) drawInbox(pen, r, waiting.length);
+      if (waiting && (r >= LABEL_RADIUS_MIN || highlight)) drawInbox(pen, r, waiting.length);
     });
     const name = names[id];
     if (name.box || highlight)
@@ -93,7 +93,7 @@ function drawMarks(pen, frame, id) {
         .ellipse(0, 0, r * (1.15 + 0.75 * age))
         .paint(`ripple.${valueName(trace.header, receipt.value)}`);
     if (age <= 1) pen.group({ opacity: 1 - 0.8 * age }, ripple);
-    if (receipt.hop > 0 && r >= NAMED) {
+    if (receipt.hop > 0 && r >= LABEL_RADIUS_MIN) {
       pen.ellipse(-r * 0.86, r * 0.8, Math.max(6, r * 0.36)).paint('hop-badge');
       pen.text(String(receipt.hop), -r * 0.86, r * 0.8 + 3.6, 'hop-text');
     }
@@ -120,14 +120,15 @@ function drawValue(pen, r, value) {
   if (literalOf(value)) {
     const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
     pen.ellipse(0, 0, r).paint(`dot.${value}`);
-    if (r >= NAMED) pen.text(text, 0, size * 0.36, 'peer-letter', { size });
+    if (r >= LABEL_RADIUS_MIN) pen.text(text, 0, size * 0.36, 'peer-letter', { size });
     return;
   }
   const { letter, shape } = valueStyle(value);
   const size = r * 0.74;
   glyph(pen, shape, 0, 0, shape === 'bar' || shape === 'diamond' ? r * 0.82 : size);
   pen.paint(`dot.${value}`);
-  if (r >= NAMED) pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'peer-letter', { size });
+  if (r >= LABEL_RADIUS_MIN)
+    pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'peer-letter', { size });
 }
 
 /** @param {Pen} pen @param {number} r */
@@ -157,7 +158,7 @@ export function drawPie(pen, r, parts, total) {
     pen.close().paint(`cell.${value}`);
     drawn += count;
   }
-  if (r < NAMED) return;
+  if (r < LABEL_RADIUS_MIN) return;
   pen.ellipse(0, 0, r * 0.58).paint('pie-middle');
   pen.text(String(drawn), 0, r * 0.25, 'peer-count', { size: r * 0.68 });
 }
