@@ -94,8 +94,8 @@ function syncWindowTitle(store) {
 }
 
 /** The functions that mount the parts of the page.
- * @param {Store} store @param {Commands} commands @param {Lessons} lessons @param {Scheduler} scheduler
- * @param {Documents} documents
+ * @param {Store} store @param {Commands} commands @param {Lessons} lessons
+ * @param {Scheduler} scheduler @param {Documents} documents
  * @param {Pick<PageOptions, 'href' | 'thumbnails' | 'languageMenu'>} options
  * @returns {Record<string, () => void>} */
 function partsOfPage(

@@ -2,7 +2,7 @@
 // So the animation and the open view are drawn again for paper, on as many sheets as they need.
 
 import { LIGHT } from '../draw/palette.js';
-import { show, svgPen } from '../draw/svg.js';
+import { show, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
 import { activeView, viewNamed } from '../views/index.js';
 
 /** @import { Picture } from '../ui/picture.js' */
@@ -10,13 +10,12 @@ import { activeView, viewNamed } from '../views/index.js';
 /** @import { Tree } from '../draw/svg.js' */
 /** @import { Store } from '../store/store.js' */
 
-const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 /** The height of a sheet as a share of its width, with room for its margins. */
 const SHEET = 1.3;
 const STAGE = 'stage';
 
 /** @param {Picture} picture @returns {Tree[]} one for each sheet */
-export function sheetsOf({ size: { width, height }, draw }) {
+function sheetsOf({ size: { width, height }, draw }) {
   const high = width * SHEET;
   return Array.from({ length: Math.max(1, Math.ceil((height - 1) / high)) }, (_, sheet) => {
     const top = sheet * high;

@@ -12,7 +12,7 @@ import { styleOf } from './styles.js';
  *   children: (Tree | string)[]}} Tree
  */
 
-const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 /** @param {number} number @returns {string} */
 const short = (number) => String(Math.round(number * 100) / 100);
@@ -201,6 +201,9 @@ function showChild(element, child, old) {
 /** @type {Record<string, string>} */
 const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
+/** @param {string} text @returns {string} as content or as an attribute's value, in XML or HTML */
+export const escapeXml = (text) => text.replace(/[&<>"]/g, (sign) => ESCAPES[sign]);
+
 /**
  * Many programs do not know paint-order and would draw the outline over the letters. So a text with
  * an outline becomes two: the outline, and the letters over it.
@@ -233,11 +236,10 @@ function outlined({ tag, attributes, children }) {
  * @returns {string}
  */
 export function serialize(tree) {
-  const escape = (/** @type {string} */ text) => text.replace(/[&<>"]/g, (sign) => ESCAPES[sign]);
-  if (typeof tree === 'string') return escape(tree);
+  if (typeof tree === 'string') return escapeXml(tree);
   if ('paint-order' in tree.attributes) return outlined(tree);
   const attributes = Object.entries(tree.attributes)
-    .map(([key, value]) => ` ${key}="${escape(value)}"`)
+    .map(([key, value]) => ` ${key}="${escapeXml(value)}"`)
     .join('');
   const inside = tree.children.map(serialize).join('');
   return `<${tree.tag}${attributes}>${inside}</${tree.tag}>`;

@@ -118,11 +118,6 @@ export function formatNumber(value, options) {
   return formatter.format(value);
 }
 
-/** "A, B and C", or "A, B or C" as a disjunction. The page's English is British.
- * @param {string[]} items @param {Intl.ListFormatType} [type] */
-export const formatList = (items, type = 'conjunction') =>
-  new Intl.ListFormat(language === 'en' ? 'en-GB' : language, { type }).format(items);
-
 /**
  * Rounds to these decimal places, or to as many more as it takes to tell the value from `ends`. So
  * "nearly all" never becomes "all". A mean is a share, too, if a measure is 0 or 1, or per mille.

@@ -79,7 +79,7 @@ export function languageMenuOf(scope, href) {
  * @param {Window} scope @param {string} language @param {string} href the address of what is shown
  * now
  */
-export function changeLanguage(scope, language, href) {
+function changeLanguage(scope, language, href) {
   const address = new URL(href);
   const isStored = remember(scope, language);
   if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);

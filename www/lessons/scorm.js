@@ -2,10 +2,7 @@
 // it. The package reports the score, and completion once all goals are reached.
 
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-
-/** @param {string} text @returns {string} as the content of an XML element */
-const escaped = (text) =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+import { escapeXml } from '../draw/svg.js';
 
 /**
  * @param {URL} source of the site's package
@@ -22,7 +19,7 @@ export async function lessonPackage(source, address, title) {
     ...files,
     'scenario.js': strToU8(`globalThis.BIVOUAC_SCENARIO = ${JSON.stringify(address)};\n`),
     'imsmanifest.xml': strToU8(
-      manifest.replace(/<title>.*?<\/title>/g, () => `<title>${escaped(title)}</title>`),
+      manifest.replace(/<title>.*?<\/title>/g, () => `<title>${escapeXml(title)}</title>`),
     ),
   });
   return new Blob([/** @type {Uint8Array<ArrayBuffer>} */ (zipped)], { type: 'application/zip' });

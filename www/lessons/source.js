@@ -7,7 +7,7 @@ import { t } from '../i18n/index.js';
 /** @import { Problem } from '../store/lesson-state.js' */
 
 /** The most characters of a lesson with all its runs. */
-export const LESSON_MAX = 750_000;
+const LESSON_MAX = 750_000;
 /** These limits are for the Markdown, which does not include long scenarios. */
 const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000 };
 const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };

@@ -18,7 +18,7 @@ import { withoutStaleLabels } from './history.js';
 
 /** @param {Description | null} description @param {string | undefined} name
  * @returns {Algorithm | null} null until the core has described its algorithms */
-export const algorithmNamed = (description, name) =>
+const algorithmNamed = (description, name) =>
   description?.algorithms.find((algorithm) => algorithm.name === name) ?? null;
 
 /** @param {Pick<State, 'description' | 'preview'>} state @returns {Algorithm | null} the algorithm

@@ -181,5 +181,5 @@ export function reduce(state, action) {
 }
 
 /** A scenario that ran is in the history already. @param {State} state @returns {string | null} */
-export const unsavedDraftOf = ({ draft, scenario, unsavedDraft }) =>
+const unsavedDraftOf = ({ draft, scenario, unsavedDraft }) =>
   draft === null || draft === scenario ? unsavedDraft : draft;

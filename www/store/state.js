@@ -15,8 +15,8 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {{ kind: 'node' | 'message' | 'item' | 'block', id: number }} Target what is selected or
  *   hovered */
 /** @typedef {import('../trace/time-scale.js').TimeScaleKind} TimeScaleKind */
-/** @typedef {{ by: TimeScaleKind, zoom: number, folded: number | null }} ViewSettings the time scale, the
- *   zoom, and how many levels of a report tree are folded (null: all) */
+/** @typedef {{ by: TimeScaleKind, zoom: number, folded: number | null }} ViewSettings the time
+ *   scale, the zoom, and how many levels of a report tree are folded (null: all) */
 /** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
@@ -184,7 +184,8 @@ import { decodeValue } from '../trace/scenario.js';
 /**
  * @typedef {({ type: 'open', text: string, from: Opened['from'], step?: number }
  *     & Partial<Opened>)
- *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[], matchesLink: boolean }
+ *   | { type: 'parsed', preview: Preview, scenario: string, notices: Notice[],
+ *       matchesLink: boolean }
  *   | { type: 'running' } | { type: 'asking' } | { type: 'refused' } | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, n: number, bad: number[], at: number, messages?: number }
@@ -259,7 +260,7 @@ const DEFAULT_EMBED = Object.freeze({
   slide: 'play',
 });
 /** @type {MapState} */
-export const NO_MAP = Object.freeze({
+const NO_MAP = Object.freeze({
   phase: 'idle',
   autoUpdate: false,
   request: null,

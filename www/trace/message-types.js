@@ -16,7 +16,7 @@ export const MESSAGE_CLASSES = ['carry', 'ask', 'upkeep'];
 
 /** In a network, all kinds without a class count as one type: they belong to a vote after gossip.
  * @param {MessageKind | undefined} kind @returns {string} */
-export const typeOfKind = (kind) => (kind?.class ? kind.name : 'vote');
+const typeOfKind = (kind) => (kind?.class ? kind.name : 'vote');
 
 /** @param {Trace} trace @param {string} type @returns {Group} */
 export function messageClassOf({ header }, type) {

@@ -47,7 +47,7 @@ export const SECOND = 1000 * MS;
  * The kinds of row for messages that failed to arrive.
  * @type {import('./rows-by-kind.js').Kind[]}
  */
-export const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
+const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
 
 /**
  * @param {Trace} trace

@@ -34,7 +34,7 @@ import { present } from './decode.js';
 /** @typedef {[Milestone['kind'], number | undefined][]} MilestoneRows */
 
 /** @type {Verdict} */
-export const UNDECIDED = { status: 'undecided', nodes: [] };
+const UNDECIDED = { status: 'undecided', nodes: [] };
 
 /**
  * @param {Trace} trace
@@ -80,7 +80,8 @@ const milestoneAt = (rows, kind, row) => ({
   value: present(rows.value, row),
 });
 
-/** @param {Trace} trace @param {RowsByKind} kinds @param {Uint32Array} lies @returns {MilestoneRows} */
+/** @param {Trace} trace @param {RowsByKind} kinds @param {Uint32Array} lies
+ * @returns {MilestoneRows} */
 function decisionRows({ header, rows }, kinds, lies) {
   const ignored = new Set(header.commander === null ? header.bad : []);
   const decisions = kinds

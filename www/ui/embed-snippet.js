@@ -1,6 +1,7 @@
 // Writes the HTML that shows a run in another page: an iframe, or the element <bivouac-scene>.
 
 import { addressOf } from '../store/link.js';
+import { escapeXml } from '../draw/svg.js';
 
 /** @import { EmbedSettings } from '../store/state.js' */
 
@@ -17,14 +18,6 @@ const DEFAULTS = [
   ['slide', 'play'],
 ];
 const SANDBOX = 'allow-scripts allow-popups allow-downloads';
-
-/** @param {string} text @returns {string} as the value of an attribute */
-const escaped = (text) =>
-  text
-    .replaceAll('&', '&amp;')
-    .replaceAll('"', '&quot;')
-    .replaceAll('<', '&lt;')
-    .replaceAll('>', '&gt;');
 
 /** @param {EmbedSettings} settings @returns {[string, string][]} */
 const chosen = (settings) =>
@@ -51,8 +44,8 @@ function asIframe(settings, home, text, title) {
   const address = frameAddress(settings, home, text);
   return (
     address &&
-    `<iframe src="${escaped(address)}"
-  title="${escaped(title)}" width="${settings.width}" height="${settings.height}" loading="lazy"
+    `<iframe src="${escapeXml(address)}"
+  title="${escapeXml(title)}" width="${settings.width}" height="${settings.height}" loading="lazy"
   sandbox="${SANDBOX}" allow="fullscreen; clipboard-write" style="max-width: 100%"></iframe>`
   );
 }
@@ -62,12 +55,12 @@ function asIframe(settings, home, text, title) {
 function asElement(settings, home, text, title) {
   if (frameAddress(settings, home, text) === null) return null;
   const options = chosen(settings)
-    .map(([key, value]) => ` ${key}="${escaped(value)}"`)
+    .map(([key, value]) => ` ${key}="${escapeXml(value)}"`)
     .join('');
   return (
-    `<script src="${escaped(new URL('v1/embed.js', home).href)}"></script>
-<bivouac-scene scenario="${escaped(text)}"
-  title="${escaped(title)}" width="${settings.width}" height="${settings.height}"${options}>` +
+    `<script src="${escapeXml(new URL('v1/embed.js', home).href)}"></script>
+<bivouac-scene scenario="${escapeXml(text)}"
+  title="${escapeXml(title)}" width="${settings.width}" height="${settings.height}"${options}>` +
     '</bivouac-scene>'
   );
 }

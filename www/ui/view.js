@@ -175,7 +175,7 @@ export const inputValue = ({ target }) => /** @type {HTMLInputElement} */ (targe
 
 /** How many pixels a canvas needs for one of the page. A deck of slides enlarges its frames, and a
  * frame cannot see by how much. @param {Window} view @returns {number} */
-export const pixelRatio = ({ devicePixelRatio, document }) =>
+const pixelRatio = ({ devicePixelRatio, document }) =>
   devicePixelRatio * ('inDeck' in document.documentElement.dataset ? 2 : 1);
 
 /**
@@ -203,7 +203,7 @@ export function watchPixelRatio(view, changed) {
  *   have changed
  * @returns {() => void}  stops watching
  */
-export function watchAppearance(el, changed) {
+function watchAppearance(el, changed) {
   const view = el.ownerDocument.defaultView;
   const resized = new ResizeObserver(changed);
   for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);

@@ -25,7 +25,7 @@ export function questionOf({ trace: { header, rows } }, row) {
 }
 
 /** @param {Store} store @param {Run} run @param {number} row */
-export function showCauses(store, run, row) {
+function showCauses(store, run, row) {
   store.dispatch({ type: 'select', target: { kind: 'node', id: run.trace.rows.node[row] } });
   store.dispatch({ type: 'why', row });
 }

@@ -157,9 +157,8 @@ function noDifferenceText({ preview, compare }) {
 /** @param {Store} store @param {Run} here @param {Run} there @param {Difference | null} found */
 function differencePart(store, here, there, found) {
   if (!found) {
-    return html`<section class="part"><h3>${t('compare-first')}</h3><p class="small same">${noDifferenceText(
-      store.state(),
-    )}</p></section>`;
+    return html`<section class="part"><h3>${t('compare-first')}</h3>
+      <p class="small same">${noDifferenceText(store.state())}</p></section>`;
   }
   const { t: tick, row } = found;
   return html`<section class="part" data-difference=${tick}><h3>${t('compare-first')}</h3>

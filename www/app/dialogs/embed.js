@@ -9,6 +9,7 @@ import { frameAddress, snippet } from '../../ui/embed-snippet.js';
 import { shareText } from '../../store/share-link.js';
 import { viewsOf, viewTitle } from '../../views/index.js';
 import { copyText } from '../../platform/browser.js';
+import { THEMES } from '../theme.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { EmbedSettings } from '../../store/state.js' */
@@ -18,7 +19,6 @@ import { copyText } from '../../platform/browser.js';
 /** The smallest useful size of a frame, and the largest that the preview shows. */
 const SIZES = { width: [320, 1600], height: [240, 1200] };
 const CONTROLS = ['full', 'basic', 'none'];
-const THEMES = ['auto', 'light', 'dark', 'contrast', 'projector'];
 const SWITCHES = /** @type {const} */ (['moment', 'autoplay', 'narration', 'links', 'seedlock']);
 
 /** @param {Store} store @param {Partial<EmbedSettings>} change */

@@ -72,9 +72,11 @@ function tools(store, size) {
       <button class="icon-only" aria-label=${t('spacetime-zoom-out')} title=${t('spacetime-zoom-out')}
         ?disabled=${zoom <= least} @click=${changeView({ zoom: zoom - 1 })}>${icons.minus}</button>
       <button class="icon-only" aria-label=${t('spacetime-zoom-in')} title=${t('spacetime-zoom-in')}
-        ?disabled=${zoom >= ZOOM_MAX} @click=${changeView({ zoom: zoom + 1 })}>${icons.plus}</button>
+        ?disabled=${zoom >= ZOOM_MAX}
+        @click=${changeView({ zoom: zoom + 1 })}>${icons.plus}</button>
       <button class="icon-only" aria-label=${t('spacetime-whole')} title=${t('spacetime-whole')}
-        ?disabled=${zoom <= least} @click=${changeView({ zoom: least })}>${icons.fit}</button></span>`;
+        ?disabled=${zoom <= least}
+        @click=${changeView({ zoom: least })}>${icons.fit}</button></span>`;
 }
 
 /** @param {Element} box @returns {Size} */
@@ -147,21 +149,21 @@ export const mount = defineView((host) => {
   const box = () => query('.canvas-scroll');
 
   /** @param {MouseEvent} event */
-  function hitTest({ target, offsetX, offsetY }) {
+  function targetAt({ target, offsetX, offsetY }) {
     const run = store.run();
     if (!run || !painted || target !== query('canvas')) return null;
     return hitTest(sceneOf(store, run), painted, offsetX, offsetY);
   }
   /** @param {MouseEvent} event */
   function onClick(event) {
-    const hit = hitTest(event);
+    const hit = targetAt(event);
     if (hit) store.dispatch({ type: 'select', target: hit });
     else if (painted && event.offsetY > painted.head) {
       store.dispatch({ type: 'seek', t: painted.moment(event.offsetY) });
     }
   }
 
-  trackHover(host, hitTest);
+  trackHover(host, targetAt);
   return {
     responsive: true,
     render: () => html`<div class="spacetime">
