@@ -14,7 +14,7 @@ import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js'
 import { nextMessage, hitTest } from '../../www/views/spacetime/view.js';
 import { run } from './core.js';
 
-/** @import { By } from '../../www/trace/time-scale.js' */
+/** @import { TimeScaleKind } from '../../www/trace/time-scale.js' */
 
 const SIZE = { width: 520, height: 700 };
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
@@ -34,7 +34,7 @@ function sceneOf(text) {
   };
 }
 
-/** @param {ReturnType<typeof sceneOf>} scene @param {By} by @param {number} [zoom] */
+/** @param {ReturnType<typeof sceneOf>} scene @param {TimeScaleKind} by @param {number} [zoom] */
 const whole = (scene, by, zoom = zoomToFit(scene, SIZE, by)) =>
   layOutSpacetime(scene, SIZE, { by, zoom, scrolled: 0 });
 
