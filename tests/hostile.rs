@@ -166,7 +166,7 @@ fn the_longest_file_is_read_and_one_byte_more_is_refused() {
 #[test]
 fn a_text_that_was_broken_into_lines_is_repaired() {
     let broken = preview("v=1&alg=om&n=4&ba\n  d=3", Source::Link);
-    assert_eq!(codes(&broken), ["MENDED"]);
+    assert_eq!(codes(&broken), ["REPAIRED"]);
     assert_eq!(broken.valid.expect("a scenario").scenario, "v=1&alg=om&n=4&bad=3");
 }
 

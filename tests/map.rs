@@ -5,7 +5,7 @@
 #[allow(dead_code, reason = "scenarios are drawn in another test file")]
 mod scenarios;
 
-use bivouac::map::{Finding, Ground, Judgement, judge, verdicts};
+use bivouac::map::{Finding, Ground, WorstCase, judge, verdicts};
 use bivouac::properties::{Agreement, Validity};
 use bivouac::search::{Goal, Search};
 use bivouac::sweep::{outcome, sample};
@@ -15,7 +15,7 @@ use scenarios::tables_of;
 const TRIES: u64 = 20_000;
 const RULES: [&str; 3] = ["", "&rule=flat", "&rule=flat&tie=first"];
 
-fn judged(text: &str) -> Judgement {
+fn judged(text: &str) -> WorstCase {
     judge(text, TRIES).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
 }
 

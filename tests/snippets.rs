@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 fn path(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../tests/program").join(name)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/program").join(name)
 }
 
 fn read(name: &str) -> String {

@@ -90,6 +90,7 @@ export async function tour() {
       been.push(document.querySelector('[role=tab][aria-selected=true]')?.id ?? '');
       for (const choice of /\d/.test(key) ? document.querySelectorAll('.view-choice button') : []) {
         if (choice instanceof HTMLElement) choice.click();
+        been.push(choice.textContent ?? '');
         await pause();
       }
     }

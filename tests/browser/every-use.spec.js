@@ -85,11 +85,13 @@ async function crashNode(page, scenario) {
 async function renderWidget(scenario) {
   const { default: widget } = await import(new URL('../v1/notebook.js', location.href).href);
   const page = await (await fetch('../embed.html')).text();
-  const traits = new Map(Object.entries({ scenario, controls: 'full', t: 0, playing: false }));
+  const capabilities = new Map(
+    Object.entries({ scenario, controls: 'full', t: 0, playing: false }),
+  );
   const listeners = new Map();
   const model = {
-    get: (/** @type {string} */ name) => traits.get(name) ?? null,
-    set: traits.set.bind(traits),
+    get: (/** @type {string} */ name) => capabilities.get(name) ?? null,
+    set: capabilities.set.bind(capabilities),
     on: listeners.set.bind(listeners),
     off: listeners.delete.bind(listeners),
     send: () => listeners.get('msg:custom')({ page }),

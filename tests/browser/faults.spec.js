@@ -185,7 +185,7 @@ test('a crashed node restarts, and a partition heals', async ({ page }) => {
     .toContain('do=6000-crash-2.6000-restart-2.6000-partition-2.6000-heal');
 });
 
-// tests/interventions.rs writes these links, after it has seen the effect of each entry.
+// tests/faults.rs writes these links, after it has seen the effect of each entry.
 test('every kind of fault in every algorithm gives the run of the command', async ({ page }) => {
   test.slow();
   const links = readFileSync(new URL('../golden/faults.txt', import.meta.url), 'utf8');

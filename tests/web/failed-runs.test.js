@@ -53,7 +53,7 @@ test('many runs count their errors, and a cell of the map opens the first', () =
   const [head, row] = outcomeTable([{ cell: {}, outcome, scenario: outcome.scenario }]);
   assert.equal(row[head.indexOf('errors')], 5);
   assert.ok(!head.includes('agreed'));
-  const { kind, shows } = runState({ outcome, judgement: null, refused: false }, 'agreed');
+  const { kind, shows } = runState({ outcome, worstCase: null, refused: false }, 'agreed');
   assert.equal(kind, 'error');
   assert.equal(run(shows ?? '').report.verdict, null);
 });

@@ -43,7 +43,7 @@ function past({
     'corrupt',
     'restore',
     'cut_link',
-    'crash_stop',
+    'crash',
     'drop',
     'delay',
     'alter',

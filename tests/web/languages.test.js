@@ -107,7 +107,7 @@ const description = describe();
 const CODES = {
   errors: wordsOf('Reason', 'InputError'),
   notices: codesOf('Notice'),
-  missed: wordsOf('Missed', 'InterventionReport'),
+  missed: wordsOf('Missed', 'FaultReport'),
   allowed: [...codesOf('Allowed'), ...codesOf('ParamType'), ...codesOf('Problem')],
   algorithms: plain(
     description.algorithms.map(({ name }) => name).filter((name) => !description.library[name]),

@@ -48,9 +48,9 @@ const NOBODY = { n: 4, bad: [3] };
 
 /** @param {string} text @param {boolean} [sampled] */
 function cellOf(text, sampled = true) {
-  const judgement = call({ judge: { text, tries: 5000 } });
+  const worstCase = call({ judge: { text, tries: 5000 } });
   const outcome = sampled ? sample(withRandomLies(text), 200) : null;
-  return { judgement, outcome, refused: false };
+  return { worstCase, outcome, refused: false };
 }
 
 test('values are ranges or lists, and what is neither is refused', () => {
@@ -178,10 +178,10 @@ test('a cell holds by the theorem or because every lie was tried, never by a sam
   );
   assert.deepEqual([kind, tried, runs], ['unbroken', 0, 200]);
   assert.equal(
-    lieState({ judgement: null, outcome: null, refused: false }, 'both').kind,
+    lieState({ worstCase: null, outcome: null, refused: false }, 'both').kind,
     'pending',
   );
-  assert.equal(lieState({ judgement: null, outcome: null, refused: true }, 'both').kind, 'none');
+  assert.equal(lieState({ worstCase: null, outcome: null, refused: true }, 'both').kind, 'none');
 });
 
 test('one run that breaks a condition marks its cell as broken, and opens from it', () => {
@@ -210,13 +210,13 @@ test('half of all lies are “some”, more are “most”, and the broken condi
       'validity',
     ).kind;
   assert.deepEqual([twist(50), twist(51)], ['some', 'most']);
-  assert.deepEqual([boundOf(cell), wantsSample(cell.judgement)], [false, true]);
+  assert.deepEqual([boundOf(cell), wantsSample(cell.worstCase)], [false, true]);
 });
 
 test('runs are shares with their interval, means with a run in the middle', () => {
   const text = 'v=1&alg=benor&n=6&t=1&adv=split';
   const outcome = sample(text, 50);
-  const cell = { judgement: null, outcome, refused: false };
+  const cell = { worstCase: null, outcome, refused: false };
   const agreed = runState(cell, 'agreed');
   assert.equal(agreed.kind, 'share');
   assert.ok(agreed.share && agreed.share.low <= agreed.share.share);
@@ -248,7 +248,7 @@ test('a map of runs names what the faulty do, and cells in which too few are hon
   const plan = planOf(request, text, NOBODY);
   assert.ok(plan);
   const cells = cellsOf(plan).map((_, index) => ({
-    judgement: null,
+    worstCase: null,
     outcome: sample(cellText(plan, index), 5),
     refused: false,
   }));

@@ -123,7 +123,15 @@ test('events that only long runs have also have sentences', () => {
     const header = { ...trace.header, kinds: trace.header.kinds.map(() => kind) };
     return eventText({ trace: { ...trace, header }, index, report }, row);
   };
-  for (const kind of ['reverse', 'ship', 'confirm', 'reorganise', 'part', 'join', 'cut']) {
+  for (const kind of [
+    'reverse',
+    'ship',
+    'confirm',
+    'reorganise',
+    'partition_start',
+    'partition_end',
+    'cut',
+  ]) {
     const text = plainText(textAs(kind));
     assert.match(text, /^[A-Z].*\.$/);
     assert.doesNotMatch(text, /undefined|null|NaN/);

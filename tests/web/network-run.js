@@ -83,12 +83,12 @@ const ROWS = [
   ),
   row('store', 2600, { node: 0, peer: 4, about: ITEM, value: 0 }),
   row('store', 3000, { node: 1, peer: 4, about: ITEM, value: 1 }),
-  row('crash', 3500, { node: 3 }),
+  row('offline', 3500, { node: 3 }),
   row('store', 4500, { node: 2, peer: 1, about: ITEM, value: 1 }),
   row('miss', 5500, { node: 3, peer: 2, message: 3, about: ITEM, value: 1 }),
   row('unlink', 5600, { node: 1, peer: 2 }),
-  row('return', 6000, { node: 3 }),
-  row('crash', 8000, { node: 3 }),
+  row('online', 6000, { node: 3 }),
+  row('offline', 8000, { node: 3 }),
 ].sort((one, other) => one.time - other.time);
 
 /** @param {object} [more] of the header's network */

@@ -111,7 +111,7 @@ test('a link that a chat changed opens with a notice, and is the shared run', as
     const found = await opened({ text });
     assert.deepEqual(
       [found.scenario, found.codes, found.matchesLink],
-      [scenario, ['MENDED'], true],
+      [scenario, ['REPAIRED'], true],
       text,
     );
   }

@@ -25,10 +25,10 @@ function shown(text) {
 }
 
 test('every setting has a name, and every choice too', () => {
-  for (const { name: algorithm, traits } of describe().algorithms) {
+  for (const { name: algorithm, capabilities } of describe().algorithms) {
     const { main, rest } = settingsOf(describe(), algorithm);
     for (const { key, kind } of [...main, ...rest]) {
-      const scopes = traits.commander ? ['param', 'param-generals'] : ['param'];
+      const scopes = capabilities.commander ? ['param', 'param-generals'] : ['param'];
       const isNamed = (/** @type {string} */ id) => scopes.some((scope) => has(`${scope}-${id}`));
       assert.ok(isNamed(key), key);
       if (kind.type !== 'choice') continue;

@@ -23,8 +23,8 @@ const KINDS = [
   'refuse',
   'miss',
   'reject',
-  'crash',
-  'return',
+  'offline',
+  'online',
   'link',
   'unlink',
   'produce',
@@ -36,8 +36,8 @@ const KINDS = [
   'reverse',
   'ship',
   'phase',
-  'part',
-  'join',
+  'partition_start',
+  'partition_end',
 ];
 const OUTCOMES = ['delivered', 'lost', 'withheld', 'cut', 'refused', 'missed', 'rejected'];
 const MESSAGE_KINDS = [
@@ -164,7 +164,7 @@ export function encode({ header = {}, rows, messages, hops, carried }) {
       verdicts: [],
       interventions: [],
       values: ['r', 'a'],
-      traits: {},
+      capabilities: {},
       kinds: KINDS,
       outcomes: OUTCOMES,
       message_kinds: carried ? MESSAGE_KINDS : [],

@@ -11,7 +11,7 @@ import './element.js';
  *   on: (event: string, listener: (content: any) => void) => void,
  *   off: (event: string, listener: (content: any) => void) => void }} Model */
 
-/** The traits of the Python class that are attributes of the element. */
+/** The capabilities of the Python class that are attributes of the element. */
 const ATTRIBUTES = ['controls', 'view', 'theme', 'lang', 'width', 'height'];
 
 /** @type {Promise<string> | null} */

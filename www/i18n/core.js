@@ -3,7 +3,7 @@
 
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
-/** @import { Allowed, InputError, InterventionReport, Notice } from '../pkg/types.js' */
+/** @import { Allowed, InputError, FaultReport, Notice } from '../pkg/types.js' */
 /** @import { SearchReport } from '../pkg/types.js' */
 
 /** Numbers stay as a scenario writes them, because the reader may have to type them.
@@ -33,7 +33,7 @@ export function errorText(error) {
 /** @param {Notice} notice */
 export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));
 
-/** @param {InterventionReport} fault @returns {string} why it changed nothing */
+/** @param {FaultReport} fault @returns {string} why it changed nothing */
 export const missedText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
 

@@ -168,6 +168,9 @@ const GENERALS_MAX = 10;
 export function canPrint({ preview, hideTraitors }) {
   const valid = preview?.valid;
   return Boolean(
-    !hideTraitors && valid?.traits.commander && valid.values.m === '1' && valid.n <= GENERALS_MAX,
+    !hideTraitors &&
+    valid?.capabilities.commander &&
+    valid.values.m === '1' &&
+    valid.n <= GENERALS_MAX,
   );
 }

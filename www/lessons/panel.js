@@ -177,7 +177,7 @@ function faultyNow(state) {
   const { preview, bad, phase, hideTraitors } = state;
   if (phase !== 'ready' || bad.length === 0 || hideTraitors) return nothing;
   const names = bad.map((node) => fullName(state, node)).join(', ');
-  const id = preview?.valid?.traits.commander ? 'lesson-traitors' : 'lesson-faulty';
+  const id = preview?.valid?.capabilities.commander ? 'lesson-traitors' : 'lesson-faulty';
   return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
 }
 

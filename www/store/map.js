@@ -5,7 +5,7 @@
 import { forManyRuns, SCRIPTED, withParams } from '../trace/scenario.js';
 import { wilsonInterval } from './wilson-interval.js';
 
-/** @import { Algorithm, Description, Distribution, Finding, InputError, Judgement, Outcome, Param, Valid } from '../pkg/types.js' */
+/** @import { Algorithm, Description, Distribution, Finding, InputError, WorstCase, Outcome, Param, Valid } from '../pkg/types.js' */
 
 /** @typedef {{ key: string, values: string }} Axis  values as written: 4..16 or 2, 5, 9 */
 /** @typedef {'lies' | 'runs'} About  try all lies of generals, or run the scenario as it is */
@@ -203,7 +203,7 @@ export const seeded = (text, seed) => withParams(text, { seed });
 
 /**
  * @typedef {object} MapCell what is known of it so far
- * @property {Judgement | null} judgement  among generals, whatever they say
+ * @property {WorstCase | null} worstCase  among generals, whatever they say
  * @property {Outcome | null} outcome  what was sampled
  * @property {InputError | null} [fault]  the error with which the reader's program ended
  * @property {boolean} refused  the settings of this cell are not a valid scenario
@@ -224,7 +224,7 @@ export const seeded = (text, seed) => withParams(text, { seed });
 /** @typedef {'both' | 'agreement' | 'validity'} Property */
 
 /** @type {MapCell} */
-export const EMPTY = Object.freeze({ judgement: null, outcome: null, refused: false });
+export const EMPTY = Object.freeze({ worstCase: null, outcome: null, refused: false });
 
 /** @type {CellState} */
 const PLAIN = {
@@ -272,7 +272,7 @@ const BREAKS = {
   both: ['disagreed', 'agreed_but_wrong'],
 };
 
-/** @param {Judgement} judgement @param {Property} asked @returns {Finding[]} */
+/** @param {WorstCase} worstCase @param {Property} asked @returns {Finding[]} */
 function findings({ agreement, validity }, asked) {
   if (asked === 'agreement') return [agreement];
   return asked === 'validity' ? [validity] : [validity, agreement];
@@ -285,10 +285,10 @@ const WEAKEST = /** @type {const} */ (['violated', 'unbroken', 'exhausted', 'the
  * The state of a cell of generals, whatever the traitors say.
  * @param {MapCell} cell @param {Property} asked @returns {CellState}
  */
-export function lieState({ judgement, outcome, refused }, asked) {
+export function lieState({ worstCase, outcome, refused }, asked) {
   if (refused) return { ...PLAIN, kind: 'none' };
-  if (!judgement) return PLAIN;
-  const found = findings(judgement, asked);
+  if (!worstCase) return PLAIN;
+  const found = findings(worstCase, asked);
   const ground =
     WEAKEST.find((one) => found.some((finding) => finding.ground === one)) ?? 'unbroken';
   const tried = found.reduce((sum, one) => sum + one.tried, 0);
@@ -367,13 +367,13 @@ export function runState({ outcome, refused }, show) {
 
 /** Whether the conditions of the algorithm's theorem hold.
  * @param {MapCell} cell @returns {boolean | null} null where nothing is known */
-export function boundOf({ judgement, outcome }) {
-  return judgement?.bound ?? outcome?.bound ?? null;
+export function boundOf({ worstCase, outcome }) {
+  return worstCase?.bound ?? outcome?.bound ?? null;
 }
 
 /** Whether a cell of generals has to be sampled, to say how many lies break it.
- * @param {Judgement | null} judgement */
-export function wantsSample(judgement) {
-  const grounds = judgement ? [judgement.agreement.ground, judgement.validity.ground] : [];
+ * @param {WorstCase | null} worstCase */
+export function wantsSample(worstCase) {
+  const grounds = worstCase ? [worstCase.agreement.ground, worstCase.validity.ground] : [];
   return grounds.includes('violated') || grounds.includes('unbroken');
 }

@@ -365,7 +365,7 @@ export const hasPart = ({ hiddenParts }, part) => !hiddenParts.includes(part);
 /** @param {{ preview: Preview | null }} state
  * @returns {string} the program of the run, empty if it has none */
 export const programOf = ({ preview }) =>
-  preview?.valid?.traits.editable ? decodeValue(preview.valid.values.py ?? '') : '';
+  preview?.valid?.capabilities.editable ? decodeValue(preview.valid.values.py ?? '') : '';
 
 /** @param {string} code @param {string} message @returns {Action} shows a notice above the run */
 export const showNotice = (code, message) => ({

@@ -30,7 +30,7 @@ const KINDS = [
   'corrupt',
   'restore',
   'cut_link',
-  'crash_stop',
+  'crash',
   'drop',
   'delay',
   'alter',
@@ -61,7 +61,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
   }));
   const details = new Map(header.interventions.map(({ row, ...detail }) => [row, detail]));
   const crashes = groupBy(
-    all.filter(({ kind }) => kind === 'crash_stop' || kind === 'restart'),
+    all.filter(({ kind }) => kind === 'crash' || kind === 'restart'),
     ({ node }) => node,
   );
   const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
@@ -88,7 +88,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
     byzantine: (t, node) => traitor(t, node) && (liars?.has(node) ?? true),
     everTraitor: (node) => ever.has(node),
     traitors: (t) => [...ever].filter((node) => traitor(t, node)),
-    crashed: (t, node) => crashes.get(node)?.findLast((one) => one.t <= t)?.kind === 'crash_stop',
+    crashed: (t, node) => crashes.get(node)?.findLast((one) => one.t <= t)?.kind === 'crash',
     ...cutsOf(header, all, (row) => details.get(row)?.side ?? []),
     isExtra: (message) => extra.has(message),
     to: (message) => all.filter((fault) => fault.message === message),

@@ -20,7 +20,7 @@ export function kindOf({ header, messages }, id) {
 /** The kind that a program gave to a message. Other kinds have their own sentences and signs.
  * @param {Trace} trace @param {number} id @returns {string} empty if there is none */
 export function programKindOf({ header, messages }, id) {
-  const kind = header.traits.editable ? header.message_kinds[messages.kind[id]] : null;
+  const kind = header.capabilities.editable ? header.message_kinds[messages.kind[id]] : null;
   return kind && !kind.class ? kind.name : '';
 }
 

@@ -64,7 +64,7 @@ export function network(trace, kinds, info, items) {
   return {
     info,
     peers,
-    blocksOnly: header.traits.blocks && info.then === null,
+    blocksOnly: header.capabilities.blocks && info.then === null,
     loyal: Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id)),
     ...downtime(trace, kinds),
     links: linksOf(trace, kinds),
@@ -87,13 +87,13 @@ function downtime({ header, rows }, kinds) {
   /** @type {OfflinePeriod[][]} */
   const all = Array.from({ length: header.n }, () => []);
   const crashed = new Set();
-  for (const row of kinds.rows('crash', 'return', 'crash_stop', 'restart', 'phase')) {
+  for (const row of kinds.rows('offline', 'online', 'crash', 'restart', 'phase')) {
     const [kind, t] = [header.kinds[rows.kind[row]], rows.time[row]];
-    if (kind === 'crash_stop') crashed.add(rows.node[row]);
+    if (kind === 'crash') crashed.add(rows.node[row]);
     if (kind === 'restart') crashed.delete(rows.node[row]);
     // When the second phase begins, all nodes that have not crashed are online again.
     for (const node of kind === 'phase' ? all.keys() : [rows.node[row]]) {
-      const offline = kind === 'crash' || crashed.has(node);
+      const offline = kind === 'offline' || crashed.has(node);
       const last = all[node].at(-1);
       if (offline && last?.to !== Infinity) all[node].push({ from: t, to: Infinity });
       if (!offline && last?.to === Infinity) last.to = t;

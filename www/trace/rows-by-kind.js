@@ -3,10 +3,10 @@
 /** @import { Trace } from './decode.js' */
 
 /** @typedef {'send' | 'depart' | 'arrive' | 'lose' | 'withhold' | 'cut' | 'silence'
- *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'crash'
- *   | 'return' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise'
- *   | 'confirm' | 'reverse' | 'ship' | 'phase' | 'part' | 'join' | 'corrupt' | 'restore'
- *   | 'cut_link' | 'crash_stop' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
+ *   | 'decide' | 'hold' | 'toss' | 'unanimous' | 'handle' | 'refuse' | 'miss' | 'reject' | 'offline'
+ *   | 'online' | 'link' | 'unlink' | 'produce' | 'skip' | 'store' | 'mine' | 'head' | 'reorganise'
+ *   | 'confirm' | 'reverse' | 'ship' | 'phase' | 'partition_start' | 'partition_end' | 'corrupt' | 'restore'
+ *   | 'cut_link' | 'crash' | 'drop' | 'delay' | 'alter' | 'restart' | 'partition' | 'heal'
  *   | 'duplicate' | 'inject' | 'fire_early' | 'request'} Kind */
 /**
  * @typedef {Object} RowsByKind

@@ -20,7 +20,7 @@ export const concealedRun = memoizeWeak((/** @type {Run} */ { trace, report }) =
 /** Rows of these kinds tell who is faulty. */
 const REVEALING = ['corrupt', 'restore', 'unanimous', 'withhold'];
 /** So do these, if a faulty node crashes. */
-const OF_A_CRASH = ['crash_stop', 'restart', 'miss'];
+const OF_A_CRASH = ['crash', 'restart', 'miss'];
 
 /**
  * A trace as somebody sees it who does not know who is faulty: no node is marked, no message is
@@ -29,7 +29,7 @@ const OF_A_CRASH = ['crash_stop', 'restart', 'miss'];
  */
 export function concealedTrace({ header, messages, ...rest }) {
   const { kind, node } = rest.rows;
-  const crash = header.kinds.indexOf('crash_stop');
+  const crash = header.kinds.indexOf('crash');
   const crashes = kind.some((one, row) => one === crash && header.traitors.includes(node[row]));
   const revealing = crashes ? [...REVEALING, ...OF_A_CRASH] : REVEALING;
   const hide = (/** @type {string} */ name) => (revealing.includes(name) ? 'hidden' : name);

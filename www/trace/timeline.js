@@ -13,7 +13,7 @@ import { present } from './decode.js';
  * @typedef {Object} Milestone
  * @property {'first-lie' | 'first-silence' | 'first-decision' | 'first-wrong-decision'
  *   | 'first-unanimous' | 'last-decision' | 'first-item' | 'first-tampered' | 'first-crash'
- *   | 'part' | 'join' | 'phase' | 'first-block' | 'first-reorganise' | 'first-confirm' | 'ship'
+ *   | 'partition_start' | 'partition_end' | 'phase' | 'first-block' | 'first-reorganise' | 'first-confirm' | 'ship'
  *   | 'first-reverse'} kind
  * @property {number} t
  * @property {number | null} node  the node that lied, sent nothing or decided; null for what
@@ -105,9 +105,9 @@ function decisionRows({ header, rows }, kinds, lies) {
 function paymentRows({ rows }, kinds) {
   return [
     ['first-item', kinds.rows('produce')[0]],
-    ['first-crash', kinds.rows('crash')[0]],
-    ['part', kinds.rows('part')[0]],
-    ['join', kinds.rows('join')[0]],
+    ['first-crash', kinds.rows('offline')[0]],
+    ['partition_start', kinds.rows('partition_start')[0]],
+    ['partition_end', kinds.rows('partition_end')[0]],
     ['first-block', kinds.rows('mine')[0]],
     ['first-reorganise', kinds.rows('reorganise')[0]],
     ['first-confirm', kinds.rows('confirm')[0]],

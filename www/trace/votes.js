@@ -73,7 +73,7 @@ export const literalOf = (name) => name.slice(2);
 /** How `say` and `do` write a value: by its position among the scenario's values.
  * @param {import('../pkg/types.js').Header} header @param {string} name */
 export function valueCode(header, name) {
-  const index = header.traits.editable ? valueNames(header).indexOf(name) : -1;
+  const index = header.capabilities.editable ? valueNames(header).indexOf(name) : -1;
   return index < 0 ? name : (LETTERS[index] ?? `v${index + 1}`);
 }
 
@@ -86,7 +86,7 @@ export function voteHistory(trace, kinds) {
   const { header, rows } = trace;
   const bad = new Set(header.bad);
   const peers = header.n - header.clients;
-  const hasOrder = header.traits.valid === 'order';
+  const hasOrder = header.capabilities.valid === 'order';
   const loyal = Array.from({ length: peers }, (_, id) => id).filter((id) => !bad.has(id));
   // In the ring of six, peer 3 is a copy of peer 0.
   const commanders = !hasOrder ? [] : header.settings.copies === '2' ? [0, 3] : [0];
@@ -105,7 +105,7 @@ export function voteHistory(trace, kinds) {
   const steps = stepsOf(trace, holds, new Set(loyal), commanders);
   const width = header.values.length;
   // What the messages of a reader's own program mean, only the program knows.
-  const phases = header.traits.proposals && !header.traits.editable ? 2 : 1;
+  const phases = header.capabilities.proposals && !header.capabilities.editable ? 2 : 1;
   return {
     peers,
     loyal,
@@ -116,7 +116,9 @@ export function voteHistory(trace, kinds) {
     deciders: loyal.filter((id) => !commanders.includes(id)),
     complete: header.complete,
     about: (id) =>
-      header.traits.relays && trace.messages.round[id] > 1 ? trace.messages.phase[id] - 1 : null,
+      header.capabilities.relays && trace.messages.round[id] > 1
+        ? trace.messages.phase[id] - 1
+        : null,
     endOf: (round) => ends[Math.min(Math.max(round, 0), ends.length - 1)],
     roundAt: (t) => upperBound(ends, t) - 1,
     held: (t, node) => upTo(rows.time, t, node),

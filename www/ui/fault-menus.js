@@ -75,7 +75,7 @@ function faultForm(menu, kind, field, faultWith) {
 /** @param {Menu} menu @returns {string[]} the names of the values that a message can have */
 const valuesOf = ({ run, valid }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
-  ...(valid.traits.proposals ? ['u'] : []),
+  ...(valid.capabilities.proposals ? ['u'] : []),
 ];
 
 /** @param {Run} run @param {string} value its name, or x for silence */
@@ -100,7 +100,7 @@ export function branchName({ kind, node = 0, peer = 0, value }, run, hideTraitor
 export function subjectOf({ trace: { header }, index }, { path, round, phase }) {
   const { name } = nodeNamesOf(header);
   if (header.commander === null) {
-    if (header.traits.relays && round > 1)
+    if (header.capabilities.relays && round > 1)
       return t('fault-subject.said', { node: name(phase - 1) });
     const hasPhases = (index.votes?.phases ?? 1) > 1;
     return t(hasPhases ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
@@ -172,7 +172,7 @@ function cutForm(menu, node) {
 
 /** @param {Menu} menu @param {number} node */
 function requestForm(menu, node) {
-  if (!menu.run.trace.header.traits.requests) return nothing;
+  if (!menu.run.trace.header.capabilities.requests) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
     <input id="request-command" name="value" class="field" required maxlength="40" size="8">`;
   return faultForm(menu, 'request', field, (value) => ({ kind: 'request', node, value }));
@@ -209,7 +209,7 @@ function messagesInTransit({ run, t: tick, name, dispatch }, node) {
 /** @param {Menu} menu @param {number} node */
 function nodeActions(menu, node) {
   const faults = menu.run.index.faults;
-  const { commander, timers, payments } = menu.run.trace.header.traits;
+  const { commander, timers, payments } = menu.run.trace.header.capabilities;
   if (faults.crashed(menu.t, node)) {
     return html`<p class="small">${t('fault-crashed')}</p>
       <div class="fault-row">${faultButton(menu, { kind: 'restart', node })}</div>`;

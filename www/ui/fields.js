@@ -9,7 +9,7 @@ import { withKeyAsCode } from './values.js';
 import { errorText, helpOf } from '../i18n/core.js';
 import { inputValue } from './view.js';
 
-/** @import { InputError, Param, Preview, RunTraits } from '../pkg/types.js' */
+/** @import { InputError, Param, Preview, Capabilities } from '../pkg/types.js' */
 /** @import { EditedField } from '../store/state.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
@@ -19,7 +19,7 @@ import { inputValue } from './view.js';
  * @property {Record<string, string>} values of the text, with the core's defaults
  * @property {Preview | null} preview the core's reading of it
  * @property {string} algorithm
- * @property {RunTraits} traits of the algorithm
+ * @property {Capabilities} capabilities of the algorithm
  * @property {EditedField | null} editedField
  * @property {(changes: Changes) => void} change
  * @property {(key: string, value: string) => void} edit  the reader types or moves a slider
@@ -42,18 +42,18 @@ const EXAMPLES = {
 };
 
 /** Generals have their own words for some settings.
- * @param {{ traits: RunTraits }} form @param {string} name `key` or `key.option` */
-function wordFor({ traits }, name) {
-  const ids = [...(traits.commander ? [`param-generals-${name}`] : []), `param-${name}`];
+ * @param {{ capabilities: Capabilities }} form @param {string} name `key` or `key.option` */
+function wordFor({ capabilities }, name) {
+  const ids = [...(capabilities.commander ? [`param-generals-${name}`] : []), `param-${name}`];
   const id = ids.find(has);
   return id && t(id);
 }
 
-/** The name of a setting for readers. @param {{ traits: RunTraits }} form @param {string} key */
+/** The name of a setting for readers. @param {{ capabilities: Capabilities }} form @param {string} key */
 export const labelOf = (form, key) => wordFor(form, key) ?? key;
 
 /** The name of a setting's value for readers. `then_adv` has the options of `adv`.
- * @param {{ traits: RunTraits }} form @param {string} key @param {string} option */
+ * @param {{ capabilities: Capabilities }} form @param {string} key @param {string} option */
 export const optionName = (form, key, option) =>
   wordFor(form, `${key === 'then_adv' ? 'adv' : key}.${option}`) ?? option;
 
@@ -100,7 +100,7 @@ function slider(form, { key }, min, max) {
 function control(form, param) {
   const { key, kind } = param;
   if (kind.type === 'choice') return choice(form, param, kind.values);
-  const most = form.traits.commander ? SLIDER_MAX : PEERS_MAX;
+  const most = form.capabilities.commander ? SLIDER_MAX : PEERS_MAX;
   if (key === 'n') return slider(form, param, 1, most);
   if (key === 'values' && kind.type === 'int') return slider(form, param, 2, Number(kind.max));
   if (key === 'm') return slider(form, param, 0, Math.max((form.preview?.valid?.n ?? 2) - 2, 0));

@@ -47,8 +47,8 @@ export const nodeNamesOf = (header) =>
 
 /** @param {State} state @param {number} node @returns {string} its name for headings */
 export function fullName({ preview, names }, node) {
-  const { traits, n = 0 } = preview?.valid ?? {};
-  const commander = traits?.commander === false ? null : COMMANDER;
+  const { capabilities, n = 0 } = preview?.valid ?? {};
+  const commander = capabilities?.commander === false ? null : COMMANDER;
   return capitalize(namesOf({ commander, peers: n, given: names }).name(node));
 }
 
@@ -57,11 +57,11 @@ export function titleOf(state) {
   const { preview, hideTraitors } = state;
   const valid = preview?.valid;
   if (!valid) return '';
-  const { algorithm, traits, title, n } = valid;
+  const { algorithm, capabilities, title, n } = valid;
   // A title may tell who lies.
   if (title && !hideTraitors) return scenarioTitle(title);
   const faulty = faultyCount(state);
-  if (traits.commander) return t('name-generals', { n, faulty });
+  if (capabilities.commander) return t('name-generals', { n, faulty });
   return t('name-peers', { algorithm: algorithmTitle(algorithm), n, faulty });
 }
 
@@ -70,7 +70,7 @@ export function titleOf(state) {
 export function faultyCount({ preview, phase, bad }) {
   const valid = preview?.valid;
   if (!valid) return 0;
-  const later = phase === 'ready' && !valid.traits.commander ? bad : [];
+  const later = phase === 'ready' && !valid.capabilities.commander ? bad : [];
   return new Set([...valid.bad, ...later].filter((node) => node < valid.n)).size;
 }
 

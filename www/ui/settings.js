@@ -59,7 +59,7 @@ export function formFor(state, store, commands) {
   const [text, preview] = [textOf(state), previewOf(state)];
   const algorithm = paramsOf(text).alg ?? preview?.valid?.algorithm ?? '';
   const { algorithms } = /** @type {Description} */ (state.description);
-  const { traits } = algorithms.find(({ name }) => name === algorithm) ?? algorithms[0];
+  const { capabilities } = algorithms.find(({ name }) => name === algorithm) ?? algorithms[0];
   /** @param {string} base @param {Changes} changes @param {State['editedField']} editedField */
   function update(base, changes, editedField) {
     const text = changeSettings(store.state(), base, changes);
@@ -70,7 +70,7 @@ export function formFor(state, store, commands) {
     values: valuesOf(state),
     preview,
     algorithm,
-    traits,
+    capabilities,
     editedField: state.editedField,
     change: (changes) => update(textOf(store.state()), changes, null),
     // While a number is typed, it can be too small for a moment. So every change starts from the
@@ -105,7 +105,7 @@ function algorithmSelect({ text, algorithm }, algorithms, { editDraft }) {
 const note = (text) => html`<p class="setting-note">${text}</p>`;
 
 /** A checkbox for each node. @param {SettingsForm} form @param {State} state */
-function faultyBoxes({ text, preview, change, traits }, state) {
+function faultyBoxes({ text, preview, change, capabilities }, state) {
   if (state.hideTraitors) return note(t('settings-faulty-hidden'));
   const valid = preview?.valid;
   if (!valid) return nothing;
@@ -114,9 +114,9 @@ function faultyBoxes({ text, preview, change, traits }, state) {
   const { name, commander } = nodeNamesOf({
     ...valid,
     clients: 0,
-    commander: traits.commander ? 0 : null,
+    commander: capabilities.commander ? 0 : null,
   });
-  const role = traits.commander ? 'traitors' : 'faulty';
+  const role = capabilities.commander ? 'traitors' : 'faulty';
   const boxes = Array.from({ length: valid.n }, (_, id) => {
     const given = valid.names[id];
     return html`<label class="box">

@@ -18,7 +18,7 @@ const REPORTS_MAX = 8;
 export function questionOf({ trace: { header, rows } }, row) {
   return t(header.kinds[rows.kind[row]] === 'decide' ? 'why-decides' : 'why-holds', {
     node: nodeNamesOf(header).name(rows.node[row]),
-    value: header.traits.commander
+    value: header.capabilities.commander
       ? `{${header.values[rows.value[row]]}}`
       : markedValue(header, valueName(header, rows.value[row])),
   });

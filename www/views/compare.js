@@ -304,7 +304,9 @@ function headOf(store, { openRun, endComparison }) {
 /** Whether two runs of generals use different rules to count the reports.
  * @param {Valid | null | undefined} one @param {Valid | null | undefined} other */
 export const differInRule = (one, other) =>
-  one?.traits.commander && other?.traits.commander && one.values.rule !== other.values.rule;
+  one?.capabilities.commander &&
+  other?.capabilities.commander &&
+  one.values.rule !== other.values.rule;
 
 /** The same with other chance. Faults are left out: they fit only one run.
  * @param {string} scenario @param {string} seed */
@@ -314,14 +316,14 @@ export const withSeed = (scenario, seed) => withParams(scenario, { title: null, 
  * @param {string} scenario @param {Valid} valid
  * @returns {[Preset, string][]} each with its text
  */
-export function presetsOf(scenario, { traits, values, bad, n, m }) {
+export function presetsOf(scenario, { capabilities, values, bad, n, m }) {
   const depth = m === null ? null : String(m);
   const but = (/** @type {Record<string, string | null>} */ changes) =>
     withParams(scenario, { title: null, ...changes });
   const loyal = { t: '0', bad: null, t_pm: null, pick: null, adv: null, say: null, do: null };
   /** @type {[Preset, string][]} */
   const found = [];
-  if (traits.commander) {
+  if (capabilities.commander) {
     found.push(['rule', but({ rule: values.rule === 'flat' ? 'recursive' : 'flat' })]);
     if (values.order !== 'random') {
       found.push(['order', but({ order: values.order === 'a' ? 'r' : 'a' })]);
@@ -337,7 +339,7 @@ export function presetsOf(scenario, { traits, values, bad, n, m }) {
     ]);
   }
   if (bad.length > 0) {
-    found.push(['loyal', but({ ...loyal, ...(traits.commander ? { m: depth } : {}) })]);
+    found.push(['loyal', but({ ...loyal, ...(capabilities.commander ? { m: depth } : {}) })]);
   }
   return found;
 }

@@ -4,7 +4,7 @@
 import { t } from '../i18n/index.js';
 import { hasPart } from '../store/state.js';
 
-/** @import { Preview, RunTraits } from '../pkg/types.js' */
+/** @import { Preview, Capabilities } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
@@ -19,8 +19,8 @@ import { hasPart } from '../store/state.js';
 export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events', 'runs']);
 
 /** @typedef {(typeof TABS)[number]} Tab */
-/** @typedef {(traits: Partial<RunTraits>, values: Record<string, string | undefined>) => unknown}
- *   Condition is true if a view can show a run with these traits and settings */
+/** @typedef {(capabilities: Partial<Capabilities>, values: Record<string, string | undefined>) => unknown}
+ *   Condition is true if a view can show a run with these capabilities and settings */
 /**
  * What the module of a view exports.
  * @typedef {object} ViewModule
@@ -48,22 +48,61 @@ export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events
 const view = (name, tab, load, applies = () => true) => ({ name, tab, load, applies });
 
 /** A tab opens with the first of its views that applies. */
-// prettier-ignore
 export const VIEWS = [
   view('stage', null, () => import('./stage/view.js')),
   view('inspector', 'details', () => import('./inspector/view.js')),
-  view('graph', 'diagram', () => import('./graph/view.js'), (run) => run.commander),
-  view('votes', 'diagram', () => import('./votes.js'), (run) => run.votes),
-  view('chain', 'diagram', () => import('./chain/view.js'), (run) => run.blocks),
-  view('table', 'diagram', () => import('./table/view.js'), (run) => run.payments),
-  view('spacetime', 'diagram', () => import('./spacetime/view.js'), (run) => !run.payments),
-  view('tree', 'diagram', () => import('./tree/view.js'), (run) => run.commander),
-  view('editor', 'code', () => import('./editor/view.js'), (run) => run.editable),
+  view(
+    'graph',
+    'diagram',
+    () => import('./graph/view.js'),
+    ({ commander }) => commander,
+  ),
+  view(
+    'votes',
+    'diagram',
+    () => import('./votes.js'),
+    ({ votes }) => votes,
+  ),
+  view(
+    'chain',
+    'diagram',
+    () => import('./chain/view.js'),
+    ({ blocks }) => blocks,
+  ),
+  view(
+    'table',
+    'diagram',
+    () => import('./table/view.js'),
+    ({ payments }) => payments,
+  ),
+  view(
+    'spacetime',
+    'diagram',
+    () => import('./spacetime/view.js'),
+    ({ payments }) => !payments,
+  ),
+  view(
+    'tree',
+    'diagram',
+    () => import('./tree/view.js'),
+    ({ commander }) => commander,
+  ),
+  view(
+    'editor',
+    'code',
+    () => import('./editor/view.js'),
+    ({ editable }) => editable,
+  ),
   view('algorithm', 'code', () => import('./algorithm/view.js')),
   view('log', 'events', () => import('./log/view.js')),
   view('map', 'runs', () => import('./map/view.js')),
   view('sweep', 'runs', () => import('./sweep.js')),
-  view('compare', 'runs', () => import('./compare.js'), (run) => !run.payments),
+  view(
+    'compare',
+    'runs',
+    () => import('./compare.js'),
+    ({ payments }) => !payments,
+  ),
 ];
 
 /** @typedef {ReturnType<typeof view>} ViewEntry */
@@ -71,9 +110,9 @@ export const VIEWS = [
 /** The views of a run. Without a valid scenario they are those of generals.
  * @param {{ preview: Preview | null, hiddenParts?: readonly string[] }} state */
 export function viewsOf({ preview, hiddenParts = [] }) {
-  const { traits = { commander: true }, values = {} } = preview?.valid ?? {};
+  const { capabilities = { commander: true }, values = {} } = preview?.valid ?? {};
   return VIEWS.filter(
-    ({ name, applies }) => hasPart({ hiddenParts }, name) && applies(traits, values),
+    ({ name, applies }) => hasPart({ hiddenParts }, name) && applies(capabilities, values),
   );
 }
 

@@ -10,7 +10,7 @@ export const mount = defineView(() => ({
     const valid = preview?.valid;
     const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
     if (!valid || !bare) return nothing;
-    return (valid.traits.commander ? generalsPicture : peersPicture)(
+    return (valid.capabilities.commander ? generalsPicture : peersPicture)(
       valid.n,
       hideTraitors ? [] : valid.bad,
     );

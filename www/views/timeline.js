@@ -19,7 +19,7 @@ const PAGE_STEP = 0.1;
 /** Each round has a lane above the slider. */
 const LANES = { top: 2, height: 14 };
 /** While the traitors are hidden, no mark tells how the run goes on. */
-const NO_SPOILERS = ['fork', 'first-difference', 'part', 'join'];
+const NO_SPOILERS = ['fork', 'first-difference', 'partition_start', 'partition_end'];
 /** The labels of long rounds are placed before those of short ones. */
 const ROUND_RANK = 30;
 /** The order in which the labels of marks are placed. */
@@ -35,8 +35,8 @@ const RANK = /** @type {Record<string, number>} */ ({
   'first-reverse': 0,
   ship: 1,
   'first-tampered': 1,
-  part: 1,
-  join: 2,
+  partition_start: 1,
+  partition_end: 2,
   'first-reorganise': 3,
   'first-confirm': 4,
   'first-crash': 5,

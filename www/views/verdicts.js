@@ -101,7 +101,9 @@ function networkBadges(state, run) {
 /** @param {State} state @param {Run | null} run @returns {Badge[]} */
 function badges(state, run) {
   if (!run)
-    return state.preview?.valid?.traits.payments ? [] : CONSENSUS.map((name) => undecided(name));
+    return state.preview?.valid?.capabilities.payments
+      ? []
+      : CONSENSUS.map((name) => undecided(name));
   if (!run.report.verdict) {
     return [
       { name: 'error', status: 'violated', label: t('verdict-error'), help: failureText(run) },
@@ -110,7 +112,7 @@ function badges(state, run) {
   const { network, votes, verdict } = run.index;
   if (network) return networkBadges(state, run);
   if (!votes) return CONSENSUS.map((name) => propertyBadge(state, run, name, `generals-${name}`));
-  const { observer, valid } = run.trace.header.traits;
+  const { observer, valid } = run.trace.header.capabilities;
   const inputs = verdict(state.t, 'validity').status === 'violated' ? inputsText(run, votes) : '';
   const exception = sentences(
     observer && t('property-termination.observer'),
@@ -136,9 +138,9 @@ export function verdicts(state, run) {
 
 /** The condition of the theorem, or else the number of honest peers.
  * @param {Valid} valid @param {number} faulty */
-export function boundText({ n, m, conditions, values, traits }, faulty) {
+export function boundText({ n, m, conditions, values, capabilities }, faulty) {
   if (values.rule === 'flat') return t('verdict-flat');
-  if (traits.commander && m !== null) {
+  if (capabilities.commander && m !== null) {
     const bound = `n = ${n} ${n > 3 * m ? '≥' : '<'} 3·${m} + 1`;
     return faulty > m ? t('verdict-too-many', { bound, faulty, m }) : bound;
   }

@@ -3,7 +3,7 @@
 
 use crate::sweep::{self, Sample};
 use bivouac_protocols::protocol::Scenario;
-pub use bivouac_protocols::protocol::analyses::{Finding, Ground, Judgement};
+pub use bivouac_protocols::protocol::analyses::{Finding, Ground, WorstCase};
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::run_result::RunResult;
 use bivouac_scenario::InputError;
@@ -14,7 +14,7 @@ use std::ops::Range;
 ///
 /// # Errors
 /// The errors of the text, or one for a protocol that cannot be judged.
-pub fn judge(text: &str, tries: u64) -> Result<Judgement, Vec<InputError>> {
+pub fn judge(text: &str, tries: u64) -> Result<WorstCase, Vec<InputError>> {
     let scenario = Scenario::parse(text)?;
     let judge =
         super::offered(&scenario, |analyses| analyses.judge).map_err(|error| vec![error])?;

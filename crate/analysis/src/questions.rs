@@ -193,7 +193,7 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
     let arrived = (0..messages.to.len()).filter(|&message| {
         messages.to[message] == node && messages.outcome[message] == Outcome::Delivered as u8
     });
-    let relayed = run.scenario().traits().commander;
+    let relayed = run.scenario().capabilities().commander;
     let path = |message: usize| {
         if relayed { trace.path(message as u32).to_vec() } else { Vec::new() }
     };
@@ -230,12 +230,12 @@ fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer
 /// Whether loyal generals obey and agree, whoever the traitors are and whatever they say. If not,
 /// the scenario has lies that show it.
 fn unbreakable(scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let judgement = map::judge(scenario, TRIES)?;
-    let findings = [&judgement.validity, &judgement.agreement];
+    let worst_case = map::judge(scenario, TRIES)?;
+    let findings = [&worst_case.validity, &worst_case.agreement];
     let proved = |finding: &Finding| matches!(finding.ground, Ground::Theorem | Ground::Exhausted);
     // Validity must be proved. Agreement needs two loyal lieutenants to have a meaning.
-    let holds = proved(&judgement.validity)
-        && (proved(&judgement.agreement) || judgement.agreement.ground == Ground::Vacuous);
+    let holds = proved(&worst_case.validity)
+        && (proved(&worst_case.agreement) || worst_case.agreement.ground == Ground::Vacuous);
     if holds {
         return Ok(QuestionAnswer::new("yes", scenario));
     }

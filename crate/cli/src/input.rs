@@ -89,7 +89,7 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     // If the settings name an algorithm that is not in Python, the program runs after it.
     let named = text.split('&').find_map(|pair| pair.strip_prefix("alg="));
     let mut algorithms = bivouac::describe().algorithms.into_iter();
-    let follows = algorithms.any(|it| Some(it.name) == named && !it.traits.editable);
+    let follows = algorithms.any(|it| Some(it.name) == named && !it.capabilities.editable);
     for default in [if follows { "then=program" } else { "alg=program" }, "n=4"] {
         if !has(&text, key(default)) {
             text = format!("{text}&{default}");

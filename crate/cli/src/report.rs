@@ -66,7 +66,7 @@ fn of_generals(report: &Report, generals: &Generals, out: &mut dyn Write) -> io:
 
 fn of_voters(report: &Report, verdict: Verdict, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     // The rounds of a network have no periods in the trace, but its report counts them.
-    let is_network = run.scenario().traits().payments;
+    let is_network = run.scenario().capabilities().payments;
     let has_rounds = if is_network { report.rounds > 0 } else { !run.rounds().is_empty() };
     let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
     let plain = |verdict: String| verdict.to_lowercase();

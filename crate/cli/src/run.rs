@@ -3,7 +3,7 @@
 use crate::input::{self, Input};
 use crate::output::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Output};
 use crate::{report, sentences};
-use bivouac::{InputError, InterventionReport, Report, Run, Source, preview};
+use bivouac::{FaultReport, InputError, Report, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -150,7 +150,7 @@ fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
 
 /// For each intervention without an effect, a sentence that says why.
 fn missed(report: &Report) -> Vec<String> {
-    let sentence = |one: &InterventionReport| one.missed.map(|_| sentences::missed(one));
+    let sentence = |one: &FaultReport| one.missed.map(|_| sentences::missed(one));
     report.interventions.iter().filter_map(sentence).collect()
 }
 

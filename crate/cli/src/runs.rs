@@ -125,7 +125,7 @@ fn verdict_columns() -> [(Column, Field); 8] {
     let validity = ColumnType::Text(&["held", "violated", "vacuous"]);
     let termination = ColumnType::Text(&["reached", "capped"]);
     let algorithms = bivouac::describe().algorithms.into_iter();
-    let commander = algorithms.filter(|algorithm| algorithm.traits.commander);
+    let commander = algorithms.filter(|algorithm| algorithm.capabilities.commander);
     let generals: Vec<&str> = commander.map(|algorithm| algorithm.name).collect();
     let plan = "The decision of all loyal lieutenants, if it is the same.";
     let terminates = "Whether all loyal nodes decide before the run ends at a limit.";

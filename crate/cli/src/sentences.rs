@@ -1,7 +1,7 @@
 //! The English sentence for each code of the core. The page uses the same file.
 
 use bivouac::scenario::params::Param;
-use bivouac::{InputError, InterventionReport, Notice, RunFault};
+use bivouac::{FaultReport, InputError, Notice, RunFault};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource};
 use serde::Serialize;
@@ -25,7 +25,7 @@ pub(crate) fn error(error: &InputError) -> String {
     let Some(calls) = allowed["traceback"].as_array().filter(|calls| calls.len() > 1) else {
         return text;
     };
-    let calls = Vec::from_iter(calls.iter().map(|call| filled("traceback", "call", call)));
+    let calls: Vec<_> = calls.iter().map(|call| filled("traceback", "call", call)).collect();
     format!("{text} {}", filled("traceback", "calls", &json!({ "calls": calls })))
 }
 
@@ -52,7 +52,7 @@ pub(crate) fn notice(notice: &Notice) -> String {
 }
 
 /// Why an intervention had no effect.
-pub(crate) fn missed(intervention: &InterventionReport) -> String {
+pub(crate) fn missed(intervention: &FaultReport) -> String {
     sentence("missed", "missed", intervention)
 }
 
@@ -109,7 +109,9 @@ fn field_text(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,
         Value::String(text) => Some(text.clone()),
-        Value::Array(items) => Some(Vec::from_iter(items.iter().filter_map(field_text)).join(", ")),
+        Value::Array(items) => {
+            Some(items.iter().filter_map(field_text).collect::<Vec<_>>().join(", "))
+        }
         Value::Object(_) => {
             let code = value["type"].as_str()?;
             attribute("allowed", code).map(|_| filled("allowed", code, value))

@@ -24,12 +24,12 @@ pub use bivouac_protocols::protocol::analyses::{
 pub use bivouac_protocols::protocol::preview::{Cost, Nearest, Preview, Valid, preview};
 pub use bivouac_protocols::protocol::properties::{self, Condition};
 pub use bivouac_protocols::protocol::report::{
-    Answer, Counts, Generals, InstanceReport, InterventionReport, Measure, NodeReport, Output,
-    Pair, Printed, Report, RunFault, Verdict,
+    Answer, Counts, FaultReport, Generals, InstanceReport, Measure, NodeReport, Output, Pair,
+    Printed, Report, RunFault, Verdict,
 };
 pub use bivouac_protocols::protocol::run::{Progress, Run};
 pub use bivouac_protocols::protocol::{
-    Algorithm, AlgorithmStep, Analyses, RunTraits, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Scenario, Speed, ValidDecision,
 };
 pub use bivouac_protocols::{MAJOR_VERSION, MEASURES};
 pub use bivouac_scenario::{ATTACK, Alphabet, InputError, Notice, RETREAT, Source, TEXT_MAX};

@@ -22,8 +22,8 @@ use crate::protocol::properties::{Condition, Validity, deciders, keeps_unanimous
 use crate::protocol::report::{Measure, measure};
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
-    ProtocolReport, ProtocolRun, RunTraits, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, ParamReader};
@@ -52,11 +52,11 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "benor",
     settings: &["n", "f", "adv", "mode", "coin", "seed"],
     alphabet: Alphabet::Letters,
-    traits: RunTraits {
+    capabilities: Capabilities {
         votes: true,
         proposals: true,
         valid: ValidDecision::Unanimous,
-        ..RunTraits::NONE
+        ..Capabilities::NONE
     },
     tolerance: Some("f"),
     speed: Speed::Medium,

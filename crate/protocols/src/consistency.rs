@@ -11,8 +11,8 @@ use super::neighbours::{Vote, VoteCounts};
 use crate::protocol::cost::Cost;
 use crate::protocol::properties::{Condition, Validity, deciders, keeps_unanimous_input};
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, Protocol, ProtocolRun,
-    RunTraits, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants, Protocol,
+    ProtocolRun, STEP, Scenario, Speed, ValidDecision,
 };
 use bivouac_scenario::params::Group::{Algorithm as Rules, Generals};
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS};
@@ -37,12 +37,12 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "consistency",
     settings: &["n", "values", "f", "adv", "seed"],
     alphabet: Alphabet::Letters,
-    traits: RunTraits {
+    capabilities: Capabilities {
         votes: true,
         relays: true,
         synchronous: true,
         valid: ValidDecision::Unanimous,
-        ..RunTraits::NONE
+        ..Capabilities::NONE
     },
     tolerance: Some("f"),
     speed: Speed::Fast,

@@ -54,7 +54,7 @@ pub(crate) fn declared<T: PartialEq>(
 }
 
 /// The protocol with a name that the table of parameters has accepted.
-pub fn named(name: &str) -> &'static dyn Protocol {
+pub(crate) fn named(name: &str) -> &'static dyn Protocol {
     *PROTOCOLS.iter().find(|protocol| protocol.name() == name).expect("a known name")
 }
 

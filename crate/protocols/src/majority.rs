@@ -6,7 +6,7 @@
 //! the same time, and a peer's own value counts as a vote.
 
 use super::neighbours::{MajorityVote, NeighbourTie, STEPS, VoteRule};
-use crate::protocol::{Algorithm, Analyses, RunTraits, Speed};
+use crate::protocol::{Algorithm, Analyses, Capabilities, Speed};
 use bivouac_scenario::Alphabet;
 use bivouac_scenario::params::Fallback::Value;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
@@ -18,7 +18,12 @@ pub static MAJORITY: MajorityVote = MajorityVote {
         name: "majority",
         settings: &["n", "values", "adv", "rule", "tie", "stop", "seed"],
         alphabet: Alphabet::Letters,
-        traits: RunTraits { votes: true, synchronous: true, observer: true, ..RunTraits::NONE },
+        capabilities: Capabilities {
+            votes: true,
+            synchronous: true,
+            observer: true,
+            ..Capabilities::NONE
+        },
         tolerance: None,
         speed: Speed::Fast,
         steps: STEPS,

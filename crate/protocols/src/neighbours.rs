@@ -23,8 +23,8 @@ use crate::protocol::properties::{Agreement, Validity, agreement, decided_among,
 use crate::protocol::report::Measure;
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
-    ProtocolReport, ProtocolRun, RunTraits, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{ANY_GRAPH, INPUTS};
@@ -48,7 +48,7 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         name: "neighbours",
         settings: &["n", "values", "adv", "topo", "update", "tie", "seed"],
         alphabet: Alphabet::Letters,
-        traits: RunTraits { votes: true, observer: true, ..RunTraits::NONE },
+        capabilities: Capabilities { votes: true, observer: true, ..Capabilities::NONE },
         tolerance: None,
         speed: Speed::Fast,
         steps: STEPS,
@@ -119,12 +119,12 @@ impl Protocol for MajorityVote {
         (key == "order_seed").then(|| scenario.config::<VotingConfig>().order_seed.to_string())
     }
 
-    fn traits(&self, scenario: &Scenario) -> RunTraits {
+    fn capabilities(&self, scenario: &Scenario) -> Capabilities {
         let voting: &VotingConfig = scenario.config();
-        RunTraits {
+        Capabilities {
             synchronous: voting.update == Update::Sync,
             observer: voting.stop == Stop::Oracle,
-            ..self.algorithm.traits
+            ..self.algorithm.capabilities
         }
     }
 

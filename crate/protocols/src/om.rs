@@ -34,8 +34,8 @@ use crate::protocol::properties::{Condition, Validity, decided_among};
 use crate::protocol::report::{Measure, measure};
 use crate::protocol::run_result::RunResult;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Command, Config, OF_A_MESSAGE, Participants, PaymentVotes,
-    Protocol, ProtocolReport, ProtocolRun, RunTraits, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Command, Config, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
@@ -67,7 +67,11 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "om",
     settings: &["n", "m", "order", "rule", "adv", "messengers", "seed"],
     alphabet: Alphabet::Orders,
-    traits: RunTraits { commander: true, valid: ValidDecision::Order, ..RunTraits::NONE },
+    capabilities: Capabilities {
+        commander: true,
+        valid: ValidDecision::Order,
+        ..Capabilities::NONE
+    },
     tolerance: Some("m"),
     speed: Speed::Fast,
     steps: STEPS,

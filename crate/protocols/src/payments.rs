@@ -15,8 +15,8 @@ use crate::protocol::cost::Cost;
 use crate::protocol::properties::Condition;
 use crate::protocol::report::Measure;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, Participants, PaymentTerms, Protocol, ProtocolRun,
-    RunTraits, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, Participants, PaymentTerms, Protocol,
+    ProtocolRun, STEP, Scenario, Speed, ValidDecision,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{ANY_GRAPH, PEER_NETWORK};
@@ -52,7 +52,11 @@ static ALGORITHM: Algorithm = Algorithm {
     name: "gossip",
     settings: &["n", "client", "adv", "gossip", "loc", "downtime", "then", "then_adv", "seed"],
     alphabet: Alphabet::Letters,
-    traits: RunTraits { payments: true, valid: ValidDecision::HeldVersion, ..RunTraits::NONE },
+    capabilities: Capabilities {
+        payments: true,
+        valid: ValidDecision::HeldVersion,
+        ..Capabilities::NONE
+    },
     tolerance: None,
     speed: Speed::Slow,
     steps: STEPS,
@@ -118,13 +122,13 @@ impl Protocol for Gossip {
         unreachable_height(scenario).or_else(|| cost::notice(scenario))
     }
 
-    fn traits(&self, scenario: &Scenario) -> RunTraits {
+    fn capabilities(&self, scenario: &Scenario) -> Capabilities {
         let blocks = scenario.config::<PaymentsConfig>().any_lottery().is_some();
         let editable = matches!(
             &scenario.config::<PaymentsConfig>().then,
-            Some(Then::Votes(protocol, _)) if protocol.algorithm().traits.editable
+            Some(Then::Votes(protocol, _)) if protocol.algorithm().capabilities.editable
         );
-        RunTraits { blocks, editable, ..ALGORITHM.traits }
+        Capabilities { blocks, editable, ..ALGORITHM.capabilities }
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -184,11 +188,11 @@ static LOTTERY_ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
     settings: &["n", "client", "adv", "mine", "mine_mean", "gossip", "loc", "ship", "seed"],
     alphabet: Alphabet::Letters,
-    traits: RunTraits {
+    capabilities: Capabilities {
         payments: true,
         blocks: true,
         valid: ValidDecision::HeldVersion,
-        ..RunTraits::NONE
+        ..Capabilities::NONE
     },
     tolerance: None,
     speed: Speed::Slow,

@@ -23,8 +23,8 @@ use crate::protocol::cost::Cost;
 use crate::protocol::properties::{Condition, Validity, decided_among, deciders};
 use crate::protocol::scenario::Strategy;
 use crate::protocol::{
-    Algorithm, AlgorithmStep, Analyses, Config, OF_A_MESSAGE, Participants, PaymentVotes, Protocol,
-    ProtocolRun, RunTraits, STEP, Scenario, Speed, ValidDecision,
+    Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
+    PaymentVotes, Protocol, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
 };
 use bivouac_interpreter::Arguments;
 use bivouac_scenario::params::{Fallback, Param};
@@ -75,12 +75,12 @@ const ALGORITHM: Algorithm = Algorithm {
     name: "program",
     settings: &["n", "f", "adv", "promise", "seed"],
     alphabet: Alphabet::Letters,
-    traits: RunTraits {
+    capabilities: Capabilities {
         votes: true,
         editable: true,
         proposals: true,
         valid: ValidDecision::Unanimous,
-        ..RunTraits::NONE
+        ..Capabilities::NONE
     },
     tolerance: Some("f"),
     speed: Speed::Medium,
@@ -202,19 +202,19 @@ impl Protocol for InPython {
         config.promise != Promise::Order || id != SENDER
     }
 
-    fn traits(&self, scenario: &Scenario) -> RunTraits {
+    fn capabilities(&self, scenario: &Scenario) -> Capabilities {
         let config: &ProgramConfig = scenario.config();
         let valid = match config.promise {
             Promise::Order => ValidDecision::Order,
             _ => ValidDecision::Unanimous,
         };
         let [timers, requests] = ["wake", "request"].map(|name| config.program.defines(name));
-        RunTraits {
+        Capabilities {
             valid,
             timers,
             requests,
             observer: config.end == End::Agreed,
-            ..ALGORITHM.traits
+            ..ALGORITHM.capabilities
         }
     }
 

@@ -15,7 +15,7 @@ pub mod run;
 pub mod run_result;
 pub mod scenario;
 
-pub use algorithm::{Algorithm, AlgorithmStep, RunTraits, Speed, ValidDecision};
+pub use algorithm::{Algorithm, AlgorithmStep, Capabilities, Speed, ValidDecision};
 pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
 pub use analyses::Analyses;
 pub use payment_votes::{ContestedPayment, ContestedPayments, Decision, PaymentVotes};
@@ -134,12 +134,12 @@ pub trait Protocol: Sync {
 
     /// What would be allowed in place of a lie that no message of `n` participants can carry.
     fn lie_error(&self, lie: &Lie, n: u32, _config: &Config) -> Option<Allowed> {
-        vote_lie_error(lie, n, self.algorithm().traits.proposals)
+        vote_lie_error(lie, n, self.algorithm().capabilities.proposals)
     }
 
     /// What kind of run a scenario makes.
-    fn traits(&self, _scenario: &Scenario) -> RunTraits {
-        self.algorithm().traits
+    fn capabilities(&self, _scenario: &Scenario) -> Capabilities {
+        self.algorithm().capabilities
     }
 
     /// The terms for clients and merchants, where there are payments.

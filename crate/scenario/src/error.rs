@@ -130,7 +130,7 @@ pub enum Notice {
     #[serde(rename = "E_CUT")]
     Cut,
     /// The link was damaged by another program, and has been repaired.
-    Mended,
+    Repaired,
     /// The run ends at a certain height of the chain, and this peer has no links to most others.
     Apart {
         /// The key that sets the height.

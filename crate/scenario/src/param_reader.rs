@@ -26,11 +26,17 @@ pub struct ParamReader<'a> {
 
 impl ParamReader<'_> {
     /// A number that the table has a default for.
+    ///
+    /// # Panics
+    /// If it has none.
     pub fn int(&self, key: &str) -> u64 {
         self.settings.int(key).expect("the table has a default")
     }
 
     /// A choice that the table has a default for.
+    ///
+    /// # Panics
+    /// If it has none.
     pub fn word(&self, key: &str) -> &'static str {
         self.settings.word(key).expect("the table has a default")
     }

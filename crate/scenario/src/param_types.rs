@@ -127,6 +127,9 @@ pub enum ParamValue {
 
 impl ParamType {
     /// Reads the text after `key=`.
+    ///
+    /// # Errors
+    /// If it is badly escaped, or no value of this type.
     pub fn read(&self, key: &str, raw: &str) -> Result<ParamValue, InputError> {
         let pieces: Option<Vec<String>> = match self {
             Self::Labels { .. } | Self::Tokens => raw.split('.').map(unescape).collect(),

@@ -111,11 +111,13 @@ pub const fn param(key: &'static str, group: Group, kind: ParamType, default: Fa
 
 impl Param {
     /// The same, with what must be chosen for it to have an effect.
+    #[must_use]
     pub const fn needs(self, needs: Needs) -> Self {
         Self { needs, ..self }
     }
 
     /// The same, with what its number counts.
+    #[must_use]
     pub const fn unit(self, unit: &'static str) -> Self {
         Self { unit, ..self }
     }

@@ -149,7 +149,7 @@ impl Settings {
     }
 
     /// What the table allows for one of the algorithm's keys.
-    pub fn allowed(&self, key: &str) -> Allowed {
+    pub(crate) fn allowed(&self, key: &str) -> Allowed {
         self.table.find(key, self.algorithm).expect("a key of the algorithm").kind.allowed("")
     }
 

@@ -27,6 +27,12 @@ pub struct Queue<E> {
     filled: [u64; DIGITS],
 }
 
+impl<E> Default for Queue<E> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl<E> Queue<E> {
     /// A queue without events.
     pub fn new() -> Self {

@@ -22,7 +22,7 @@ pub use descriptions::Descriptions;
 pub use event_kinds::{EventKind, Missed, OUTCOME_NAMES, Outcome};
 pub use rounds::RoundSpan;
 pub use ticks::Ticks;
-pub use write::InterventionDetail;
+pub use write::FaultDetail;
 
 use crate::{NodeId, Round, TAMPERED, VALUES_MAX, Value};
 use std::any::Any;
@@ -61,7 +61,7 @@ pub struct Trace {
     /// How many rows there are, and the tick of the last one.
     length: u32,
     ticks: Tick,
-    faults: Vec<InterventionDetail>,
+    faults: Vec<FaultDetail>,
     /// How many messages were sent, and how many with those that were withheld.
     sent: u32,
     numbered: u32,
@@ -140,6 +140,7 @@ impl Trace {
 
     /// The same, with memory for this many messages. Without that, a table that doubles its size
     /// would for a moment need three times as much.
+    #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
         if self.keeps_all() {
             self.rows.reserve(3 * messages + self.tallies[0].decided.len());
@@ -216,7 +217,7 @@ impl Trace {
     }
 
     /// Details of the rows of the fault schedule.
-    pub fn details(&self) -> &[InterventionDetail] {
+    pub fn details(&self) -> &[FaultDetail] {
         &self.faults
     }
 

@@ -20,7 +20,7 @@ pub(crate) struct Message {
 /// The signature of `call`, and the messages that hold JavaScript values. ts-rs declares the rest.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
-import type { Description, InputError, Judgement, LineMoment, Outcome, PathMessages,
+import type { Description, InputError, WorstCase, LineMoment, Outcome, PathMessages,
   Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
   SearchReport } from './types.js';
 
@@ -41,7 +41,7 @@ export interface Answers {
   verdicts: SamplePart;
   outcome: Outcome;
   /** Null if the text is not a scenario of generals. */
-  judge: Judgement | null;
+  judge: WorstCase | null;
   question: QuestionAnswer;
   /** 64 random bits, as text. */
   random_seed: string;

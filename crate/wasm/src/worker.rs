@@ -41,16 +41,16 @@ struct Work {
     reported: f64,
 }
 
-/// Starts to answer messages. The caller passes this module's own functions [`hear`] and
+/// Starts to answer messages. The caller passes this module's own functions [`on_message`] and
 /// [`compute_slice`], because closures of Rust would have other names in every build.
 ///
 /// # Panics
 /// Outside a worker.
 #[wasm_bindgen]
-pub fn serve(hear: &Function, compute_slice: &Function) {
+pub fn serve(on_message: &Function, compute_slice: &Function) {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let channel = MessageChannel::new().expect("a worker has channels");
-    scope.set_onmessage(Some(hear));
+    scope.set_onmessage(Some(on_message));
     channel.port1().set_onmessage(Some(compute_slice));
     let worker = Worker {
         clock: scope.performance().expect("a worker has a clock"),
@@ -67,10 +67,10 @@ pub fn serve(hear: &Function, compute_slice: &Function) {
 /// # Panics
 /// Before [`serve`], or for a message of another type.
 #[wasm_bindgen]
-pub fn hear(event: &MessageEvent) {
+pub fn on_message(event: &MessageEvent) {
     let message: Message =
         serde_wasm_bindgen::from_value(event.data()).expect("a page sends messages of this type");
-    with_worker(|worker| worker.hear(message));
+    with_worker(|worker| worker.on_message(message));
 }
 
 /// Computes the next slice of the run or the search in progress.
@@ -87,7 +87,7 @@ fn with_worker(act: impl FnOnce(&mut Worker)) {
 }
 
 impl Worker {
-    fn hear(&mut self, message: Message) {
+    fn on_message(&mut self, message: Message) {
         let Message { id, request } = message;
         if let Some(request) = request {
             self.answer(id, request);

@@ -84,7 +84,7 @@ function draw({ scenario: text, names }, share) {
   const middle = Math.floor(length / 2);
   // A program may wait for timers most of the time, so its picture shows a message on its way.
   const t =
-    trace.header.traits.editable && arrived[middle] > departed[middle]
+    trace.header.capabilities.editable && arrived[middle] > departed[middle]
       ? (departed[middle] + arrived[middle]) / 2
       : trace.header.ticks * share;
   const state = { ...INITIAL_STATE, names, t: Math.round(Math.min(t, trace.header.ticks)) };

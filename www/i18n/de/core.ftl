@@ -21,7 +21,7 @@ core-errors =
 core-notices =
     .UNKNOWN = { $key }: Dieser Schlüssel ist unbekannt. Am ähnlichsten ist { $nearest }.
     .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
-    .MENDED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
+    .REPAIRED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
         geändert.
     .APART = { $key }: Peer { $peer } hat keine Verbindung zu den meisten anderen Peers. Der Lauf
         endet bei dieser Höhe erst, wenn auch die Kette von Peer { $peer } sie erreicht hat.

@@ -72,8 +72,8 @@ event-unanimous =
     .network = Alle ehrlichen Peers haben { $value }.
 event-hidden = Das ist verborgen, weil es zeigen w체rde, wer l체gt.
 
-event-crash = { CAPITALIZE($node) } geht offline.
-event-return = { CAPITALIZE($node) } ist wieder online.
+event-offline = { CAPITALIZE($node) } geht offline.
+event-online = { CAPITALIZE($node) } ist wieder online.
 event-link = { CAPITALIZE($node) } verbindet sich mit { $peer }.
 event-unlink = { CAPITALIZE($node) } beendet die Verbindung zu { $peer }.
 event-produce =
@@ -103,14 +103,14 @@ event-reverse = F체r { $node } war { $value } endg체ltig, aber jetzt wird sie r�
 event-ship = Der H채ndler ({ $node }) liefert die Ware f체r { $value }.
 event-phase =
     Gossip ist vorbei, und alle Peers sind online. Jetzt entscheiden sie so: { event-method }.
-event-part = Das Netz ist geteilt. Keine Nachricht kommt von einem Teil in den anderen.
-event-join = Die zwei Teile des Netzes sind wieder verbunden.
+event-partition_start = Das Netz ist geteilt. Keine Nachricht kommt von einem Teil in den anderen.
+event-partition_end = Die zwei Teile des Netzes sind wieder verbunden.
 
 event-corrupt = { CAPITALIZE($node) } wird fehlerhaft.
     .generals = { CAPITALIZE($node) } wird zum Verr채ter.
 event-restore = { CAPITALIZE($node) } wird ehrlich.
     .generals = { CAPITALIZE($node) } wird loyal.
-event-crash_stop = { CAPITALIZE($node) } f채llt aus.
+event-crash = { CAPITALIZE($node) } f채llt aus.
 event-restart = { CAPITALIZE($node) } startet neu.
 event-partition = Eine Partition trennt diese Knoten vom Rest: { $side }.
 event-heal = Die getrennten Verbindungen funktionieren wieder.

@@ -20,7 +20,7 @@ core-errors =
 core-notices =
     .UNKNOWN = { $key }: this key is unknown. The most similar key is { $nearest }.
     .E_CUT = This link was cut off or changed: its checksum is wrong.
-    .MENDED = This link was repaired: another program had added or changed characters in it.
+    .REPAIRED = This link was repaired: another program had added or changed characters in it.
     .APART = { $key }: peer { $peer } has no connection to most other peers. The run ends at this
         height only when the chain of peer { $peer } has reached it, too.
     .GROUPS = { $key }: the honest peers form { $groups } groups with no connection between them, so

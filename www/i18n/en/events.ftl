@@ -68,8 +68,8 @@ event-hidden = This is hidden, because it would tell who lies.
 
 ## Gossip and blockchains.
 
-event-crash = { CAPITALIZE($node) } goes offline.
-event-return = { CAPITALIZE($node) } is online again.
+event-offline = { CAPITALIZE($node) } goes offline.
+event-online = { CAPITALIZE($node) } is online again.
 event-link = { CAPITALIZE($node) } connects to { $peer }.
 event-unlink = { CAPITALIZE($node) } ends its connection to { $peer }.
 event-produce =
@@ -98,8 +98,8 @@ event-confirm =
 event-reverse = For { $node } { $value } was final, but now it is reversed.
 event-ship = The merchant ({ $node }) delivers the goods for { $value }.
 event-phase = Gossip is over and all peers are online. Now they decide with { event-method }.
-event-part = The network is split. No message can pass from one part to the other.
-event-join = The two parts of the network are connected again.
+event-partition_start = The network is split. No message can pass from one part to the other.
+event-partition_end = The two parts of the network are connected again.
 
 ## Entries of the fault schedule.
 
@@ -107,7 +107,7 @@ event-corrupt = { CAPITALIZE($node) } becomes faulty.
     .generals = { CAPITALIZE($node) } becomes a traitor.
 event-restore = { CAPITALIZE($node) } becomes honest.
     .generals = { CAPITALIZE($node) } becomes loyal.
-event-crash_stop = { CAPITALIZE($node) } crashes.
+event-crash = { CAPITALIZE($node) } crashes.
 event-restart = { CAPITALIZE($node) } restarts.
 event-partition = A partition separates { $side } from all others.
 event-heal = The connections that were cut work again.

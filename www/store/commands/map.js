@@ -81,14 +81,14 @@ async function draw(pool, plan, chunk, { signal, update }) {
       texts.map((text) => ({ judge: { text, tries: TRIES } })),
       {
         signal,
-        onAnswer: (index, judgement) => {
-          if (!wantsSample(judgement)) left -= 1;
-          put(index, { judgement, refused: judgement === null });
+        onAnswer: (index, worstCase) => {
+          if (!wantsSample(worstCase)) left -= 1;
+          put(index, { worstCase, refused: worstCase === null });
         },
       },
     );
     await sample(
-      cells.flatMap(({ judgement }, at) => (wantsSample(judgement) ? [at] : [])),
+      cells.flatMap(({ worstCase }, at) => (wantsSample(worstCase) ? [at] : [])),
       'verdicts',
     );
   }

@@ -34,7 +34,7 @@ const EXTERNAL = ['link', 'file'];
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 export const HARMLESS = [
   'UNKNOWN',
-  'MENDED',
+  'REPAIRED',
   'APART',
   'GROUPS',
   'NO_BLOCKS',

@@ -44,10 +44,10 @@ export function readCases(text) {
  * @param {Pick<State, 'sweep' | 'preview'>} state @returns {string}
  */
 export function casesOf({ sweep: { cases }, preview }) {
-  const { traits, n = 4, bad = [] } = preview?.valid ?? {};
+  const { capabilities, n = 4, bad = [] } = preview?.valid ?? {};
   const faulty = bad.filter((id) => id < n).length;
   const beside =
-    (traits?.commander ?? true)
+    (capabilities?.commander ?? true)
       ? ['9,3', '4,2']
       : [`${n},0`, ...(faulty < n ? [`${n},${faulty + 1}`] : [])];
   return cases ?? [...new Set([`${n},${faulty}`, ...beside])].join('; ');
@@ -87,7 +87,7 @@ export function methodsOf(description, valid) {
     ({ key, algorithms }) => key === 'then' && algorithms.includes(valid.algorithm),
   );
   const offered = description.algorithms
-    .filter(({ name, traits }) => name === valid.values.then || !traits.editable)
+    .filter(({ name, capabilities }) => name === valid.values.then || !capabilities.editable)
     .map(({ name }) => name);
   return then?.kind.type === 'choice' ? then.kind.values.filter((it) => offered.includes(it)) : [];
 }

@@ -103,8 +103,8 @@ export function tools(store, commands, { editor, run, isRun }) {
   const shown = isRun && store.state().phase === 'ready' ? store.run() : null;
   const { number, isStruck, text } = editor.line();
   if (shown && !isStruck && !SILENT.test(text)) commands.loadLineMoments(number);
-  const { n, bad = [], traits } = store.state().preview?.valid ?? {};
-  const afterGossip = traits?.payments ?? false;
+  const { n, bad = [], capabilities } = store.state().preview?.valid ?? {};
+  const afterGossip = capabilities?.payments ?? false;
   const other = afterGossip ? withParams(PROGRAM, { n, t: bad.length }) : PROGRAM_AFTER_GOSSIP;
   const { isRestored, error } = store.state().program;
   return {

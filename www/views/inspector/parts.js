@@ -68,9 +68,9 @@ export const cardHeader = ({ store }, title, ...subtitles) =>
 /** @param {State} state @param {Run | null} run null if it is only predicted
  * @param {number} node */
 export function roleOf({ t: tick, preview, hideTraitors }, run, node) {
-  const { traits, n = 0, bad } = preview?.valid ?? {};
+  const { capabilities, n = 0, bad } = preview?.valid ?? {};
   const rank = node === COMMANDER ? 'commander' : 'general';
-  const role = traits?.commander ? rank : node < n ? 'peer' : 'client';
+  const role = capabilities?.commander ? rank : node < n ? 'peer' : 'client';
   const faults = run?.index.faults;
   const isFaulty = !hideTraitors && Boolean(faults?.traitor(tick, node) ?? bad?.includes(node));
   const health =
@@ -101,7 +101,7 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
       ${columns.map(({ cell }) => html`<td>${cell(id)}</td>`)}
     </tr>`;
   };
-  const role = state.preview?.valid?.traits.commander ? 'general' : 'peer';
+  const role = state.preview?.valid?.capabilities.commander ? 'general' : 'peer';
   const heads = [
     head ?? t(`inspector-role.${role}`, { status: 'hidden' }),
     ...columns.map((one) => one.head),

@@ -47,15 +47,15 @@ const [NAME_MAX, VALUE_MAX] = [32, 1000];
 /** @param {Context} context @param {Additions} own */
 function runCard(context, own) {
   const { state, store, run, commands } = context;
-  const { n, traits } = run.trace.header;
+  const { n, capabilities } = run.trace.header;
   const nodes = [...Array(Math.min(n, NODES_MAX)).keys()];
   const toggle = () => store.dispatch({ type: 'hideTraitors', on: !state.hideTraitors });
   return html`<article class="card">
     <h2>${titleOf(state)}</h2>
-    <p class="role">${t('inspector-hint', { generals: traits.commander })}</p>
+    <p class="role">${t('inspector-hint', { generals: capabilities.commander })}</p>
     <label class="check">
       <input type="checkbox" .checked=${state.hideTraitors} @change=${toggle}>
-      ${t('inspector-hide', { generals: traits.commander })}
+      ${t('inspector-hide', { generals: capabilities.commander })}
     </label>
     ${replicatedLogs(context, nodes)} ${facts(own.facts ?? [])} ${own.sections}
     ${nodeTable(context, nodes, own.columns ?? [])}
@@ -140,7 +140,7 @@ function nodeState({ state, run: { trace, index } }, node) {
       t('inspector-timer.due', { ms: Math.ceil(Math.max(0, due - state.t) / 1000) }),
     );
   return statesAt(trace, state.t, node)
-    .filter(({ about }) => about === null || trace.header.traits.editable)
+    .filter(({ about }) => about === null || trace.header.capabilities.editable)
     .map(({ about, fields, timers }) => {
       const item = index.items?.item(about ?? -1);
       return html`<section class="part" data-part="state">
@@ -228,7 +228,7 @@ function messageTimes(context, id) {
   if (messages.departed[id] <= state.t && state.t < Math.min(arrived, state.ticks))
     outcome = 'in-transit';
   const to = nodeNamesOf(header).name(messages.to[id]);
-  const text = t(`inspector-outcome.${outcome}`, { to, generals: header.traits.commander });
+  const text = t(`inspector-outcome.${outcome}`, { to, generals: header.capabilities.commander });
   return section(t('inspector-times'), facts(times), html`<p class="small">${text}</p>`);
 }
 

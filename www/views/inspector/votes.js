@@ -44,7 +44,7 @@ function received(context, node) {
   const values = ids.map((id) => messages.value[id]);
   const counts = countValues(header, values);
   // The messages of a program need not carry a value.
-  if (counts.every(({ letter }) => letter === 'u' && header.traits.editable)) return null;
+  if (counts.every(({ letter }) => letter === 'u' && header.capabilities.editable)) return null;
   const source = { all: ids.length, round: messages.round[ids[0]], phase: messages.phase[ids[0]] };
   const id =
     historyOf(context).phases > 1 ? 'inspector-received.phase' : 'inspector-received.neighbours';
@@ -109,7 +109,9 @@ export const votes = {
     ).length;
     /** @param {string} id @param {number | null} value */
     const valueFact = (id, value) => fact(t(id), valueLabel(header, value));
-    const pending = t(header.traits.observer ? 'inspector-decision.observer' : 'inspector-not-yet');
+    const pending = t(
+      header.capabilities.observer ? 'inspector-decision.observer' : 'inspector-not-yet',
+    );
     return {
       facts: [
         valueFact('inspector-votes.value', held(state.t, node)),
@@ -121,7 +123,7 @@ export const votes = {
       ],
       sections: [
         note(roleOf(state, run, node).isFaulty && t('inspector-votes.faulty')),
-        header.traits.relays ? reports(context, node) : received(context, node),
+        header.capabilities.relays ? reports(context, node) : received(context, node),
       ],
     };
   },

@@ -7,7 +7,7 @@ import { labelOf } from '../../ui/fields.js';
 import { formatDecimal, formatShare, outcomeTable, settingsText } from '../../ui/many-runs.js';
 import { layOutMap } from './diagram.js';
 
-/** @import { RunTraits } from '../../pkg/types.js' */
+/** @import { Capabilities } from '../../pkg/types.js' */
 /** @import { CellState, MapCell, Plan, Property } from '../../store/map.js' */
 /** @import { MapState, State } from '../../store/state.js' */
 /** @import { MapLayout, MapScene } from './diagram.js' */
@@ -49,10 +49,10 @@ export function subjectName({ about }, show) {
 /** @param {string} name */
 export const measureName = (name) => t(`map-measure.${name}`);
 
-/** @param {RunTraits} traits @param {string} key @returns {string} a setting in a word or two */
-function settingName(traits, key) {
-  const own = traits.commander ? `map-axis.${key}` : `map-axis-of-peers.${key}`;
-  return has(own) ? t(own) : labelOf({ traits }, key);
+/** @param {Capabilities} capabilities @param {string} key @returns {string} a setting in a word or two */
+function settingName(capabilities, key) {
+  const own = capabilities.commander ? `map-axis.${key}` : `map-axis-of-peers.${key}`;
+  return has(own) ? t(own) : labelOf({ capabilities }, key);
 }
 
 const SIGNS = /** @type {const} */ ([
@@ -85,14 +85,14 @@ export function sceneOf(state, width, touch) {
   const plan = planShown(state);
   const { map, preview } = state;
   if (!plan || !preview?.valid || map.cells.length === 0 || width < 60) return null;
-  const { traits } = preview.valid;
+  const { capabilities } = preview.valid;
   const states = statesOf(map, plan);
   const bounds = map.cells.map(boundOf);
   const legend = legendOf(states, plan, shownOf(map, plan), state).filter(
     ({ sign }) => sign !== 'bound' || new Set(bounds).size > 1,
   );
   const [columns, rows] = [plan.across.values, plan.down.values];
-  const [across, down] = [plan.across, plan.down].map(({ key }) => settingName(traits, key));
+  const [across, down] = [plan.across, plan.down].map(({ key }) => settingName(capabilities, key));
   const texts = legend.map(({ text }) => text);
   const layout = layOutMap({ columns, rows, down, legend: texts }, width, touch);
   return {
@@ -151,16 +151,16 @@ export function cellSentence({ kind, tried, runs, share, mean, lies }, what) {
 }
 
 /** What trying all lies found. @param {MapCell} cell */
-const searchColumns = ({ judgement }) =>
-  judgement && {
-    m: judgement.m,
-    within_bound: String(judgement.bound),
-    agreement: judgement.agreement.ground,
-    agreement_tried: judgement.agreement.tried,
-    agreement_broken_by: judgement.agreement.scenario,
-    validity: judgement.validity.ground,
-    validity_tried: judgement.validity.tried,
-    validity_broken_by: judgement.validity.scenario,
+const searchColumns = ({ worstCase }) =>
+  worstCase && {
+    m: worstCase.m,
+    within_bound: String(worstCase.bound),
+    agreement: worstCase.agreement.ground,
+    agreement_tried: worstCase.agreement.tried,
+    agreement_broken_by: worstCase.agreement.scenario,
+    validity: worstCase.validity.ground,
+    validity_tried: worstCase.validity.tried,
+    validity_broken_by: worstCase.validity.scenario,
   };
 
 /** The map as a table for the export. @param {Plan} plan @param {MapCell[]} cells */

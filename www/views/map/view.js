@@ -423,14 +423,14 @@ export function card(store, commands) {
   const plan = planShown(state);
   const cell = plan && statesOf(state.map, plan)[state.map.selectedCell];
   if (!plan || !cell) return nothing;
-  const { outcome, judgement } = state.map.cells[state.map.selectedCell];
+  const { outcome, worstCase } = state.map.cells[state.map.selectedCell];
   const what = subjectName(plan, shownOf(state.map, plan));
   return html`<section class="map-card" aria-label=${settingsText(
     cellsOf(plan)[state.map.selectedCell],
   )}>
     <h3>${settingsText(cellsOf(plan)[state.map.selectedCell])}${
-      judgement && paramsOf(plan.base).rule !== 'flat'
-        ? html` <span class="quiet">${t('map-depth', { m: judgement.m })}</span>`
+      worstCase && paramsOf(plan.base).rule !== 'flat'
+        ? html` <span class="quiet">${t('map-depth', { m: worstCase.m })}</span>`
         : nothing
     }</h3>
     <p data-cell-says>${cellSentence(cell, what)}</p>

@@ -105,7 +105,8 @@ function undecidedText({ trace: { header }, report }, { loyal, deciders, held })
   const counts = countsText(header, values);
   const { stuck_period: period, stuck_since: since } = report.measures;
   if (period !== undefined) return t('ending-votes.stuck', { period, since, counts });
-  if (header.traits.observer) return t('ending-votes.capped', { rounds: report.rounds, counts });
+  if (header.capabilities.observer)
+    return t('ending-votes.capped', { rounds: report.rounds, counts });
   const n = deciders.length;
   const count = deciders.filter((node) => report.decisions[node] === null).length;
   return t('ending-votes.undecided', { count: count === n ? 'all' : count, n, counts });
@@ -113,8 +114,8 @@ function undecidedText({ trace: { header }, report }, { loyal, deciders, held })
 
 /** @param {Run} run of a vote @returns {string} majority, unanimous, sender, commit or any */
 export function validityKindOf({ trace: { header } }) {
-  if (!header.traits.editable)
-    return header.traits.valid === 'unanimous' ? 'unanimous' : 'majority';
+  if (!header.capabilities.editable)
+    return header.capabilities.valid === 'unanimous' ? 'unanimous' : 'majority';
   const kind = header.settings.promise ?? 'unanimous';
   return kind === 'order' ? 'sender' : kind;
 }

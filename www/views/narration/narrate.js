@@ -29,8 +29,8 @@ const EVENT_WEIGHTS = {
   phase: 19,
   reverse: 18,
   ship: 17,
-  part: 17,
-  join: 17,
+  partition_start: 17,
+  partition_end: 17,
   reorganise: 16,
   mine: 15,
   decide: 14,
@@ -38,8 +38,8 @@ const EVENT_WEIGHTS = {
   reject: 14,
   produce: 13,
   skip: 13,
-  crash: 12,
-  return: 12,
+  offline: 12,
+  online: 12,
 };
 /** The same for single messages, and for lies. @type {Record<string, number>[]} */
 const [MESSAGE_WEIGHTS, LIE_WEIGHTS] = [
@@ -117,7 +117,7 @@ function introduction(state, { trace: { header, messages }, index: { votes, netw
   }
   if (!votes) return t('narration-intro.generals', { ...nodes, all: messages.length });
   const inputs = votes.loyal.map((node) => votes.heldAfter(0, node));
-  return header.traits.valid === 'order'
+  return header.capabilities.valid === 'order'
     ? t('narration-intro.order', {
         value: markedValue(header, valueName(header, header.inputs[0])),
       })
@@ -144,7 +144,7 @@ export function rowToNarrate({ trace: { header, rows }, index }, tick) {
     return (isLie ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind] ?? 0;
   };
   const end = upperBound(rows.time, tick);
-  let best = header.traits.commander && end > 0 ? end - 1 : null;
+  let best = header.capabilities.commander && end > 0 ? end - 1 : null;
   let bestWeight = 0;
   for (let row = end - 1; row >= Math.max(end - reach, 0) && rows.time[row] > tick - span; row--) {
     const weight = weightOf(row);
@@ -265,7 +265,7 @@ function voteSummary(run, votes, tick, hidden) {
   const turn = turnText(run, votes, tick);
   if (turn) return turn;
   const { round, phase } = progressAt(run, votes, tick);
-  if (header.traits.relays && round > 1) return t('narration-relays');
+  if (header.capabilities.relays && round > 1) return t('narration-relays');
   if (phase === 2) {
     const proposals = loyal
       .map((node) => votes.proposal(round, node))
@@ -282,7 +282,10 @@ function voteSummary(run, votes, tick, hidden) {
     const changed = loyal.filter((node) => heldAfter(last, node) !== heldAfter(last - 1, node));
     return t('narration-round-end', { round: last, changed: changed.length, counts });
   }
-  return sentences(!header.traits.editable && t('narration-broadcast', { complete }), holdings);
+  return sentences(
+    !header.capabilities.editable && t('narration-broadcast', { complete }),
+    holdings,
+  );
 }
 
 /** What a peer did in its turn, if only one sends to its neighbours.

@@ -51,8 +51,8 @@ export function narrationOf(state, run, hint) {
  * @param {Valid} valid @param {Verdict} verdict
  * @returns {{ step: string, changes: Record<string, string | null> } | null}
  */
-export function nextStepOf({ n, m, bad, values, traits }, { agreement, validity }) {
-  if (!traits.commander || values.adv === 'scripted' || m === null) return null;
+export function nextStepOf({ n, m, bad, values, capabilities }, { agreement, validity }) {
+  if (!capabilities.commander || values.adv === 'scripted' || m === null) return null;
   const traitors = bad.length;
   if (agreement !== 'violated' && validity !== 'violated') {
     const changes = { t: String(traitors + 1), bad: null, t_pm: null };
@@ -140,9 +140,9 @@ function notices(state, store, { commands }) {
 /** Whether the sentence would cover something on the stage, and needs a strip of its own.
  * @param {State} state */
 function needsStrip(state) {
-  const { traits, n = 0 } = state.preview?.valid ?? {};
+  const { capabilities, n = 0 } = state.preview?.valid ?? {};
   const hasProblem = !state.matchesLink || state.notices.some(({ code }) => code !== 'COPIED');
-  return traits?.commander === false || n > 5 || hasProblem || state.theme === 'projector';
+  return capabilities?.commander === false || n > 5 || hasProblem || state.theme === 'projector';
 }
 
 /** The text for screen readers. It must not answer the open question of a lesson.

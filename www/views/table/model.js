@@ -24,7 +24,7 @@ export const ROWS_MAX = 120;
  * @property {boolean} short  below 0
  */
 /** @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
- *   bad: boolean}} Row */
+ *   byzantine: boolean}} Row */
 /** @typedef {{item: Item, falses: number, nones: number, made: boolean,
  *   overdraft: boolean}} Head */
 /**
@@ -66,7 +66,9 @@ export function tableModel(run, t, settings, most = { columns: COLUMNS_MAX, rows
   const columns = windowOf(settings.column, items.list.length, most.columns);
   const peers = windowOf(settings.row, items.peers, most.rows);
   const shown = items.list.slice(columns.from, columns.to);
-  const bad = new Set(run.trace.header.bad);
+  const byzantine = new Set(
+    run.trace.header.bad.filter((node) => run.index.faults.byzantine(t, node)),
+  );
   const settled = stage === 'after' ? settlementOf(run)?.settled : undefined;
   const held = settled ?? items.held;
   const sums = settled ? sumsAfter(items, settled, t, made) : sumsBefore(items, t, made);
@@ -88,7 +90,7 @@ export function tableModel(run, t, settings, most = { columns: COLUMNS_MAX, rows
     rows: ids.map((node) => ({
       node,
       cells: cellsOf(scene, node),
-      bad: bad.has(node),
+      byzantine: byzantine.has(node),
       falses: sums.falses[node],
       nones: sums.nones[node],
       balance: balanceAt(items, t, node, scene.balance),

@@ -313,7 +313,7 @@ function cellOf({ selection, table }, { item }, cell, node) {
 }
 
 /** @param {State} state @param {TableModel} model @param {Row} row */
-function line(state, model, { node, cells, falses, bad, balance }) {
+function line(state, model, { node, cells, falses, byzantine, balance }) {
   const { selection, hover, names, table, hideTraitors } = state;
   const is = (/** @type {State['hover']} */ target) =>
     target?.kind === 'node' && target.id === node;
@@ -321,7 +321,7 @@ function line(state, model, { node, cells, falses, bad, balance }) {
     is(hover) ? 'row-near' : ''
   }"><th scope="row"><button class="plain" data-node=${node}
       aria-pressed=${is(selection)}>${nodeName(names, node)}${
-        bad && !hideTraitors
+        byzantine && !hideTraitors
           ? html`<span class="faulty-mark">${icons.mask}</span>${unseen(t('table-faulty'))}`
           : null
       }</button></th>

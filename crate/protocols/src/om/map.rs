@@ -10,7 +10,7 @@ use super::params::{OmConfig, Rule};
 use super::search::{Property, Search};
 use super::{evaluation, report};
 use crate::protocol::Scenario;
-use crate::protocol::analyses::{Finding, Ground, Judgement, SearchSteps};
+use crate::protocol::analyses::{Finding, Ground, SearchSteps, WorstCase};
 use crate::protocol::properties::{self, Agreement, Validity, conditions_hold};
 use crate::protocol::run_result::RunResult;
 use bivouac_scenario::{ATTACK, RETREAT};
@@ -27,11 +27,11 @@ const STEPS: u64 = 64;
 const MORE_TRIES: u64 = 2_048;
 
 /// Checks a scenario, with at most this many tables of lies for each set of traitors and order.
-pub(super) fn check_cell(scenario: &Scenario, tries: u64) -> Judgement {
+pub(super) fn check_cell(scenario: &Scenario, tries: u64) -> WorstCase {
     let om: &OmConfig = scenario.config();
     let cell = Cell { faulty_sets: FaultySets::of(scenario), scenario, rule: om.rule, tries };
     let (validity, disobeyed) = cell.validity();
-    Judgement {
+    WorstCase {
         m: om.m,
         traitors: cell.faulty_sets.traitors,
         bound: conditions_hold(scenario) == Some(true),

@@ -17,8 +17,8 @@ pub struct Algorithm {
     /// The names of its values.
     #[serde(skip)]
     pub alphabet: Alphabet,
-    /// What kind of runs it has. A scenario's own traits may differ: see `Valid`.
-    pub traits: RunTraits,
+    /// What kind of runs it has. A scenario's own capabilities may differ: see `Valid`.
+    pub capabilities: Capabilities,
     /// The key that says how many faulty nodes the protocol is set up for, if there is one.
     pub tolerance: Option<&'static str>,
     /// How long its runs take.
@@ -37,7 +37,7 @@ pub struct Algorithm {
 )]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct RunTraits {
+pub struct Capabilities {
     /// Node 0 is a commander. The others pass his order on and are to obey it.
     pub commander: bool,
     /// Peers hold values and vote about them in rounds.
@@ -140,8 +140,8 @@ pub(crate) const OF_A_MESSAGE: &[EventKind] = &[
     EventKind::SILENCE,
 ];
 
-impl RunTraits {
-    /// None of the traits, as a start for others.
+impl Capabilities {
+    /// None of the capabilities, as a start for others.
     pub(crate) const NONE: Self = Self {
         commander: false,
         votes: false,

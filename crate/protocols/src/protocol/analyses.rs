@@ -45,7 +45,7 @@ pub struct Analyses {
     /// A search for lies that reach a goal, in at most this many tries.
     pub search: Option<BeginSearch>,
     /// Whether any lie breaks a scenario, in at most this many tries.
-    pub judge: Option<fn(&Scenario, u64) -> Judgement>,
+    pub judge: Option<fn(&Scenario, u64) -> WorstCase>,
 }
 
 impl Analyses {
@@ -122,7 +122,7 @@ pub struct Finding {
 /// The findings of a cell.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct Judgement {
+pub struct WorstCase {
     /// The depth of OM(m) in the cell.
     pub m: u32,
     /// How many traitors there are.

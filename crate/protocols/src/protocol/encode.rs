@@ -7,7 +7,7 @@
 
 mod network;
 
-use super::{RunTraits, Scenario};
+use super::{Capabilities, Scenario};
 use crate::EVENT_NAMES;
 use bivouac_scenario::ValueName;
 use bivouac_sim::fields::MessageKind;
@@ -45,7 +45,7 @@ pub struct Header {
     /// The algorithm's name.
     pub algorithm: &'static str,
     /// What kind of run it is.
-    pub traits: RunTraits,
+    pub capabilities: Capabilities,
     /// Whether everybody can reach everybody.
     pub complete: bool,
     /// How many of the nodes are clients. They have the last ids.
@@ -58,7 +58,7 @@ pub struct Header {
     /// The traitors at the start.
     pub traitors: Vec<NodeId>,
     /// Details of the rows of the fault schedule.
-    pub interventions: Vec<bivouac_sim::trace::InterventionDetail>,
+    pub interventions: Vec<bivouac_sim::trace::FaultDetail>,
     /// The commander's order before any lie, by number, among generals.
     pub order: Option<u8>,
     /// What each node holds at the start, by number; empty among generals.
@@ -252,7 +252,7 @@ fn header(
         n: scenario.nodes(),
         algorithm: scenario.algorithm_name(),
         clients: scenario.clients,
-        traits: scenario.traits(),
+        capabilities: scenario.capabilities(),
         complete: scenario.graph == Graph::Complete,
         commander: command.map(|command| command.commander),
         bad: faulty(scenario, trace),

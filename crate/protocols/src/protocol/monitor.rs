@@ -141,7 +141,7 @@ pub fn verdicts(scenario: &Scenario, trace: &Trace) -> VerdictLog {
 fn decisions(scenario: &Scenario, trace: &Trace) -> Vec<Change<Value>> {
     let rows = trace.rows();
     let agreed =
-        trace.rows_of(&[EventKind::UNANIMOUS]).next().filter(|_| scenario.traits().observer);
+        trace.rows_of(&[EventKind::UNANIMOUS]).next().filter(|_| scenario.capabilities().observer);
     let agreed = agreed.map(|(_, row)| rows.time.at(row));
     let mut decided_at = vec![Tick::MAX; scenario.nodes() as usize];
     let change = |(_, row): (EventKind, usize)| {

@@ -6,7 +6,7 @@ use super::cost::{self, Band, MESSAGES_MAX, count_text};
 use super::properties::{Condition, conditions};
 use super::report::Named;
 use super::run::refusal;
-use super::{RunTraits, Scenario};
+use super::{Capabilities, Scenario};
 use bivouac_scenario::{InputError, Notice, Source, ValueName};
 use bivouac_sim::network::Downtime;
 use bivouac_sim::network::topology::Graph;
@@ -43,7 +43,7 @@ pub struct Valid {
     /// The algorithm's name.
     pub algorithm: &'static str,
     /// What kind of run it makes.
-    pub traits: RunTraits,
+    pub capabilities: Capabilities,
     /// How many participants.
     pub n: u32,
     /// How many clients beside them.
@@ -150,7 +150,7 @@ fn valid(scenario: &Scenario) -> Valid {
         values: scenario.values_by_key(),
         given: scenario.given(),
         algorithm: scenario.algorithm_name(),
-        traits: scenario.traits(),
+        capabilities: scenario.capabilities(),
         n: scenario.n,
         clients: scenario.clients,
         m: command.map(|command| command.depth),

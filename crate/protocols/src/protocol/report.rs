@@ -47,8 +47,8 @@ pub struct Report {
     pub instances: Vec<InstanceReport>,
     /// The effect of each intervention, in their order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<InterventionReport>>"))]
-    pub interventions: Vec<InterventionReport>,
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<FaultReport>>"))]
+    pub interventions: Vec<FaultReport>,
     /// What the reader's program printed, and why it broke off, where there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
@@ -313,7 +313,7 @@ fn nodes(
 /// The effect of one intervention.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct InterventionReport {
+pub struct FaultReport {
     /// The intervention as the scenario writes it.
     pub text: String,
     /// Its row in the trace; `None` if it had no effect.
@@ -326,8 +326,8 @@ pub struct InterventionReport {
 }
 
 /// One entry for each, in their order.
-fn fault_reports(scenario: &Scenario, interventions: &Faults) -> Vec<InterventionReport> {
-    let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| InterventionReport {
+fn fault_reports(scenario: &Scenario, interventions: &Faults) -> Vec<FaultReport> {
+    let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
         text: entry_text(one, scenario.alphabet()),
         row: outcome.ok().map(|(row, _)| row),
         tick: outcome.ok().map(|(_, tick)| tick),

@@ -118,14 +118,16 @@ impl Run {
     /// The period of each round of a recorded run. Networks have none, nor have programs that do
     /// not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
-        let (traits, trace) = (self.scenario.traits(), self.trace());
-        let has_rounds = !traits.editable || traits.observer || trace.has_rounds();
-        if !trace.keeps_all() || traits.payments || !has_rounds {
+        let (capabilities, trace) = (self.scenario.capabilities(), self.trace());
+        let has_rounds = !capabilities.editable || capabilities.observer || trace.has_rounds();
+        if !trace.keeps_all() || capabilities.payments || !has_rounds {
             Vec::new()
-        } else if traits.commander {
+        } else if capabilities.commander {
             trace.rounds_of_relays()
         } else {
-            trace.rounds_of_nodes(!traits.synchronous && traits.valid != ValidDecision::Order)
+            trace.rounds_of_nodes(
+                !capabilities.synchronous && capabilities.valid != ValidDecision::Order,
+            )
         }
     }
 

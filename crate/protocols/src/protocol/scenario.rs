@@ -4,7 +4,7 @@
 //! was read without an error is valid.
 
 use super::cost::{Cost, limit};
-use super::{Algorithm, Config, Participants, Protocol, RunTraits};
+use super::{Algorithm, Capabilities, Config, Participants, Protocol};
 use crate::{PARAMS, named};
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
@@ -112,7 +112,7 @@ impl Scenario {
         if again.error_count() >= reading.error_count() {
             return reading;
         }
-        again.notices.insert(0, Notice::Mended);
+        again.notices.insert(0, Notice::Repaired);
         again
     }
 
@@ -222,8 +222,8 @@ impl Scenario {
     }
 
     /// What kind of run it makes.
-    pub fn traits(&self) -> RunTraits {
-        self.protocol.traits(self)
+    pub fn capabilities(&self) -> Capabilities {
+        self.protocol.capabilities(self)
     }
 
     /// The parameters of its protocol, by their type.
@@ -323,21 +323,21 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let seed = reader.int("seed");
     let faulty = reader.faulty(n, seed);
     let config = protocol.configure(&mut reader, &Participants { n, faulty: &faulty, seed });
-    let Algorithm { alphabet, traits, .. } = *protocol.algorithm();
+    let Algorithm { alphabet, capabilities, .. } = *protocol.algorithm();
     let (domain, inputs) =
-        traits.editable.then(|| reader.program_values(n, seed)).flatten().unzip();
+        capabilities.editable.then(|| reader.program_values(n, seed)).flatten().unzip();
     let letters = reader.optional_int("values").unwrap_or(2) as u8;
     let values = domain.as_ref().map_or(letters, ValueTable::count);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, clients, values, seed));
     // A program gives the further indices to the values that it computes.
-    let last = Value(if traits.editable { values } else { VALUES_MAX } - 1);
+    let last = Value(if capabilities.editable { values } else { VALUES_MAX } - 1);
     let lie_error = &|lie: &Lie| match lie.says {
         Some(value) if value > last && value != NO_PROPOSAL => {
             Some(Allowed::ValuesUpTo { last: alphabet.name(last) })
         }
         _ => protocol.lie_error(lie, n, &config),
     };
-    let (nodes, proposals) = (n + clients, traits.proposals);
+    let (nodes, proposals) = (n + clients, capabilities.proposals);
     let schedule = reader.schedule(&Limits { alphabet, proposals, lie_error, n, nodes, values });
     let script = reader.script(lie_error, (&faulty, &schedule));
     let strategy = reader.optional_word("adv").map_or(Strategy::Honest, Strategy::named);

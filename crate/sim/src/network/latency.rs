@@ -22,7 +22,7 @@ pub fn ticks(milliseconds: f64) -> Tick {
 }
 
 /// A normally distributed number.
-pub fn normal(mean: f64, deviation: f64, draws: &mut Draws) -> f64 {
+pub(crate) fn normal(mean: f64, deviation: f64, draws: &mut Draws) -> f64 {
     let normal = NormalSampler::new(mean, deviation).expect("a finite deviation, checked before");
     normal.sample(draws)
 }

@@ -50,13 +50,13 @@ impl EventKind {
         /// A receiver rejects an invalid message.
         REJECT = 14, "reject";
         /// A node goes offline.
-        OFFLINE = 15, "crash";
+        OFFLINE = 15, "offline";
         /// It is back online.
-        ONLINE = 16, "return";
+        ONLINE = 16, "online";
         /// A partition begins.
-        PARTITION_START = 29, "part";
+        PARTITION_START = 29, "partition_start";
         /// A partition ends.
-        PARTITION_END = 30, "join";
+        PARTITION_END = 30, "partition_end";
         /// A node becomes a Byzantine node.
         CORRUPT = 31, "corrupt";
         /// A Byzantine node becomes honest.
@@ -64,7 +64,7 @@ impl EventKind {
         /// The link between two nodes is cut.
         CUT_LINK = 33, "cut_link";
         /// A node crashes.
-        CRASH = 34, "crash_stop";
+        CRASH = 34, "crash";
         /// A fault drops a message, so it will not arrive.
         DROP = 35, "drop";
         /// A fault delays a message.

@@ -293,7 +293,7 @@ impl Trace {
 /// What the row of a fault has no columns for.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct InterventionDetail {
+pub struct FaultDetail {
     /// The row.
     pub row: u32,
     /// One side of a partition.
@@ -306,11 +306,7 @@ impl Trace {
     /// Adds details to the row of a fault.
     pub(crate) fn detail(&mut self, row: u32, side: &[NodeId], payload: &str) {
         if self.keeps_all() && !(side.is_empty() && payload.is_empty()) {
-            self.faults.push(InterventionDetail {
-                row,
-                side: side.into(),
-                payload: payload.into(),
-            });
+            self.faults.push(FaultDetail { row, side: side.into(), payload: payload.into() });
         }
     }
 

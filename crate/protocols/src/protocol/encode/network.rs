@@ -44,7 +44,9 @@ impl PaymentColumns {
             contents: trace.contents().iter().map(|&(item, value)| (item, value.0)).unzip(),
             ..Self::default()
         };
-        ledger::items(trace).iter().for_each(|item| payments.item(item, scenario.seed));
+        for item in ledger::items(trace) {
+            payments.item(&item, scenario.seed);
+        }
         for (tick, block) in ledger::blocks(trace) {
             let blocks = &mut payments.blocks;
             blocks.ticks.push(tick);

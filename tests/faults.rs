@@ -111,7 +111,7 @@ impl Schedule {
     }
 
     fn change_nodes(&mut self) {
-        self.add("1-crash-2", "crash_stop").unwrap();
+        self.add("1-crash-2", "crash").unwrap();
         assert_eq!(self.handled(2), 0);
         self.add("2-restart-2", "restart").unwrap();
         assert!(self.handled(2) > 0 && self.run.report().nodes[2].loyal);
@@ -140,7 +140,7 @@ impl Schedule {
         assert_eq!(trace.messages().value[id], other);
         let last = trace.messages().from.len() - 1;
         let sender = trace.messages().from[last];
-        self.add(&format!("crash-{}", name(trace, last)), "crash_stop").unwrap();
+        self.add(&format!("crash-{}", name(trace, last)), "crash").unwrap();
         assert!(!self.run.trace().messages().from[last..].contains(&sender));
     }
 }
@@ -154,7 +154,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
     let mut links = String::new();
     let bivouac::Description { algorithms, library, .. } = bivouac::describe();
     for algorithm in algorithms.iter().filter(|it| !library.contains_key(it.name)) {
-        let (alg, payments) = (algorithm.name, algorithm.traits.payments);
+        let (alg, payments) = (algorithm.name, algorithm.capabilities.payments);
         let base = match alg {
             "program" => program(BUSY),
             "om" => FOUR.into(),
@@ -207,9 +207,9 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
         let (message, from, to) = (name(plain.trace(), id), messages.from[id], messages.to[id]);
         let other = if messages.value[id] == 0 { "b" } else { "a" };
         for entries in [
-            vec![("1-crash-2".into(), "crash_stop"), ("2-restart-2".into(), "restart")],
+            vec![("1-crash-2".into(), "crash"), ("2-restart-2".into(), "restart")],
             vec![("1-partition-2".into(), "partition"), ("2-heal".into(), "heal")],
-            vec![(format!("crash-{message}"), "crash_stop")],
+            vec![(format!("crash-{message}"), "crash")],
             vec![(format!("drop-{message}"), "drop")],
             vec![(format!("delay-{message}-7"), "delay")],
             vec![(format!("duplicate-{message}-5"), "duplicate")],
@@ -242,7 +242,7 @@ fn random_entries(pick: &mut Pick, plain: &Run) -> String {
         3 => format!("{tick}-turn-{peer}"),
         4 => format!("{tick}-partition-{node}-{peer}.{later}-heal"),
         5 => format!("{tick}-fire-{node}.{later}-request-{}('a')", scenario.nodes() - 1),
-        6 if scenario.traits().commander => format!("{tick}-inject-0-1-{peer}-a"),
+        6 if scenario.capabilities().commander => format!("{tick}-inject-0-1-{peer}-a"),
         6 => format!("{tick}-inject-{peer}-2-1-{peer}-a"),
         7 => format!("drop-{message}"),
         8 => format!("delay-{message}-{ticks}"),
@@ -285,7 +285,7 @@ fn assert_crashed_nodes_do_nothing(trace: &Trace) {
     let mut crashed = Vec::new();
     for (node, row) in trace.rows().node.iter().zip(0..) {
         match kind(trace, row) {
-            "crash_stop" => crashed.push(node),
+            "crash" => crashed.push(node),
             "restart" => crashed.retain(|&other| other != node),
             kind => assert!(!crashed.contains(&node) || passive.contains(&kind), "{row}: {kind}"),
         }
@@ -317,8 +317,7 @@ fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
             let (run, honest) =
                 (finish(&format!("{base}&adv=crash")), format!("{base}&adv=honest"));
             let trace = run.trace();
-            let Some(row) = (0..trace.length()).find(|&row| kind(trace, row) == "crash_stop")
-            else {
+            let Some(row) = (0..trace.length()).find(|&row| kind(trace, row) == "crash") else {
                 continue;
             };
             crashes += 1;
