@@ -405,7 +405,7 @@ core-help =
         beginnen mit recover.
     .do = Der Fehlerplan. 5000-crash-2 lässt Knoten 2 bei Tick 5000 ausfallen. drop-0-1-3 verliert
         die dritte Nachricht von Knoten 0 an Knoten 1.
-    .at = Der Zeitpunkt, den die Seite zuerst zeigt.
+    .at = Der Zeitpunkt, den die Seite zuerst zeigt. Links können ihn benennen: at=last-decision.
     .title = Der Titel dieses Szenarios.
     .om-names = Die Namen der Generäle, in der Reihenfolge der Ids.
     .names = Die Namen der Peers und Clients, in der Reihenfolge der Ids.

@@ -380,7 +380,7 @@ core-help =
         recover.
     .do = The fault schedule. 5000-crash-2 crashes node 2 at tick 5000. drop-0-1-3 loses the third
         message from node 0 to node 1.
-    .at = The moment that the page shows first.
+    .at = The moment that the page shows first. Links may name it, as in at=last-decision.
     .title = The title of this scenario.
     .om-names = The names of the generals, in the order of the ids.
     .names = The names of the peers and clients, in the order of the ids.
