@@ -33,6 +33,7 @@ test('every setting has a name, and every choice too', () => {
       assert.ok(isNamed(key), key);
       if (kind.type !== 'choice') continue;
       for (const option of kind.values) {
+        if (key === 'then' && option in describe().library) continue;
         assert.ok(isNamed(`${key === 'then_adv' ? 'adv' : key}.${option}`), `${key}=${option}`);
       }
     }

@@ -59,3 +59,8 @@ const CARD_BY_TITLE = new Map(suffixesOf('card-').map((name) => [inEnglish(`card
 /** @param {string} title in a scenario @returns {string} translated, if it is of the gallery */
 export const scenarioTitle = (title) =>
   CARD_BY_TITLE.has(title) ? t(`card-${CARD_BY_TITLE.get(title)}`) : title;
+
+/** Sentences name only built-in algorithms. One of the library brings its title.
+ * @param {string | null | undefined} name @returns {string | null} null for all other names */
+export const libraryTitle = (name) =>
+  name && builtInName(name) !== name ? algorithmTitle(name) : null;

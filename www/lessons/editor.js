@@ -142,9 +142,9 @@ function insert(field, part) {
 
 /**
  * What the buttons below the text do. The result is a message for the writer, or the mistakes.
- * @param {Store} store @param {() => string} href @param {Document} page
+ * @param {Store} store @param {() => string} href
  */
-function createExports(store, href, page) {
+function createExports(store, href) {
   /** @param {string | null} text @returns {Promise<string>} */
   const copy = async (text) =>
     text === null
@@ -197,7 +197,7 @@ function createExports(store, href, page) {
 export function createEditor(el, store, services) {
   const { control, commands, drafts, href } = services;
   const scope = /** @type {Window} */ (el.ownerDocument.defaultView);
-  const exports = createExports(store, href, el.ownerDocument);
+  const exports = createExports(store, href);
   const view = {
     problems: /** @type {readonly Problem[]} */ ([]),
     status: '',

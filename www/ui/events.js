@@ -2,6 +2,7 @@
 // message of events.ftl, and its circumstances choose a variant of that message.
 
 import { html } from 'lit';
+import { libraryTitle } from '../i18n/core.js';
 import { has, t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
@@ -117,7 +118,7 @@ function networkArguments(run, { kind, tick, node, message, type, about }, lette
     b: markedValue(header, 'b'),
     amountA: payment?.versions[0].diff,
     amountB: payment?.versions[1]?.diff,
-    method: header.network?.then,
+    method: libraryTitle(header.network?.then) ?? header.network?.then,
   };
 }
 

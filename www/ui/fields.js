@@ -6,7 +6,7 @@ import { live } from 'lit/directives/live.js';
 import { t, has } from '../i18n/index.js';
 import * as icons from './icons.js';
 import { withKeyAsCode } from './values.js';
-import { errorText, helpOf } from '../i18n/core.js';
+import { algorithmTitle, errorText, helpOf } from '../i18n/core.js';
 import { inputValue } from './view.js';
 
 /** @import { InputError, Param, Preview, Capabilities } from '../pkg/types.js' */
@@ -55,7 +55,8 @@ export const labelOf = (form, key) => wordFor(form, key) ?? key;
 /** The name of a setting's value for readers. `then_adv` has the options of `adv`.
  * @param {{ capabilities: Capabilities }} form @param {string} key @param {string} option */
 export const optionName = (form, key, option) =>
-  wordFor(form, `${key === 'then_adv' ? 'adv' : key}.${option}`) ?? option;
+  wordFor(form, `${key === 'then_adv' ? 'adv' : key}.${option}`) ??
+  (key === 'then' ? algorithmTitle(option) : option);
 
 /** The options of a `select`. @param {readonly string[]} values
  * @param {string | undefined} selected @param {(value: string) => string} nameOf */

@@ -2,6 +2,7 @@
 // case opens one of its runs.
 
 import { html } from 'lit';
+import { libraryTitle } from '../i18n/core.js';
 import { formatPercent, t } from '../i18n/index.js';
 import { behaviourOf } from '../store/algorithms.js';
 import {
@@ -138,7 +139,7 @@ function resultCells({ outcome, preview }, columns) {
 function resultRow(row, columns, { openRun }) {
   const { cell, scenario, preview } = row;
   const name = cell.then
-    ? t(`sweep-algorithm.${cell.then}`)
+    ? (libraryTitle(cell.then) ?? t(`sweep-algorithm.${cell.then}`))
     : settingsText(cell).replaceAll(' ', '\u00a0');
   const label = t('sweep-methods-open', { name });
   const note = cell.then === 'neighbours' ? t('sweep-methods-sure.neighbours') : null;

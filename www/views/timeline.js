@@ -7,6 +7,7 @@ import * as icons from '../ui/icons.js';
 import { branchesOf } from '../store/history.js';
 import { SPEEDS } from '../store/state.js';
 import { placeLabels } from '../draw/text-layout.js';
+import { libraryTitle } from '../i18n/core.js';
 import { t } from '../i18n/index.js';
 import { MS } from '../trace/network.js';
 import { stepFrom } from './narration/step.js';
@@ -130,7 +131,8 @@ const markShapes = (state, run) =>
 function bandName({ index: { network } }, round) {
   if (!network) return t('timeline-round', { round });
   const first = network.blocksOnly ? 'lottery' : 'gossip';
-  return t(`timeline-phase.${round === 1 ? first : network.info.then}`);
+  const phase = round === 1 ? first : network.info.then;
+  return libraryTitle(phase) ?? t(`timeline-phase.${phase}`);
 }
 
 /** @param {State} state @param {Run} run */

@@ -205,9 +205,6 @@ event-method =
         [benor] Ben-Or-Algorithmus
         [om] mündliche Nachrichten
         [lottery] Blockchain
-        [floodset] FloodSet
-        [phase-king] Phase King
-        [raft] Raft
        *[other] { $method }
     }
 

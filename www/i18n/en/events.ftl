@@ -199,9 +199,6 @@ event-method =
         [benor] Ben-Or’s algorithm
         [om] oral messages
         [lottery] a blockchain
-        [floodset] FloodSet
-        [phase-king] Phase King
-        [raft] Raft
        *[other] { $method }
     }
 

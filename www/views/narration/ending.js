@@ -1,5 +1,6 @@
 // How a run ended and why, in a few sentences. The verdicts are those of the core.
 
+import { libraryTitle } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
 import { confirmedAt, countItems, headsAt, heldAt, settling } from '../../trace/network-counts.js';
 import { valueName } from '../../trace/votes.js';
@@ -164,7 +165,11 @@ function networkEnding(run, { info, list, blocksOnly, reversals }) {
       agreed: countItems(run, gossipEnd, 'convergence', 'held'),
     });
   if (!run.index.chain) {
-    const vote = { method: info.then, agreed: countItems(run, ticks, 'agreement', 'held'), count };
+    const vote = {
+      method: libraryTitle(info.then) ?? info.then,
+      agreed: countItems(run, ticks, 'agreement', 'held'),
+      count,
+    };
     return sentences(gossip, settling(run, ticks) && t('ending-network.vote', vote));
   }
   const ifAny = (/** @type {string} */ id, amount = 0) => amount > 0 && t(id, { count: amount });

@@ -2,6 +2,7 @@
 // reader, the end, the introduction, the followed payment, the most important recent event, or a
 // summary of what the nodes hold.
 
+import { libraryTitle } from '../../i18n/core.js';
 import { capitalize, t } from '../../i18n/index.js';
 import { current } from '../../store/history.js';
 import { upperBound } from '../../trace/binary-search.js';
@@ -189,7 +190,7 @@ function headingParts(run, tick, row) {
     const method = settling(run, tick) ? network.info.then : first;
     const count = offlineAt(run, tick);
     return [
-      capitalize(t('narration-heading.method', { method })),
+      capitalize(t('narration-heading.method', { method: libraryTitle(method) ?? method })),
       timeText(header, tick),
       count > 0 && t('narration-heading.offline', { count }),
     ];
