@@ -12,6 +12,7 @@ use crate::value::Value;
 const MESSAGE_MAX: usize = 500;
 
 impl Evaluator<'_> {
+    #[allow(clippy::unnecessary_box_returns, reason = "every result has its error in a box")]
     pub(super) fn key_error(&mut self, key: Value) -> Box<Error> {
         let mut error: Box<Error> = Problem::NoKey { key: self.preview(key) }.into();
         error.argument = Some(key);

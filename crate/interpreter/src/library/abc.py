@@ -1,9 +1,15 @@
 # Abstract base classes.
 
+
 class abstractmethod:
-    def __init__(self, function): self.function = function
-    def __call__(self, /, *args, **keywords): return self.function(*args, **keywords)
-    def __get__(self, instance, owner): return self if instance is None else _bind(self, instance)
+    def __init__(self, function):
+        self.function = function
+
+    def __call__(self, /, *args, **keywords):
+        return self.function(*args, **keywords)
+
+    def __get__(self, instance, owner):
+        return self if instance is None else _bind(self, instance)
 
 
 def _is_abstract(value):
@@ -22,6 +28,6 @@ class ABC:
         cls.__abstractmethods__ = frozenset(name for name in members if _is_abstract(members[name]))
 
     def __new__(cls, /, *args, **keywords):
-        if names := ', '.join(cls.__abstractmethods__):
+        if names := ", ".join(cls.__abstractmethods__):
             raise TypeError(f"Can't instantiate abstract class {cls.__name__} without {names}")
         return super().__new__(cls, *args, **keywords)

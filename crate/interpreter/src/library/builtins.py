@@ -1,30 +1,45 @@
 # The built-in names that are written in Python, and the functions that the evaluator calls.
 # `_plain(x)` is the built-in value inside an instance of a subclass of dict, int and so on.
 
-__name__ = 'program'
+__name__ = "program"
 
 
 class staticmethod:
-    def __init__(self, function): self.__func__ = function
-    def __get__(self, instance, owner): return self.__func__
-    def __call__(self, /, *args, **keywords): return self.__func__(*args, **keywords)
+    def __init__(self, function):
+        self.__func__ = function
+
+    def __get__(self, instance, owner):
+        return self.__func__
+
+    def __call__(self, /, *args, **keywords):
+        return self.__func__(*args, **keywords)
 
 
 class classmethod:
-    def __init__(self, function): self.__func__ = function
-    def __get__(self, instance, owner): return _bind(self.__func__, owner)
+    def __init__(self, function):
+        self.__func__ = function
+
+    def __get__(self, instance, owner):
+        return _bind(self.__func__, owner)
 
 
 class property:
-    def __init__(self, fget=None, fset=None): self.fget, self.fset = fget, fset
-    def __get__(self, instance, owner): return self if instance is None else self.fget(instance)
-    def setter(self, fset): return property(self.fget, fset)
-    def deleter(self, fdel): _unsupported('property.deleter')
+    def __init__(self, fget=None, fset=None):
+        self.fget, self.fset = fget, fset
+
+    def __get__(self, instance, owner):
+        return self if instance is None else self.fget(instance)
+
+    def setter(self, fset):
+        return property(self.fget, fset)
+
+    def deleter(self, fdel):
+        _unsupported("property.deleter")
 
     def __set__(self, instance, value):
         if self.fset is None:
             name, owner = self.fget.__name__, type(instance).__name__
-            raise AttributeError(f'property {name!r} of {owner!r} object has no setter')
+            raise AttributeError(f"property {name!r} of {owner!r} object has no setter")
         self.fset(instance, value)
 
 
@@ -33,63 +48,143 @@ class BaseException:
 
     def __new__(cls, /, *args, **keywords):
         self = _new(cls)
-        _store(self, 'args', args)
+        _store(self, "args", args)
         return self
 
-    def __init__(self, *args): self.args = args
-    def __str__(self): return str(self.args[0] if len(self.args) == 1 else self.args or '')
-    def __repr__(self): return f"{type(self).__name__}({', '.join(map(repr, self.args))})"
+    def __init__(self, *args):
+        self.args = args
+
+    def __str__(self):
+        return str(self.args[0] if len(self.args) == 1 else self.args or "")
+
+    def __repr__(self):
+        return f"{type(self).__name__}({', '.join(map(repr, self.args))})"
 
 
-class Exception(BaseException): pass
-class ArithmeticError(Exception): pass
-class AssertionError(Exception): pass
-class AttributeError(Exception): pass
-class ImportError(Exception): pass
-class LookupError(Exception): pass
-class MemoryError(Exception): pass
-class NameError(Exception): pass
-class OSError(Exception): pass
-class RuntimeError(Exception): pass
-class StopIteration(Exception): pass
-class TypeError(Exception): pass
-class ValueError(Exception): pass
-class ConnectionError(OSError): pass
-class IndexError(LookupError): pass
-class NotImplementedError(RuntimeError): pass
-class OverflowError(ArithmeticError): pass
-class RecursionError(RuntimeError): pass
-class TimeoutError(OSError): pass
-class UnboundLocalError(NameError): pass
-class ZeroDivisionError(ArithmeticError): pass
+class Exception(BaseException):
+    pass
+
+
+class ArithmeticError(Exception):
+    pass
+
+
+class AssertionError(Exception):
+    pass
+
+
+class AttributeError(Exception):
+    pass
+
+
+class ImportError(Exception):
+    pass
+
+
+class LookupError(Exception):
+    pass
+
+
+class MemoryError(Exception):
+    pass
+
+
+class NameError(Exception):
+    pass
+
+
+class OSError(Exception):
+    pass
+
+
+class RuntimeError(Exception):
+    pass
+
+
+class StopIteration(Exception):
+    pass
+
+
+class TypeError(Exception):
+    pass
+
+
+class ValueError(Exception):
+    pass
+
+
+class ConnectionError(OSError):
+    pass
+
+
+class IndexError(LookupError):
+    pass
+
+
+class NotImplementedError(RuntimeError):
+    pass
+
+
+class OverflowError(ArithmeticError):
+    pass
+
+
+class RecursionError(RuntimeError):
+    pass
+
+
+class TimeoutError(OSError):
+    pass
+
+
+class UnboundLocalError(NameError):
+    pass
+
+
+class ZeroDivisionError(ArithmeticError):
+    pass
 
 
 class KeyError(LookupError):
-    def __str__(self): return repr(self.args[0]) if len(self.args) == 1 else super().__str__()
+    def __str__(self):
+        return repr(self.args[0]) if len(self.args) == 1 else super().__str__()
 
 
 class slice:
     def __init__(self, *ends):
-        self.start, self.stop, self.step = (None, *ends, None)[len(ends) > 1:][:3]
+        self.start, self.stop, self.step = (None, *ends, None)[len(ends) > 1 :][:3]
 
-    def __repr__(self): return f'slice{self.start, self.stop, self.step}'
-    def indices(self, length): _unsupported('slice.indices')
+    def __repr__(self):
+        return f"slice{self.start, self.stop, self.step}"
+
+    def indices(self, length):
+        _unsupported("slice.indices")
 
 
-def bin(number): return format(number, '#b')
-def oct(number): return format(number, '#o')
-def hex(number): return format(number, '#x')
-def vars(instance): return instance.__dict__
+def bin(number):
+    return format(number, "#b")
+
+
+def oct(number):
+    return format(number, "#o")
+
+
+def hex(number):
+    return format(number, "#x")
+
+
+def vars(instance):
+    return instance.__dict__
 
 
 def pow(base, exp, mod=None):
     if mod is None:
-        return base ** exp
+        return base**exp
     if exp < 0:
-        _unsupported('pow(…, -1, …)')
+        _unsupported("pow(…, -1, …)")
     result = 1
-    for bit in format(exp, 'b'):
-        result = result * result * (base if bit == '1' else 1) % mod
+    for bit in format(exp, "b"):
+        result = result * result * (base if bit == "1" else 1) % mod
     return result
 
 
@@ -100,32 +195,57 @@ class bytes:
             source = source.encode(encoding)
         codes = [0] * source if isinstance(source, int) else list(source)
         if not all(0 <= code < 256 for code in codes):
-            raise ValueError('bytes must be in range(0, 256)')
-        self._text = ''.join(map(chr, codes))
+            raise ValueError("bytes must be in range(0, 256)")
+        self._text = "".join(map(chr, codes))
 
     @staticmethod
-    def fromhex(text): return bytes(int(text[i:i + 2], 16) for i in range(0, len(text), 2))
-    def hex(self): return ''.join(format(code, '02x') for code in self)
-    def join(self, parts): return _bytes(self._text.join(part._text for part in parts))
-    def startswith(self, prefix): return self._text.startswith(prefix._text)
-    def __len__(self): return len(self._text)
-    def __iter__(self): return map(ord, self._text)
-    def __hash__(self): return hash(self._text)
-    def __eq__(self, other): return isinstance(other, bytes) and self._text == other._text
-    def __lt__(self, other): return self._text < other._text
-    def __le__(self, other): return self._text <= other._text
-    def __add__(self, other): return _bytes(self._text + other._text)
-    def __mul__(self, times): return _bytes(self._text * times)
-    def __contains__(self, x): return (x._text if isinstance(x, bytes) else chr(x)) in self._text
+    def fromhex(text):
+        return bytes(int(text[i : i + 2], 16) for i in range(0, len(text), 2))
+
+    def hex(self):
+        return "".join(format(code, "02x") for code in self)
+
+    def join(self, parts):
+        return _bytes(self._text.join(part._text for part in parts))
+
+    def startswith(self, prefix):
+        return self._text.startswith(prefix._text)
+
+    def __len__(self):
+        return len(self._text)
+
+    def __iter__(self):
+        return map(ord, self._text)
+
+    def __hash__(self):
+        return hash(self._text)
+
+    def __eq__(self, other):
+        return isinstance(other, bytes) and self._text == other._text
+
+    def __lt__(self, other):
+        return self._text < other._text
+
+    def __le__(self, other):
+        return self._text <= other._text
+
+    def __add__(self, other):
+        return _bytes(self._text + other._text)
+
+    def __mul__(self, times):
+        return _bytes(self._text * times)
+
+    def __contains__(self, x):
+        return (x._text if isinstance(x, bytes) else chr(x)) in self._text
 
     def __getitem__(self, index):
         return (_bytes if isinstance(index, slice) else ord)(self._text[index])
 
     def __repr__(self):
-        return 'b' + ''.join(c if c < '\x80' else '\\x%x' % ord(c) for c in repr(self._text))
+        return "b" + "".join(c if c < "\x80" else "\\x%x" % ord(c) for c in repr(self._text))
 
-    def decode(self, encoding='utf-8'):
-        return self._text if self._text.encode(encoding) == self else _unsupported('bytes.decode')
+    def decode(self, encoding="utf-8"):
+        return self._text if self._text.encode(encoding) == self else _unsupported("bytes.decode")
 
 
 def _bytes(text):
@@ -136,74 +256,126 @@ def _bytes(text):
 
 # The methods of built-in types that Rust does not implement, or only in their usual form.
 
+
 class _object:
-    def __new__(cls, /, *args, **keywords): return _new(cls)
-    def __init__(self, /, *args, **keywords): pass
-    def __init_subclass__(cls): pass
-    def __setattr__(self, name, value): _store(self, name, value)
-    def __eq__(self, other): return self is other or NotImplemented
-    def __hash__(self): return 0
-    def __str__(self): return repr(self)
-    def __repr__(self): return f'<{type(self).__name__} object>'
+    def __new__(cls, /, *args, **keywords):
+        return _new(cls)
+
+    def __init__(self, /, *args, **keywords):
+        pass
+
+    def __init_subclass__(cls):
+        pass
+
+    def __setattr__(self, name, value):
+        _store(self, name, value)
+
+    def __eq__(self, other):
+        return self is other or NotImplemented
+
+    def __hash__(self):
+        return 0
+
+    def __str__(self):
+        return repr(self)
+
+    def __repr__(self):
+        return f"<{type(self).__name__} object>"
 
 
 class _value(_object):
-    def __eq__(self, other): return _plain(self) == _plain(other)
-    def __lt__(self, other): return _plain(self) < _plain(other)
-    def __hash__(self): return hash(_plain(self))
-    def __repr__(self): return repr(_plain(self))
+    def __eq__(self, other):
+        return _plain(self) == _plain(other)
+
+    def __lt__(self, other):
+        return _plain(self) < _plain(other)
+
+    def __hash__(self):
+        return hash(_plain(self))
+
+    def __repr__(self):
+        return repr(_plain(self))
 
 
 class _float(_value):
-    def __new__(cls, *args): return _new(cls, float(*args))
-    def is_integer(self): return self % 1 == 0
+    def __new__(cls, *args):
+        return _new(cls, float(*args))
+
+    def is_integer(self):
+        return self % 1 == 0
 
 
 class _int(_value):
-    def __new__(cls, *args): return _new(cls, int(*args))
-    def bit_length(self): return len(format(abs(self), 'b').lstrip('0'))
-    def bit_count(self): return bin(self).count('1')
+    def __new__(cls, *args):
+        return _new(cls, int(*args))
 
-    def to_bytes(self, length=1, byteorder='big'):
+    def bit_length(self):
+        return len(format(abs(self), "b").lstrip("0"))
+
+    def bit_count(self):
+        return bin(self).count("1")
+
+    def to_bytes(self, length=1, byteorder="big"):
         if self >> 8 * length:
-            raise OverflowError('int too big to convert')
-        return bytes(self >> 8 * i & 255 for i in range(length))[::-1 if byteorder == 'big' else 1]
+            raise OverflowError("int too big to convert")
+        return bytes(self >> 8 * i & 255 for i in range(length))[:: -1 if byteorder == "big" else 1]
 
     @staticmethod
-    def from_bytes(codes, byteorder='big'):
-        codes = list(codes)[::-1 if byteorder == 'big' else 1]
+    def from_bytes(codes, byteorder="big"):
+        codes = list(codes)[:: -1 if byteorder == "big" else 1]
         return sum(code << 8 * i for i, code in enumerate(codes))
 
 
 class _collection(_value):
-    def __len__(self): return len(_plain(self))
-    def __iter__(self): return iter(_plain(self))
-    def __contains__(self, item): return item in _plain(self)
+    def __len__(self):
+        return len(_plain(self))
+
+    def __iter__(self):
+        return iter(_plain(self))
+
+    def __contains__(self, item):
+        return item in _plain(self)
 
 
 class _sequence(_collection):
-    def __getitem__(self, index): return _plain(self)[index]
-    def index(self, x, start=0, end=None): return self[start:end].index(x) + len(self[:start])
+    def __getitem__(self, index):
+        return _plain(self)[index]
+
+    def index(self, x, start=0, end=None):
+        return self[start:end].index(x) + len(self[:start])
 
 
 class _tuple(_sequence):
-    def __new__(cls, items=()): return _new(cls, tuple(items))
+    def __new__(cls, items=()):
+        return _new(cls, tuple(items))
 
 
 class _list(_sequence):
-    def __new__(cls, /, *args, **keywords): return _new(cls, [])
-    def __init__(self, items=()): _plain(self)[:] = items
-    def __setitem__(self, index, value): _plain(self)[index] = value
-    def __delitem__(self, index): del _plain(self)[index]
+    def __new__(cls, /, *args, **keywords):
+        return _new(cls, [])
+
+    def __init__(self, items=()):
+        _plain(self)[:] = items
+
+    def __setitem__(self, index, value):
+        _plain(self)[index] = value
+
+    def __delitem__(self, index):
+        del _plain(self)[index]
 
 
 class _dict(_collection):
-    def __new__(cls, /, *args, **keywords): return _new(cls, {})
-    def __setitem__(self, key, value): _plain(self)[key] = value
-    def __delitem__(self, key): del _plain(self)[key]
+    def __new__(cls, /, *args, **keywords):
+        return _new(cls, {})
+
+    def __setitem__(self, key, value):
+        _plain(self)[key] = value
+
+    def __delitem__(self, key):
+        del _plain(self)[key]
 
     def __getitem__(self, key):
-        if key not in _plain(self) and hasattr(self, '__missing__'):
+        if key not in _plain(self) and hasattr(self, "__missing__"):
             return self.__missing__(key)
         return _plain(self)[key]
 
@@ -227,50 +399,80 @@ def _for_each_operand(name, in_place=False):
         for other in others:
             getattr(result, name)(other)
         return None if in_place else type(self)(result)
+
     return method
 
 
 class _frozenset(_collection):
-    union = _for_each_operand('update')
-    intersection = _for_each_operand('intersection_update')
-    difference = _for_each_operand('difference_update')
+    union = _for_each_operand("update")
+    intersection = _for_each_operand("intersection_update")
+    difference = _for_each_operand("difference_update")
 
-    def issuperset(self, other): return all(item in self for item in other)
+    def issuperset(self, other):
+        return all(item in self for item in other)
 
 
 class _set(_frozenset):
-    update = _for_each_operand('update', True)
-    intersection_update = _for_each_operand('intersection_update', True)
-    difference_update = _for_each_operand('difference_update', True)
+    update = _for_each_operand("update", True)
+    intersection_update = _for_each_operand("intersection_update", True)
+    difference_update = _for_each_operand("difference_update", True)
 
-    def __new__(cls, /, *args, **keywords): return _new(cls, set())
-    def __init__(self, items=()): _plain(self).update(items)
-    def symmetric_difference_update(self, other): self ^= set(other)
+    def __new__(cls, /, *args, **keywords):
+        return _new(cls, set())
+
+    def __init__(self, items=()):
+        _plain(self).update(items)
+
+    def symmetric_difference_update(self, other):
+        self ^= set(other)
 
 
 class _str(_sequence):
-    def __new__(cls, value=''): return _new(cls, str(value))
-    def __str__(self): return _plain(self)
-    def format(self, /, *args, **keywords): return _format(self, args, iter(args), keywords)
-    def format_map(self, mapping): return _format(self, (), iter(()), mapping)
-    def capitalize(self): return self[:1].upper() + self[1:].lower()
-    def islower(self): return self == self.lower() != self.upper()
-    def isupper(self): return self == self.upper() != self.lower()
-    def isnumeric(self): return self.isdigit()
-    def isspace(self): return self != '' == self.strip()
-    def removeprefix(self, part): return self[len(part) * self.startswith(part):]
-    def removesuffix(self, part): return self[:len(self) - len(part) * self.endswith(part)]
-    def count(self, part, start, end=None): return self[start:end].count(part)
+    def __new__(cls, value=""):
+        return _new(cls, str(value))
+
+    def __str__(self):
+        return _plain(self)
+
+    def format(self, /, *args, **keywords):
+        return _format(self, args, iter(args), keywords)
+
+    def format_map(self, mapping):
+        return _format(self, (), iter(()), mapping)
+
+    def capitalize(self):
+        return self[:1].upper() + self[1:].lower()
+
+    def islower(self):
+        return self == self.lower() != self.upper()
+
+    def isupper(self):
+        return self == self.upper() != self.lower()
+
+    def isnumeric(self):
+        return self.isdigit()
+
+    def isspace(self):
+        return self != "" == self.strip()
+
+    def removeprefix(self, part):
+        return self[len(part) * self.startswith(part) :]
+
+    def removesuffix(self, part):
+        return self[: len(self) - len(part) * self.endswith(part)]
+
+    def count(self, part, start, end=None):
+        return self[start:end].count(part)
 
     def startswith(self, parts, start=0, end=None):
-        return any(self[start:end].startswith('' + part) for part in _as_tuple(parts))
+        return any(self[start:end].startswith("" + part) for part in _as_tuple(parts))
 
     def endswith(self, parts, start=0, end=None):
-        return any(self[start:end].endswith('' + part) for part in _as_tuple(parts))
+        return any(self[start:end].endswith("" + part) for part in _as_tuple(parts))
 
     def find(self, part, start, end=None):
         index = self[start:end].find(part)
-        return index if index < 0 else index + len(self[:start or 0])
+        return index if index < 0 else index + len(self[: start or 0])
 
     def rfind(self, part, start=0, end=None):
         index = self[start:end][::-1].find(part[::-1])
@@ -278,7 +480,7 @@ class _str(_sequence):
 
     def index(self, *args):
         if (index := self.find(*args)) < 0:
-            raise ValueError('substring not found')
+            raise ValueError("substring not found")
         return index
 
     def replace(self, old, new, count):
@@ -291,7 +493,7 @@ class _str(_sequence):
         if sep:
             return [*parts[:maxsplit], sep.join(parts[maxsplit:])]
         for part in parts[:maxsplit]:
-            self = self.lstrip()[len(part):]
+            self = self.lstrip()[len(part) :]
         return [*parts[:maxsplit], self.lstrip()]
 
     def rsplit(self, sep=None, maxsplit=-1):
@@ -299,106 +501,116 @@ class _str(_sequence):
 
     def partition(self, sep):
         first, *rest = self.split(sep)
-        return first, sep if rest else '', sep.join(rest)
+        return first, sep if rest else "", sep.join(rest)
 
     def rpartition(self, sep):
         return tuple(part[::-1] for part in self[::-1].partition(sep[::-1]))[::-1]
 
     def splitlines(self):
-        for end in '\r\n', *'\r\x0b\x0c\x1c\x1d\x1e\x85\u2028\u2029':
-            self = self.replace(end, '\n')
-        return self.removesuffix('\n').split('\n') if self else []
+        for end in "\r\n", *"\r\x0b\x0c\x1c\x1d\x1e\x85\u2028\u2029":
+            self = self.replace(end, "\n")
+        return self.removesuffix("\n").split("\n") if self else []
 
     def title(self):
-        pairs = zip(' ' + self, self)
-        return ''.join(c.upper() if b.lower() == b.upper() else c.lower() for b, c in pairs)
+        pairs = zip(" " + self, self)
+        return "".join(c.upper() if b.lower() == b.upper() else c.lower() for b, c in pairs)
 
-    def encode(self, encoding='utf-8'):
+    def encode(self, encoding="utf-8"):
         text = _utf8(_plain(self))
-        if encoding.lower() in ('utf-8', 'utf8') or encoding == 'ascii' and text == self:
+        if encoding.lower() in ("utf-8", "utf8") or encoding == "ascii" and text == self:
             return _bytes(text)
-        _unsupported(f'encode({encoding!r})')
+        _unsupported(f"encode({encoding!r})")
 
 
-def _as_tuple(value): return value if isinstance(value, tuple) else (value,)
+def _as_tuple(value):
+    return value if isinstance(value, tuple) else (value,)
 
 
 # Formatting.
 
+
 def _format(rest, args, unnumbered, keywords):
-    result = ''
+    result = ""
     while True:
-        literal, brace, rest = rest.partition('{')
-        if '}' in literal.replace('}}', ''):
+        literal, brace, rest = rest.partition("{")
+        if "}" in literal.replace("}}", ""):
             raise ValueError("Single '}' encountered in format string")
-        result += literal.replace('}}', '}')
+        result += literal.replace("}}", "}")
         if not brace:
             return result
-        if rest.startswith('{'):
-            result, rest = result + '{', rest[1:]
+        if rest.startswith("{"):
+            result, rest = result + "{", rest[1:]
             continue
-        end = rest.index('}')
-        while rest[:end].count('{') > rest[:end].count('}'):
-            end = rest.index('}', end + 1)
-        field, _, spec = rest[:end].partition(':')
-        field, _, conversion = field.partition('!')
+        end = rest.index("}")
+        while rest[:end].count("{") > rest[:end].count("}"):
+            end = rest.index("}", end + 1)
+        field, _, spec = rest[:end].partition(":")
+        field, _, conversion = field.partition("!")
         value = _field_value(field, args, unnumbered, keywords)
         if conversion:
-            value = ({'r': repr, 's': str}.get(conversion) or _unsupported('!' + conversion))(value)
+            value = ({"r": repr, "s": str}.get(conversion) or _unsupported("!" + conversion))(value)
         result += format(value, spec and _format(spec, args, unnumbered, keywords))
-        rest = rest[end + 1:]
+        rest = rest[end + 1 :]
 
 
 def _field_value(field, args, unnumbered, keywords):
-    name, *path = field.replace('[', '.[').split('.')
+    name, *path = field.replace("[", ".[").split(".")
     if name:
         value = args[int(name)] if name.isdigit() else keywords[name]
     elif (value := next(unnumbered, unnumbered)) is unnumbered:
-        raise IndexError(f'Replacement index {len(args)} out of range for positional args tuple')
+        raise IndexError(f"Replacement index {len(args)} out of range for positional args tuple")
     for part in path:
         key = int(part[1:-1]) if part[1:-1].isdigit() else part[1:-1]
-        value = value[key] if part.startswith('[') else getattr(value, part)
+        value = value[key] if part.startswith("[") else getattr(value, part)
     return value
 
 
 def _percent_format(rest, operand):
-    result, values = '', list(_as_tuple(operand))
-    while '%' in rest:
-        literal, _, rest = rest.partition('%')
-        if rest.startswith('('):
-            key, _, rest = rest[1:].partition(')')
+    result, values = "", list(_as_tuple(operand))
+    while "%" in rest:
+        literal, _, rest = rest.partition("%")
+        if rest.startswith("("):
+            key, _, rest = rest[1:].partition(")")
             values = [operand[key]]
-        end = len(rest) - len(rest.lstrip('-+ #.0123456789'))
-        spec, kind, rest = rest[:end], rest[end:end + 1], rest[end + 1:]
+        end = len(rest) - len(rest.lstrip("-+ #.0123456789"))
+        spec, kind, rest = rest[:end], rest[end : end + 1], rest[end + 1 :]
         if not kind:
-            raise ValueError('incomplete format')
-        if kind != '%' and not values:
-            raise TypeError('not enough arguments for format string')
-        result += literal + ('%' if kind == '%' else _percent_field(values.pop(0), spec, kind))
-    if values and (isinstance(operand, (tuple, str)) or not hasattr(operand, '__getitem__')):
-        raise TypeError('not all arguments converted during string formatting')
+            raise ValueError("incomplete format")
+        if kind != "%" and not values:
+            raise TypeError("not enough arguments for format string")
+        result += literal + ("%" if kind == "%" else _percent_field(values.pop(0), spec, kind))
+    if values and (isinstance(operand, (tuple, str)) or not hasattr(operand, "__getitem__")):
+        raise TypeError("not all arguments converted during string formatting")
     return result + rest
 
 
 def _percent_field(value, spec, kind):
-    size = spec.lstrip('-+ #0')
-    flags = spec[:len(spec) - len(size)]
-    if kind in 'sr':
-        return format((str if kind == 's' else repr)(value), ('<' if '-' in flags else '>') + size)
-    if kind not in ('efg' if '.' in size else 'dioxXefg'):
-        _unsupported('%' + spec + kind)
-    if not isinstance(value, int if kind in 'oxX' else (int, float)):
-        raise TypeError(f'%{kind} format: a real number is required, not {type(value).__name__}')
-    sign = ('+' if '+' in flags else ' ' * (' ' in flags)) + '#' * ('#' in flags)
-    start = '<' + sign if '-' in flags else sign + '0' * ('0' in flags)
-    return format(int(value) if kind in 'di' else value, start + size + kind.replace('i', 'd'))
+    size = spec.lstrip("-+ #0")
+    flags = spec[: len(spec) - len(size)]
+    if kind in "sr":
+        return format((str if kind == "s" else repr)(value), ("<" if "-" in flags else ">") + size)
+    if kind not in ("efg" if "." in size else "dioxXefg"):
+        _unsupported("%" + spec + kind)
+    if not isinstance(value, int if kind in "oxX" else (int, float)):
+        raise TypeError(f"%{kind} format: a real number is required, not {type(value).__name__}")
+    sign = ("+" if "+" in flags else " " * (" " in flags)) + "#" * ("#" in flags)
+    start = "<" + sign if "-" in flags else sign + "0" * ("0" in flags)
+    return format(int(value) if kind in "di" else value, start + size + kind.replace("i", "d"))
 
 
 # The rarer forms of built-in functions and operators.
 
-def _dict_with_keywords(other=(), /, **keywords): return dict(other) | keywords
-def _map_several(function, *sources): return map(lambda args: function(*args), zip(*sources))
-def _union(*types): return _Union(type(None) if one is None else one for one in types)
+
+def _dict_with_keywords(other=(), /, **keywords):
+    return dict(other) | keywords
+
+
+def _map_several(function, *sources):
+    return map(lambda args: function(*args), zip(*sources))
+
+
+def _union(*types):
+    return _Union(type(None) if one is None else one for one in types)
 
 
 # `int | None`, for aliases and isinstance.
@@ -410,24 +622,25 @@ def _int_with_base(text, base):
     if not isinstance(text, str):
         raise TypeError("int() can't convert non-string with explicit base")
     if not 2 <= base <= 36:
-        _unsupported(f'int(…, {base})')
+        _unsupported(f"int(…, {base})")
     signed = text.strip().lower()
-    digits = signed[signed.startswith(('+', '-')):]
-    digits = digits.removeprefix({2: '0b', 8: '0o', 16: '0x'}.get(base, ''))
-    alphabet, result = '0123456789abcdefghijklmnopqrstuvwxyz'[:base], 0
-    if digits.strip(alphabet + '_') or '' in digits.split('_'):
-        raise ValueError(f'invalid literal for int() with base {base}: {text!r}')
-    for digit in digits.replace('_', ''):
+    digits = signed[signed.startswith(("+", "-")) :]
+    digits = digits.removeprefix({2: "0b", 8: "0o", 16: "0x"}.get(base, ""))
+    alphabet, result = "0123456789abcdefghijklmnopqrstuvwxyz"[:base], 0
+    if digits.strip(alphabet + "_") or "" in digits.split("_"):
+        raise ValueError(f"invalid literal for int() with base {base}: {text!r}")
+    for digit in digits.replace("_", ""):
         result = result * base + alphabet.find(digit)
-    return -result if signed[0] == '-' else result
+    return -result if signed[0] == "-" else result
 
 
 def _zip_strict(*sources, strict):
     def advance():
         items = tuple(item for source in sources if (item := next(source, source)) is not source)
         if 0 < len(items) < len(sources):
-            raise ValueError('zip() arguments have different lengths')
+            raise ValueError("zip() arguments have different lengths")
         return items
+
     sources = [iter(source) for source in sources]
     return iter(advance, ()) if strict else zip(*sources)
 
@@ -435,30 +648,34 @@ def _zip_strict(*sources, strict):
 def _reversed_instance(items):
     if isinstance(items, type):
         return reversed(list(items))
-    if hasattr(items, '__reversed__'):
+    if hasattr(items, "__reversed__"):
         return items.__reversed__()
     return (items[index] for index in reversed(range(len(items))))
 
 
 def _subscript_class(cls, index):
-    if hasattr(cls, '__class_getitem__'):
+    if hasattr(cls, "__class_getitem__"):
         return cls.__class_getitem__(index)
     if not issubclass(cls, (dict, frozenset, list, set, tuple, type)):
-        raise TypeError(f'type {cls.__name__!r} is not subscriptable')
+        raise TypeError(f"type {cls.__name__!r} is not subscriptable")
     return cls
 
 
 def _unbound(cls, name):
     def method(self, /, *args, **keywords):
         if not isinstance(self, cls):
-            raise TypeError(f'descriptor {name!r} needs a {cls.__name__!r} object')
+            raise TypeError(f"descriptor {name!r} needs a {cls.__name__!r} object")
         return getattr(_plain(self), name)(*args, **keywords)
+
     return method
 
 
 class _CallIterator:
-    def __init__(self, function, sentinel): self.function, self.sentinel = function, sentinel
-    def __iter__(self): return self
+    def __init__(self, function, sentinel):
+        self.function, self.sentinel = function, sentinel
+
+    def __iter__(self):
+        return self
 
     def __next__(self):
         if self.function is None or (item := self.function()) == self.sentinel:
@@ -468,7 +685,8 @@ class _CallIterator:
 
 
 class _IndexIterator:
-    def __init__(self, items): self.items, self.index = items, -1
+    def __init__(self, items):
+        self.items, self.index = items, -1
 
     def __next__(self):
         self.index += 1
@@ -496,6 +714,10 @@ class _Namespace(dict):
         self[name] = self.get(name, default)
         return self[name]
 
-    def __copy__(self): return dict(self)
-    def pop(self, *args): _unsupported('del __dict__[…]')
+    def __copy__(self):
+        return dict(self)
+
+    def pop(self, *args):
+        _unsupported("del __dict__[…]")
+
     __delitem__ = __ior__ = clear = popitem = pop

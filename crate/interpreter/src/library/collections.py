@@ -1,9 +1,10 @@
 # Counter, defaultdict, OrderedDict, deque and namedtuple.
 
+
 class defaultdict(dict):
     def __init__(self, factory=None, /, *args, **keywords):
         if factory is not None and not callable(factory):
-            raise TypeError('first argument must be callable or None')
+            raise TypeError("first argument must be callable or None")
         self.default_factory = factory
         super().__init__(*args, **keywords)
 
@@ -13,19 +14,25 @@ class defaultdict(dict):
         self[key] = value = self.default_factory()
         return value
 
-    def copy(self): return _clone(self)
-    def __or__(self, other): return type(self)(self.default_factory, _plain(self) | other)
+    def copy(self):
+        return _clone(self)
+
+    def __or__(self, other):
+        return type(self)(self.default_factory, _plain(self) | other)
 
     def __repr__(self):
         factory = self.default_factory
         if factory is not None and not isinstance(factory, type):
-            factory = '<function>'
-        return f'{type(self).__name__}({factory}, {_plain(self)})'
+            factory = "<function>"
+        return f"{type(self).__name__}({factory}, {_plain(self)})"
 
 
 class OrderedDict(dict):
-    def copy(self): return _clone(self)
-    def __repr__(self): return f"{type(self).__name__}({list(self.items()) or ''})"
+    def copy(self):
+        return _clone(self)
+
+    def __repr__(self):
+        return f"{type(self).__name__}({list(self.items()) or ''})"
 
     def __eq__(self, other):
         in_order = not isinstance(other, OrderedDict) or list(self) == list(other)
@@ -57,6 +64,7 @@ def _counter_operators(combine):
         self.clear()
         self.update(result)
         return self
+
     return operator, in_place
 
 
@@ -78,18 +86,37 @@ class Counter(dict):
         self._add(counts, -1)
 
     def most_common(self, n=None):
-        return sorted(self.items(), key=lambda item: item[1], reverse=True)[:n and max(n, 0)]
+        return sorted(self.items(), key=lambda item: item[1], reverse=True)[: n and max(n, 0)]
 
-    def elements(self): return (key for key, count in self.items() for _ in range(count))
-    def total(self): return sum(self.values())
-    def copy(self): return _clone(self)
-    def __missing__(self, key): return 0
-    def __delitem__(self, key): self.pop(key, None)
-    def __repr__(self): return f"{type(self).__name__}({dict(self.most_common()) or ''})"
-    def __pos__(self): return self + Counter()
-    def __neg__(self): return Counter() - self
-    def __le__(self, other): return not self - other
-    def __lt__(self, other): return self <= other and self != other
+    def elements(self):
+        return (key for key, count in self.items() for _ in range(count))
+
+    def total(self):
+        return sum(self.values())
+
+    def copy(self):
+        return _clone(self)
+
+    def __missing__(self, key):
+        return 0
+
+    def __delitem__(self, key):
+        self.pop(key, None)
+
+    def __repr__(self):
+        return f"{type(self).__name__}({dict(self.most_common()) or ''})"
+
+    def __pos__(self):
+        return self + Counter()
+
+    def __neg__(self):
+        return Counter() - self
+
+    def __le__(self, other):
+        return not self - other
+
+    def __lt__(self, other):
+        return self <= other and self != other
 
     def __eq__(self, other):
         return self <= other <= self if isinstance(other, Counter) else NotImplemented
@@ -106,7 +133,7 @@ class deque:
 
     def __init__(self, iterable=(), maxlen=None):
         if maxlen is not None and maxlen < 0:
-            raise ValueError('maxlen must be non-negative')
+            raise ValueError("maxlen must be non-negative")
         self._items, self.maxlen = [], maxlen
         self.extend(iterable)
 
@@ -130,7 +157,7 @@ class deque:
 
     def insert(self, index, item):
         if len(self) == self.maxlen:
-            raise IndexError('deque already at its maximum size')
+            raise IndexError("deque already at its maximum size")
         self._items.insert(index, item)
 
     def rotate(self, n=1):
@@ -139,14 +166,15 @@ class deque:
 
     def _pop(self, index):
         if not self._items:
-            raise IndexError('pop from an empty deque')
+            raise IndexError("pop from an empty deque")
         return self._items.pop(index)
 
     def __iter__(self):
         def checked(index):
             if len(self._items) != length:
-                raise RuntimeError('deque mutated during iteration')
+                raise RuntimeError("deque mutated during iteration")
             return self._items[index]
+
         length = len(self._items)
         return map(checked, range(length))
 
@@ -155,48 +183,85 @@ class deque:
         return self
 
     def __repr__(self):
-        limit = '' if self.maxlen is None else f', maxlen={self.maxlen}'
-        return f'{type(self).__name__}({self._items}{limit})'
+        limit = "" if self.maxlen is None else f", maxlen={self.maxlen}"
+        return f"{type(self).__name__}({self._items}{limit})"
 
-    def pop(self): return self._pop(-1)
-    def popleft(self): return self._pop(0)
-    def clear(self): self._items.clear()
-    def copy(self): return type(self)(self._items, self.maxlen)
-    def count(self, item): return self._items.count(item)
-    def index(self, *args): return self._items.index(*args)
-    def remove(self, item): self._items.remove(item)
-    def reverse(self): self._items.reverse()
-    def __len__(self): return len(self._items)
-    def __contains__(self, item): return item in self._items
-    def __getitem__(self, index): return self._items[+index]
-    def __setitem__(self, index, item): self._items[+index] = item
-    def __delitem__(self, index): del self._items[+index]
-    def __add__(self, other): return deque(self._items + other._items, self.maxlen)
-    def __eq__(self, other): return isinstance(other, deque) and self._items == other._items
-    def __class_getitem__(cls, item): return cls
+    def pop(self):
+        return self._pop(-1)
+
+    def popleft(self):
+        return self._pop(0)
+
+    def clear(self):
+        self._items.clear()
+
+    def copy(self):
+        return type(self)(self._items, self.maxlen)
+
+    def count(self, item):
+        return self._items.count(item)
+
+    def index(self, *args):
+        return self._items.index(*args)
+
+    def remove(self, item):
+        self._items.remove(item)
+
+    def reverse(self):
+        self._items.reverse()
+
+    def __len__(self):
+        return len(self._items)
+
+    def __contains__(self, item):
+        return item in self._items
+
+    def __getitem__(self, index):
+        return self._items[+index]
+
+    def __setitem__(self, index, item):
+        self._items[+index] = item
+
+    def __delitem__(self, index):
+        del self._items[+index]
+
+    def __add__(self, other):
+        return deque(self._items + other._items, self.maxlen)
+
+    def __eq__(self, other):
+        return isinstance(other, deque) and self._items == other._items
+
+    def __class_getitem__(cls, item):
+        return cls
+
     __copy__ = copy
 
 
 # The arguments of a generated constructor by name.
 def _by_name(cls, positional, names, args, keywords):
     if len(args) > len(positional):
-        raise TypeError(f'{cls.__name__}() takes at most {len(positional)} positional arguments')
+        raise TypeError(f"{cls.__name__}() takes at most {len(positional)} positional arguments")
     given = dict(zip(positional, args))
     for name in keywords:
         if name in given or name not in names:
-            raise TypeError(f'{cls.__name__}() got an unexpected keyword argument {name!r}')
+            raise TypeError(f"{cls.__name__}() got an unexpected keyword argument {name!r}")
         given[name] = keywords[name]
     return given
 
 
 def _missing(cls, name):
-    raise TypeError(f'{cls.__name__}() missing required argument: {name!r}')
+    raise TypeError(f"{cls.__name__}() missing required argument: {name!r}")
 
 
 class _Item:
-    def __init__(self, index): self.index = index
-    def __get__(self, instance, owner): return self if instance is None else instance[self.index]
-    def __set__(self, instance, value): raise AttributeError("can't set attribute")
+    def __init__(self, index):
+        self.index = index
+
+    def __get__(self, instance, owner):
+        return self if instance is None else instance[self.index]
+
+    def __set__(self, instance, value):
+        raise AttributeError("can't set attribute")
 
 
 class _NamedTuple(tuple):
@@ -208,13 +273,18 @@ class _NamedTuple(tuple):
         return _new(cls, args)
 
     @classmethod
-    def _make(cls, items): return cls(*items)
-    def _asdict(self): return dict(zip(self._fields, self))
-    def _replace(self, /, **changes): return type(self)(**self._asdict() | changes)
+    def _make(cls, items):
+        return cls(*items)
+
+    def _asdict(self):
+        return dict(zip(self._fields, self))
+
+    def _replace(self, /, **changes):
+        return type(self)(**self._asdict() | changes)
 
     def __repr__(self):
-        items = ', '.join(f'{name}={item!r}' for name, item in zip(self._fields, self))
-        return f'{type(self).__name__}({items})'
+        items = ", ".join(f"{name}={item!r}" for name, item in zip(self._fields, self))
+        return f"{type(self).__name__}({items})"
 
 
 def _name_items(cls, names, defaults):
@@ -227,9 +297,9 @@ def _name_items(cls, names, defaults):
 
 def namedtuple(typename, field_names, *, defaults=None):
     if isinstance(field_names, str):
-        field_names = field_names.replace(',', ' ').split()
+        field_names = field_names.replace(",", " ").split()
     names, defaults = list(field_names), list(defaults or ())
     if len(set(names)) < len(names):
-        raise ValueError('Encountered duplicate field name')
-    defaults = dict(zip(names[-len(defaults):], defaults))
+        raise ValueError("Encountered duplicate field name")
+    defaults = dict(zip(names[-len(defaults) :], defaults))
     return _name_items(type(typename, (_NamedTuple,), {}), names, defaults)

@@ -1,7 +1,8 @@
 # Shallow and deep copies. `_identity` is None for a value that cannot change.
 
+
 def copy(x):
-    return x.__copy__() if _identity(x) is not None and hasattr(x, '__copy__') else _clone(x)
+    return x.__copy__() if _identity(x) is not None and hasattr(x, "__copy__") else _clone(x)
 
 
 def deepcopy(x, memo=None):
@@ -10,7 +11,7 @@ def deepcopy(x, memo=None):
         return tuple([deepcopy(item, memo) for item in x]) if isinstance(x, tuple) else x
     if identity in memo:
         return memo[identity]
-    if hasattr(x, '__deepcopy__'):
+    if hasattr(x, "__deepcopy__"):
         return memo.setdefault(identity, x.__deepcopy__(memo))
     if isinstance(x, frozenset):
         return frozenset([deepcopy(item, memo) for item in x])

@@ -5,7 +5,8 @@ from collections import _by_name, _missing, _NamedTuple
 MISSING = object()
 
 
-class FrozenInstanceError(AttributeError): pass
+class FrozenInstanceError(AttributeError):
+    pass
 
 
 class Field:
@@ -17,7 +18,7 @@ def field(**options):
     result = Field()
     for name, value in options.items():
         if not hasattr(Field, name):
-            _unsupported(f'field({name}=…)')
+            _unsupported(f"field({name}=…)")
         setattr(result, name, value)
     return result
 
@@ -25,9 +26,9 @@ def field(**options):
 def _collect_fields(cls, kw_only):
     found = {}
     for base in reversed(cls.__mro__):
-        found |= getattr(base, '__dataclass_fields__', {})
-    for name, annotation in _attributes(cls).get('__annotations__', {}).items():
-        if 'ClassVar' in annotation:
+        found |= getattr(base, "__dataclass_fields__", {})
+    for name, annotation in _attributes(cls).get("__annotations__", {}).items():
+        if "ClassVar" in annotation:
             continue
         one = getattr(cls, name, MISSING)
         if not isinstance(one, Field):
@@ -37,7 +38,7 @@ def _collect_fields(cls, kw_only):
         else:
             setattr(cls, name, one.default)
         if isinstance(one.default, (list, dict, set)) or one.default.__hash__ is None:
-            raise ValueError(f'mutable default for field {name}: use default_factory')
+            raise ValueError(f"mutable default for field {name}: use default_factory")
         one.name, one.type = name, annotation
         one.kw_only = kw_only if one.kw_only is MISSING else one.kw_only
         found[name] = one
@@ -49,10 +50,10 @@ def _initializer(cls, own, frozen):
     positional = [one for one in own if one.init and not one.kw_only]
     optional = [not (one.default is MISSING is one.default_factory) for one in positional]
     if optional != sorted(optional):
-        raise TypeError('non-default argument follows default argument')
+        raise TypeError("non-default argument follows default argument")
     positional = tuple(one.name for one in positional)
-    cls.__match_args__ = _attributes(cls).get('__match_args__', positional)
-    store, has_post_init = _store if frozen else setattr, hasattr(cls, '__post_init__')
+    cls.__match_args__ = _attributes(cls).get("__match_args__", positional)
+    store, has_post_init = _store if frozen else setattr, hasattr(cls, "__post_init__")
 
     def __init__(self, /, *args, **keywords):
         given = _by_name(cls, positional, names, args, keywords)
@@ -65,6 +66,7 @@ def _initializer(cls, own, frozen):
                 _missing(cls, one.name)
         if has_post_init:
             self.__post_init__()
+
     return __init__
 
 
@@ -73,6 +75,7 @@ def _comparison(compare):
         if not isinstance(other, type(self)) or type(other) is not type(self):
             return NotImplemented
         return compare(_select(self, self._compared_), _select(other, self._compared_))
+
     return method
 
 
@@ -81,41 +84,63 @@ _lt, _le = _comparison(lambda a, b: a < b), _comparison(lambda a, b: a <= b)
 _gt, _ge = _comparison(lambda a, b: a > b), _comparison(lambda a, b: a >= b)
 
 
-def _hash(self): return hash(_select(self, self._compared_))
-def _refuse(self, name, value): raise FrozenInstanceError(f'cannot assign to field {name!r}')
+def _hash(self):
+    return hash(_select(self, self._compared_))
+
+
+def _refuse(self, name, value):
+    raise FrozenInstanceError(f"cannot assign to field {name!r}")
 
 
 def _repr(self):
-    items = [f'{one.name}={getattr(self, one.name)!r}' for one in fields(self) if one.repr]
+    items = [f"{one.name}={getattr(self, one.name)!r}" for one in fields(self) if one.repr]
     return f"{type(self).__name__}({', '.join(items)})"
 
 
-def dataclass(cls=None, /, *, init=True, repr=True, eq=True, order=False, unsafe_hash=False,
-              frozen=False, kw_only=False, slots=False):
+def dataclass(
+    cls=None,
+    /,
+    *,
+    init=True,
+    repr=True,
+    eq=True,
+    order=False,
+    unsafe_hash=False,
+    frozen=False,
+    kw_only=False,
+    slots=False,
+):
     def decorate(cls):
         cls.__dataclass_fields__ = _collect_fields(cls, kw_only)
         own, defined = fields(cls), _attributes(cls)
         if eq or unsafe_hash:
             cls._compared_ = tuple(one.name for one in own if one.compare)
-            if defined.get('__hash__') is None:
+            if defined.get("__hash__") is None:
                 cls.__hash__ = _hash if frozen or unsafe_hash else None
         for wanted, name, method in (
-            (init, '__init__', _initializer(cls, own, frozen)), (frozen, '__setattr__', _refuse),
-            (repr, '__repr__', _repr), (eq, '__eq__', _eq), (order, '__lt__', _lt),
-            (order, '__le__', _le), (order, '__gt__', _gt), (order, '__ge__', _ge),
+            (init, "__init__", _initializer(cls, own, frozen)),
+            (frozen, "__setattr__", _refuse),
+            (repr, "__repr__", _repr),
+            (eq, "__eq__", _eq),
+            (order, "__lt__", _lt),
+            (order, "__le__", _le),
+            (order, "__gt__", _gt),
+            (order, "__ge__", _ge),
         ):
             if wanted and name not in defined:
                 setattr(cls, name, method)
         return cls
+
     return decorate if cls is None else decorate(cls)
 
 
-def is_dataclass(obj): return hasattr(obj, '__dataclass_fields__')
+def is_dataclass(obj):
+    return hasattr(obj, "__dataclass_fields__")
 
 
 def fields(obj):
     if not is_dataclass(obj):
-        raise TypeError('must be called with a dataclass type or instance')
+        raise TypeError("must be called with a dataclass type or instance")
     return tuple(obj.__dataclass_fields__.values())
 
 
@@ -126,6 +151,7 @@ def replace(obj, /, **changes):
 
 def _convert(x, convert):
     from copy import deepcopy
+
     if is_dataclass(x):
         return convert(x)
     if isinstance(x, (list, tuple, dict)):
@@ -134,5 +160,9 @@ def _convert(x, convert):
     return deepcopy(x)
 
 
-def asdict(obj): return {one.name: _convert(getattr(obj, one.name), asdict) for one in fields(obj)}
-def astuple(obj): return tuple(_convert(getattr(obj, one.name), astuple) for one in fields(obj))
+def asdict(obj):
+    return {one.name: _convert(getattr(obj, one.name), asdict) for one in fields(obj)}
+
+
+def astuple(obj):
+    return tuple(_convert(getattr(obj, one.name), astuple) for one in fields(obj))

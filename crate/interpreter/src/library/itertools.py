@@ -1,20 +1,36 @@
 # The common parts of itertools. Like Python's, they compute an item only when it is asked for.
 
-_FOREVER = range(2 ** 62)  # No run has as many steps.
+_FOREVER = range(2**62)  # No run has as many steps.
 _END = object()
 
 
-def repeat(item, times=None): return (item for _ in (_FOREVER if times is None else range(times)))
-def count(start=0, step=1): return accumulate(repeat(step), initial=start)
-def starmap(function, items): return (function(*args) for args in items)
-def compress(data, selectors): return (item for item, keep in zip(data, selectors) if keep)
-def filterfalse(test, items): return (item for item in items if not (test or bool)(item))
+def repeat(item, times=None):
+    return (item for _ in (_FOREVER if times is None else range(times)))
+
+
+def count(start=0, step=1):
+    return accumulate(repeat(step), initial=start)
+
+
+def starmap(function, items):
+    return (function(*args) for args in items)
+
+
+def compress(data, selectors):
+    return (item for item, keep in zip(data, selectors) if keep)
+
+
+def filterfalse(test, items):
+    return (item for item in items if not (test or bool)(item))
 
 
 class chain:
-    def __new__(cls, *sources): return cls.from_iterable(sources)
+    def __new__(cls, *sources):
+        return cls.from_iterable(sources)
+
     @staticmethod
-    def from_iterable(sources): return (item for source in sources for item in source)
+    def from_iterable(sources):
+        return (item for source in sources for item in source)
 
 
 def cycle(items):
@@ -33,7 +49,7 @@ def islice(items, *ends):
     ends = slice(*ends)
     start, step = ends.start or 0, 1 if ends.step is None else ends.step
     if min(start, ends.stop or 0, step - 1) < 0:
-        raise ValueError('indices for islice() must not be negative')
+        raise ValueError("indices for islice() must not be negative")
     indices = _FOREVER if ends.stop is None else range(max(start, ends.stop))
     return (item for i, item in zip(indices, items) if i >= start and (i - start) % step == 0)
 
@@ -61,7 +77,9 @@ def zip_longest(*sources, fillvalue=None):
 
 
 def product(*sources, repeat=1):
-    def extend(rows, pool): return ((*row, item) for row in rows for item in pool)
+    def extend(rows, pool):
+        return ((*row, item) for row in rows for item in pool)
+
     rows = iter([()])
     for pool in [tuple(source) for source in sources] * repeat:
         rows = extend(rows, pool)
@@ -71,7 +89,7 @@ def product(*sources, repeat=1):
 # Selections of r items. `choices` gives the indices that may follow those in a row.
 def _selections(pool, r, choices):
     if r < 0:
-        raise ValueError('r must be non-negative')
+        raise ValueError("r must be non-negative")
     rows = [()]
     for _ in range(r):
         rows = ((*row, i) for row in rows for i in choices(row, len(pool)))
@@ -79,7 +97,9 @@ def _selections(pool, r, choices):
 
 
 def combinations(iterable, r):
-    def choices(row, n): return range(row[-1] + 1 if row else 0, n - r + len(row) + 1)
+    def choices(row, n):
+        return range(row[-1] + 1 if row else 0, n - r + len(row) + 1)
+
     return _selections(tuple(iterable), r, choices)
 
 
@@ -88,7 +108,9 @@ def combinations_with_replacement(iterable, r):
 
 
 def permutations(iterable, r=None):
-    def choices(row, n): return [i for i in range(n) if i not in row]
+    def choices(row, n):
+        return [i for i in range(n) if i not in row]
+
     pool = tuple(iterable)
     return _selections(pool, len(pool) if r is None else r, choices)
 
@@ -107,7 +129,8 @@ class groupby:
             pair, self._ahead = self._ahead, None
             return pair
 
-    def __iter__(self): return self
+    def __iter__(self):
+        return self
 
     def __next__(self):
         while self._group and self._take(self._group):

@@ -1,11 +1,28 @@
 # The common parts of operator.
 
-def add(a, b): return a + b
-def sub(a, b): return a - b
-def mul(a, b): return a * b
-def and_(a, b): return a & b
-def or_(a, b): return a | b
-def xor(a, b): return a ^ b
+
+def add(a, b):
+    return a + b
+
+
+def sub(a, b):
+    return a - b
+
+
+def mul(a, b):
+    return a * b
+
+
+def and_(a, b):
+    return a & b
+
+
+def or_(a, b):
+    return a | b
+
+
+def xor(a, b):
+    return a ^ b
 
 
 def _getter(get, keys):
@@ -13,10 +30,14 @@ def _getter(get, keys):
 
 
 def _follow(x, path):
-    for name in path.split('.'):
+    for name in path.split("."):
         x = getattr(x, name)
     return x
 
 
-def itemgetter(*keys): return _getter(lambda x, key: x[key], keys)
-def attrgetter(*paths): return _getter(_follow, paths)
+def itemgetter(*keys):
+    return _getter(lambda x, key: x[key], keys)
+
+
+def attrgetter(*paths):
+    return _getter(_follow, paths)

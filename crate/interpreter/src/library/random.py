@@ -4,16 +4,28 @@
 import math as _math
 
 
-def _state(seed): return None if seed is None else _random(hash(seed))
+def _state(seed):
+    return None if seed is None else _random(hash(seed))
 
 
 class Random:
-    def __init__(self, x=None): self.seed(x)
-    def seed(self, a=None): self._state = _state(a)
-    def random(self): return self._bits() / 9007199254740992
-    def uniform(self, a, b): return a + (b - a) * self.random()
-    def randint(self, a, b): return self.randrange(a, b + 1)
-    def expovariate(self, lambd=1.0): return -_math.log(1 - self.random()) / lambd
+    def __init__(self, x=None):
+        self.seed(x)
+
+    def seed(self, a=None):
+        self._state = _state(a)
+
+    def random(self):
+        return self._bits() / 9007199254740992
+
+    def uniform(self, a, b):
+        return a + (b - a) * self.random()
+
+    def randint(self, a, b):
+        return self.randrange(a, b + 1)
+
+    def expovariate(self, lambd=1.0):
+        return -_math.log(1 - self.random()) / lambd
 
     def _bits(self):
         if self._state is None:
@@ -29,7 +41,7 @@ class Random:
 
     def getrandbits(self, k):
         if k < 0:
-            raise ValueError('number of bits must be non-negative')
+            raise ValueError("number of bits must be non-negative")
         result = self._bits() >> 53 - k % 53
         for _ in range(k // 53):
             result = result << 53 | self._bits()
@@ -40,32 +52,33 @@ class Random:
             start, stop = 0, start
         count = -((start - stop) // step)
         if not isinstance(count, int):
-            raise TypeError('randrange() needs integers')
+            raise TypeError("randrange() needs integers")
         if count <= 0:
-            raise ValueError('empty range for randrange()')
+            raise ValueError("empty range for randrange()")
         return start + step * self._below(count)
 
     def choice(self, seq):
         if not len(seq):
-            raise IndexError('Cannot choose from an empty sequence')
+            raise IndexError("Cannot choose from an empty sequence")
         return seq[self._below(len(seq))]
 
     def choices(self, population, weights=None, *, k=1):
         from itertools import accumulate
+
         if weights is None:
             return [self.choice(population) for _ in range(k)]
         sums = list(accumulate(weights))
         if len(sums) != len(population) or sums[-1] <= 0:
-            raise ValueError('each item needs a weight, and their total must be positive')
+            raise ValueError("each item needs a weight, and their total must be positive")
         points = [self.random() * sums[-1] for _ in range(k)]
         return [population[sum(end <= point for end in sums[:-1])] for point in points]
 
     # A Fisher-Yates shuffle that stops after k items, and stores only the indices that have moved.
     def sample(self, population, k):
         if isinstance(population, (set, frozenset, dict)):
-            raise TypeError('Population must be a sequence. For dicts or sets, use sorted(d).')
+            raise TypeError("Population must be a sequence. For dicts or sets, use sorted(d).")
         if not 0 <= k <= len(population):
-            raise ValueError('Sample larger than population or is negative')
+            raise ValueError("Sample larger than population or is negative")
         moved, result = {}, []
         for i in range(k):
             j = i + self._below(len(population) - i)
@@ -84,7 +97,8 @@ class Random:
     normalvariate = gauss
 
 
-def seed(a=None): _seed(_state(a))
+def seed(a=None):
+    _seed(_state(a))
 
 
 _shared = Random()

@@ -1,15 +1,18 @@
 # The common parts of statistics.
 
 from collections import Counter as _Counter
-from math import _exact, fsum as _fsum, sqrt as _sqrt
+from math import _exact
+from math import fsum as _fsum
+from math import sqrt as _sqrt
 
 
-class StatisticsError(ValueError): pass
+class StatisticsError(ValueError):
+    pass
 
 
 def _points(data, least=1):
     if len(data := list(data)) < least:
-        raise StatisticsError(f'at least {least} data points are required')
+        raise StatisticsError(f"at least {least} data points are required")
     return data
 
 
@@ -41,11 +44,33 @@ def multimode(data):
     return [value for value, count in counts if count == counts[0][1]]
 
 
-def fmean(data): return _fsum(data := _points(data)) / len(data)
-def median_low(data): return sorted(data := _points(data))[(len(data) - 1) // 2]
-def median_high(data): return sorted(data := _points(data))[len(data) // 2]
-def mode(data): return multimode(_points(data))[0]
-def variance(data): return _variance(data, 1)
-def pvariance(data): return _variance(data, 0)
-def stdev(data): return _sqrt(variance(data))
-def pstdev(data): return _sqrt(pvariance(data))
+def fmean(data):
+    return _fsum(data := _points(data)) / len(data)
+
+
+def median_low(data):
+    return sorted(data := _points(data))[(len(data) - 1) // 2]
+
+
+def median_high(data):
+    return sorted(data := _points(data))[len(data) // 2]
+
+
+def mode(data):
+    return multimode(_points(data))[0]
+
+
+def variance(data):
+    return _variance(data, 1)
+
+
+def pvariance(data):
+    return _variance(data, 0)
+
+
+def stdev(data):
+    return _sqrt(variance(data))
+
+
+def pstdev(data):
+    return _sqrt(pvariance(data))

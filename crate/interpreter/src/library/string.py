@@ -1,11 +1,11 @@
 # The constants of string.
 
-ascii_lowercase = 'abcdefghijklmnopqrstuvwxyz'
+ascii_lowercase = "abcdefghijklmnopqrstuvwxyz"
 ascii_uppercase = ascii_lowercase.upper()
 ascii_letters = ascii_lowercase + ascii_uppercase
-digits = '0123456789'
+digits = "0123456789"
 octdigits = digits[:8]
-hexdigits = digits + 'abcdefABCDEF'
-punctuation = '!"#$%&\'()*+,-./:;<=>?@[\\]^_`{|}~'
-whitespace = ' \t\n\r\x0b\x0c'
+hexdigits = digits + "abcdefABCDEF"
+punctuation = "!\"#$%&'()*+,-./:;<=>?@[\\]^_`{|}~"
+whitespace = " \t\n\r\x0b\x0c"
 printable = digits + ascii_letters + punctuation + whitespace

@@ -1,14 +1,18 @@
 # Annotations are never evaluated. These names serve for imports, aliases and base classes.
 
-from collections import _name_items, _NamedTuple, Counter, namedtuple as _namedtuple
-from collections import defaultdict as DefaultDict, deque as Deque
+from collections import Counter, _name_items, _NamedTuple
+from collections import defaultdict as DefaultDict
+from collections import deque as Deque
+from collections import namedtuple as _namedtuple
 
 TYPE_CHECKING = False
 Dict, FrozenSet, List, Set, Tuple, Type = dict, frozenset, list, set, tuple, type
 
 
 class _Hint:
-    def __getitem__(self, parameters): return self
+    def __getitem__(self, parameters):
+        return self
+
     __or__ = __ror__ = __getitem__
 
 
@@ -16,28 +20,41 @@ Annotated = Any = Callable = ClassVar = Collection = Final = Hashable = Iterable
 Iterator = Literal = Mapping = NoReturn = Optional = Self = Sequence = TypeAlias = Union = Any
 
 
-def TypeVar(name, *constraints, **options): return Any
-def NewType(name, base): return lambda value: value
-def cast(hint, value): return value
-def final(definition): return definition
+def TypeVar(name, *constraints, **options):
+    return Any
+
+
+def NewType(name, base):
+    return lambda value: value
+
+
+def cast(hint, value):
+    return value
+
+
+def final(definition):
+    return definition
 
 
 class Generic:
-    def __class_getitem__(cls, parameters): return cls
+    def __class_getitem__(cls, parameters):
+        return cls
 
 
-class Protocol(Generic): pass
+class Protocol(Generic):
+    pass
 
 
 class TypedDict:
-    def __new__(cls, /, *args, **keywords): return dict(*args, **keywords)
+    def __new__(cls, /, *args, **keywords):
+        return dict(*args, **keywords)
 
 
 class NamedTuple(_NamedTuple):
     def __init_subclass__(cls):
-        if not hasattr(cls, '_fields'):
+        if not hasattr(cls, "_fields"):
             own = _attributes(cls)
-            names = list(own.get('__annotations__', ()))
+            names = list(own.get("__annotations__", ()))
             _name_items(cls, names, {name: own[name] for name in names if name in own})
 
     def __new__(cls, /, *args, **keywords):
