@@ -119,6 +119,23 @@ test('for a node without a decision the question is why it holds its value now',
   assert.equal(decisionRow(known, 0, 0), null, 'what a peer starts with has no past');
 });
 
+test('a question in a network names the payment, or is about all decisions', () => {
+  const question = (/** @type {string} */ text) => {
+    const known = load(text);
+    const row = decisionRow(known, 0, 0);
+    assert.ok(row !== null);
+    return plainText(questionOf(known, row));
+  };
+  assert.match(
+    question('v=1&alg=gossip&n=7&t=0&produce_count=1&until=3000000&then=om'),
+    /^Why does peer 0 decide version [AB] of payment 7_1\?$/,
+  );
+  assert.equal(
+    question('v=1&alg=lottery&n=8&t=0&topo=complete&produce_from=0&produce_count=1&blocks=20'),
+    'What leads to the decisions of peer 0?',
+  );
+});
+
 test('a question stays while something else is selected, and ends when nothing is', () => {
   const asked = [
     { type: 'select', target: { kind: 'node', id: 3 } },

@@ -28,7 +28,7 @@ test('the commander has an article in every case, a general has none', () => {
     'General 2 hat vom Befehlshaber Angriff gehört, sagt General 3 aber Rückzug.',
     'General 2 hat von General 1 Angriff gehört, sagt General 3 aber Rückzug.',
     'Ein Bote reitet vom Befehlshaber zu General 3 mit Angriff.',
-    'General 3 hört vom Befehlshaber Angriff.',
+    'General 3 hört Angriff vom Befehlshaber.',
   ]) {
     assert.ok(events.includes(sentence), sentence);
   }

@@ -64,7 +64,8 @@ function programPart({ scenario, goal }, { name, step, tasks, settings }, contro
 /** @param {LessonState} lesson @param {string} title @param {number} steps
  * @param {LessonControl} control */
 function head({ name, packed, step }, title, steps, control) {
-  const kicker = packed ? title : t('lesson-numbered', { lesson: LESSONS.indexOf(name) + 1 });
+  const lesson = LESSONS.indexOf(name) + 1;
+  const kicker = packed || lesson === 0 ? title : t('lesson-numbered', { lesson });
   const position = t('lesson-step', { step: step + 1, steps });
   return html`<header class="lesson-head">
     <p class="kicker">${kicker}</p>

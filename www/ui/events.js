@@ -124,7 +124,7 @@ function networkArguments(run, { kind, tick, node, message, type, about }, lette
 
 /** The arguments that every sentence about an event can use.
  * @param {Run} run @param {RunEvent} event */
-function argumentsOf(run, event) {
+export function argumentsOf(run, event) {
   const { trace, index } = run;
   const { row, kind, node, peer, message, held } = event;
   const { name } = nodeNamesOf(trace.header);

@@ -2,6 +2,7 @@
 // decision, and a button that ends it.
 
 import { html } from 'lit';
+import { argumentsOf, eventOf } from './events.js';
 import { nodeNamesOf } from './names.js';
 import { coloredText, markedValue, plainText } from './values.js';
 import { decisionRow, causalPastOf } from '../trace/causal-past.js';
@@ -15,13 +16,12 @@ import { capitalize, t } from '../i18n/index.js';
 const REPORTS_MAX = 8;
 
 /** @param {Run} run @param {number} row @returns {string} the question about a row */
-export function questionOf({ trace: { header, rows } }, row) {
-  return t(header.kinds[rows.kind[row]] === 'decide' ? 'why-decides' : 'why-holds', {
-    node: nodeNamesOf(header).name(rows.node[row]),
-    value: header.capabilities.commander
-      ? `{${header.values[rows.value[row]]}}`
-      : markedValue(header, valueName(header, rows.value[row])),
-  });
+export function questionOf(run, row) {
+  const event = eventOf(run, row);
+  const args = argumentsOf(run, event);
+  if (run.trace.header.capabilities.commander) args.value = `{${event.letter}}`;
+  if (event.kind !== 'decide') return t('why-holds', args);
+  return t(args.item === 'none' ? 'why-decides.no-item' : 'why-decides', args);
 }
 
 /** @param {Store} store @param {Run} run @param {number} row */

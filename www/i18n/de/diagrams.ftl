@@ -345,7 +345,7 @@ table-verdict-sum =
 table-agreed =
     Alle { $count } haben sich für Version { $version } entschieden, { $recorded ->
         [true] die Version des Clients
-       *[false] nicht die Version des Clients
+       *[false] nicht für die Version des Clients
     }{ $heldBy ->
         [nobody] . Kein Peer hatte diese Version vorher.
         [few] . Weniger Peers hatten diese Version vorher.

@@ -27,7 +27,7 @@ event-depart = { CAPITALIZE($message) } von { $node } ist unterwegs zu { $peer }
     .false-relay =
         { CAPITALIZE($node) } hat { INFLECT($source, "von") } { $held } gehört, sagt
         { INFLECT($peer, "dem") } aber { $value }.
-event-arrive = { CAPITALIZE($node) } hört { INFLECT($peer, "von") } { $content }.
+event-arrive = { CAPITALIZE($node) } hört { $content } { INFLECT($peer, "von") }.
     .relay = { CAPITALIZE($node) } hört { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
     .network = { CAPITALIZE($message) } von { $peer } kommt bei { $node } an.
 event-handle =
@@ -189,7 +189,7 @@ event-version =
         [none] einer Zahlung
        *[other] der Zahlung { $item }
     }
-event-block = Block { $height } von { $miner }
+event-block = Block { $height } (Miner: { $miner })
     .own = Block { $height }
     .unknown = einen Block
 event-payments =
@@ -218,6 +218,7 @@ events-find = Ereignis suchen
 
 why-title = Warum?
 why-decides = Warum entscheidet sich { $node } für { $value }?
+    .no-item = Was führt zu den Entscheidungen von { $node }?
 why-holds = Warum hält { $node } { $value }?
 why-close = Wieder alle Nachrichten zeigen
     .key = Esc

@@ -52,7 +52,7 @@ inspector-neighbours = Nachbarn
     .some =
         { $count ->
             [0] niemand
-           *[other] { $count }: { $names }
+           *[other] { $names } (insgesamt { $count })
         }
 inspector-decision = Entscheidung
     .round = Runde { $round }
@@ -192,7 +192,7 @@ inspector-votes =
         Wert halten.
 inspector-received = Zuletzt gehört
     .phase = { inspector-all-messages } aus Runde { $round }, Phase { $phase }
-    .neighbours = die letzte Nachricht von { $all } Nachbarn
+    .neighbours = jeweils die letzte Nachricht von { $all } Nachbarn
 inspector-reports = Gehört über jeden Peer
     .help =
         Die Zahlen sagen, wie viele Nachrichten einen Wert nennen. Für jeden Peer zählt der

@@ -277,4 +277,4 @@ ending-network =
     .double-spend = Aber die Kette enthält beide Versionen von { event-payments }.
     .merchant =
         Der Händler hat die Ware geliefert, aber die Kette enthält die andere Version der Zahlung.
-        Der Händler verliert Ware für { $count }.
+        Der Händler verliert Ware im Wert von { $count }.

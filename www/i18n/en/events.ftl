@@ -215,6 +215,7 @@ events-find = Find an event
 
 why-title = Why?
 why-decides = Why does { $node } decide { $value }?
+    .no-item = What leads to the decisions of { $node }?
 why-holds = Why does { $node } hold { $value }?
 why-close = Show all messages again
     .key = Esc

@@ -56,7 +56,7 @@ inspector-neighbours = Neighbours
     .some =
         { $count ->
             [0] nobody
-           *[other] { $count }: { $names }
+           *[other] { $names } ({ $count } in all)
         }
 inspector-decision = Decision
     .round = round { $round }

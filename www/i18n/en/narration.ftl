@@ -282,4 +282,4 @@ ending-network =
     .double-spend = But the chain contains both versions of { event-payments }.
     .merchant =
         The merchant delivered the goods, but the chain contains the other version of the payment.
-        The merchant loses goods for { $count }.
+        The merchant loses goods worth { $count }.
