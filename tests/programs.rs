@@ -150,7 +150,7 @@ fn the_search_breaks_programs_with_a_mistake() {
     }
 }
 
-/// Lamport, Shostak and Pease: three generals cannot cope with a traitor, unless they sign their
+/// Lamport, Shostak and Pease: three generals cannot tolerate a traitor, unless they sign their
 /// messages. Here each traitor in turn tries everything that it can send. Seed row 17.
 #[test]
 fn three_generals_who_sign_agree_whatever_a_traitor_sends() {

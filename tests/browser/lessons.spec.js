@@ -56,7 +56,7 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await expect(lesson.locator('output')).toHaveText('4');
   await expect(lesson.locator('[data-figure=faulty]')).toContainText(/General \d/);
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('Four generals cope with one traitor');
+  await expect(outcomeOf(page)).toContainText('Four generals tolerate one traitor');
   await lesson.locator('[data-step=n-less]').click();
   await expect(outcomeOf(page)).toContainText('Not yet');
 

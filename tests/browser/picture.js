@@ -10,7 +10,7 @@ import { chromium } from '@playwright/test';
 import config from './playwright.config.js';
 import { serve } from './site.js';
 
-/** Four generals cope with one traitor. */
+/** Four generals tolerate one traitor. */
 const RUN = 'v=1&alg=om&n=4&bad=3&order=a&messengers=each&adv=flip';
 const FRAMES = 50;
 const FRAME_CS = 12;

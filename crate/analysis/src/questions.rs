@@ -307,7 +307,7 @@ mod tests {
         assert_eq!(ask("unbreakable with n=2", THREE), "no");
         let seven = answer("smallest n where unbreakable with t=2", THREE).expect("a question");
         assert_eq!(seven.answer, "7");
-        let six = seven.scenario.expect("lies that six do not cope with");
+        let six = seven.scenario.expect("lies that six do not tolerate");
         assert_eq!(ask("validity", &six), "violated");
         let shown = answer("unbreakable", THREE).expect("generals").scenario.expect("a lie");
         assert_eq!(ask("validity", &shown), "violated");

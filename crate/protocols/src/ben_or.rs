@@ -3,7 +3,7 @@
 //! A round has two phases. Phase 1: send your value, wait for n - f messages, and propose the value
 //! that enough of them have, or none. Phase 2: send your proposal and wait for n - f messages. If
 //! enough of them propose the same value, adopt it; if many do, decide it; if too few do, toss a
-//! coin. Protocol B copes with f traitors if n > 5f, protocol A with f crashes if n > 2f. The
+//! coin. Protocol B tolerates f traitors if n > 5f, protocol A with f crashes if n > 2f. The
 //! notebook's cell is a third mode with fixed thresholds.
 //!
 //! A decision is valid if it is the value that all loyal peers start with, if they start with one.

@@ -2,7 +2,7 @@
 //! the same list of values (Pease, Shostak, Lamport, "Reaching Agreement in the Presence of
 //! Faults", JACM 1980, section 2).
 //!
-//! Round 1: each peer tells all others its value. Round 2, to cope with one faulty peer: each
+//! Round 1: each peer tells all others its value. Round 2, to tolerate one faulty peer: each
 //! passes on every value that it heard. Then a peer takes, for every other peer, the value that
 //! most reports name, and decides the most common value of this list. A tie is the default, value
 //! a, and so is a peer that nobody heard.

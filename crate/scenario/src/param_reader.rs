@@ -150,7 +150,7 @@ impl ParamReader<'_> {
     }
 
     /// How many participants. If the number is missing or wrong, the rest of the scenario is read
-    /// with four, the fewest that can cope with a traitor.
+    /// with four, the fewest that can tolerate a traitor.
     pub fn participants(&mut self) -> u32 {
         if let Some(n) = self.optional_int("n") {
             return n as u32;

@@ -30,7 +30,7 @@ about-om = { core-algorithms.om }
         longest [path:paths] back to the order. The last majority is its decision. A [tie] means
         retreat. OM gives each general one vote, however often a message is passed on.
     .step-count = The other rule is [flat:counting every message] as a vote. It needs far more
-        generals to cope with the same number of traitors.
+        generals to tolerate the same number of traitors.
 
 about-majority = { core-algorithms.majority }
     .summary = Every peer tells all others which value it holds. Then it takes the value that most
@@ -88,7 +88,7 @@ about-benor = { core-algorithms.benor }
         this value. This takes one round.
     .guarantee-3 = [termination:Termination]: Every honest peer decides. This happens with
         probability 1. Chance decides how many rounds it takes.
-    .assumption-1 = Protocol B copes with f peers that lie, if n > 5f. Protocol A copes with f peers
+    .assumption-1 = Protocol B tolerates f peers that lie, if n > 5f. Protocol A tolerates f peers
         that crash, if n > 2f.
     .assumption-2 = Every message arrives at some time. It may take as long as it likes.
     .step-report = Phase 1. Each peer sends its value to all and waits for n − f values. If more

@@ -236,7 +236,7 @@ core-help =
     .om-pick = Which generals are traitors if only their number is given: the last ones, or random
         ones.
     .pick = Which peers are faulty if only their number is given: the last ones, or random ones.
-    .m = How many times a message is passed on. OM(m) copes with m traitors.
+    .m = How many times a message is passed on. OM(m) tolerates m traitors.
     .receipts = How many receipts follow the order, if there are two generals. Each one confirms the
         message before it.
     .order = What the commander orders: attack, retreat, or one of them at random.
@@ -247,11 +247,11 @@ core-help =
         are random.
     .share_pm = How likely each value is at the start, in thousandths, beginning with a. Without
         them, all are equally likely.
-    .mode = Which version of the algorithm runs: b copes with lies, a copes with crashes, seed is
+    .mode = Which version of the algorithm runs: b tolerates lies, a tolerates crashes, seed is
         the one of the course.
-    .consistency-f = How many faulty peers the algorithm copes with. With 1, the peers also pass on
+    .consistency-f = How many faulty peers the algorithm tolerates. With 1, the peers also pass on
         the values that they heard.
-    .f = How many faulty peers the algorithm is built to cope with. Each peer waits for n - f
+    .f = How many faulty peers the algorithm is built to tolerate. Each peer waits for n - f
         messages.
     .coin = Whether each peer tosses its own coin, or all peers see the same coin.
     .om-rule = How generals decide: by OM(m), or by counting every message as a vote.
@@ -372,7 +372,7 @@ core-help =
     .then_adv = What faulty peers do while this algorithm runs.
     .then_m = How many times a message is passed on. Without it, as many times as there are faulty
         peers.
-    .then_f = How many faulty peers the algorithm is built to cope with. Without it, as many as
+    .then_f = How many faulty peers the algorithm is built to tolerate. Without it, as many as
         there are.
     .then_rounds = After this round the algorithm ends, even without a decision.
     .seed = The seed of all random numbers. The same seed gives the same run.
@@ -398,7 +398,7 @@ core-help =
         distant peers. A peer with one messenger waits for its return before it sends again.
     .program-timeout = At this tick all peers stop waiting. Messages that are still on their way are
         lost.
-    .program-f = How many faulty peers the program should cope with. The program reads it as me.f.
+    .program-f = How many faulty peers the program should tolerate. The program reads it as me.f.
 
 core-units =
     .generals = generals

@@ -14,7 +14,7 @@ card-seven-two = Seven generals, two traitors: every message counts
     .text = The commander is loyal and orders attack. Every message counts as a vote, also every
         repeated lie. So the loyal generals retreat.
 card-four-one = Four generals, one traitor
-    .text = Four generals are the fewest that can cope with one traitor. Each loyal general hears
+    .text = Four generals are the fewest that can tolerate one traitor. Each loyal general hears
         two true messages and one lie.
 card-three-one = Three generals, one traitor
     .text = Three generals are too few. General 1 hears “attack” once and “retreat” once. It cannot
@@ -26,10 +26,10 @@ card-split-commander = The commander is the traitor
     .text = The commander is the traitor. It orders some generals to attack and others to retreat.
         The loyal generals tell each other what they heard, and all decide the same.
 card-three-m = 3m generals: one too few
-    .text = Six generals are too few to cope with two traitors. The loyal generals do not decide the
+    .text = Six generals are too few to tolerate two traitors. The loyal generals do not decide the
         same.
 card-three-m-plus-one = 3m + 1 generals: just enough
-    .text = Seven generals cope with two traitors. All loyal generals decide the same, whatever the
+    .text = Seven generals tolerate two traitors. All loyal generals decide the same, whatever the
         traitors say.
 card-notebook-4-2 = The notebook: four generals, two traitors
     .text = Two of four generals are traitors. The order is to attack. After 15 messages the loyal

@@ -32,7 +32,7 @@ pub struct ProgramConfig {
     pub text: String,
     /// What was read from it.
     pub(super) program: Arc<Program>,
-    /// How many faulty nodes the program is told to cope with.
+    /// How many faulty nodes the program is told to tolerate.
     pub f: u32,
     /// The most rounds whose end nodes are told.
     pub rounds: Round,

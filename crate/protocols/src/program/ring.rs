@@ -3,7 +3,7 @@
 //!
 //! Two copies of three nodes stand in a ring. Each has the neighbours that it would have among
 //! three. So two neighbours see what they would see if the third node were faulty, and a program
-//! that copes with one faulty node must keep its promise to every such pair.
+//! that tolerates one faulty node must keep its promise to every such pair.
 
 use crate::protocol::Scenario;
 use crate::protocol::report::{Pair, Verdict};
