@@ -70,3 +70,12 @@ fn the_programs_of_the_guide_run_with_its_command() {
         assert!(printed(&folder, command).contains("digest"));
     }
 }
+
+#[test]
+fn the_guide_to_the_checker_prints_its_counterexample() {
+    let (guide, folder) = (include_str!("../docs/check.md"), Folder::new("check"));
+    fs::write(folder.file("minimum.py"), blocks(guide, &["python"])[0].1).expect("a folder");
+    let commands = blocks(guide, &["sh"]);
+    assert_eq!(printed(&folder, commands[0].1), blocks(guide, &["text"])[0].1);
+    assert!(printed(&folder, commands[1].1).contains("no proof"));
+}

@@ -23,6 +23,18 @@ def outputs_of(scene):
     return [call.args[0] for call in display.call_args_list]
 
 
+class Check(unittest.TestCase):
+    def test_a_counterexample_is_a_result_and_replays(self):
+        text = "# bivouac: n=3 faults=crash timing=sync\ndef start(me): me.decide('a')"
+        scenario = bivouac.program(text)
+        found = bivouac.check(scenario, problem="consensus")
+        self.assertEqual((found["property"], found["model"]["n"]), ("validity", 3))
+        self.assertEqual(bivouac.run(found["scenario"]).report["violation"], found["violation"])
+        self.assertEqual(bivouac.check(scenario, 50, problem="agreement")["result"], "not_found")
+        with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
+            bivouac.check(scenario)
+
+
 class ThePackage(unittest.TestCase):
     def test_a_sweep_is_the_commands_table(self):
         words = ["sweep", SPLIT, "--vary", "t=0.1.2", "--seeds", "20", "--format", "csv"]

@@ -16,6 +16,7 @@ const GROUPS = {
   algorithm: 'The algorithm',
   generals: 'The nodes',
   network: 'The network',
+  model: 'The fault model',
   run: 'The run',
   text: 'The text itself',
 };

@@ -54,7 +54,9 @@ test('the drawer has a field for everything that a scenario can say, in a group 
       }),
     );
     const all = description.params.filter(
-      (/** @type {any} */ { algorithms, kind }) =>
+      (/** @type {any} */ { algorithms, kind, group }) =>
+        // The fault model is for the checker.
+        group !== 'model' &&
         (algorithms.length === 0 || algorithms.includes(name)) &&
         !(kind.type === 'choice' && kind.values.length < 2),
     );

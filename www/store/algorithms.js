@@ -80,7 +80,8 @@ export function settingsOf({ algorithms, params }, algorithm, value, hideTraitor
     kind.type === 'choice' && kind.values.length < 2;
   const hidden = hideTraitors ? [...HIDDEN, ...REVEALING] : HIDDEN;
   const shown = own.filter(
-    (param) => !hidden.includes(param.key) && !single(param) && matters(param),
+    (param) =>
+      param.group !== 'model' && !hidden.includes(param.key) && !single(param) && matters(param),
   );
   const first = algorithms.find(({ name }) => name === algorithm)?.settings ?? [];
   const graph = shown.filter(({ needs }) => needs.some(([key]) => key === 'topo'));

@@ -3,6 +3,7 @@
 
 use crate::output::{file_error, invalid_input};
 use crate::sentences;
+use bivouac::scenario::model::with_first_line;
 use bivouac::scenario::{Allowed, Reason, SCENARIO, escape};
 use bivouac::{InputError, Notice, Preview, Scenario};
 use std::borrow::Cow;
@@ -34,6 +35,29 @@ impl Input {
     /// The program cannot be read, or another file is named.
     pub(crate) fn text(&self) -> io::Result<String> {
         text_of(self.words.iter().map(String::as_str))
+    }
+
+    /// The same settings with each program in turn, and its file. Without a program, only this.
+    pub(crate) fn each_program(&self) -> Vec<(Option<&str>, Self)> {
+        let (files, settings): (Vec<_>, Vec<_>) = self.words.iter().partition(|it| is_program(it));
+        let with = |file| Self { words: settings.iter().copied().chain(file).cloned().collect() };
+        if files.is_empty() {
+            return vec![(None, with(None))];
+        }
+        files.into_iter().map(|file| (Some(file.as_str()), with(Some(file)))).collect()
+    }
+
+    /// The arguments that run a scenario, for a shell.
+    pub(crate) fn replay(&self, scenario: &str) -> String {
+        if !self.words.iter().any(|word| is_program(word)) {
+            return format!("'{scenario}'");
+        }
+        // A scenario omits defaults. One that was given must still win over the first line.
+        let omitted = |word: &&String| {
+            let is_setting = !is_program(word) && !word.contains('&') && key(word) != "t";
+            is_setting && !has(scenario, key(word))
+        };
+        self.words.iter().filter(omitted).fold(self.display(scenario), |all, word| all + " " + word)
     }
 
     /// The same for a line of a list.
@@ -90,6 +114,9 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     let named = text.split('&').find_map(|pair| pair.strip_prefix("alg="));
     let mut algorithms = bivouac::describe().algorithms.into_iter();
     let follows = algorithms.any(|it| Some(it.name) == named && !it.capabilities.editable);
+    if !follows {
+        text = with_first_line(&text, &program);
+    }
     for default in [if follows { "then=program" } else { "alg=program" }, "n=4"] {
         if !has(&text, key(default)) {
             text = format!("{text}&{default}");

@@ -2,6 +2,7 @@
 //! numbers.
 
 mod cells;
+mod check;
 mod describe;
 mod input;
 mod output;
@@ -38,6 +39,9 @@ enum Command {
     /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]
     Run(run::Arguments),
+    /// Search the runs that a fault model allows for one that violates a property.
+    #[command(after_help = check::EXIT_CODES)]
+    Check(check::Arguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
     Sweep(sweep::Arguments),
     /// Put the shards of a sweep together.
@@ -52,6 +56,7 @@ fn main() -> ExitCode {
     let result =
         match Arguments::parse_from(input::with_options_as_settings(std::env::args_os())).command {
             Command::Run(arguments) => run::run(&arguments),
+            Command::Check(arguments) => check::check(&arguments),
             Command::Sweep(arguments) => sweep::sweep(&arguments),
             Command::Merge(arguments) => shard::merge(&arguments),
             Command::Search(arguments) => search::search(&arguments),

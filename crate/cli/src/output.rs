@@ -9,6 +9,8 @@ use std::process;
 
 /// The exit code if the program of a run fails.
 pub(crate) const EXIT_PROGRAM: u8 = 1;
+/// The exit code if a check finds a violation.
+pub(crate) const EXIT_VIOLATED: u8 = 1;
 /// The exit code if a scenario is not valid.
 pub(crate) const EXIT_INPUT: u8 = 2;
 /// The exit code if a run would have too many messages.

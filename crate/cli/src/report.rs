@@ -1,6 +1,6 @@
 //! Prints a run: its result as text for people, or its trace as CSV.
 
-use crate::sentences::visible;
+use crate::sentences::{self, visible};
 use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
 use bivouac::{Answer, Generals, NodeReport, Preview, Printed, Report, Run, Value, Verdict};
 use std::io::{self, Write};
@@ -24,6 +24,10 @@ pub(crate) fn text(
     for one in report.interventions.iter().filter(|one| one.missed.is_none()) {
         let (row, tick) = (one.row.unwrap_or(0), one.tick.unwrap_or(0));
         writeln!(out, "{} done at tick {tick}, row {row}", one.text)?;
+    }
+    if let Some(violation) = &report.violation {
+        let (property, how) = (sentences::property(violation), sentences::violation(violation));
+        writeln!(out, "{property} is violated. {}", visible(&how))?;
     }
     writeln!(out, "ends at tick {}, digest {}", report.ticks, report.digest)
 }

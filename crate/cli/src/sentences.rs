@@ -1,7 +1,7 @@
 //! The English sentence for each code of the core. The page uses the same file.
 
 use bivouac::scenario::params::Param;
-use bivouac::{FaultReport, InputError, Notice, RunFault};
+use bivouac::{FaultReport, InputError, Notice, RunFault, Tick, Violation};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource};
 use serde::Serialize;
@@ -32,6 +32,38 @@ pub(crate) fn error(error: &InputError) -> String {
 /// Where and when a program failed, and why.
 pub(crate) fn fault(fault: &RunFault) -> String {
     format!("node {}, tick {}: {}", fault.node, fault.t, visible(&error(&fault.error)))
+}
+
+/// The name of the property that is violated.
+pub(crate) fn property(violation: &Violation) -> String {
+    violation.name.clone().unwrap_or_else(|| sentence("property", "property", violation))
+}
+
+/// How a property is violated.
+pub(crate) fn violation(violation: &Violation) -> String {
+    let Violation { name, nodes, entries, fault, .. } = violation;
+    let property = json!(violation.property);
+    let code = match property.as_str().expect("a property is a word") {
+        "termination" if name.is_some() => "eventually",
+        "validity" if !entries.is_empty() => "unrequested",
+        code => code,
+    };
+    let given = json!({
+        "ms": milliseconds(violation.t),
+        "name": name,
+        "nodes": nodes,
+        "first": nodes.first(),
+        "last": nodes.last(),
+        "earlier": entries.first(),
+        "entry": entries.last(),
+        "error": fault.as_ref().map(|fault| error(&fault.error)),
+    });
+    filled("violation", code, &given)
+}
+
+/// Ticks as milliseconds.
+pub(crate) fn milliseconds(ticks: Tick) -> String {
+    (ticks as f64 / 1e3).to_string()
 }
 
 /// A text of a program without control characters, which a terminal would obey.

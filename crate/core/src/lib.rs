@@ -15,7 +15,7 @@ mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use bivouac_analysis::{map, search, sweep};
+pub use bivouac_analysis::{check, map, search, sweep};
 pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
 pub use bivouac_protocols::protocol::analyses::{
     Count, Forecast, HeardCounts, Level, LineMoment, LoyalDecisions, PathMessage, PathMessages,
@@ -28,6 +28,7 @@ pub use bivouac_protocols::protocol::report::{
     Printed, Report, RunFault, Verdict,
 };
 pub use bivouac_protocols::protocol::run::{Progress, Run};
+pub use bivouac_protocols::protocol::violation::{PropertyKind, Violation};
 pub use bivouac_protocols::protocol::{
     Algorithm, AlgorithmStep, Analyses, Capabilities, Scenario, Speed, ValidDecision,
 };

@@ -56,6 +56,8 @@ fn results(text: &mut Vec<String>) {
     declare!(
         text,
         protocol::report::Report,
+        protocol::violation::Violation,
+        protocol::violation::PropertyKind,
         protocol::report::Counts,
         protocol::report::Verdict,
         protocol::report::NodeReport,

@@ -374,6 +374,14 @@ impl Program {
         self.top_level(name).is_some()
     }
 
+    /// The names of the functions whose `def` is not indented.
+    pub fn function_names(&self) -> impl Iterator<Item = &str> {
+        self.functions[0].body.iter().filter_map(|statement| match statement.kind {
+            StatementKind::FunctionDef(_, number) => Some(&*self.functions[number].name),
+            _ => None,
+        })
+    }
+
     /// The number of the first function of this name whose `def` is not indented.
     pub(crate) fn top_level(&self, name: &str) -> Option<usize> {
         self.functions[0].body.iter().find_map(|statement| match statement.kind {

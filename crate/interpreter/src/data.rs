@@ -43,6 +43,48 @@ impl Data {
         if let Self::Text(text) = self { text.clone() } else { self.to_string() }
     }
 
+    /// Whether Python takes it as true. Every instance counts as true.
+    pub fn is_true(&self) -> bool {
+        match self {
+            Self::None | Self::Bool(false) | Self::Int(0) | Self::Float(0.0) => false,
+            Self::Text(text) => !text.is_empty(),
+            Self::List(items) | Self::Tuple(items) | Self::Set(items) => !items.is_empty(),
+            Self::Dict(pairs) => !pairs.is_empty(),
+            _ => true,
+        }
+    }
+
+    /// Whether it passes a test, or any value within it does.
+    pub fn any(&self, test: &dyn Fn(&Self) -> bool) -> bool {
+        let in_list = |items: &[Self]| items.iter().any(|item| item.any(test));
+        let in_fields = |fields: &[(String, Self)]| fields.iter().any(|(_, data)| data.any(test));
+        test(self)
+            || match self {
+                Self::List(items) | Self::Tuple(items) | Self::Set(items) => in_list(items),
+                Self::Dict(pairs) => {
+                    pairs.iter().any(|(key, value)| key.any(test) || value.any(test))
+                }
+                Self::Record(_, fields) => in_fields(fields),
+                Self::Instance(_, state) => in_list(&state.values) || in_fields(&state.named),
+                _ => false,
+            }
+    }
+
+    /// The values directly within it, without the keys of a dictionary.
+    pub fn parts_mut(&mut self) -> Vec<&mut Self> {
+        match self {
+            Self::List(items) | Self::Tuple(items) | Self::Set(items) => items.iter_mut().collect(),
+            Self::Dict(pairs) => pairs.iter_mut().map(|(_, value)| value).collect(),
+            Self::Record(_, fields) => fields.iter_mut().map(|(_, data)| data).collect(),
+            Self::Instance(_, state) => state
+                .values
+                .iter_mut()
+                .chain(state.named.iter_mut().map(|(_, data)| data))
+                .collect(),
+            _ => Vec::new(),
+        }
+    }
+
     /// About how much memory it takes. The number is the same on every machine.
     pub fn bytes(&self) -> u64 {
         48 + match self {

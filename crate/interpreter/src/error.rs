@@ -309,6 +309,13 @@ pub enum Problem {
         /// The handlers.
         known: String,
     },
+    /// The fault model forbids something.
+    NeedsModel {
+        /// What the program uses.
+        feature: &'static str,
+        /// The setting that allows it.
+        needs: &'static str,
+    },
     /// The function `show` calls a method of the node.
     ShowActs {
         /// The method.

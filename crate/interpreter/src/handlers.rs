@@ -1,7 +1,7 @@
 //! Checks the handlers of a program: the functions that its host calls. A program may leave out
 //! each of them, so one with a wrong name or in a wrong location would never run, without any error.
 
-use crate::ast::{Definition, Function, ParameterKind, Program};
+use crate::ast::{Definition, Function, ParameterKind, Program, StatementKind};
 use crate::error::{Error, Problem};
 use crate::resolver::nearest;
 
@@ -81,6 +81,10 @@ impl Program {
         let rare = rare.iter().filter(|(name, _)| !self.defines(name));
         if let Some(nearest) = nearest(name, missing.clone().chain(rare).map(|(name, _)| *name)) {
             return Some(Problem::SimilarHandler { name: name.to_string(), nearest });
+        }
+        // A function that ends with a result is a helper, because handlers have none.
+        if let StatementKind::Return(Some(_)) = function.body.last()?.kind {
+            return None;
         }
         let first = &*function.parameters.first()?.name;
         let looks_like = |one: &Handler| accepts(function, one) && one.1.first() == Some(&first);

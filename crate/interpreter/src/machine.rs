@@ -333,6 +333,26 @@ impl Machine {
         function.body.first().map_or(Location::default(), |first| first.location)
     }
 
+    /// An independent copy. From its first call on, its memory counts until [`Self::release`].
+    #[must_use]
+    pub fn copy(&self, budget: Budget) -> Self {
+        let (program, heap) = (self.program.clone(), self.heap.clone());
+        Self { program, heap, budget, counted: 0, lines: None, ..*self }
+    }
+
+    /// Stops the program and frees its memory.
+    pub fn release(self) {
+        self.budget.free(self.counted);
+    }
+
+    /// A record with all fields of the node that can be copied.
+    pub fn snapshot(&mut self) -> Data {
+        let Object::Record(_, fields) = self.heap.get(self.me) else { return Data::None };
+        let names: Vec<String> = fields.iter().map(|(name, _)| name.to_string()).collect();
+        let field = |name: String| self.field(&name).map(|data| (name, data));
+        Data::Record("node", names.into_iter().filter_map(field).collect())
+    }
+
     /// A field of the node.
     pub fn field(&mut self, name: &str) -> Option<Data> {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return None };

@@ -109,6 +109,13 @@ impl Protocol for BenOr {
         keeps_unanimous_input(scenario, decisions, inputs.map(|(&input, _)| input))
     }
 
+    fn default_model(&self, scenario: &Scenario) -> &'static [(&'static str, &'static str)] {
+        match scenario.config::<BenOrConfig>().mode {
+            Mode::A => &[("faults", "crash"), ("timing", "async")],
+            Mode::B | Mode::Seed => &[("faults", "byzantine"), ("timing", "async")],
+        }
+    }
+
     fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
         let ben_or: &BenOrConfig = scenario.config();
         let (n, f) = (u64::from(scenario.n), u64::from(ben_or.f));

@@ -22,6 +22,7 @@ use crate::protocol::cost::Cost;
 use crate::protocol::properties::{Agreement, Validity, agreement, decided_among, deciders};
 use crate::protocol::report::Measure;
 use crate::protocol::run_result::RunResult;
+use crate::protocol::violation::{Property, PropertyKind};
 use crate::protocol::{
     Algorithm, AlgorithmStep, Analyses, Capabilities, Config, OF_A_MESSAGE, Participants,
     PaymentVotes, Protocol, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
@@ -113,6 +114,15 @@ impl Protocol for MajorityVote {
         }
         let inputs = deciders(scenario).map(|node| scenario.inputs[node as usize]);
         decided_among(scenario, decisions, &VoteCounts::of(inputs).leaders())
+    }
+
+    fn properties(&self, scenario: &Scenario) -> &'static [Property] {
+        const CONVERGENCE: Property =
+            ("termination", PropertyKind::Termination, Some("convergence"));
+        match scenario.config::<VotingConfig>().stop {
+            Stop::Oracle => &[CONVERGENCE],
+            Stop::Local => &[("agreement", PropertyKind::Agreement, None), CONVERGENCE],
+        }
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

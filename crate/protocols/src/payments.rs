@@ -14,6 +14,7 @@ use crate::ledger;
 use crate::protocol::cost::Cost;
 use crate::protocol::properties::Condition;
 use crate::protocol::report::Measure;
+use crate::protocol::violation::{Property, PropertyKind};
 use crate::protocol::{
     Algorithm, AlgorithmStep, Analyses, Capabilities, Config, Participants, PaymentTerms, Protocol,
     ProtocolRun, STEP, Scenario, Speed, ValidDecision,
@@ -82,6 +83,13 @@ impl Protocol for Gossip {
 
     fn configure(&self, reader: &mut ParamReader, participants: &Participants) -> Config {
         Config::new(config::configure(reader, participants, None))
+    }
+
+    fn properties(&self, _scenario: &Scenario) -> &'static [Property] {
+        &[
+            ("convergence", PropertyKind::Termination, Some("convergence")),
+            ("delivery", PropertyKind::Termination, Some("delivery")),
+        ]
     }
 
     fn normalize(&self, reader: &mut ParamReader) {
@@ -203,6 +211,13 @@ static LOTTERY_ALGORITHM: Algorithm = Algorithm {
 impl Protocol for Lottery {
     fn algorithm(&self) -> &'static Algorithm {
         &LOTTERY_ALGORITHM
+    }
+
+    fn properties(&self, _scenario: &Scenario) -> &'static [Property] {
+        &[
+            ("finality", PropertyKind::Invariant, Some("finality")),
+            ("no_double_spend", PropertyKind::Invariant, Some("no_double_spend")),
+        ]
     }
 
     fn params(&self) -> Vec<Param> {

@@ -5,10 +5,12 @@
 //! promise that the program must keep: the validity of consensus (Fischer, Lynch, Paterson 1985),
 //! of a broadcast, of a commander's order, or of an atomic commit.
 
+mod content;
 mod host;
 mod node;
 mod params;
 mod payment_votes;
+mod properties;
 mod ring;
 mod run;
 mod search;
@@ -16,6 +18,7 @@ mod show;
 mod signatures;
 mod watch;
 
+pub use content::{Content, write_fields};
 pub use params::{End, ProgramConfig, Promise};
 pub(crate) use payment_votes::normalize_then;
 
@@ -27,6 +30,7 @@ use crate::protocol::{
     PaymentVotes, Protocol, ProtocolRun, STEP, Scenario, Speed, ValidDecision,
 };
 use bivouac_interpreter::Arguments;
+use bivouac_scenario::model::DEADLINE_DELAYS;
 use bivouac_scenario::params::{Fallback, Param};
 use bivouac_scenario::{Allowed, Alphabet, Lie, ParamReader, escape, step_lie_error};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -196,6 +200,17 @@ impl Protocol for InPython {
         }
     }
 
+    /// The model of a program is never guessed. A promise that is stated names the problem.
+    fn default_model(&self, scenario: &Scenario) -> &'static [(&'static str, &'static str)] {
+        match scenario.config::<ProgramConfig>().promise {
+            Promise::Unanimous if scenario.settings.has("promise") => &[("problem", "consensus")],
+            Promise::Sender => &[("problem", "broadcast")],
+            Promise::Order => &[("problem", "generals")],
+            Promise::Commit => &[("problem", "commit")],
+            Promise::Unanimous | Promise::Any => &[],
+        }
+    }
+
     fn must_decide(&self, scenario: &Scenario, node: NodeId) -> bool {
         let config: &ProgramConfig = scenario.config();
         let id = if config.copies == 2 { node % 3 } else { node };
@@ -231,6 +246,7 @@ impl Protocol for InPython {
         let config: &ProgramConfig = scenario.config();
         match key {
             "f" => Some(config.f.to_string()),
+            "deadline" => Some((DEADLINE_DELAYS * scenario.network.delay).to_string()),
             params::KEY => Some(escape(&config.text)),
             _ => None,
         }

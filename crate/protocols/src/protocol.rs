@@ -14,6 +14,7 @@ pub mod rounding;
 pub mod run;
 pub mod run_result;
 pub mod scenario;
+pub mod violation;
 
 pub use algorithm::{Algorithm, AlgorithmStep, Capabilities, Speed, ValidDecision};
 pub(crate) use algorithm::{OF_A_MESSAGE, STEP};
@@ -102,6 +103,16 @@ pub trait Protocol: Sync {
         Validity::Vacuous
     }
 
+    /// The settings of the fault model in which it is checked, unless a scenario has others.
+    fn default_model(&self, _scenario: &Scenario) -> &'static [(&'static str, &'static str)] {
+        &[("faults", "byzantine"), ("timing", "sync")]
+    }
+
+    /// The verdicts that a checker must not see fail, those on safety first.
+    fn properties(&self, _scenario: &Scenario) -> &'static [violation::Property] {
+        violation::OF_CONSENSUS
+    }
+
     /// The commander with his order, where there is one.
     fn command(&self, _scenario: &Scenario) -> Option<Command> {
         None
@@ -176,7 +187,7 @@ pub struct Command {
     /// The commander's id.
     pub commander: NodeId,
     /// The order, before any lie.
-    pub(crate) order: Value,
+    pub order: Value,
     /// How many times reports about it are relayed.
     pub(crate) depth: u32,
     /// Whether he decides, too: only if he waits for receipts.
@@ -226,6 +237,8 @@ pub(crate) mod purposes {
     pub(crate) const TIE_BREAK: Purpose = Purpose(11);
     /// To whom a node gossips.
     pub(crate) const GOSSIP: Purpose = Purpose(20);
+    /// When and where the client of a replicated log makes a request.
+    pub(crate) const CLIENT: Purpose = Purpose(40);
     /// What a client pays.
     pub(crate) const PAYMENT: Purpose = Purpose(22);
     /// How long a peer waits until it wins, or who wins a slot.

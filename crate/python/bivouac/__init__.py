@@ -4,7 +4,7 @@ A scenario is the text of a link of the page, such as "v=1&alg=om&n=7&t=2". The 
 same run here, on the command line and on the page.
 """
 
-from ._command import BivouacError, ProgramError, Run, describe, run, search, sweep
+from ._command import BivouacError, ProgramError, Run, check, describe, run, search, sweep
 from ._program import program
 from ._scene import Scene
 
@@ -13,6 +13,7 @@ __all__ = [
     "ProgramError",
     "Run",
     "Scene",
+    "check",
     "describe",
     "program",
     "run",

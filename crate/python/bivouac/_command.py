@@ -57,7 +57,8 @@ def _call(*words, warn=True):
     ]
     program_failed = done.returncode == 1 and done.stdout
     # A sweep has a column for failed runs, so they are only a warning.
-    if program_failed and words[0] != "sweep":
+    # For a check, a violation is a result.
+    if program_failed and words[0] not in ("sweep", "check"):
         error = ProgramError("\n".join(lines))
         error.report = _report(done.stdout)
         for printed in error.report.get("output", {}).get("printed", []):
@@ -164,6 +165,17 @@ def sweep(scenario, vary=None, seeds=100, each="cell"):
     table = table.fillna(dict.fromkeys(as_text, ""))
     numbers = [key for key in as_text if table[key].str.isdecimal().all()]
     return table.assign(**{key: pandas.to_numeric(table[key]) for key in numbers})
+
+
+def check(scenario, runs=20_000, **settings):
+    """Searches for a run that violates a property, and returns the result as a dict.
+
+    `scenario` may be the path of a program. Settings such as n=5, faults="crash" or seed=2 win over
+    its own. `result` is "violated" or "not_found", `text` tells it in sentences, and `scenario` is
+    the counterexample, for `run` and `Scene`.
+    """
+    pairs = [f"{key}={_text(value)}" for key, value in settings.items()]
+    return _report(_call("check", scenario, *pairs, "--runs", str(runs), "--format", "json"))
 
 
 def search(scenario, budget=10_000_000):

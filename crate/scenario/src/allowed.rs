@@ -171,6 +171,12 @@ pub enum Allowed {
     },
     /// Generals that a search can judge.
     NoLosses,
+    /// A whole fault model.
+    Model,
+    /// Synchronous timing, because the ends of rounds detect failures.
+    Synchronous,
+    /// The scenario without a key that sets faults, because the checker chooses them.
+    Unchosen,
     /// The scenario without the key.
     Nothing,
     /// The values of keys that vary in a sweep.

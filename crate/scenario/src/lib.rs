@@ -7,6 +7,7 @@ mod allowed;
 mod choices;
 mod error;
 mod labels;
+pub mod model;
 mod network;
 mod packed;
 mod param_reader;

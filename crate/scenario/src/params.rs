@@ -59,6 +59,8 @@ pub enum Group {
     Algorithm,
     /// How messages travel.
     Network,
+    /// The fault model, for the checker.
+    Model,
     /// Seed, moment and title.
     Run,
 }
@@ -76,6 +78,7 @@ const ORDER: &str = "
     bandwidth_sd downtime down_after down_after_sd up up_sd down down_sd down_list part part_from
     part_to
     until then then_adv then_m then_f then_rounds
+    faults t_max trusted timing channels signatures problem deadline
     seed disk do at title names d";
 
 /// The most peers. With this many, a round of votes among neighbours may have a million messages.
@@ -155,6 +158,7 @@ impl ParamTable {
         suggested: Vec<&'static str>,
     ) -> Self {
         params.extend(groups::SHARED);
+        params.extend(crate::model::PARAMS);
         params.push(param("alg", Group::Algorithm, choice(algorithms), Fallback::Required));
         let position = |key: &str| ORDER.split_whitespace().position(|other| other == key);
         params.sort_by_cached_key(|param| position(param.key).or_else(|| position("seed")));

@@ -9,11 +9,12 @@ use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Tick, Value};
 
 const KEY: &str = "do";
-/// The most entries, and the most characters in the parentheses of one.
+/// The most entries.
 const ENTRIES_MAX: usize = 4_096;
-const PAYLOAD_MAX: usize = 4_096;
+/// The most characters in the parentheses of an entry.
+pub const PAYLOAD_MAX: usize = 4_096;
 /// The last tick, and the longest delay.
-const TICKS_MAX: Tick = 1_000_000_000_000;
+pub const TICKS_MAX: Tick = 1_000_000_000_000;
 
 /// Each verb with the form of its entries.
 const FORMS: [(&str, &str); 13] = [

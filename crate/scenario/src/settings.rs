@@ -94,7 +94,7 @@ impl Settings {
     }
 
     /// Whether the algorithm has a key.
-    pub(crate) fn knows(&self, key: &str) -> bool {
+    pub fn knows(&self, key: &str) -> bool {
         self.table.find(key, self.algorithm).is_some()
     }
 
@@ -159,7 +159,7 @@ impl Settings {
     }
 
     /// Removes a key, so that it has its default.
-    pub(crate) fn forget(&mut self, key: &'static str) {
+    pub fn forget(&mut self, key: &'static str) {
         self.given.remove(key);
     }
 

@@ -58,6 +58,11 @@ impl ValueTable {
         }
     }
 
+    /// The order of two values in Python.
+    pub fn compare(&self, one: Value, two: Value) -> Ordering {
+        compare(&self.data(one), &self.data(two))
+    }
+
     /// The names, by index.
     pub fn names(&self) -> Vec<ValueName> {
         self.values.iter().map(name).collect()

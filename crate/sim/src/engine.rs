@@ -13,12 +13,15 @@ mod changes;
 mod delivery;
 mod event;
 mod faults;
+mod hooks;
 mod instance;
 mod nodes;
 mod observer;
 
 use event::{Event, Step};
 pub use faults::Faults;
+use hooks::Hooks;
+pub use hooks::{FaultSource, Monitor, Outgoing, Twin};
 pub use instance::Instance;
 pub use nodes::{AnyNodes, Input, Nodes};
 pub use observer::{Look, Observation, Observer};
@@ -43,6 +46,8 @@ pub struct World {
     pub limit: u32,
     /// The fault schedule.
     pub faults: Faults,
+    hooks: Option<Box<Hooks>>,
+    is_monitored: bool,
 }
 
 impl World {
@@ -50,7 +55,7 @@ impl World {
     pub fn new(network: Network, faults: Faults, trace: Trace, limit: u32) -> Self {
         let trace = if network.has_inboxes() { trace.with_network_columns() } else { trace };
 
-        Self { network, trace, now: 0, limit, faults }
+        Self { network, trace, now: 0, limit, faults, hooks: None, is_monitored: false }
     }
 
     /// Whether a node is online now.
@@ -71,6 +76,7 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     effects: Vec<Effect>,
     /// Whether anything may still be sent.
     open: bool,
+    last_round_end: Option<Tick>,
     nodes: T,
 }
 
@@ -106,6 +112,7 @@ impl<N: Node + 'static> Engine<Nodes<N>> {
             queue: Queue::new(),
             effects: Vec::new(),
             open: true,
+            last_round_end: None,
             nodes: Nodes::new(nodes),
         })
     }
@@ -144,6 +151,7 @@ impl Engine {
     }
 
     fn start(&mut self) {
+        self.add_twins();
         self.apply_before_start();
         for it in 0..self.instances.len() {
             self.enter(it);
@@ -161,6 +169,7 @@ impl Engine {
         for _ in 0..budget {
             if self.action_is_due() {
                 self.apply_next_action();
+                self.after_step(None);
                 (0..self.instances.len()).for_each(|it| self.end_what_is_over(it));
                 continue;
             }
@@ -280,10 +289,11 @@ impl Engine {
     /// Tells every node that no message of the next round can arrive any more. Says whether there
     /// is such a round.
     fn end_round(&mut self, it: usize) -> bool {
-        let instance = &mut self.instances[it];
-        if instance.rounds_are_over() {
+        if self.instances[it].rounds_are_over() || self.rounds_wait() {
             return false;
         }
+        self.last_round_end = Some(self.world.now);
+        let instance = &mut self.instances[it];
         instance.ended += 1;
         let round = instance.ended;
         self.enter(it);
@@ -330,6 +340,9 @@ impl Engine {
     /// Cuts off all messages that are on their way. No more are sent.
     fn cut(&mut self) {
         self.open = false;
+        if self.world.is_monitored {
+            self.limit_rounds(0);
+        }
         let mut left = self.queue.drain();
         // Messages are cut off in the order in which they were sent.
         let sequence =

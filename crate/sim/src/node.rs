@@ -122,6 +122,15 @@ pub trait Node {
         None
     }
 
+    /// A copy of this node before its start, with another id and input. Running it must not affect
+    /// other nodes. `None` if changing the values of messages covers all lies.
+    fn twin(&self, _role: NodeId, _input: Value) -> Option<Self>
+    where
+        Self: Sized,
+    {
+        None
+    }
+
     /// Whether the fault schedule means this timer by `name`. An empty name stands for any timer.
     fn has_timer(&self, _timer: Timer, name: &str) -> bool {
         name.is_empty()

@@ -96,6 +96,11 @@ impl ScheduleEntry {
         }
     }
 
+    /// Whether it is a client's request, which is no fault.
+    pub fn is_request(&self) -> bool {
+        matches!(self, Self::At(_, Action::Request(..)))
+    }
+
     /// Whether a node receives something that the sender's protocol did not say.
     pub fn is_lie(&self) -> bool {
         matches!(self, Self::At(_, Action::Inject(..)) | Self::On(_, MessageFault::Alter(..)))

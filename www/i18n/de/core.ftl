@@ -116,6 +116,13 @@ core-allowed =
     .messages_or = höchstens { $max } Nachrichten; diese Änderungen würden helfen: { $nearest }
     .lies = höchstens { $max } Nachrichten von Verrätern
     .no_losses = ein Szenario mit weniger Generälen und ohne verlorene Nachrichten
+    .model = ein Fehlermodell mit faults, timing und problem. Es kann in der ersten Zeile des
+        Programms stehen, zum Beispiel „# bivouac: n=3 f=1 faults=crash timing=async
+        problem=consensus“
+    .synchronous = sync, denn dieser Algorithmus wartet auf das Ende von Runden (end_round) und
+        würde so Ausfälle erkennen
+    .unchosen = ein Szenario ohne diesen Schlüssel, denn die Prüfung wählt die Fehler selbst
+    .needs_model = das Fehlermodell erlaubt { $feature } nur mit { $needs }
     .nothing = ein Szenario ohne diesen Schlüssel
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 für Werte mit Punkten oder n-t=9-3.4-2 für Schlüssel, die
         sich zusammen ändern
@@ -416,6 +423,18 @@ core-help =
         entscheiden (order), oder kein Commit, wenn ein ehrlicher Peer mit einem anderen Wert als a
         beginnt (commit). Ein Peer, der nur ausfällt, zählt hier als ehrlich.
         Mit any ist jede Entscheidung erlaubt.
+    .faults = Wie Knoten bei einer Prüfung ausfallen dürfen: Sie stürzen ab, sie stürzen ab und
+        starten vielleicht neu, oder sie sind byzantinisch.
+    .t_max = Die Höchstzahl fehlerhafter Knoten bei einer Prüfung. Ohne Angabe gilt t, sonst f.
+    .trusted = Die Knoten, die bei einer Prüfung nie fehlerhaft sind.
+    .timing = Ob jede Nachricht rechtzeitig ankommt (sync) oder beliebig lange brauchen darf, bis
+        das Netz stabil ist (async).
+    .channels = Ob Nachrichten verloren gehen und doppelt ankommen dürfen, bis das Netz stabil ist
+        (lossy).
+    .signatures = Ob das Fehlermodell me.sign und Nachrichten in Nachrichten erlaubt.
+    .problem = Das Problem, das das Programm lösen muss. Es tritt an die Stelle von promise.
+    .deadline = Die Zeit, in der ein Programm in einem Fehlermodell terminieren muss. Eine Prüfung
+        misst das Programm und wählt sie.
     .copies = Wie viele Peers dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
     .end = Wann der Lauf endet: wenn alle ehrlichen Peers sich entschieden haben, wenn nichts mehr
         zu tun ist, oder wenn nach einer Runde alle ehrlichen Peers denselben me.value halten.
@@ -539,3 +558,71 @@ core-search =
     .traitor_commander = Das gilt für die Verräter { $traitors }. Der Befehlshaber ist einer von
         ihnen.
     .tried = Versuchte Kombinationen von Lügen: { $tried }.
+
+core-check =
+    .not_found = Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.
+    .violated = Verletzt: { $property }. Läufe: { $runs }.
+    .model = Modell: Bis zu { $t } von { $n } Knoten dürfen { $faults ->
+            [crash] abstürzen
+            [restart] abstürzen und neu starten
+           *[byzantine] byzantinisch sein
+        }, das Netz ist { $timing ->
+            [sync] synchron
+           *[async] asynchron
+        }, und die Kanäle sind { $channels ->
+            [lossy] verlustbehaftet
+           *[reliable] zuverlässig
+        }.
+    .trusted = Knoten, die nie fehlerhaft sind: { $trusted }.
+    .problem = Problem: { $problem }. Signaturen: { $signatures }.
+    .properties = Eigenschaften: { $properties }.
+    .deadline = Frist: { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
+        Terminierung geht ein Lauf { $grace } ms weiter.
+    .rounds = Ein Lauf hat höchstens { $rounds } Runden.
+    .chance = Der Algorithmus nutzt Zufall. Die Frist ist daher nur eine Schranke: Er könnte später
+        terminieren.
+
+core-property =
+    .agreement = Übereinstimmung
+    .validity = Gültigkeit
+    .integrity = Integrität
+    .termination = Terminierung
+    .log_agreement = Übereinstimmung der Logs
+    .error = Fehlerfreiheit
+
+core-story =
+    .input = Knoten { $node } beginnt mit { $value }.
+    .inputs = Die Knoten beginnen mit { $value }.
+    .byzantine = Knoten { $node } ist byzantinisch.
+    .strategy = Knoten { $node } ist byzantinisch, mit der Strategie { $value }.
+    .crash = Bei { $ms } ms stürzt Knoten { $node } ab.
+    .crash_before = Bei { $ms } ms stürzt Knoten { $node } ab, kurz bevor er an Knoten { $peer }
+        sendet.
+    .crash_within = Bei { $ms } ms stürzt Knoten { $node } beim Senden ab. Ab seiner Nachricht an
+        Knoten { $peer } gehen nur noch die an diese Knoten hinaus: { $value }.
+    .restart = Bei { $ms } ms startet Knoten { $node } neu.
+    .inject = Bei { $ms } ms sendet Knoten { $node } zusätzlich { $message } an Knoten { $peer }.
+    .alter = Bei { $ms } ms belügt Knoten { $node } Knoten { $peer }: Er sendet { $message }.
+    .duplicate = Bei { $ms } ms wird { $message } von Knoten { $node } an Knoten { $peer }
+        verdoppelt.
+    .delay = Bei { $ms } ms wird { $message } von Knoten { $node } an Knoten { $peer } um { $late }
+        ms verzögert.
+    .drop = Bei { $ms } ms geht { $message } von Knoten { $node } an Knoten { $peer } verloren.
+    .withhold = Bei { $ms } ms hält Knoten { $node } { $message } an Knoten { $peer } zurück.
+    .decide = Bei { $ms } ms entscheidet sich Knoten { $node } für { $value }.
+    .decide_on = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer } und
+        entscheidet sich für { $value }.
+
+core-violation =
+    .agreement = Die Knoten { $first } und { $last } haben verschieden entschieden.
+    .validity = Bei diesen Eingaben erlaubt das Problem diese Entscheidung nicht.
+    .unrequested = Bei { $ms } ms schreibt Knoten { $first } { $entry } fest, was kein Client
+        angefragt hat.
+    .integrity = Bei { $ms } ms ändert Knoten { $first } seine Entscheidung. { $error }
+    .termination = Der Lauf endet bei { $ms } ms. Korrekte Knoten, die nicht terminiert haben:
+        { $nodes }.
+    .eventually = Der Lauf endet bei { $ms } ms, und „{ $name }“ gilt nicht.
+    .log_agreement = Bei { $ms } ms schreibt Knoten { $last } { $entry } an der Stelle fest, an der
+        Knoten { $first } { $earlier } festgeschrieben hat.
+    .invariant = Bei { $ms } ms gilt „{ $name }“ nicht.
+    .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }

@@ -110,6 +110,12 @@ core-allowed =
     .messages_or = at most { $max } messages; these changes would help: { $nearest }
     .lies = at most { $max } messages of traitors
     .no_losses = a scenario with fewer generals and without lost messages
+    .model = a fault model with faults, timing and problem. State it in the first line of the
+        program, for example “# bivouac: n=3 f=1 faults=crash timing=async problem=consensus”
+    .synchronous = sync, because this algorithm waits for the ends of rounds (end_round), which
+        would detect failures
+    .unchosen = a scenario without this key, because the checker chooses the faults
+    .needs_model = the fault model allows { $feature } only with { $needs }
     .nothing = a scenario without this key
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for keys that change
         together
@@ -391,6 +397,17 @@ core-help =
         no commit if an honest peer starts with another value than a (commit). A peer that only
         crashes counts as honest here.
         With any, every decision is allowed.
+    .faults = How nodes may fail in a check: they crash, they crash and may restart, or they are
+        Byzantine.
+    .t_max = The most faulty nodes in a check. By default it is t, or else f.
+    .trusted = The nodes that are never faulty in a check.
+    .timing = Whether every message arrives in time (sync), or may take any time until the network
+        stabilises (async).
+    .channels = Whether messages may be lost and duplicated until the network stabilises (lossy).
+    .signatures = Whether the fault model allows me.sign and messages inside messages.
+    .problem = The problem that the program must solve. It takes the place of promise.
+    .deadline = The time that a program has to terminate in a fault model. A check measures the
+        program and chooses it.
     .copies = How many peers have the same number. In the ring of six there are two of each.
     .end = When the run ends: when all honest peers have decided, when nothing is left to do, or
         when all honest peers hold the same me.value after a round.
@@ -502,3 +519,70 @@ core-search =
     .loyal_commander = This holds for the traitors { $traitors } and a loyal commander.
     .traitor_commander = This holds for the traitors { $traitors }. The commander is one of them.
     .tried = Combinations of lies tried: { $tried }.
+
+# The result of a check, and its fault model.
+core-check =
+    .not_found = No violation was found. Runs: { $runs }. That is no proof.
+    .violated = Violated: { $property }. Runs: { $runs }.
+    .model = Model: up to { $t } of { $n } nodes may { $faults ->
+            [crash] crash
+            [restart] crash and restart
+           *[byzantine] be Byzantine
+        }, timing is { $timing ->
+            [sync] synchronous
+           *[async] asynchronous
+        }, and channels are { $channels ->
+            [lossy] lossy
+           *[reliable] reliable
+        }.
+    .trusted = Nodes that are never faulty: { $trusted }.
+    .problem = Problem: { $problem }. Signatures: { $signatures }.
+    .properties = Properties: { $properties }.
+    .deadline = Deadline: { $deadline } ms plus four times the stabilisation time. A run goes on for
+        { $grace } ms after termination.
+    .rounds = A run has at most { $rounds } rounds.
+    .chance = The algorithm uses chance, so the deadline is only a bound: it might terminate later.
+
+# The kinds of property.
+core-property =
+    .agreement = agreement
+    .validity = validity
+    .integrity = integrity
+    .termination = termination
+    .log_agreement = log agreement
+    .error = absence of errors
+
+# The steps of a counterexample.
+core-story =
+    .input = Node { $node } starts with { $value }.
+    .inputs = The nodes start with { $value }.
+    .byzantine = Node { $node } is Byzantine.
+    .strategy = Node { $node } is Byzantine, with the strategy { $value }.
+    .crash = At { $ms } ms, node { $node } crashes.
+    .crash_before = At { $ms } ms, node { $node } crashes just before it sends to node { $peer }.
+    .crash_within = At { $ms } ms, node { $node } crashes while it sends. From its message to node
+        { $peer } on, only those to these nodes get out: { $value }.
+    .restart = At { $ms } ms, node { $node } restarts.
+    .inject = At { $ms } ms, node { $node } sends an extra { $message } to node { $peer }.
+    .alter = At { $ms } ms, node { $node } lies to node { $peer }: it sends { $message }.
+    .duplicate = At { $ms } ms, { $message } from node { $node } to node { $peer } is duplicated.
+    .delay = At { $ms } ms, { $message } from node { $node } to node { $peer } is delayed by
+        { $late } ms.
+    .drop = At { $ms } ms, { $message } from node { $node } to node { $peer } is lost.
+    .withhold = At { $ms } ms, node { $node } withholds { $message } from node { $peer }.
+    .decide = At { $ms } ms, node { $node } decides { $value }.
+    .decide_on = At { $ms } ms, node { $node } receives { $message } from node { $peer } and decides
+        { $value }.
+
+# How a property is violated.
+core-violation =
+    .agreement = Nodes { $first } and { $last } have decided differently.
+    .validity = With these inputs, the problem does not allow this decision.
+    .unrequested = At { $ms } ms, node { $first } commits { $entry }, which no client has requested.
+    .integrity = At { $ms } ms, node { $first } changes its decision. { $error }
+    .termination = The run ends at { $ms } ms. Correct nodes that have not terminated: { $nodes }.
+    .eventually = The run ends at { $ms } ms, and “{ $name }” does not hold.
+    .log_agreement = At { $ms } ms, node { $last } commits { $entry } at the index where node
+        { $first } committed { $earlier }.
+    .invariant = At { $ms } ms, “{ $name }” does not hold.
+    .error = At { $ms } ms, the program fails in node { $first }. { $error }

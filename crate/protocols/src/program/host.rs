@@ -2,7 +2,7 @@
 
 use super::node::{Fields, ProgramMessage, QUEUED_BYTES};
 use super::run::Shared;
-use super::signatures::{Signatures, Signers};
+use super::signatures::{Signatures, Signers, signers_of};
 use super::{ProgramConfig, Promise, SENDER};
 use crate::protocol::Scenario;
 use crate::protocol::purposes;
@@ -38,7 +38,7 @@ const WAIT_MAX: u32 = 1_000_000_000;
 const TIMERS_MAX: usize = 1_000;
 
 /// What a node is, and what it has sent.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Outbox {
     pub(super) me: NodeId,
     /// How many ids there are. Copies of a node have the same one.
@@ -78,6 +78,8 @@ pub(super) struct Progress {
     pub(super) undecided: Vec<NodeId>,
     /// The last round whose end a node was told.
     pub(super) ended: Round,
+    /// Whether rounds go on when all have decided.
+    pub(super) goes_on: bool,
 }
 
 impl Outbox {
@@ -174,11 +176,8 @@ impl Outbox {
         let field = |name: &str| fields.iter().find(|(known, _)| known == name);
         let field = |name| field(name).map_or(&Data::None, |(_, data)| data);
         let (value, names) = (self.value(field("value"))?, field("signers"));
-        let id =
-            |data: &Data| if let Data::Int(id) = data { u32::try_from(*id).ok() } else { None };
-        let signers = if let Data::List(ids) = names { ids.iter().map(id).collect() } else { None };
         let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, value);
-        let signers = signers.filter(genuine);
+        let signers = signers_of(names).filter(genuine);
         let forged =
             || Problem::NotSigned { value: field("value").to_string(), signers: names.to_string() };
         signers.map(|signers| (value, signers)).ok_or_else(forged)
@@ -207,6 +206,7 @@ impl Host for NodeHost<'_> {
     }
 
     fn call(&mut self, method: &str, mut arguments: Arguments) -> Result<Data, Problem> {
+        self.check_model(method, &arguments)?;
         match method {
             "send" => {
                 let to = arguments.take(method, "to")?;
@@ -303,6 +303,24 @@ impl NodeHost<'_> {
         self.shared.borrow().budget.clone()
     }
 
+    /// Refuses a call that the fault model forbids.
+    fn check_model(&self, method: &str, arguments: &Arguments) -> Result<(), Problem> {
+        let Some(model) = &self.shared.borrow().model else { return Ok(()) };
+        let forwards = |(name, data): &(String, Data)| {
+            name != "value" && data.any(&|part| matches!(part, Data::Record(..)))
+        };
+        let (feature, needs) = match method {
+            "silent" if model.asynchronous => ("me.silent", "timing=sync"),
+            _ if model.signatures => return Ok(()),
+            "sign" => ("me.sign", "signatures=on"),
+            "send" | "broadcast" if arguments.named.iter().any(forwards) => {
+                ("me.send(…, field=message)", "signatures=on")
+            }
+            _ => return Ok(()),
+        };
+        Err(Problem::NeedsModel { feature, needs })
+    }
+
     fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
         let id = if let Data::Int(id) = to { u32::try_from(*id).ok() } else { None };
         let Outbox { me, neighbours, ids, .. } = &*self.outbox;
@@ -349,7 +367,11 @@ impl NodeHost<'_> {
                 signers,
                 signatures,
                 forged: false,
+                forged_field: false,
             };
+            if self.shared.borrow().model.as_ref().is_some_and(|model| model.signatures) {
+                self.outbox.signatures.borrow_mut().record(&message);
+            }
             self.cx.send(to, message);
         }
         Ok(())

@@ -1,8 +1,9 @@
 //! A node that runs a program.
 
+use super::content::read_fields;
 use super::host::{NodeHost, OWN_FIELDS, Outbox, Progress, names_of};
 use super::run::Shared;
-use super::signatures::{Signatures, Signers};
+use super::signatures::{Signatures, Signers, signers_of};
 use super::{End, ProgramConfig};
 use crate::ledger::{ItemId, name_of};
 use crate::neighbours::slot;
@@ -29,7 +30,7 @@ const END_OF_ROUND: Timer = Timer::MAX;
 /// count as memory of the run until the last one has read them.
 #[derive(Debug)]
 pub(super) struct Fields {
-    named: Vec<(String, Data)>,
+    pub(super) named: Vec<(String, Data)>,
     budget: Budget,
     bytes: u64,
 }
@@ -66,6 +67,8 @@ pub(super) struct ProgramMessage {
     pub(super) signatures: Rc<RefCell<Signatures>>,
     /// Whether the value was changed to one that its signers have not signed.
     pub(super) forged: bool,
+    /// The same for a signed value or a message within its fields.
+    pub(super) forged_field: bool,
 }
 
 /// Removes `value=…` from the fields of a fault, and returns it. `None` if it cannot be a value.
@@ -77,6 +80,18 @@ fn take_value(
     match named.iter().position(|(name, _)| name == "value") {
         Some(index) => table.borrow_mut().intern(&named.remove(index).1).ok(),
         None => Some(default),
+    }
+}
+
+impl ProgramMessage {
+    /// Its value as a program sees it.
+    pub(super) fn data(&self) -> Data {
+        self.exact.as_deref().map_or_else(|| self.table.borrow().data(self.value), Data::clone)
+    }
+
+    /// Whether a fault has made up a signature in these fields.
+    fn forges(&self, fields: &[(String, Data)]) -> bool {
+        fields.iter().any(|(_, data)| self.signatures.borrow().is_forged(data, &self.table))
     }
 }
 
@@ -97,19 +112,21 @@ impl Message for ProgramMessage {
 
     fn alter_fields(&mut self, fields: &str) -> Option<bool> {
         let mut named = self.fields.named.clone();
-        let mut given = Arguments::parse(fields)?.named;
+        let mut given = read_fields(fields)?;
         let value = take_value(&mut given, self.value, &self.table)?;
+        let forges = self.forges(&given);
         for (name, data) in given {
             named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
         }
         let changed = named != self.fields.named || value != self.value;
         self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
+        self.forged_field |= forges;
         *self = self.with_value(value);
         Some(changed)
     }
 
     fn meta(&self) -> MessageMeta {
-        MessageMeta { forged: self.forged, ..MessageMeta::default() }
+        MessageMeta { forged: self.forged || self.forged_field, ..MessageMeta::default() }
     }
 
     fn signers(&self) -> Vec<NodeId> {
@@ -128,6 +145,8 @@ pub(super) struct ProgramNode {
     /// Nothing before the start, after a fault, and while it is crashed.
     machine: Option<Machine>,
     crashed: bool,
+    /// The id that the program sees. Only that of a twin differs from the true one.
+    role: NodeId,
     /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
     disk: Option<Data>,
     outbox: Outbox,
@@ -151,10 +170,12 @@ pub(super) fn nodes(
 ) -> Vec<ProgramNode> {
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
     let undecided = deciders(scenario).collect();
-    let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0 }));
+    let goes_on = shared.borrow().model.is_some();
+    let progress = Rc::new(RefCell::new(Progress { undecided, ended: 0, goes_on }));
     let node = |(id, neighbours)| ProgramNode {
         machine: None,
         crashed: false,
+        role: id,
         disk: shared.borrow().config.disks.get(&id).cloned(),
         outbox: Outbox::new(
             id,
@@ -250,14 +271,18 @@ impl Node for ProgramNode {
 
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
         let MessageKey::Step(step) = key else { return None };
-        let (mut named, table) = (Arguments::parse(fields)?.named, self.outbox.table.clone());
+        let (mut named, table) = (read_fields(fields)?, self.outbox.table.clone());
         let value = take_value(&mut named, value, &table)?;
+        let signers = match named.iter().position(|(name, _)| name == "signers") {
+            Some(index) => signers_of(&named.remove(index).1)?,
+            None => Signers::default(),
+        };
         if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return None;
         }
         let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
-        let (signers, signatures) = (Signers::default(), self.outbox.signatures.clone());
-        Some(ProgramMessage {
+        let signatures = self.outbox.signatures.clone();
+        let message = ProgramMessage {
             step,
             value,
             exact: None,
@@ -266,6 +291,28 @@ impl Node for ProgramNode {
             signers,
             signatures,
             forged: false,
+            forged_field: false,
+        };
+        Some(ProgramMessage {
+            forged_field: message.forges(&message.fields.named),
+            ..message.with_value(value)
+        })
+    }
+
+    fn twin(&self, role: NodeId, input: Value) -> Option<Self> {
+        let mut outbox = self.outbox.clone();
+        outbox.input = if outbox.generals && role != super::SENDER { NO_PROPOSAL } else { input };
+        outbox.progress =
+            Rc::new(RefCell::new(Progress { undecided: Vec::new(), ended: 0, goes_on: true }));
+        Some(Self {
+            machine: None,
+            role,
+            disk: self.disk.clone(),
+            config: self.config.clone(),
+            has_run: Cell::new(false),
+            shared: Shared::with(self.config.clone(), outbox.table.clone()),
+            outbox,
+            ..*self
         })
     }
 
@@ -316,7 +363,7 @@ impl Node for ProgramNode {
     /// After the last loyal node has decided, programs are not told about later rounds.
     fn round_ended(&mut self, round: Round, cx: &mut Context<ProgramMessage>) {
         let mut progress = self.outbox.progress.borrow_mut();
-        if progress.undecided.is_empty() && round > progress.ended {
+        if progress.undecided.is_empty() && round > progress.ended && !progress.goes_on {
             return;
         }
         progress.ended = progress.ended.max(round);
@@ -359,7 +406,9 @@ impl ProgramNode {
         }
         let mut host = NodeHost { outbox: &mut self.outbox, cx, shared: &self.shared };
         match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
-            Ok(machine) => self.machine = Some(machine),
+            Ok(machine) => {
+                self.shared.borrow_mut().booted(self.outbox.me, self.machine.insert(machine));
+            }
             Err(fault) => return self.shared.borrow_mut().fail(self.outbox.me, cx.now, fault),
         }
         self.call(if recovers { "recover" } else { "start" }, Vec::new(), cx);
@@ -367,12 +416,12 @@ impl ProgramNode {
 
     /// The fields that `me` has at the start.
     fn first_fields(&self) -> Vec<(&'static str, Data)> {
-        let Outbox { me, ids, values, neighbours, .. } = &self.outbox;
+        let Outbox { ids, values, neighbours, .. } = &self.outbox;
         let known = |value| self.outbox.data(Value(value));
         let mut neighbours: Vec<NodeId> = neighbours.iter().map(|node| node % ids).collect();
         neighbours.sort_unstable();
         let fields = [
-            ("id", self.outbox.id(*me)),
+            ("id", self.outbox.id(self.role)),
             ("n", Data::from(*ids)),
             ("f", Data::from(self.config.f)),
             ("rounds", Data::from(u32::from(self.config.rounds))),
@@ -406,8 +455,12 @@ impl ProgramNode {
             let lines = machine.lines.take().unwrap_or_default();
             shared.recorder.saw((self.outbox.me, cx.now), lines, (before, machine.fields()));
         }
-        if let Err(fault) = result {
-            shared.fail(self.outbox.me, cx.now, fault);
+        let is_byzantine = || self.outbox.signatures.borrow().faulty.contains(&self.outbox.me);
+        match result {
+            Ok(_) => shared.publish(self.outbox.me, machine),
+            // In a model, a Byzantine node may as well stop.
+            Err(_) if shared.model.is_some() && is_byzantine() => self.machine = None,
+            Err(fault) => shared.fail(self.outbox.me, cx.now, fault),
         }
     }
 }

@@ -3,6 +3,7 @@
 use crate::neighbours::ROUNDS_OF_VOTES;
 use crate::protocol::{Config, Participants};
 use bivouac_interpreter::{Arguments, Data, Handler, Program};
+use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
 use bivouac_scenario::params::groups::{ANY_GRAPH, SHARES};
@@ -123,7 +124,11 @@ const GRAPH: &[Param] = &[param("topo", Network, choice(Topology::NAMES), Value(
 /// All parameters.
 pub(super) fn params() -> Vec<Param> {
     let other_graphs = ANY_GRAPH.iter().filter(|param| param.key != "topo").copied();
-    [PARAMS, ROUNDS_OF_VOTES, GRAPH].concat().into_iter().chain(other_graphs).collect()
+    [PARAMS, ROUNDS_OF_VOTES, GRAPH, model::PROGRAM_PARAMS]
+        .concat()
+        .into_iter()
+        .chain(other_graphs)
+        .collect()
 }
 
 /// Reads the parameters, and the program, which is `text` unless the scenario has one.
@@ -135,7 +140,14 @@ pub(super) fn configure(
     if reader.int("copies") == 2 && (participants.n, reader.word("topo")) != (6, "ring") {
         reader.only_with("copies", &["n=6&topo=ring".into()]);
     }
-    let promise = Promise::named(reader.word("promise"));
+    let promise = match reader.optional_word("problem").map(ProblemKind::named) {
+        None => Promise::named(reader.word("promise")),
+        Some(ProblemKind::Consensus) => Promise::Unanimous,
+        Some(ProblemKind::Broadcast | ProblemKind::ReliableBroadcast) => Promise::Sender,
+        Some(ProblemKind::Generals) => Promise::Order,
+        Some(ProblemKind::Commit) => Promise::Commit,
+        Some(_) => Promise::Any,
+    };
     let end = if promise == Promise::Order {
         let others = ["promise=unanimous", "promise=sender", "promise=commit", "promise=any"];
         reader.only_with("end", &others.map(Into::into));
@@ -145,13 +157,36 @@ pub(super) fn configure(
         End::named(reader.word("end"))
     };
     let copies = reader.int("copies") as u32;
-    Config::new(ProgramConfig {
+    let config = ProgramConfig {
         promise,
         end,
         copies,
         disks: disks(reader, participants.n),
         ..basic(reader, participants, text, "f", "rounds")
-    })
+    };
+    if reader.states_model() {
+        check_model(reader, &config);
+    }
+    Config::new(config)
+}
+
+/// Refuses a fault model that cannot judge this program.
+fn check_model(reader: &mut ParamReader, config: &ProgramConfig) {
+    if config.end == End::Agreed {
+        reader.only_with("faults", &["end=decided".into()]);
+    } else if config.copies == 2 {
+        reader.only_with("faults", &["copies=1".into()]);
+    } else if reader.has("timeout") {
+        let faults = reader.word("faults");
+        reader.refuse_value("faults", faults, Allowed::Either { one: "faults", other: "timeout" });
+    } else if reader.word("timing") == "async" && config.program.defines("end_round") {
+        // In place of a wrong program there is the first one, which the reader has not asked for.
+        if reader.errors.iter().any(|error| error.key == KEY) {
+            reader.remove("timing");
+        } else {
+            reader.refuse_value("timing", "async", Allowed::Synchronous);
+        }
+    }
 }
 
 /// Reads the disks, such as `{0: (1, None, []), 2: 'x'}`.

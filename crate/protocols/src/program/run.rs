@@ -2,20 +2,24 @@
 
 use super::node::{ProgramNode, nodes};
 use super::params::{End, KEY, ProgramConfig};
+use super::properties::{self, NodeState, Properties};
 use super::ring;
 use super::watch::Recorder;
 use crate::neighbours::slot;
 use crate::protocol::report::{Output, Printed, RunFault};
+use crate::protocol::violation::Violation;
 use crate::protocol::{
     ContestedPayment, ContestedPayments, ProtocolReport, ProtocolRun, Scenario, monitor,
 };
-use bivouac_interpreter::{Budget, Error, Problem};
+use bivouac_interpreter::{Budget, Error, Machine, Problem};
+use bivouac_scenario::model::Model;
 use bivouac_scenario::{InputError, ValueName, ValueTable};
-use bivouac_sim::engine::{Engine, Instance, Nodes, World};
+use bivouac_sim::engine::{Engine, Instance, Monitor, Nodes, World};
 use bivouac_sim::trace::{Record, VerdictLog};
 use bivouac_sim::{NodeId, Tick, Value};
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The most lines of output that are kept. One more line, `…`, stands for the rest.
 const PRINTED_MAX: usize = 1_000;
@@ -36,18 +40,55 @@ pub(super) struct Shared {
     /// How many timers all nodes have set so far.
     pub(super) timers_set: u64,
     pub(super) recorder: Recorder,
+    pub(super) model: Option<Arc<Model>>,
+    /// What properties read of each node; empty without a model.
+    pub(super) states: Vec<NodeState>,
+    /// The program before its first handler, if it has properties of its own.
+    pub(super) pristine: Option<Machine>,
 }
 
 impl Shared {
     fn new(config: &ProgramConfig, values: ValueTable) -> Rc<RefCell<Self>> {
+        Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)))
+    }
+
+    pub(super) fn with(
+        config: Rc<ProgramConfig>,
+        values: Rc<RefCell<ValueTable>>,
+    ) -> Rc<RefCell<Self>> {
         Rc::new(RefCell::new(Self {
-            config: Rc::new(config.clone()),
-            values: Rc::new(RefCell::new(values)),
             output: Output::default(),
             budget: Budget::default(),
             timers_set: 0,
             recorder: Recorder::new(config.watched),
+            config,
+            values,
+            model: None,
+            states: Vec::new(),
+            pristine: None,
         }))
+    }
+
+    /// A node has run the program from top to bottom.
+    pub(super) fn booted(&mut self, node: NodeId, machine: &mut Machine) {
+        if self.model.is_some()
+            && self.pristine.is_none()
+            && properties::has_own(&self.config.program)
+        {
+            self.pristine = Some(machine.copy(Budget::default()));
+        }
+        self.publish(node, machine);
+    }
+
+    /// Copies what properties read of a node.
+    pub(super) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
+        if let Some(state) = self.states.get_mut(node as usize) {
+            *state = NodeState::of(machine, self.pristine.is_some());
+        }
+    }
+
+    pub(super) fn fault(&self) -> Option<&RunFault> {
+        self.output.fault.as_ref()
     }
 
     pub(super) fn has_failed(&self) -> bool {
@@ -120,9 +161,15 @@ impl ProgramRun {
         let config: &ProgramConfig = scenario.config();
         let letters = || ValueTable::letters(scenario.values);
         let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
-        let nodes = nodes(scenario, None, &Shared::new(config, values));
-        let mut engine = scenario.engine(instance(scenario), nodes, record);
-        if config.end == End::Decided {
+        let shared = Shared::new(config, values);
+        if scenario.model.is_some() {
+            shared.borrow_mut().model.clone_from(&scenario.model);
+            shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
+        }
+        let monitor = Properties::new(scenario, &shared).map(|it| Box::new(it) as Box<dyn Monitor>);
+        let nodes = nodes(scenario, None, &shared);
+        let mut engine = scenario.monitored_engine(instance(scenario), nodes, record, monitor);
+        if config.end == End::Decided && scenario.model.is_none() {
             Engine::end_when_all_decided(&mut *engine, scenario.n);
         }
         Self { engine }
@@ -142,6 +189,14 @@ impl ProtocolRun for ProgramRun {
     fn value_names(&self, _scenario: &Scenario) -> Vec<ValueName> {
         let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
         node.shared.borrow().values.borrow().names()
+    }
+
+    fn violation(&self, _scenario: &Scenario) -> Option<Violation> {
+        self.engine().monitor::<Properties>()?.violation(self.engine())
+    }
+
+    fn terminated(&self) -> Option<Tick> {
+        self.engine().monitor::<Properties>()?.terminated
     }
 
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {

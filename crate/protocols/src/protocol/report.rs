@@ -1,6 +1,7 @@
 //! The report on a finished run, as the command prints it and the page reads it.
 
 use super::properties::{self, Agreement, Termination, Validity};
+use super::violation::{PropertyKind, Violation};
 use super::{ProtocolRun, Scenario};
 use crate::ledger::ItemId;
 use bivouac_scenario::{InputError, ValueName, entry_text};
@@ -33,6 +34,10 @@ pub struct Report {
     pub ticks: u64,
     /// The three verdicts on the decisions; `None` if the program failed.
     pub verdict: Option<Verdict>,
+    /// What the run violates, if the scenario states a fault model.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub violation: Option<Violation>,
     /// What each node decided. A commander decides nothing. Where an observer ends a vote, this is
     /// what each node held when all loyal ones held the same.
     pub decisions: Vec<Option<ValueName>>,
@@ -226,6 +231,16 @@ impl Report {
 }
 
 impl Verdict {
+    /// A model demands more: for example, agreement also of nodes that crash later.
+    fn with(mut self, violation: Option<&Violation>) -> Self {
+        match violation.filter(|it| it.name.is_none()).map(|it| it.property) {
+            Some(PropertyKind::Agreement) => self.agreement = Agreement::Violated,
+            Some(PropertyKind::Validity) => self.validity = Validity::Violated,
+            _ => {}
+        }
+        self
+    }
+
     /// The verdict on what the nodes decided.
     pub fn of(scenario: &Scenario, decisions: &[Option<Value>]) -> Self {
         Self {
@@ -251,6 +266,7 @@ impl Answer {
 /// faulty.
 pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
     let (trace, interventions) = (run.engine().trace(), run.engine().faults());
+    let violation = scenario.model.as_ref().and_then(|_| run.violation(scenario));
     let scenario = &scenario.with_faulty(&interventions.made_faulty());
     let ProtocolReport { decisions, rounds, verdict, mut measures, instances, generals, output } =
         run.report(scenario);
@@ -266,7 +282,8 @@ pub fn report(scenario: &Scenario, run: &dyn ProtocolRun) -> Report {
         messages: counts(trace),
         rounds,
         ticks: trace.ticks(),
-        verdict: Some(verdict),
+        verdict: Some(verdict.with(violation.as_ref())),
+        violation,
         measures,
         instances,
         interventions: fault_reports(scenario, interventions),

@@ -4,9 +4,10 @@ use super::analyses::{LineMoment, ProgramCall, Reply, ReportTree};
 use super::cost::{Band, Cost, MESSAGES_MAX, count_text, limit};
 use super::encode::{Sink, encode};
 use super::report::{Report, report};
+use super::violation::{self, Violation};
 use super::{Analyses, ProtocolReport, Scenario, ValidDecision, monitor};
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
-use bivouac_sim::engine::{Engine, Nodes};
+use bivouac_sim::engine::{Engine, Faults, Nodes};
 use bivouac_sim::node::Node;
 use bivouac_sim::trace::{Record, RoundSpan, Trace, VerdictEvent, VerdictLog};
 use bivouac_sim::{NodeId, Tick};
@@ -74,6 +75,11 @@ impl Run {
     /// The scenario.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
+    }
+
+    /// The faults and their effects so far.
+    pub fn faults(&self) -> &Faults {
+        self.running.engine().faults()
     }
 
     /// The trace so far.
@@ -198,6 +204,14 @@ pub trait ProtocolRun {
     /// The names of the values so far, by number.
     fn value_names(&self, scenario: &Scenario) -> Vec<ValueName> {
         scenario.value_names()
+    }
+    /// What the finished run violates. `scenario` has a fault model.
+    fn violation(&self, scenario: &Scenario) -> Option<Violation> {
+        violation::by_verdicts(scenario, self)
+    }
+    /// When the correct nodes of the finished run were done, if they were.
+    fn terminated(&self) -> Option<Tick> {
+        Some(self.engine().now())
     }
     /// The verdicts along the run, with the same `scenario`.
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {

@@ -4,15 +4,17 @@
 //! was read without an error is valid.
 
 use super::cost::{Cost, limit};
+use super::violation::SourceFactory;
 use super::{Algorithm, Capabilities, Config, Participants, Protocol};
 use crate::{PARAMS, named};
+use bivouac_scenario::model::Model;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
     ATTACK, Allowed, Alphabet, InputError, Lie, Notice, ParamReader, ParamValue, RETREAT, Settings,
     Source, TEXT_MAX, ValueName, ValueTable, choice, random_ids, repaired,
 };
 use bivouac_sim::adversary::{Adversary, Behaviour, Script};
-use bivouac_sim::engine::{Engine, Faults, Instance, Nodes, Observer, World};
+use bivouac_sim::engine::{Engine, Faults, Instance, Monitor, Nodes, Observer, World};
 use bivouac_sim::network::topology::{self, Graph};
 use bivouac_sim::network::{Channels, Network, NetworkConfig};
 use bivouac_sim::node::Node;
@@ -58,6 +60,10 @@ pub struct Scenario {
     pub seed: u64,
     /// What a reader does to the run while it goes, by row.
     pub schedule: Vec<ScheduleEntry>,
+    /// The fault model by which its run is judged, if it states one.
+    pub model: Option<Arc<Model>>,
+    /// What adds entries to the schedule during the run. No text has one: a checker sets it.
+    pub fault_source: Option<SourceFactory>,
     /// The moment at which the page opens the run.
     pub at: Option<Tick>,
     /// The title of the run.
@@ -346,6 +352,7 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
     let network = reader.network(n);
     let network_config = reader.network_config(n, n + clients, seed);
     let client_links = reader.optional_int("ties").unwrap_or(1) as u32;
+    let model = reader.model(n).map(Arc::new);
     let names = reader.names(n + clients);
     Scenario {
         n,
@@ -364,6 +371,8 @@ pub fn scenario(mut settings: Settings, errors: &mut Vec<InputError>) -> Scenari
         topo_seed: settings.int("topo_seed").unwrap_or(seed),
         seed,
         schedule,
+        model,
+        fault_source: None,
         at: settings.int("at"),
         title: settings.string("title"),
         names,
@@ -430,12 +439,24 @@ impl Scenario {
         nodes: Vec<N>,
         record: Record,
     ) -> Box<Engine<Nodes<N>>> {
+        self.monitored_engine(instance, nodes, record, None)
+    }
+
+    /// The same, perhaps with a monitor.
+    pub(crate) fn monitored_engine<N: Node + 'static>(
+        &self,
+        instance: Instance,
+        nodes: Vec<N>,
+        record: Record,
+        monitor: Option<Box<dyn Monitor>>,
+    ) -> Box<Engine<Nodes<N>>> {
         let cost = Cost::of(self);
         let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
         let trace = Trace::new(record, self.nodes()).with_capacity(capacity);
         let faults = Faults::new(self.schedule.clone(), self.faulty.clone(), self.omissions());
         let world = World::new(self.network(), faults, trace, limit(self) as u32);
-        Engine::new(world, instance, nodes, self.network.timeout)
+        let source = self.fault_source.as_ref().map(|factory| factory.0());
+        Engine::new(world.with_hooks(source, monitor), instance, nodes, self.network.timeout)
     }
 
     /// An instance with its adversary and its seed.

@@ -107,6 +107,10 @@ impl Engine {
         if self.world.faults.crashed(self.instances[it].world_id(id)) {
             return self.defer(it, id, input);
         }
+        let has_hooks = self.world.hooks.is_some();
+        if has_hooks {
+            self.before_handler(id, &input);
+        }
         let mut effects = std::mem::take(&mut self.effects);
         let randomness = Randomness::Seed(self.instances[it].seed);
         let fired = if let Input::Wake(timer) = input { Some(timer) } else { None };
@@ -117,6 +121,9 @@ impl Engine {
         let mut cause = row;
         let mut rest = effects.drain(..);
         while let Some(effect) = rest.next() {
+            if has_hooks {
+                self.before_effect(it, id, &effect);
+            }
             if let Some(source) = self.crash_at(it, id, &effect) {
                 let rest = std::iter::once(effect).chain(&mut rest).collect();
                 self.crash_while_sending((it, id), source, rest, cause);
@@ -126,6 +133,9 @@ impl Engine {
         }
         drop(rest);
         self.effects = effects;
+        if has_hooks {
+            self.after_step(Some(self.instances[it].world_id(id)));
+        }
     }
 
     /// Does one thing that a node asks for. Returns the row that is the cause of what it asks next.

@@ -41,6 +41,8 @@ pub struct Faults {
     cut_links: Vec<(NodeId, NodeId)>,
     /// One side of each partition.
     partitions: Vec<Vec<NodeId>>,
+    /// See [`Self::stable`].
+    stable: Tick,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -99,6 +101,57 @@ impl Faults {
         new
     }
 
+    /// Adds entries during the run. Requests stay last within their tick, so the order is the same
+    /// if the other entries are there from the start.
+    pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
+        let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
+        for entry in entries {
+            let later = &self.all[self.next..];
+            let index = self.next + later.partition_point(|other| order(other) <= order(&entry));
+            self.all.insert(index, entry);
+            self.outcomes.insert(index, Err(Missed::Unreached));
+        }
+    }
+
+    /// The name of the next message between two nodes. It must be asked for before their first.
+    pub(super) fn next_message(&mut self, from: NodeId, to: NodeId) -> MessageId {
+        MessageId { from, to, count: *self.counts.entry((from, to)).or_default() + 1 }
+    }
+
+    /// Whether a request is still to come.
+    pub fn awaits_request(&self) -> bool {
+        let mut timed = self.all[self.next..].iter().take_while(|entry| entry.order().0.is_none());
+        timed.any(ScheduleEntry::is_request)
+    }
+
+    /// The stabilisation time so far: when the last crash, restart, loss or delay is over. What
+    /// Byzantine nodes do does not count.
+    pub fn stable(&self) -> Tick {
+        self.stable
+    }
+
+    /// Whether a node is Byzantine, or has been.
+    pub fn lies(&self, node: NodeId) -> bool {
+        self.toggled.contains_key(&node) || self.initially_byzantine.binary_search(&node).is_ok()
+    }
+
+    /// Whether a node is Byzantine, or an entry has had an effect.
+    pub fn any_so_far(&self) -> bool {
+        !self.initially_byzantine.is_empty() || self.outcomes.iter().any(Result::is_ok)
+    }
+
+    /// Until when an entry that is applied now keeps the network from being stable.
+    fn disturbs_until(&self, entry: &ScheduleEntry, now: Tick) -> Tick {
+        match entry {
+            ScheduleEntry::At(_, Action::Inject(..) | Action::Request(..)) => 0,
+            ScheduleEntry::On(id, _) if self.lies(id.from) => 0,
+            ScheduleEntry::On(_, MessageFault::Delay(ticks) | MessageFault::Duplicate(ticks)) => {
+                now + ticks
+            }
+            _ => now,
+        }
+    }
+
     /// The next entry with a tick.
     #[inline]
     fn next_action(&self) -> Option<(Tick, &Action)> {
@@ -127,7 +180,7 @@ impl Faults {
 
     /// Whether a node has crashed and not restarted.
     #[inline]
-    pub(super) fn crashed(&self, node: NodeId) -> bool {
+    pub fn crashed(&self, node: NodeId) -> bool {
         self.crashed.contains_key(&node)
     }
 
@@ -138,7 +191,7 @@ impl Faults {
     }
 
     /// Whether a crashed node is still to restart, or a partition to heal.
-    pub(super) fn awaits_recovery(&self) -> bool {
+    pub fn awaits_recovery(&self) -> bool {
         let heals = |entry: &ScheduleEntry| matches!(entry, ScheduleEntry::At(_, Action::Heal));
         self.crashed.values().any(|crash| !crash.permanent)
             || (self.is_partitioned() && self.all[self.next..].iter().any(heals))
@@ -187,10 +240,8 @@ impl Faults {
     }
 
     /// Whether the run waits for the decision of a node.
-    pub(super) fn is_correct(&self, node: NodeId) -> bool {
-        !self.toggled.contains_key(&node)
-            && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
-            && self.initially_byzantine.binary_search(&node).is_err()
+    pub fn is_correct(&self, node: NodeId) -> bool {
+        !self.lies(node) && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
     }
 }
 
@@ -215,7 +266,11 @@ impl Engine {
         let Some((tick, _)) = self.world.faults.next_action() else { return false };
         let first = match self.queue.earliest() {
             Some(next) => tick < next,
-            None => tick <= self.world.now || self.instances.iter().all(Instance::rounds_are_over),
+            None => {
+                tick <= self.world.now
+                    || self.rounds_wait()
+                    || self.instances.iter().all(Instance::rounds_are_over)
+            }
         };
         first && self.open && self.timeout.is_none_or(|timeout| tick < timeout)
     }
@@ -247,6 +302,9 @@ impl Engine {
     fn record_outcome(&mut self, index: usize, row: Result<u32, Missed>) {
         self.world.faults.outcomes[index] = row.map(|row| (row, self.world.now));
         if row.is_ok() {
+            let faults = &mut self.world.faults;
+            faults.stable =
+                faults.stable.max(faults.disturbs_until(&faults.all[index], self.world.now));
             self.instances.iter_mut().for_each(Instance::forget_history);
         }
     }
@@ -274,7 +332,9 @@ impl Engine {
             ScheduleEntry::At(_, action) => *action == Action::Restart(node),
             ScheduleEntry::On(..) => false,
         };
-        let permanent = !schedule.all[schedule.next..].iter().any(restarts);
+        let restart = schedule.all[schedule.next..].iter().find(|entry| restarts(entry));
+        let permanent = restart.is_none();
+        schedule.stable = schedule.stable.max(restart.map_or(0, |entry| entry.order().1));
         schedule.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
         let row = self.node_row(EventKind::CRASH, node);
         for (it, id) in self.copies_of(node) {

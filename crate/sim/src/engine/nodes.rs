@@ -3,6 +3,7 @@
 //! Their types depend on the protocol. The engine sees them as [`AnyNodes`], so its code is the
 //! same for every protocol.
 
+use super::Twin;
 use crate::fields::{Fields, MessageKind};
 use crate::message_key::MessageKey;
 use crate::node::{Context, Effect, Message, MessageView, Node, Randomness, Timer};
@@ -81,6 +82,10 @@ pub trait AnyNodes: Any {
     fn has_timer(&self, address: NodeAddress, timer: Timer, name: &str) -> bool;
     /// See [`Node::takes_requests`].
     fn takes_requests(&self, address: NodeAddress) -> bool;
+    /// A message, with the type that its protocol gives it.
+    fn message(&self, slot: u32) -> &dyn Any;
+    /// Adds a twin to the first instance, and returns its index; see [`Node::twin`].
+    fn add_twin(&mut self, twin: Twin) -> Option<NodeId>;
     /// Removes a message that nobody will read.
     fn discard(&mut self, slot: u32);
 }
@@ -215,6 +220,16 @@ impl<N: Node + 'static> AnyNodes for Nodes<N> {
 
     fn takes_requests(&self, (it, id): NodeAddress) -> bool {
         self.nodes[it][id as usize].takes_requests()
+    }
+
+    fn message(&self, slot: u32) -> &dyn Any {
+        self.slot(slot)
+    }
+
+    fn add_twin(&mut self, twin: Twin) -> Option<NodeId> {
+        let nodes = &mut self.nodes[0];
+        nodes.push(nodes[twin.node as usize].twin(twin.role, twin.input)?);
+        Some(nodes.len() as NodeId - 1)
     }
 
     fn discard(&mut self, slot: u32) {

@@ -24,7 +24,8 @@ pub enum Status {
 }
 
 impl Status {
-    fn is_failure(self) -> bool {
+    /// Whether the property is violated, or was not reached.
+    pub fn is_failure(self) -> bool {
         matches!(self, Self::Violated | Self::Capped)
     }
 }

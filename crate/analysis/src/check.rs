@@ -1,0 +1,169 @@
+//! The checker: searches the runs that a fault model allows for one that violates a property. It
+//! knows no protocol. The model and the properties belong to the scenario, so any search can use
+//! them, and a counterexample is an ordinary scenario.
+//!
+//! Each run follows from the text and its number. So workers may [`search`](Checker::search) any
+//! ranges in any order: the least [`Finding`] is always the same. A [`Shrinker`] then advances in
+//! slices, too.
+
+mod lies;
+mod report;
+mod setup;
+mod shrink;
+mod swarm;
+
+pub use report::{CheckReport, CheckResult, ModelReport, StoryStep};
+pub use setup::complete;
+pub use shrink::Shrinker;
+
+use bivouac_interpreter::Data;
+use bivouac_protocols::protocol::scenario::scenario;
+use bivouac_protocols::protocol::violation::{PropertyKind, SourceFactory, Violation};
+use bivouac_protocols::protocol::{ProtocolRun, Scenario};
+use bivouac_scenario::model::Model;
+use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
+use bivouac_sim::schedule::ScheduleEntry;
+use bivouac_sim::trace::Record;
+use bivouac_sim::{NodeId, Value};
+use serde::{Deserialize, Serialize};
+use std::ops::Range;
+use std::sync::Arc;
+
+/// How many runs are tried by default.
+pub const RUNS: u32 = 20_000;
+
+/// A run that violates a property. The least one is reported: safety comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Finding {
+    /// Whether it violates only termination. Then the search goes on.
+    pub is_liveness: bool,
+    /// The number of the run, from 0.
+    pub run: u32,
+}
+
+/// All that a search chooses for one run.
+#[derive(Clone, Debug)]
+pub struct Case {
+    /// The seed of coins and jitter.
+    pub seed: u64,
+    /// The input of each node; empty if the algorithm has none.
+    pub inputs: Vec<Value>,
+    /// The Byzantine nodes, ascending.
+    pub byzantine: Vec<NodeId>,
+    /// What they do apart from the schedule: a value of `adv`.
+    pub strategy: &'static str,
+    /// The faults, sorted.
+    pub schedule: Vec<ScheduleEntry>,
+}
+
+/// An algorithm with its fault model.
+#[derive(Clone, Debug)]
+pub struct Checker {
+    /// The scenario without faults.
+    base: Scenario,
+    /// The values of `adv` that are tried.
+    strategies: Vec<&'static str>,
+    scale: setup::Scale,
+}
+
+impl Checker {
+    /// The fault model.
+    #[allow(clippy::missing_panics_doc, reason = "no checker is made without a model")]
+    pub fn model(&self) -> &Arc<Model> {
+        self.base.model.as_ref().expect("a checker has a model")
+    }
+
+    /// The least finding among the runs with these numbers.
+    pub fn search(&self, runs: Range<u32>) -> Option<Finding> {
+        let mut blocked = None;
+        for run in runs {
+            let (case, source) = swarm::draw(self, run);
+            let Some(violation) = self.execute(&case, Some(source)).1 else { continue };
+            if violation.property != PropertyKind::Termination {
+                return Some(Finding { is_liveness: false, run });
+            }
+            blocked.get_or_insert(Finding { is_liveness: true, run });
+        }
+        blocked
+    }
+
+    /// The run with this number, with its faults written down, and what it violates.
+    pub fn case(&self, run: u32) -> (Case, Option<Violation>) {
+        let (case, source) = swarm::draw(self, run);
+        let (run, violation) = self.execute(&case, Some(source));
+        let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
+        let schedule = entries.filter(|entry| !entry.is_request()).cloned().collect();
+        (Case { schedule, ..case }, violation)
+    }
+
+    /// What a case violates.
+    pub fn violation(&self, case: &Case) -> Option<Violation> {
+        self.execute(case, None).1
+    }
+
+    /// The scenario of a case, as it is read from its text.
+    ///
+    /// # Errors
+    /// The schedule is too long for a text.
+    pub fn scenario(&self, case: &Case) -> Result<Scenario, Vec<InputError>> {
+        let mut settings = self.settings(case);
+        if !case.schedule.is_empty() {
+            settings.put("do", ParamValue::Text(self.entries(case).join(".")));
+        }
+        Scenario::parse(&settings.canonical())
+    }
+
+    fn entries(&self, case: &Case) -> Vec<String> {
+        case.schedule.iter().map(|entry| entry_text(entry, self.base.alphabet())).collect()
+    }
+
+    fn is_program(&self) -> bool {
+        self.model().problem.is_some()
+    }
+
+    /// The settings of a case, without its schedule.
+    fn settings(&self, case: &Case) -> Settings {
+        let mut settings = self.base.settings.clone();
+        settings.put("seed", ParamValue::Int(case.seed));
+        if case.byzantine.is_empty() {
+            settings.forget("adv");
+        } else {
+            settings.put("adv", ParamValue::Word(case.strategy));
+            settings.put("bad", ParamValue::Ids(case.byzantine.clone()));
+        }
+        if let Some(domain) = &self.base.domain {
+            let list = |values: Vec<Value>| {
+                let items = values.into_iter().map(|value| domain.data(value)).collect();
+                ParamValue::Text(Data::List(items).to_string())
+            };
+            settings.put("domain", list((0..self.base.values).map(Value).collect()));
+            settings.put("inputs", list(case.inputs.clone()));
+        } else if !case.inputs.is_empty() {
+            settings.put("inputs", ParamValue::Values(case.inputs.clone()));
+        }
+        settings
+    }
+
+    fn execute(
+        &self,
+        case: &Case,
+        source: Option<SourceFactory>,
+    ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
+        // A program is parsed once, and its monitor needs no trace.
+        let (mut scenario, record) = if self.is_program() {
+            let mut scenario = self.base.clone();
+            scenario.seed = case.seed;
+            scenario.inputs.clone_from(&case.inputs);
+            scenario.faulty.clone_from(&case.byzantine);
+            (scenario, Record::SumsOnly)
+        } else {
+            (scenario(self.settings(case), &mut Vec::new()), Record::Rows)
+        };
+        scenario.schedule.clone_from(&case.schedule);
+        scenario.fault_source = source;
+        let mut run = scenario.protocol.start(&scenario, record);
+        while !run.advance(u32::MAX) {}
+        let violation = run.violation(&scenario);
+        (run, violation)
+    }
+}

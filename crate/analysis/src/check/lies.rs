@@ -1,0 +1,335 @@
+//! What Byzantine nodes send: other values and fields, copies, late messages, messages that others
+//! sent, those of a twin, or nothing.
+//!
+//! A lie has the field names and types of an honest message of its kind. So a program need not
+//! check types, but it must check all else.
+
+use super::swarm::Random;
+use super::{Case, Checker};
+use bivouac_interpreter::Data;
+use bivouac_protocols::program::{Content, write_fields};
+use bivouac_scenario::ValueTable;
+use bivouac_scenario::schedule::{PAYLOAD_MAX, TICKS_MAX};
+use bivouac_sim::engine::{Outgoing, Twin};
+use bivouac_sim::message_key::MessageKey;
+use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Tick, Value};
+
+/// How many messages of a run are remembered.
+const SEEN_MAX: usize = 32;
+
+/// How likely each kind of lie is in one run.
+#[derive(Clone, Debug, Default)]
+struct Strengths {
+    value: u64,
+    field: u64,
+    repeat: u64,
+    late: u64,
+    silence: u64,
+    replay: u64,
+}
+
+impl Strengths {
+    /// Some runs have only one kind of lie, because the others may keep a run from getting far.
+    fn new(random: &mut Random) -> Self {
+        match random.below(8) {
+            0 => Self { value: 60, ..Self::default() },
+            1 | 2 => Self { field: random.one_of(&[40, 80]), ..Self::default() },
+            _ => Self {
+                value: random.one_of(&[0, 0, 20, 60, 100]),
+                field: random.one_of(&[0, 0, 20, 60]),
+                repeat: random.one_of(&[0, 0, 0, 20, 60]),
+                late: random.one_of(&[0, 0, 20, 60]),
+                silence: random.one_of(&[0, 0, 0, 20, 60]),
+                replay: random.one_of(&[0, 0, 0, 20]),
+            },
+        }
+    }
+}
+
+/// The Byzantine nodes of a run.
+#[derive(Clone, Debug)]
+pub(super) struct Liars {
+    random: Random,
+    seed: u64,
+    nodes: Vec<NodeId>,
+    n: u32,
+    pub(super) twins: Vec<Twin>,
+    /// Whether each receiver gets only the messages of a node, or only those of its twin.
+    splits: bool,
+    /// Whether this differs from round to round.
+    splits_by_round: bool,
+    strengths: Strengths,
+    /// The values of the scenario.
+    values: Vec<Data>,
+    /// Whether a message may have none of them.
+    proposals: bool,
+    /// How late a message is at most.
+    latest: Tick,
+    seen: Vec<Content>,
+}
+
+impl Liars {
+    pub(super) fn new(checker: &Checker, case: &Case) -> Self {
+        let (base, mut random) = (&checker.base, Random::new(case.seed, &[]));
+        let has_twins = checker.is_program() && random.chance(60);
+        let twin = |&node: &NodeId| {
+            let other = 1 + random.below(u64::from(base.values) - 1);
+            let input = (u64::from(case.inputs[node as usize].0) + other) % u64::from(base.values);
+            let role = if random.chance(50) { node } else { random.below(base.n.into()) as NodeId };
+            Twin { node, role, input: Value(input as u8) }
+        };
+        let twins = case.byzantine.iter().filter(|_| has_twins).map(twin).collect();
+        let table = base.domain.as_deref().cloned();
+        let table = table.unwrap_or_else(|| ValueTable::letters(base.values));
+        let capabilities = base.protocol.algorithm().capabilities;
+        let mut strengths = Strengths::new(&mut random);
+        // A strategy lies by itself.
+        if case.strategy != "honest" {
+            strengths = Strengths::default();
+        } else if capabilities.payments {
+            strengths.value = 0;
+        }
+        Self {
+            seed: case.seed,
+            nodes: case.byzantine.clone(),
+            n: base.n,
+            twins,
+            splits: has_twins && random.chance(50),
+            splits_by_round: random.chance(50),
+            strengths,
+            values: (0..base.values).map(|index| table.data(Value(index))).collect(),
+            proposals: capabilities.proposals,
+            latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
+            seen: Vec::new(),
+            random,
+        }
+    }
+
+    /// The lies in place of a message of any node.
+    pub(super) fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
+        if self.nodes.is_empty() {
+            return Vec::new();
+        }
+        self.remember(message);
+        let on = |fault| ScheduleEntry::On(message.id, fault);
+        if !self.nodes.contains(&message.id.from) {
+            return Vec::new();
+        } else if self.is_withheld(message, false) {
+            return vec![on(MessageFault::Drop)];
+        }
+        let mut entries = Vec::new();
+        if let Some(truth) = Content::of(message.message) {
+            if !self.seen.is_empty() && self.random.chance(self.strengths.replay) {
+                let other = self.random.one_of(&self.seen);
+                entries = self.inject(message, other, 0);
+            }
+            // A round would wait for a message that is only delayed.
+            if let delay @ 1.. = self.lateness() {
+                entries.extend(self.inject(message, truth, delay));
+                entries.push(on(MessageFault::Drop));
+                return entries;
+            }
+            entries.extend(self.alter(&truth).map(on));
+        } else if message.view.value != NOTHING && self.random.chance(self.strengths.value) {
+            let value = Value(self.random.index(self.values.len()) as u8);
+            let value = if self.proposals && self.random.chance(15) { NO_PROPOSAL } else { value };
+            entries.push(on(MessageFault::Alter(Some(value), String::new())));
+        }
+        entries.extend(vec![on(MessageFault::Duplicate(1)); self.copies() - 1]);
+        entries
+    }
+
+    /// The entries for a message of a twin, which the network holds up for some ticks.
+    pub(super) fn on_twin_send(&mut self, message: &Outgoing, delay: Tick) -> Vec<ScheduleEntry> {
+        if self.is_withheld(message, true) {
+            return Vec::new();
+        }
+        let delay = delay + self.lateness();
+        Content::of(message.message).map_or_else(Vec::new, |it| self.inject(message, it, delay))
+    }
+
+    fn remember(&mut self, message: &Outgoing) {
+        if self.random.chance(if self.seen.len() < SEEN_MAX / 2 { 70 } else { 25 }) {
+            if self.seen.len() == SEEN_MAX {
+                self.seen.swap_remove(self.random.index(SEEN_MAX));
+            }
+            self.seen.extend(Content::of(message.message));
+        }
+    }
+
+    fn is_withheld(&mut self, message: &Outgoing, of_twin: bool) -> bool {
+        let round = if self.splits_by_round { message.view.key.round() } else { 0 };
+        let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).chance(50);
+        (self.splits && gets_twin != of_twin) || self.random.chance(self.strengths.silence)
+    }
+
+    fn lateness(&mut self) -> Tick {
+        if self.random.chance(self.strengths.late) { self.random.below(self.latest) } else { 0 }
+    }
+
+    fn copies(&mut self) -> usize {
+        if self.random.chance(self.strengths.repeat) { self.n as usize } else { 1 }
+    }
+
+    fn alter(&mut self, truth: &Content) -> Option<MessageFault> {
+        let Content { value, mut fields, .. } = self.distort(truth.clone());
+        fields.retain(|field| !truth.fields.contains(field));
+        let value = (value != truth.value).then(|| self.name(value, &mut fields)).flatten();
+        let fields = payload(fields)?;
+        (value.is_some() || !fields.is_empty()).then_some(MessageFault::Alter(value, fields))
+    }
+
+    fn inject(&mut self, beside: &Outgoing, content: Content, delay: Tick) -> Vec<ScheduleEntry> {
+        let Content { value, signers, mut fields } = self.distort(content);
+        let value = self.name(value, &mut fields).unwrap_or(NO_PROPOSAL);
+        if !signers.is_empty() {
+            fields.push((
+                "signers".into(),
+                Data::List(signers.into_iter().map(Data::from).collect()),
+            ));
+        }
+        let (mut key, tick) = (beside.view.key, beside.now + 1 + delay);
+        if let MessageKey::Step(step) = &mut key
+            && delay > 0
+            && self.random.chance(50)
+        {
+            step.round = step.round.saturating_add(1);
+        }
+        let Some(fields) = payload(fields).filter(|_| tick <= TICKS_MAX) else { return Vec::new() };
+        vec![
+            ScheduleEntry::At(tick, Action::Inject(key, beside.id.to, value, fields));
+            self.copies()
+        ]
+    }
+
+    /// A value that an entry can name by a letter. Any other one is added to the fields.
+    fn name(&self, value: Data, fields: &mut Vec<(String, Data)>) -> Option<Value> {
+        let mut named = self.values.iter().take(bivouac_sim::VALUES_MAX.into());
+        let index = named.position(|known| *known == value).map(|index| Value(index as u8));
+        let name = index.or((value == Data::None).then_some(NO_PROPOSAL));
+        if name.is_none() {
+            fields.push(("value".into(), value));
+        }
+        name
+    }
+
+    /// Whether it may say what kind of message or tuple this is.
+    fn is_tag(&self, data: &Data) -> bool {
+        match data {
+            Data::Text(_) => !self.values.contains(data),
+            _ => matches!(data, Data::Name(_)),
+        }
+    }
+
+    /// A random earlier message of the same kind.
+    fn alike(&mut self, content: &Content) -> Option<Content> {
+        let is_alike = |other: &&Content| {
+            let same_tag = |one, two| one == two || !(self.is_tag(one) || self.is_tag(two));
+            let mut pairs = content.fields.iter().zip(&other.fields);
+            content.fields.len() == other.fields.len()
+                && same_tag(&content.value, &other.value)
+                && pairs.all(|(one, two)| one.0 == two.0 && same_tag(&one.1, &two.1))
+        };
+        let all: Vec<&Content> = self.seen.iter().filter(is_alike).collect();
+        all.get(self.random.index(all.len())).map(|&content| content.clone())
+    }
+
+    /// Perhaps changes the value, and perhaps some fields.
+    fn distort(&mut self, mut content: Content) -> Content {
+        let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
+        if can_sign && self.random.chance(self.strengths.value) {
+            if content.value == Data::None {
+                content.value = self.alike(&content).map_or(Data::None, |other| other.value);
+            }
+            if self.random.chance(15) {
+                content.value = Data::None;
+            } else {
+                self.change(&mut content.value);
+            }
+        }
+        let mut open: Vec<usize> = (0..content.fields.len()).collect();
+        open.retain(|&index| !self.is_tag(&content.fields[index].1));
+        let mut likely = self.strengths.field;
+        while !open.is_empty() && self.random.chance(likely) {
+            let index = open.swap_remove(self.random.index(open.len()));
+            let other = self.random.chance(30).then(|| self.alike(&content)).flatten();
+            let changes = other.is_none() || self.random.chance(50);
+            if let Some(mut other) = other {
+                content.fields[index] = other.fields.swap_remove(index);
+            }
+            if changes {
+                self.change(&mut content.fields[index].1);
+            }
+            likely /= 2;
+        }
+        content
+    }
+
+    /// Makes it a nearby value of the same type.
+    fn change(&mut self, data: &mut Data) {
+        let is_value = self.values.contains(data);
+        match data {
+            Data::Int(int) if !is_value || self.random.chance(30) => {
+                *int = int.saturating_add(self.random.one_of(&[-1, -1, 1, 1, 2, self.n.into()]));
+            }
+            _ if is_value => *data = self.random.one_of(&self.values),
+            Data::Bool(truth) => *truth = !*truth,
+            Data::Float(number) => *number += self.random.one_of(&[-1.0, 1.0]),
+            Data::List(items) if matches!(items.first(), Some(Data::Record(..))) => {
+                self.change_certificate(items);
+            }
+            Data::List(items) | Data::Set(items) if !items.is_empty() && self.random.chance(15) => {
+                items.remove(self.random.index(items.len()));
+            }
+            Data::Dict(pairs) if !pairs.is_empty() && self.random.chance(15) => {
+                pairs.remove(self.random.index(pairs.len()));
+            }
+            Data::Record(_, fields) if self.is_own(fields) => {
+                for (name, data) in fields {
+                    let is_fixed = ["sender", "signers", "round", "phase"].contains(&name.as_str());
+                    if name == "value" || (!is_fixed && self.random.chance(25)) {
+                        self.change(data);
+                    }
+                }
+            }
+            Data::Record(..) => {}
+            _ => {
+                let share = self.random.one_of(&[40, 100]);
+                for part in data.parts_mut() {
+                    if self.random.chance(share) {
+                        self.change(part);
+                    }
+                }
+            }
+        }
+    }
+
+    /// What honest nodes have signed can only be left out, repeated or reordered.
+    fn change_certificate(&mut self, items: &mut Vec<Data>) {
+        let index = self.random.index(items.len());
+        match self.random.below(5) {
+            0 => items.truncate(index),
+            1 => items.swap(0, index),
+            2 => *items = vec![items[index].clone(); items.len()],
+            _ => {
+                items.retain(|item| matches!(item, Data::Record(_, fields) if self.is_own(fields)));
+            }
+        }
+        for item in items {
+            self.change(item);
+        }
+    }
+
+    /// Whether only Byzantine nodes have sent and signed a record.
+    fn is_own(&self, fields: &[(String, Data)]) -> bool {
+        let is_honest = |data: &Data| matches!(data, Data::Int(id) if self.nodes.iter().all(|&node| i64::from(node) != *id));
+        let mut ids = fields.iter().filter(|(name, _)| name == "sender" || name == "signers");
+        !ids.any(|(_, data)| data.any(&is_honest))
+    }
+}
+
+/// Fields as an entry writes them; `None` if they are too long.
+fn payload(fields: Vec<(String, Data)>) -> Option<String> {
+    Some(write_fields(fields)).filter(|text| text.len() <= PAYLOAD_MAX)
+}

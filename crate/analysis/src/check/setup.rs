@@ -1,0 +1,180 @@
+//! Reads what is to be checked, and measures how long the algorithm takes.
+
+use super::{Case, Checker, swarm};
+use bivouac_protocols::program::ProgramConfig;
+use bivouac_protocols::protocol::run::refusal;
+use bivouac_protocols::protocol::scenario::scenario;
+use bivouac_protocols::protocol::{ProtocolRun, Scenario};
+use bivouac_scenario::model::with_first_line;
+use bivouac_scenario::schedule::TICKS_MAX;
+use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source};
+use bivouac_sim::network::topology::Graph;
+use bivouac_sim::schedule::{Action, ScheduleEntry};
+use bivouac_sim::trace::Record;
+use bivouac_sim::{NodeId, Tick};
+
+/// The keys that set faults.
+const FAULT_KEYS: [&str; 10] =
+    ["do", "say", "bad", "t_pm", "pick", "loss_pm", "miss", "timeout", "part", "downtime"];
+/// How many runs without faults are measured.
+const SAMPLES: u32 = 9;
+
+type Errors = Vec<InputError>;
+
+/// The times by which delays and the deadline are scaled.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Scale {
+    /// The longest timer or the time of a run without faults, whichever is longer.
+    pub(super) usual: Tick,
+    /// The longest time until termination, also if a node is crashed from the start. It shows a
+    /// time-out that is counted in many short timers.
+    pub(super) patience: Tick,
+    pub(super) uses_chance: bool,
+    pub(super) has_rounds: bool,
+}
+
+/// A text with the first line of its program. If the algorithm has no key `f`, that key is renamed.
+pub fn complete(text: &str) -> String {
+    let Some(scenario) = Scenario::read(text, Source::File).scenario else { return text.into() };
+    let algorithm = scenario.protocol.algorithm();
+    if algorithm.capabilities.editable {
+        let is_packed = text.split('&').any(|pair| pair.starts_with("z="));
+        let unpacked = Scenario::parse(text).ok().filter(|_| is_packed).map(|it| it.text());
+        let program = &scenario.config::<ProgramConfig>().text;
+        return with_first_line(unpacked.as_deref().unwrap_or(text), program);
+    }
+    let key = algorithm.tolerance.filter(|&key| key == "f" || !scenario.settings.has(key));
+    let renamed = |pair: &str| match pair.strip_prefix("f=") {
+        Some(count) => format!("{}={count}", key.unwrap_or("t_max")),
+        None => pair.into(),
+    };
+    text.split('&').map(renamed).collect::<Vec<_>>().join("&")
+}
+
+fn valid(settings: Settings) -> Result<Scenario, Errors> {
+    let mut errors = Vec::new();
+    let scenario = scenario(settings, &mut errors);
+    if errors.is_empty() { Ok(scenario) } else { Err(errors) }
+}
+
+fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Errors> {
+    let got = settings.get(key).map(|value| value.text()).unwrap_or_default();
+    Err(vec![InputError::value(key, &got, allowed)])
+}
+
+/// Built-in algorithms also face their own strategies, in half of the runs. Unlike a schedule,
+/// those lie for ever, and can make blocks.
+fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
+    let settings = &given.settings;
+    let kind = settings.params().find(|param| param.key == "adv").map(|param| param.kind);
+    match (given.capabilities().editable, settings.has("adv"), kind) {
+        (true, true, _) => refuse(settings, "adv", Allowed::Unchosen),
+        (false, true, _) => Ok(settings.word("adv").into_iter().collect()),
+        (false, false, Some(ParamType::Choice { values })) => {
+            Ok(values.iter().flat_map(|&it| [it, "honest"]).collect())
+        }
+        _ => Ok(vec!["honest"]),
+    }
+}
+
+/// The scenario without faults, in which all is fixed that must not differ between runs.
+fn base(given: &Scenario) -> Result<Scenario, Errors> {
+    let mut settings = given.settings.clone();
+    let random_count = settings.word("t").map(|_| "t");
+    if let Some(key) = FAULT_KEYS.into_iter().find(|key| settings.has(key)).or(random_count) {
+        return refuse(&settings, key, Allowed::Unchosen);
+    }
+    if settings.has("then") {
+        return refuse(&settings, "then", Allowed::Nothing);
+    }
+    let is_election = settings.word("problem") == Some("election") && given.domain.is_none();
+    let defaults = given.protocol.default_model(given).iter().chain(&[("order", "random")]);
+    let defaults = defaults.map(|&(key, word)| (key, ParamValue::Word(word)));
+    let inputs = is_election.then(|| ("inputs", ParamValue::Text("shuffled".into())));
+    let graph = (given.graph != Graph::Complete).then_some(ParamValue::Int(given.topo_seed));
+    for (key, value) in defaults.chain(inputs).chain(graph.map(|seed| ("topo_seed", seed))) {
+        if settings.knows(key) && !settings.has(key) {
+            settings.put(key, value);
+        }
+    }
+    let is_missing = |key: &&str| settings.knows(key) && !settings.has(key);
+    if let Some(key) = ["faults", "timing", "problem"].into_iter().find(is_missing) {
+        return refuse(&settings, key, Allowed::Model);
+    }
+    let tolerance = given.protocol.algorithm().tolerance;
+    let t = ["t", "t_max"].into_iter().chain(tolerance).find_map(|key| settings.int(key));
+    settings.put("t_max", ParamValue::Int(t.unwrap_or(0)));
+    settings.put("t", ParamValue::Int(t.unwrap_or(0)));
+    // By default the tolerance follows from the number of faulty nodes.
+    if let Some(key) = tolerance
+        && let Some(text) = valid(settings.clone())?.values_by_key().get(key)
+    {
+        settings.put(key, ParamValue::Int(text.parse().expect("a tolerance is a number")));
+    }
+    for key in ["t", "c", "d", "at"] {
+        settings.forget(key);
+    }
+    settings.put("adv", ParamValue::Word("honest"));
+    valid(settings)
+}
+
+impl Checker {
+    /// The checker of a scenario's text. Its `seed` is that of the search.
+    ///
+    /// # Errors
+    /// The text is wrong, states no model, sets faults, or has too many messages.
+    pub fn new(text: &str) -> Result<Self, Errors> {
+        let given = Scenario::parse(&complete(text))?;
+        let (base, strategies) = (base(&given)?, strategies(&given)?);
+        if let Some(error) = refusal(&base, Record::Everything) {
+            return Err(vec![error]);
+        }
+        let mut checker = Self { base, strategies, scale: Scale::default() };
+        let first = checker.sample(0, None);
+        if checker.model().asynchronous && first.engine().announces_rounds() {
+            return refuse(&checker.base.settings, "timing", Allowed::Synchronous);
+        }
+        let sets_deadline = checker.is_program() && !given.settings.has("deadline");
+        if sets_deadline {
+            let generous = checker.model().deadline.max(400 * first.engine().longest_timer());
+            checker.set_deadline(generous)?;
+        }
+        checker.scale = checker.measure(first.engine().announces_rounds());
+        if sets_deadline {
+            checker.set_deadline((100 * checker.scale.usual).max(10 * checker.scale.patience))?;
+        }
+        Ok(checker)
+    }
+
+    /// Rounds it up to a second.
+    fn set_deadline(&mut self, ticks: Tick) -> Result<(), Errors> {
+        let mut settings = self.base.settings.clone();
+        settings.put("deadline", ParamValue::Int(ticks.next_multiple_of(1_000_000).min(TICKS_MAX)));
+        self.base = valid(settings)?;
+        Ok(())
+    }
+
+    /// A run without faults, or with a node that never starts.
+    fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
+        let schedule = Vec::from_iter(crashed.map(|it| ScheduleEntry::At(0, Action::Crash(it))));
+        self.execute(&Case { schedule, ..swarm::without_faults(self, run) }, None).0
+    }
+
+    fn measure(&self, has_rounds: bool) -> Scale {
+        let text = if self.is_program() { &self.base.config::<ProgramConfig>().text } else { "" };
+        let mut uses_chance =
+            ["toss(", "import random", "from random"].iter().any(|it| text.contains(it));
+        let mut times = Vec::new();
+        for run in (0..SAMPLES).map(|run| self.sample(run, None)) {
+            let engine = run.engine();
+            uses_chance |= engine.trace().tally().tosses.iter().any(|&count| count > 0);
+            let at_rest = engine.is_open().then(|| engine.now());
+            times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer()));
+        }
+        times.sort_unstable();
+        let usual = times[times.len() / 2].max(2 * self.base.network.delay);
+        let crashed = [0, self.base.n - 1].map(|node| self.sample(0, Some(node)).terminated());
+        let patience = crashed.into_iter().flatten().chain(times).fold(usual, Tick::max);
+        Scale { usual, patience, uses_chance, has_rounds }
+    }
+}

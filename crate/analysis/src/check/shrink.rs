@@ -1,0 +1,107 @@
+//! Shrinks a counterexample until no entry can go (delta debugging; Zeller, Hildebrandt 2002).
+
+use super::{Case, Checker};
+use bivouac_protocols::protocol::violation::Violation;
+use bivouac_sim::schedule::{MessageFault, ScheduleEntry};
+use std::ops::Range;
+
+/// A way to make a case simpler.
+#[derive(Clone, Debug)]
+enum Reduction {
+    Entries(Range<usize>),
+    /// The same, but the later entries on the same link move up. Messages are named by their
+    /// number, and without a fault there may be fewer of them.
+    EntryAndMessage(usize),
+    /// The further receivers of a crash within a broadcast.
+    Receivers(usize),
+    /// The Byzantine node at this index is honest.
+    Liar(usize),
+    /// Byzantine nodes do only what the schedule says.
+    Strategy,
+}
+
+/// A counterexample that is being shrunk. It always violates the same property, within the model.
+#[derive(Clone, Debug)]
+pub struct Shrinker {
+    case: Case,
+    violation: Violation,
+    /// What is left of this pass. The next one is the last.
+    open: Vec<Reduction>,
+    /// Whether this pass has made the case simpler.
+    has_shrunk: bool,
+}
+
+impl Shrinker {
+    /// `None` if the case violates nothing.
+    pub fn new(checker: &Checker, case: Case) -> Option<Self> {
+        let violation = checker.violation(&case)?;
+        Some(Self { case, violation, open: Vec::new(), has_shrunk: true })
+    }
+
+    /// The simplest case so far.
+    pub fn case(&self) -> &Case {
+        &self.case
+    }
+
+    /// Tries at most so many runs. Says whether the case is minimal.
+    pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
+        for _ in 0..runs {
+            if self.open.is_empty() && std::mem::take(&mut self.has_shrunk) {
+                self.open = self.pass();
+            }
+            let Some(reduction) = self.open.pop() else { return true };
+            if let Some(case) = self.reduced(reduction)
+                && checker.model().allows(&case.byzantine, &case.schedule)
+                && checker.violation(&case).is_some_and(|it| it.is_like(&self.violation))
+            {
+                (self.case, self.has_shrunk) = (case, true);
+            }
+        }
+        false
+    }
+
+    /// Long ranges are tried first, and of one length the later ones.
+    fn pass(&self) -> Vec<Reduction> {
+        let length = self.case.schedule.len();
+        let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
+        all.push(Reduction::Strategy);
+        all.extend((0..length).map(Reduction::Receivers));
+        all.extend((0..length).map(Reduction::EntryAndMessage));
+        for size in (0..=length.next_power_of_two().ilog2()).map(|power| 1_usize << power) {
+            let starts = (0..length).step_by(size.div_ceil(2));
+            all.extend(starts.map(|start| Reduction::Entries(start..start + size)));
+        }
+        all
+    }
+
+    /// `None` if it does not apply, perhaps because the case has shrunk meanwhile.
+    fn reduced(&self, reduction: Reduction) -> Option<Case> {
+        let mut case = self.case.clone();
+        let schedule = &mut case.schedule;
+        match reduction {
+            Reduction::Entries(range) => {
+                schedule.get(range.start)?;
+                schedule.drain(range.start..range.end.min(schedule.len()));
+            }
+            Reduction::EntryAndMessage(index) => {
+                let gone = schedule.get(index)?.order().0?;
+                schedule.remove(index);
+                for entry in schedule {
+                    if let ScheduleEntry::On(id, _) = entry
+                        && (id.from, id.to) == (gone.from, gone.to)
+                    {
+                        id.count -= u32::from(id.count > gone.count);
+                    }
+                }
+            }
+            Reduction::Receivers(index) => match schedule.get_mut(index)? {
+                ScheduleEntry::On(_, MessageFault::Crash(ids)) if !ids.is_empty() => ids.clear(),
+                _ => return None,
+            },
+            Reduction::Strategy if case.strategy == "honest" => return None,
+            Reduction::Strategy => case.strategy = "honest",
+            Reduction::Liar(index) => _ = case.byzantine.remove(index),
+        }
+        Some(case)
+    }
+}

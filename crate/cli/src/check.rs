@@ -1,0 +1,171 @@
+//! `bivouac check`: searches for a run that violates a property, on all cores.
+
+use crate::input::{self, Input};
+use crate::output::{EXIT_INPUT, EXIT_VIOLATED, invalid_input};
+use crate::sentences::{self, filled, milliseconds, visible};
+use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, Shrinker, StoryStep};
+use bivouac::{Scenario, Source};
+use clap::{ValueEnum, value_parser};
+use indicatif::{ProgressBar, ProgressStyle};
+use serde_json::{Value, json};
+use std::io::{self, Write};
+use std::num::NonZero;
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use std::thread;
+
+/// The meaning of the exit codes, for the help.
+pub(crate) const EXIT_CODES: &str = "\
+Several programs can be checked at once. --seed N chooses other random runs.
+
+Exit codes: 0 no violation was found, 1 a property is violated, 2 wrong input,
+or a file could not be read. With several files, the highest code counts.";
+
+/// The stack of a thread. Programs may recurse as deeply as on the main thread.
+const STACK_BYTES: usize = 16 << 20;
+
+/// What to check.
+#[derive(clap::Args)]
+pub(crate) struct Arguments {
+    #[command(flatten)]
+    input: Input,
+    /// How many random runs are tried at most.
+    #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
+    runs: u32,
+    /// How many threads; by default one for each core. The result does not depend on it.
+    #[arg(long, value_parser = value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+    #[arg(long, hide = true)]
+    exhaustive: bool,
+    /// What to print: sentences for people, or one line of JSON for each file.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Format {
+    Text,
+    Json,
+}
+
+/// Checks each program, or the one scenario. Returns the highest exit code.
+pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
+    if arguments.exhaustive {
+        return Err(invalid_input("--exhaustive: this version has only the random search."));
+    }
+    let (mut out, mut worst) = (io::stdout(), 0);
+    for (file, input) in arguments.input.each_program() {
+        let label = file.map_or_else(String::new, |file| format!("{file}: "));
+        let mut line = match check_one(&input, arguments) {
+            Ok(report) => {
+                worst = worst.max(report.property.map_or(0, |_| EXIT_VIOLATED));
+                let mut line = json!(report);
+                line["text"] = visible(&text(&report)).into();
+                line
+            }
+            Err(errors) => {
+                worst = EXIT_INPUT;
+                for message in errors.iter().filter_map(|error| error["message"].as_str()) {
+                    let message = message.strip_prefix(&label).unwrap_or(message);
+                    eprintln!("bivouac: {label}{}", visible(message));
+                }
+                json!({ "result": "refused", "error": errors })
+            }
+        };
+        line["file"] = file.into();
+        if let Format::Json = arguments.format {
+            writeln!(out, "{line}")?;
+        } else if let Some(text) = line["text"].as_str() {
+            writeln!(out, "{label}{text}")?;
+            if let Some(scenario) = line["scenario"].as_str() {
+                writeln!(out, "To replay it: bivouac run {}", input.replay(scenario))?;
+            }
+        }
+    }
+    Ok(worst)
+}
+
+fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
+    let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
+    let mut notices = Scenario::read(&check::complete(&text), Source::File).notices;
+    notices.retain(input::is_error);
+    if !notices.is_empty() {
+        return Err(notices.iter().map(sentences::notice_json).collect());
+    }
+    let report = Checker::new(&text).and_then(|checker| {
+        let Some(finding) = search(&checker, arguments) else {
+            return checker.report(arguments.runs, None);
+        };
+        let shrinker = Shrinker::new(&checker, checker.case(finding.run).0);
+        let mut shrinker = shrinker.expect("a run follows from its schedule");
+        while !shrinker.advance(&checker, u32::MAX) {}
+        let runs = if finding.is_liveness { arguments.runs } else { finding.run + 1 };
+        checker.report(runs, Some(shrinker.case()))
+    });
+    report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
+}
+
+/// Threads take the runs in order, so all runs before a finding are finished.
+fn search(checker: &Checker, arguments: &Arguments) -> Option<Finding> {
+    let style = ProgressStyle::with_template("{wide_bar} {human_pos} runs, {eta} left");
+    let bar = ProgressBar::new(arguments.runs.into()).with_style(style.expect("a valid template"));
+    let (next, end) = (AtomicU32::new(0), AtomicU32::new(arguments.runs));
+    let try_run = |run| {
+        bar.inc(1);
+        let finding = checker.search(run..run + 1)?;
+        if !finding.is_liveness {
+            end.fetch_min(run, Relaxed);
+        }
+        Some(finding)
+    };
+    let work = || {
+        let runs = std::iter::repeat_with(|| next.fetch_add(1, Relaxed));
+        runs.take_while(|&run| run < end.load(Relaxed)).filter_map(try_run).min()
+    };
+    let cores = || thread::available_parallelism().map_or(1, NonZero::get);
+    let least = thread::scope(|scope| {
+        let spawn = |_| thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work);
+        let others = 1..arguments.threads.map_or_else(cores, usize::from);
+        let others: Vec<_> = others.flat_map(spawn).collect();
+        let own = work();
+        others.into_iter().filter_map(|it| it.join().expect("no run panics")).chain(own).min()
+    });
+    bar.finish_and_clear();
+    least
+}
+
+/// The result, the model, and the counterexample in numbered sentences.
+fn text(report: &CheckReport) -> String {
+    let mut given = json!({ "runs": report.runs });
+    let Some(violation) = &report.violation else {
+        return format!("{}\n{}", filled("check", "not_found", &given), model(&report.model));
+    };
+    given["property"] = sentences::property(violation).into();
+    let story = report.story.iter().map(step).chain([sentences::violation(violation)]);
+    let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
+    let head = [filled("check", "violated", &given), model(&report.model)];
+    head.into_iter().chain(story).collect::<Vec<_>>().join("\n")
+}
+
+fn model(model: &ModelReport) -> String {
+    let mut given = json!(model);
+    given["deadline"] = model.deadline.map(milliseconds).into();
+    given["grace"] = model.grace.map(milliseconds).into();
+    let codes = [
+        ("model", true),
+        ("trusted", !model.trusted.is_empty()),
+        ("problem", model.problem.is_some()),
+        ("properties", model.problem.is_none()),
+        ("deadline", model.deadline.is_some()),
+        ("rounds", model.rounds.is_some()),
+        ("chance", model.uses_chance),
+    ];
+    let codes = codes.into_iter().filter(|(_, applies)| *applies);
+    codes.map(|(code, _)| filled("check", code, &given)).collect::<Vec<_>>().join("\n")
+}
+
+fn step(step: &StoryStep) -> String {
+    let mut given = json!(step);
+    given["ms"] = milliseconds(step.t).into();
+    given["late"] = milliseconds(step.ticks).into();
+    filled("story", step.code, &given)
+}

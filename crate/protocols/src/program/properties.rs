@@ -1,0 +1,346 @@
+//! Checks the properties of a program after each handler, and ends a run that has a fault model.
+//!
+//! A run ends at its first violation. So a node counts as correct until it fails: the run so far is
+//! also the beginning of one in which it never does.
+
+use super::params::KEY;
+use super::run::Shared;
+use super::{COMMIT, SENDER};
+use crate::protocol::report::RunFault;
+use crate::protocol::violation::{PropertyKind, Violation};
+use crate::protocol::{Scenario, purposes};
+use bivouac_interpreter::{Argument, Data, Machine, Problem, Program};
+use bivouac_scenario::model::{Model, ProblemKind};
+use bivouac_scenario::{Allowed, InputError};
+use bivouac_sim::engine::{Engine, Monitor};
+use bivouac_sim::rng::{Draws, below};
+use bivouac_sim::schedule::{Action, ScheduleEntry};
+use bivouac_sim::{NodeId, Round, Tick, Value};
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+const INVARIANT: &str = "invariant_";
+const EVENTUALLY: &str = "eventually_";
+/// How many rounds a run goes on after termination.
+const GRACE_ROUNDS: Round = 2;
+/// The commands of the client of a replicated log.
+const COMMANDS: [&str; 3] = ["x", "y", "z"];
+
+/// Whether a program has properties of its own.
+pub(super) fn has_own(program: &Program) -> bool {
+    program.function_names().any(|name| name.starts_with(INVARIANT) || name.starts_with(EVENTUALLY))
+}
+
+/// What properties read of a node, as it was after its last handler.
+#[derive(Clone, Debug, Default)]
+pub(super) struct NodeState {
+    /// `me.log[:me.committed]`.
+    committed: Vec<Data>,
+    /// All fields of `me`, if the program has properties of its own.
+    fields: Option<Data>,
+}
+
+impl NodeState {
+    pub(super) fn of(machine: &mut Machine, with_fields: bool) -> Self {
+        let mut committed = Vec::new();
+        if let Some(Data::Int(count @ 1..)) = machine.field("committed")
+            && let Some(Data::List(log) | Data::Tuple(log)) = machine.field("log")
+        {
+            committed = log;
+            committed.truncate(usize::try_from(count).unwrap_or(usize::MAX));
+        }
+        Self { committed, fields: with_fields.then(|| machine.snapshot()) }
+    }
+}
+
+/// The command in an entry of a log.
+fn command_of(entry: &Data) -> &Data {
+    match entry {
+        Data::Tuple(items) => items.last().unwrap_or(entry),
+        // A named tuple or a data class.
+        Data::Instance(_, state) => state.named.last().map_or(entry, |(_, last)| last),
+        _ => entry,
+    }
+}
+
+/// The client of a replicated log. It repeats each command at random nodes until all correct nodes
+/// have committed it. It is no fault, so it follows from the seed.
+#[derive(Debug)]
+struct Client {
+    draws: Draws,
+    /// The least time between two requests.
+    interval: Tick,
+    /// How many of the commands it has begun to request.
+    begun: usize,
+}
+
+/// The monitor of a program.
+#[derive(Debug)]
+pub(super) struct Properties {
+    model: Arc<Model>,
+    problem: ProblemKind,
+    shared: Rc<RefCell<Shared>>,
+    inputs: Vec<Value>,
+    /// How many values the scenario has.
+    values: u8,
+    client: Client,
+    /// Whether the decision of each node has been checked.
+    decided: Vec<bool>,
+    first_decision: Option<(Tick, NodeId, Value)>,
+    sender_failed: bool,
+    /// Each entry that was ever committed, and who did so first.
+    log: Vec<(NodeId, Data)>,
+    /// Since when all correct nodes are done.
+    pub(super) terminated: Option<Tick>,
+    violation: Option<Violation>,
+}
+
+impl Monitor for Properties {
+    fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
+        if self.violation.is_some() {
+            return;
+        }
+        self.sender_failed |= engine.faults().crashed(SENDER) || engine.faults().lies(SENDER);
+        self.violation = self.check_safety(engine, node).err();
+        if self.violation.is_some() || !engine.is_open() {
+            return engine.halt();
+        }
+        if self.problem == ProblemKind::Log && !engine.faults().awaits_request() {
+            self.request(engine);
+        }
+        let is_done = self.problem != ProblemKind::Custom
+            && self.waiting(engine).next().is_none()
+            && !engine.faults().awaits_recovery();
+        self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
+        if let Some(tick) = self.terminated.filter(|_| self.functions(EVENTUALLY).is_empty()) {
+            engine.set_timeout(tick + self.model.grace());
+            engine.limit_rounds(GRACE_ROUNDS);
+        } else {
+            // A faulty sender may begin its broadcast at any time.
+            let begun = self.first_decision.filter(|_| self.may_stay_undecided());
+            let stable = engine.faults().stable().max(begun.map_or(0, |(tick, ..)| tick));
+            engine.set_timeout(self.model.due(stable));
+        }
+    }
+}
+
+impl Properties {
+    /// `None` if the scenario has no model.
+    pub(super) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Option<Self> {
+        let model = scenario.model.clone()?;
+        let draws = Draws::new(scenario.seed, purposes::CLIENT, &[]);
+        Some(Self {
+            problem: model.problem?,
+            model,
+            shared: shared.clone(),
+            inputs: scenario.inputs.clone(),
+            values: scenario.values,
+            client: Client { draws, interval: scenario.network.delay, begun: 0 },
+            decided: vec![false; scenario.n as usize],
+            first_decision: None,
+            sender_failed: false,
+            log: Vec::new(),
+            terminated: None,
+            violation: None,
+        })
+    }
+
+    /// What the finished run violates.
+    pub(super) fn violation(&self, engine: &Engine) -> Option<Violation> {
+        if self.violation.is_some() {
+            return self.violation.clone();
+        }
+        let waiting: Vec<NodeId> = self.waiting(engine).collect();
+        let is_excused = self.may_stay_undecided() && self.first_decision.is_none();
+        if !waiting.is_empty() && !is_excused {
+            return Some(Violation::new(PropertyKind::Termination, engine.now(), waiting));
+        }
+        self.check_own(engine, EVENTUALLY, PropertyKind::Termination, self.correct(engine)).err()
+    }
+
+    fn may_stay_undecided(&self) -> bool {
+        self.problem == ProblemKind::ReliableBroadcast && self.sender_failed
+    }
+
+    /// The nodes that are not Byzantine.
+    fn honest(&self, engine: &Engine) -> impl Iterator<Item = NodeId> {
+        (0..self.decided.len() as NodeId).filter(|&node| !engine.faults().lies(node))
+    }
+
+    /// Those of them that have not crashed for ever.
+    fn correct(&self, engine: &Engine) -> impl Iterator<Item = NodeId> {
+        (0..self.decided.len() as NodeId).filter(|&node| engine.faults().is_correct(node))
+    }
+
+    /// The correct nodes that have not terminated.
+    fn waiting(&self, engine: &Engine) -> impl Iterator<Item = NodeId> {
+        self.correct(engine).filter(|&node| match self.problem {
+            ProblemKind::Custom => false,
+            ProblemKind::Generals if node == SENDER => false,
+            ProblemKind::Log => !COMMANDS.iter().all(|command| self.has_committed(node, command)),
+            _ => !self.decided[node as usize],
+        })
+    }
+
+    fn has_committed(&self, node: NodeId, command: &str) -> bool {
+        let is_it = |entry| matches!(command_of(entry), Data::Text(text) if text == command);
+        let shared = self.shared.borrow();
+        shared.states[node as usize].committed.iter().any(is_it)
+    }
+
+    fn request(&mut self, engine: &mut Engine) {
+        let is_open =
+            |command: &&&str| self.correct(engine).any(|node| !self.has_committed(node, command));
+        let mut open: Vec<&&str> = COMMANDS[..self.client.begun].iter().filter(is_open).collect();
+        let Client { draws, interval, begun } = &mut self.client;
+        let mut random = |limit: u64| below(limit, draws.next_u64());
+        if *begun < COMMANDS.len() && (open.is_empty() || random(4) == 0) {
+            open = vec![&COMMANDS[*begun]];
+            *begun += 1;
+        }
+        let Some(command) = open.get(random(open.len() as u64) as usize) else { return };
+        let tick = engine.now() + 1 + random(8 * *interval + engine.now() / 32);
+        let node = random(self.decided.len() as u64) as NodeId;
+        engine.schedule(ScheduleEntry::At(tick, Action::Request(node, format!("'{command}'"))));
+    }
+
+    fn check_safety(&mut self, engine: &Engine, node: Option<NodeId>) -> Result<(), Violation> {
+        if let Some(fault) = self.shared.borrow().fault() {
+            return Err(of_fault(fault.clone()));
+        }
+        let Some(node) = node else { return Ok(()) };
+        if self.problem != ProblemKind::Custom && !engine.faults().lies(node) {
+            self.check_decision(engine, node)?;
+            // It is unknown whether a node committed before it crashed in this handler.
+            if !engine.faults().crashed(node) {
+                self.check_log(engine.now(), node)?;
+            }
+        }
+        self.check_own(engine, INVARIANT, PropertyKind::Invariant, self.honest(engine))
+    }
+
+    fn check_decision(&mut self, engine: &Engine, node: NodeId) -> Result<(), Violation> {
+        let Some((value, _)) = engine.trace().tally().decided[node as usize] else { return Ok(()) };
+        if std::mem::replace(&mut self.decided[node as usize], true)
+            || (self.problem == ProblemKind::Generals && node == SENDER)
+        {
+            return Ok(());
+        }
+        let (_, first, agreed) = *self.first_decision.get_or_insert((engine.now(), node, value));
+        if value != agreed {
+            Err(Violation::new(PropertyKind::Agreement, engine.now(), vec![first, node]))
+        } else if self.is_valid(engine, value) {
+            Ok(())
+        } else {
+            Err(Violation::new(PropertyKind::Validity, engine.now(), vec![node]))
+        }
+    }
+
+    fn is_valid(&self, engine: &Engine, value: Value) -> bool {
+        let input = |node: NodeId| self.inputs[node as usize];
+        let mut inputs = self.honest(engine).map(input);
+        let unanimous = inputs.next().filter(|&first| inputs.all(|other| other == first));
+        match self.problem {
+            ProblemKind::Consensus => unanimous.is_none_or(|all| all == value),
+            ProblemKind::Agreement => value.0 < self.values,
+            ProblemKind::Broadcast | ProblemKind::Generals | ProblemKind::ReliableBroadcast => {
+                self.sender_failed || value == input(SENDER)
+            }
+            ProblemKind::Commit if value == COMMIT => unanimous == Some(COMMIT),
+            ProblemKind::Commit => {
+                let may_abort = self.model.asynchronous || engine.faults().any_so_far();
+                value.0 < self.values && (unanimous != Some(COMMIT) || may_abort)
+            }
+            ProblemKind::Election => {
+                let table = self.shared.borrow().values.clone();
+                let is_at_most = |node| table.borrow().compare(input(node), value).is_le();
+                self.inputs.contains(&value) && self.correct(engine).all(is_at_most)
+            }
+            ProblemKind::Log | ProblemKind::Custom => true,
+        }
+    }
+
+    fn check_log(&mut self, now: Tick, node: NodeId) -> Result<(), Violation> {
+        let requested = &COMMANDS[..self.client.begun];
+        let is_valid = |entry| match command_of(entry) {
+            Data::Text(command) => requested.contains(&command.as_str()),
+            other => *other == Data::None,
+        };
+        let violation = |property, nodes, entries: &[&Data]| Violation {
+            entries: entries.iter().map(ToString::to_string).collect(),
+            ..Violation::new(property, now, nodes)
+        };
+        let shared = self.shared.borrow();
+        for (index, entry) in shared.states[node as usize].committed.iter().enumerate() {
+            match self.log.get(index) {
+                Some((_, known)) if known == entry => {}
+                Some((first, known)) => {
+                    let nodes = vec![*first, node];
+                    return Err(violation(PropertyKind::LogAgreement, nodes, &[known, entry]));
+                }
+                None if self.problem == ProblemKind::Log && !is_valid(entry) => {
+                    return Err(violation(PropertyKind::Validity, vec![node], &[entry]));
+                }
+                None => self.log.push((node, entry.clone())),
+            }
+        }
+        Ok(())
+    }
+
+    /// The names of the program's functions with a prefix.
+    fn functions(&self, prefix: &str) -> Vec<String> {
+        let shared = self.shared.borrow();
+        if shared.pristine.is_none() {
+            return Vec::new();
+        }
+        let names = shared.config.program.function_names();
+        names.filter(|name| name.starts_with(prefix)).map(Into::into).collect()
+    }
+
+    /// Calls the functions with a prefix, once all nodes have started. Each gets its own copy of
+    /// the nodes and of the global variables, so it cannot change them.
+    fn check_own(
+        &self,
+        engine: &Engine,
+        prefix: &str,
+        property: PropertyKind,
+        nodes: impl Iterator<Item = NodeId>,
+    ) -> Result<(), Violation> {
+        let (shared, t) = (self.shared.borrow(), engine.now());
+        let Some(pristine) = &shared.pristine else { return Ok(()) };
+        let mut states = Vec::new();
+        for node in nodes {
+            match &shared.states[node as usize].fields {
+                Some(fields) => states.push((node, fields)),
+                None if engine.faults().crashed(node) => {}
+                None => return Ok(()),
+            }
+        }
+        let Some(&(node, _)) = states.first() else { return Ok(()) };
+        for function in self.functions(prefix) {
+            let nodes = Data::List(states.iter().map(|&(_, fields)| fields.clone()).collect());
+            let mut copy = pristine.copy(shared.budget.clone());
+            let result = copy.call(&function, vec![Argument::Data(nodes)], &mut ());
+            copy.release();
+            let holds = result.map_err(|fault| {
+                let error = InputError::of_program(KEY, &shared.config.text, fault);
+                of_fault(RunFault { node, t, error })
+            })?;
+            if !holds.is_true() {
+                let name = Some(function[prefix.len()..].into());
+                return Err(Violation { name, ..Violation::new(property, t, Vec::new()) });
+            }
+        }
+        Ok(())
+    }
+}
+
+fn of_fault(fault: RunFault) -> Violation {
+    let property = match fault.error.allowed {
+        Allowed::Fault { problem: Problem::Decided { .. }, .. } => PropertyKind::Integrity,
+        _ => PropertyKind::Error,
+    };
+    let violation = Violation::new(property, fault.t, vec![fault.node]);
+    Violation { fault: Some(fault), ..violation }
+}

@@ -1,0 +1,172 @@
+//! The fault model: which faults a checker may choose, and which problem must be solved despite
+//! them. A scenario that states a model is judged by it.
+
+use crate::params::Fallback::{Derived, Nothing, Value};
+use crate::params::{Group, NODES_OR_NONE, Param, SOME_TICKS, SWITCH, choice, param};
+use crate::{Allowed, ParamReader, ParamType, escape};
+use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
+use bivouac_sim::{NodeId, Tick};
+use std::collections::BTreeSet;
+
+/// The keys of every algorithm.
+pub(crate) const PARAMS: &[Param] = &[
+    param("faults", Group::Model, choice(FaultKind::NAMES), Nothing),
+    param("t_max", Group::Model, NODES_OR_NONE, Nothing).unit("faulty"),
+    param("trusted", Group::Model, ParamType::Ids, Nothing),
+    param("timing", Group::Model, choice(&["sync", "async"]), Nothing),
+    param("channels", Group::Model, choice(&["reliable", "lossy"]), Value("reliable")),
+];
+
+/// The further keys of programs.
+pub const PROGRAM_PARAMS: &[Param] = &[
+    param("signatures", Group::Model, choice(SWITCH), Value("off")),
+    param("problem", Group::Model, choice(ProblemKind::NAMES), Nothing),
+    param("deadline", Group::Model, SOME_TICKS, Derived("2000 * delay")).unit("ticks"),
+];
+
+/// The default deadline, in delays of a message.
+pub const DEADLINE_DELAYS: Tick = 2_000;
+
+crate::choice! {
+    /// How nodes fail.
+    FaultKind {
+        /// They stop for ever.
+        Crash = "crash",
+        /// They stop, and may come back with their disk.
+        Restart = "restart",
+        /// They send anything.
+        Byzantine = "byzantine",
+    }
+}
+
+crate::choice! {
+    /// What a program must achieve.
+    ProblemKind {
+        /// If all honest nodes have the same input, they decide it.
+        Consensus = "consensus",
+        /// They decide any of the values.
+        Agreement = "agreement",
+        /// If node 0 is correct, they decide its input.
+        Broadcast = "broadcast",
+        /// The same, but only node 0 has an input, and only the others decide.
+        Generals = "generals",
+        /// As a broadcast, but if node 0 is faulty, all decide or none.
+        ReliableBroadcast = "reliable-broadcast",
+        /// Atomic commit: the first value only if all start with it.
+        Commit = "commit",
+        /// They decide the largest input of a correct node, or a larger input.
+        Election = "election",
+        /// They commit all commands of a client in the same order.
+        Log = "log",
+        /// Only the program's own properties count.
+        Custom = "custom",
+    }
+}
+
+/// A fault model.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Model {
+    /// How nodes fail.
+    pub faults: FaultKind,
+    /// The most faulty nodes.
+    pub t: u32,
+    /// The nodes that are never faulty.
+    pub trusted: Vec<NodeId>,
+    /// Whether messages may take any time until the network stabilises.
+    pub asynchronous: bool,
+    /// Whether they may be lost and duplicated until then.
+    pub lossy: bool,
+    /// Whether a program may sign values and forward messages.
+    pub signatures: bool,
+    /// The problem of a program. Built-in algorithms have their own properties.
+    pub problem: Option<ProblemKind>,
+    /// The time that a program has to terminate; see [`Self::due`].
+    pub deadline: Tick,
+}
+
+impl Model {
+    /// When termination is judged, if the network stabilises at this tick. Time-outs that doubled
+    /// until then need time in proportion.
+    pub fn due(&self, stable: Tick) -> Tick {
+        4 * stable + self.deadline
+    }
+
+    /// How long a run goes on after termination.
+    pub fn grace(&self) -> Tick {
+        self.deadline.div_ceil(100)
+    }
+
+    /// Whether a checker may choose these Byzantine nodes and this schedule. A schedule is finite,
+    /// so the network stabilises after it.
+    pub fn allows(&self, byzantine: &[NodeId], schedule: &[ScheduleEntry]) -> bool {
+        let lies = |node: NodeId| byzantine.contains(&node);
+        let may_crash = |node| self.faults != FaultKind::Byzantine || lies(node);
+        let is_allowed = |entry: &ScheduleEntry| match entry {
+            ScheduleEntry::At(_, Action::Crash(node)) => may_crash(*node),
+            ScheduleEntry::At(_, Action::Restart(_)) => self.faults == FaultKind::Restart,
+            ScheduleEntry::At(_, Action::Inject(key, ..)) => lies(key.sender()),
+            ScheduleEntry::At(..) => false,
+            ScheduleEntry::On(id, fault) => match fault {
+                MessageFault::Crash(_) => may_crash(id.from),
+                MessageFault::Alter(..) => lies(id.from),
+                MessageFault::Delay(_) => self.asynchronous || lies(id.from),
+                MessageFault::Drop | MessageFault::Duplicate(_) => self.lossy || lies(id.from),
+            },
+        };
+        let crashed = schedule.iter().filter_map(ScheduleEntry::makes_faulty);
+        let faulty: BTreeSet<NodeId> = crashed.chain(byzantine.iter().copied()).collect();
+        (byzantine.is_empty() || self.faults == FaultKind::Byzantine)
+            && faulty.len() <= self.t as usize
+            && !self.trusted.iter().any(|node| faulty.contains(node))
+            && schedule.iter().all(is_allowed)
+    }
+}
+
+impl ParamReader<'_> {
+    /// The model of `n` nodes, if the scenario states a whole one.
+    pub fn model(&mut self, n: u32) -> Option<Model> {
+        if self.has("t_max") {
+            self.at_most("t_max", (0, n), "n");
+        }
+        if self.has("trusted") && self.ids("trusted")?.iter().any(|&id| id >= n) {
+            self.refuse("trusted", Allowed::IdsUpTo { max: n - 1 });
+        }
+        if !self.states_model() {
+            return None;
+        }
+        Some(Model {
+            faults: FaultKind::named(self.word("faults")),
+            t: self.optional_int("t_max").or(self.optional_int("f")).unwrap_or(0) as u32,
+            trusted: self.ids("trusted").unwrap_or_default(),
+            asynchronous: self.word("timing") == "async",
+            lossy: self.word("channels") == "lossy",
+            signatures: self.optional_word("signatures") == Some("on"),
+            problem: self.optional_word("problem").map(ProblemKind::named),
+            deadline: self.optional_int("deadline").unwrap_or(DEADLINE_DELAYS * self.int("delay")),
+        })
+    }
+
+    /// Whether all keys are given that a model needs.
+    pub fn states_model(&self) -> bool {
+        self.has("faults")
+            && self.has("timing")
+            && (self.has("problem") || !self.settings.knows("problem"))
+    }
+}
+
+/// A scenario's text with the settings of a program's first line, such as `# bivouac: n=3 f=1`.
+/// Those of the text win. In that line `t` is the most faulty nodes.
+pub fn with_first_line(text: &str, program: &str) -> String {
+    let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
+    let line = line.and_then(|line| line.strip_prefix('#')?.trim_start().strip_prefix("bivouac:"));
+    let has = |key: &str| text.split('&').any(|pair| pair.split('=').next() == Some(key));
+    let pair = |word: &str| {
+        let Some((key, value)) = word.split_once('=') else { return Some(escape(word)) };
+        let key = if key == "t" { "t_max" } else { key };
+        let is_replaced = has(key) || (key == "problem" && has("promise"));
+        let value = if value.starts_with(['[', '{']) { escape(value) } else { value.into() };
+        (!is_replaced).then(|| format!("{key}={value}"))
+    };
+    let pairs = line.unwrap_or_default().split_whitespace().filter_map(pair);
+    pairs.fold(text.to_owned(), |text, pair| format!("{text}&{pair}"))
+}

@@ -1,0 +1,243 @@
+//! What a checker adds to a run: a source of faults, and a monitor of properties.
+//!
+//! A source acts only by adding entries to the fault schedule. So the same run happens without it,
+//! given these entries.
+
+use super::{Engine, Input};
+use crate::node::{Effect, MessageView, Randomness, Timer};
+use crate::schedule::{MessageId, ScheduleEntry};
+use crate::{NodeId, Round, Tick, Value};
+use std::any::Any;
+use std::collections::VecDeque;
+use std::fmt;
+
+/// The most handlers that a twin runs in a row. It may send to itself for ever.
+const TWIN_HANDLERS_MAX: usize = 100;
+
+/// A message that a node is about to send.
+pub struct Outgoing<'a> {
+    /// The current tick.
+    pub now: Tick,
+    /// Its name in the schedule.
+    pub id: MessageId,
+    /// Its key and value.
+    pub view: MessageView,
+    /// The message, with the type that its protocol gives it.
+    pub message: &'a dyn Any,
+}
+
+/// A second copy of a Byzantine node (Bano et al. 2021). It receives what the node receives. What
+/// it sends goes only to the source of faults, which may inject it.
+#[derive(Clone, Copy, Debug)]
+pub struct Twin {
+    /// The node.
+    pub node: NodeId,
+    /// The id that the copy believes to have.
+    pub role: NodeId,
+    /// The input of the copy.
+    pub input: Value,
+}
+
+/// Chooses faults while a run goes on. Each entry that it returns must have a later tick, or be on
+/// the message at hand. A restart must come together with its crash.
+pub trait FaultSource: fmt::Debug {
+    /// The twins of this run.
+    fn twins(&mut self) -> Vec<Twin>;
+    /// A node sends a message to another one.
+    fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry>;
+    /// A twin would send a message.
+    fn on_twin_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry>;
+    /// A node decides.
+    fn on_decide(&mut self, now: Tick, node: NodeId);
+    /// A node has run a handler.
+    fn on_handler(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry>;
+}
+
+/// Watches a run from outside the nodes, and ends it.
+pub trait Monitor: Any + fmt::Debug {
+    /// A node has run a handler, or an entry of the schedule was applied.
+    fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>);
+}
+
+/// The source and the monitor of a run.
+#[derive(Debug, Default)]
+pub(super) struct Hooks {
+    source: Option<Box<dyn FaultSource>>,
+    monitor: Option<Box<dyn Monitor>>,
+    twins: Vec<RunningTwin>,
+    longest_timer: Tick,
+}
+
+#[derive(Debug)]
+struct RunningTwin {
+    node: NodeId,
+    /// Its index among the nodes.
+    index: NodeId,
+    /// They are not in the queue, where rounds would wait for them.
+    timers: Vec<(Tick, Timer)>,
+}
+
+impl super::World {
+    /// The same with a source of faults, a monitor, both or none.
+    #[must_use]
+    pub fn with_hooks(
+        mut self,
+        source: Option<Box<dyn FaultSource>>,
+        monitor: Option<Box<dyn Monitor>>,
+    ) -> Self {
+        self.is_monitored = monitor.is_some();
+        if source.is_some() || monitor.is_some() {
+            self.hooks = Some(Box::new(Hooks { source, monitor, ..Hooks::default() }));
+        }
+        self
+    }
+}
+
+/// For monitors.
+impl Engine {
+    /// The monitor, if it has this type.
+    pub fn monitor<M: Monitor>(&self) -> Option<&M> {
+        (self.world.hooks.as_ref()?.monitor.as_deref()? as &dyn Any).downcast_ref()
+    }
+
+    /// The longest time for which a node has set a timer, in a run with hooks.
+    pub fn longest_timer(&self) -> Tick {
+        self.world.hooks.as_ref().map_or(0, |hooks| hooks.longest_timer)
+    }
+
+    /// Whether nodes may still send.
+    pub fn is_open(&self) -> bool {
+        self.open
+    }
+
+    /// Whether nodes are told when no message of a round can arrive any more.
+    pub fn announces_rounds(&self) -> bool {
+        self.instances.iter().any(|instance| instance.rounds > 0)
+    }
+
+    /// Ends the run now.
+    pub fn halt(&mut self) {
+        self.cut();
+    }
+
+    /// Ends the run before this tick, in place of any earlier time-out.
+    pub fn set_timeout(&mut self, tick: Tick) {
+        self.timeout = Some(tick);
+    }
+
+    /// Nodes are told the end of at most so many further rounds.
+    pub fn limit_rounds(&mut self, further: Round) {
+        for instance in &mut self.instances {
+            instance.rounds = instance.rounds.min(instance.ended.saturating_add(further));
+        }
+    }
+
+    /// Adds an entry for a later tick to the schedule.
+    pub fn schedule(&mut self, entry: ScheduleEntry) {
+        self.world.faults.insert(vec![entry]);
+    }
+}
+
+impl Engine {
+    pub(super) fn add_twins(&mut self) {
+        let Some(hooks) = &mut self.world.hooks else { return };
+        for twin in hooks.source.iter_mut().flat_map(|source| source.twins()) {
+            if let Some(index) = self.nodes.add_twin(twin) {
+                hooks.twins.push(RunningTwin { node: twin.node, index, timers: Vec::new() });
+            }
+        }
+    }
+
+    /// Lets twins handle their timers that are due, and the input of their node.
+    #[cold]
+    pub(super) fn before_handler(&mut self, id: NodeId, input: &Input) {
+        let Some(mut hooks) = self.world.hooks.take() else { return };
+        for twin in &mut hooks.twins {
+            let due = twin.timers.extract_if(.., |(tick, _)| *tick <= self.world.now);
+            let mut inputs: VecDeque<_> = due.map(|(_, timer)| Input::Wake(timer)).collect();
+            match *input {
+                _ if twin.node != id => {}
+                Input::Wake(_) => {}
+                Input::Receive(slot) if self.nodes.view(slot).key.sender() == id => {}
+                Input::Receive(slot) => {
+                    inputs.push_back(Input::Receive(self.nodes.duplicate(slot)));
+                }
+                _ => inputs.push_back(input.clone()),
+            }
+            if let Some(source) = &mut hooks.source {
+                self.run_twin(twin, inputs, &mut **source);
+            }
+        }
+        self.world.hooks = Some(hooks);
+    }
+
+    fn run_twin(
+        &mut self,
+        twin: &mut RunningTwin,
+        mut inputs: VecDeque<Input>,
+        source: &mut dyn FaultSource,
+    ) {
+        let (now, randomness) = (self.world.now, Randomness::Seed(!self.instances[0].seed));
+        for _ in 0..TWIN_HANDLERS_MAX {
+            let Some(input) = inputs.pop_front() else { return };
+            let mut effects = Vec::new();
+            self.nodes.handle((0, twin.index), input, (now, randomness), &mut effects);
+            for effect in effects {
+                match effect {
+                    Effect::Send(to, slot) if to == twin.node => {
+                        inputs.push_back(Input::Receive(slot));
+                    }
+                    Effect::Send(to, slot) => {
+                        let id = self.world.faults.next_message(twin.node, to);
+                        let (view, message) = (self.nodes.view(slot), self.nodes.message(slot));
+                        let entries = source.on_twin_send(&Outgoing { now, id, view, message });
+                        self.world.faults.insert(entries);
+                        self.nodes.discard(slot);
+                    }
+                    Effect::Wake(ticks, timer) => twin.timers.push((now + ticks, timer)),
+                    Effect::Cancel(timer) => twin.timers.retain(|(_, other)| *other != timer),
+                    _ => {}
+                }
+            }
+        }
+    }
+
+    #[cold]
+    pub(super) fn before_effect(&mut self, it: usize, id: NodeId, effect: &Effect) {
+        let (Some(hooks), instance) = (&mut self.world.hooks, &self.instances[it]) else { return };
+        match (effect, &mut hooks.source) {
+            (&Effect::Wake(ticks, _), _) => hooks.longest_timer = hooks.longest_timer.max(ticks),
+            (Effect::Decide(..), Some(source)) => {
+                source.on_decide(self.world.now, instance.world_id(id));
+            }
+            (&Effect::Send(to, slot), Some(source)) if to != id && self.open && instance.open => {
+                let (now, faults) = (self.world.now, &mut self.world.faults);
+                let id = faults.next_message(instance.world_id(id), instance.world_id(to));
+                let (view, message) = (self.nodes.view(slot), self.nodes.message(slot));
+                faults.insert(source.on_send(&Outgoing { now, id, view, message }));
+            }
+            _ => {}
+        }
+    }
+
+    /// After a handler of a node, or after an entry of the schedule.
+    #[cold]
+    pub(super) fn after_step(&mut self, node: Option<NodeId>) {
+        let Some(mut hooks) = self.world.hooks.take() else { return };
+        if let Some((source, node)) = hooks.source.as_mut().zip(node) {
+            self.world.faults.insert(source.on_handler(self.world.now, node));
+        }
+        if let Some(monitor) = &mut hooks.monitor {
+            monitor.observe(self, node);
+        }
+        self.world.hooks = Some(hooks);
+    }
+
+    /// Rounds without messages take no time. In a monitored run they wait for a restart or a
+    /// request, which would otherwise come after the last round.
+    pub(super) fn rounds_wait(&self) -> bool {
+        self.world.is_monitored
+            && self.last_round_end == Some(self.world.now)
+            && (self.world.faults.awaits_recovery() || self.world.faults.awaits_request())
+    }
+}
