@@ -210,3 +210,10 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
     assert_eq!(replay["violation"], lines[1]["violation"]);
     assert_eq!(call(&["check", files[1], "t=0", "--runs", "50"], "").code, 0);
 }
+
+/// Ben-Or 1983 tolerates one liar among six; Pease, Shostak and Lamport 1980 one among four.
+#[test]
+fn built_in_algorithms_count_senders_and_not_messages() {
+    assert_eq!(violated("alg=benor&n=6&f=1", 300), "");
+    assert_eq!(violated("alg=consistency&n=4&f=1", 1_000), "");
+}

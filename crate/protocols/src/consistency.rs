@@ -128,6 +128,10 @@ struct Peer {
     heard: Vec<Option<Value>>,
     /// The reports about each peer.
     reports: Vec<VoteCounts>,
+    /// For each peer and sender, whether that report has been counted.
+    counted: Vec<bool>,
+    /// The last round that is over.
+    ended: Round,
 }
 
 fn peers(scenario: &Scenario, rounds: Round) -> Vec<Peer> {
@@ -138,6 +142,8 @@ fn peers(scenario: &Scenario, rounds: Round) -> Vec<Peer> {
         value: scenario.inputs[me as usize],
         heard: vec![None; n],
         reports: vec![VoteCounts::default(); n],
+        counted: vec![false; n * n],
+        ended: 0,
     };
     (0..scenario.n).map(peer).collect()
 }
@@ -169,6 +175,13 @@ impl Node for Peer {
     fn receive(&mut self, from: NodeId, vote: Vote, _cx: &mut Context<Vote>) {
         let MessageKey::Step(Step { round, phase, .. }) = vote.key() else { return };
         let about = if round == 1 { from as usize } else { usize::from(phase) - 1 };
+        // Nobody relays its own value, or that of the receiver.
+        let is_expected =
+            round > self.ended && (round == 1 || ![from, self.me].contains(&(about as NodeId)));
+        let counted = &mut self.counted[about * self.heard.len() + from as usize];
+        if !is_expected || std::mem::replace(counted, true) {
+            return;
+        }
         self.reports[about].add(vote.value());
         if round == 1 {
             self.heard[about] = Some(vote.value());
@@ -176,6 +189,7 @@ impl Node for Peer {
     }
 
     fn round_ended(&mut self, round: Round, cx: &mut Context<Vote>) {
+        self.ended = round;
         if round < self.rounds {
             for about in 0..self.heard.len() {
                 if let Some(value) = self.heard[about] {

@@ -14,8 +14,14 @@ use bivouac_sim::node::{Context, Message, Node};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
 use std::collections::BTreeMap;
 
-/// The messages of one phase of one round, in the order of their arrival.
-type Received = Vec<Value>;
+/// The messages of one phase of one round. Only the first of each sender counts.
+#[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
+struct Received {
+    /// In the order of their arrival.
+    values: Vec<Value>,
+    /// By id, whether a message of this peer is among them.
+    senders: Vec<bool>,
+}
 
 /// The thresholds of the notebook's cell in phase 2: more proposals than that.
 const CELL_ADOPT: u32 = 5;
@@ -82,19 +88,29 @@ impl Node for Peer {
         self.send(self.value, cx);
     }
 
-    fn receive(&mut self, _from: NodeId, vote: Vote, cx: &mut Context<Vote>) {
+    fn receive(&mut self, from: NodeId, vote: Vote, cx: &mut Context<Vote>) {
         let key = vote.key();
         let index = (key.round(), key.phase());
         if index < (self.round, self.phase) || self.round > self.config.rounds {
             return;
         }
-        self.heard.entry(index).or_default().push(vote.value());
+        let n = self.n as usize;
+        let none = || Received { values: Vec::with_capacity(n), senders: vec![false; n] };
+        let received = self.heard.entry(index).or_insert_with(none);
+        if std::mem::replace(&mut received.senders[from as usize], true) {
+            return;
+        }
+        received.values.push(vote.value());
         if std::mem::take(&mut self.silent) {
             self.send(self.value, cx);
         }
-        while self.heard.get(&(self.round, self.phase)).is_some_and(|h| h.len() >= self.waits_for) {
+        while self
+            .heard
+            .get(&(self.round, self.phase))
+            .is_some_and(|h| h.values.len() >= self.waits_for)
+        {
             let heard = self.heard.remove(&(self.round, self.phase)).unwrap_or_default();
-            self.end_phase(&heard, cx);
+            self.end_phase(&heard.values, cx);
         }
     }
 
