@@ -263,15 +263,13 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
   await expectProgram(page, PROGRAM);
 });
 
-test('neither the search nor Share takes the run for a program that has not run', async ({
-  page,
-}) => {
+test('neither Check nor Share takes the run for a program that has not run', async ({ page }) => {
   await page.goto(`./?view=editor#${RUN}`);
-  await typeProgram(page, PROGRAM);
-  await press(page, 'search');
-  await expect(page.locator('.program-error')).toContainText('line 2');
+  await typeProgram(page, `# bivouac: faults=crash timing=sync problem=consensus\n${PROGRAM}`);
+  await press(page, 'check');
+  await expect(page.locator('.program-error')).toContainText('line 3');
   await expect(page.locator('.program')).toContainText('belong to the program before your changes');
-  await expect(page.locator('.program-search [role=status]')).toBeEmpty();
+  await expect(page.locator('.program-check [role=status]')).toContainText('could not be checked');
   await press(page, 'share');
   await expect(page.locator('#dialog [role=alert]')).toContainText('not in the link');
 });

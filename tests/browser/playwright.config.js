@@ -22,6 +22,7 @@ const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
  * depends on a browser, such as its history, frames, files and keys, runs in both. */
 const OWN_SCRIPT = [
   'axe',
+  'check',
   'conceal',
   'idle',
   'faults',

@@ -76,9 +76,19 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await numberOf(page, 7).click();
   await expect(page).toHaveURL(/py=.*pass/);
   await hasRun(page);
-  await page.locator('[data-action=search]').click();
-  await page.locator('[data-action=open-found]').click();
-  await expect(page.locator('.program-search')).toContainText('This is the run that was found.');
+  // The model is never guessed. The reader's choice becomes the first line.
+  await page.locator('[data-action=check]').click();
+  await expect(page.locator('[name=check-faults]')).toBeFocused();
+  const choices = { faults: 'crash', timing: 'sync', problem: 'broadcast', runs: '500' };
+  for (const [key, value] of Object.entries(choices)) {
+    await page.locator(`[name=check-${key}]`).selectOption(value);
+  }
+  await expect(page.locator('.cm-line').first()).toHaveText(
+    '# bivouac: faults=crash timing=sync problem=broadcast',
+  );
+  await page.locator('[data-action=check]').click();
+  await page.locator('[data-action=open-counterexample]').click();
+  await expect(page.locator('[data-violation=termination]')).toBeVisible();
 
   const digest = (await page.locator('[data-digest]').first().getAttribute('data-digest')) ?? '';
   await page.locator('[data-action=share]').click();

@@ -4,7 +4,7 @@
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Notice } from '../pkg/types.js' */
-/** @import { SearchReport } from '../pkg/types.js' */
+/** @import { ModelReport, SearchReport, StoryStep, Violation } from '../pkg/types.js' */
 
 /** Numbers stay as a scenario writes them, because the reader may have to type them.
  * @param {any} value @returns {string | null} null if no sentence can show it */
@@ -40,6 +40,57 @@ export const missedText = (fault) =>
 /** @param {SearchReport} report @returns {string} what is known of the lies */
 export const searchText = (report) =>
   report.says.map((code) => t(`core-search.${code}`, fieldsOf(report))).join(' ');
+
+const TICKS_PER_MS = 1000;
+
+/** @param {ModelReport} model @returns {string} the fault model of a program's check */
+export function modelText(model) {
+  const fields = {
+    ...fieldsOf(model),
+    problem: t(`check-model-problem.${model.problem}`),
+    signatures: t(`check-model-signatures.${model.signatures}`),
+    deadline: (model.deadline ?? 0) / TICKS_PER_MS,
+    grace: (model.grace ?? 0) / TICKS_PER_MS,
+  };
+  const codes = [
+    'model',
+    model.trusted.length > 0 && 'trusted',
+    'problem',
+    'deadline',
+    model.rounds && 'rounds',
+    model.uses_chance && 'chance',
+  ];
+  return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
+}
+
+/** @param {StoryStep} step of a counterexample */
+export const storyText = (step) =>
+  t(`core-story.${step.code}`, {
+    ...fieldsOf(step),
+    ms: step.t / TICKS_PER_MS,
+    late: step.ticks / TICKS_PER_MS,
+  });
+
+/** @param {Violation} violation */
+export const propertyName = ({ name, property }) => name ?? t(`core-property.${property}`);
+
+/** @param {Violation} violation @returns {string} how the property is violated */
+export function violationText({ property, name, t: tick, nodes, entries, fault }) {
+  /** @type {string} */
+  let code = property;
+  if (property === 'termination' && name) code = 'eventually';
+  if (property === 'validity' && entries.length > 0) code = 'unrequested';
+  return t(`core-violation.${code}`, {
+    ms: tick / TICKS_PER_MS,
+    name,
+    nodes: nodes.join(', '),
+    first: nodes[0],
+    last: nodes.at(-1),
+    earlier: entries[0],
+    entry: entries.at(-1),
+    error: fault ? errorText(fault.error) : '',
+  });
+}
 
 /** The library shares the help texts and steps of a reader's program. @param {string} algorithm */
 export const builtInName = (algorithm) =>

@@ -10,6 +10,7 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {string} name of its folder, and in links
  * @property {string} program
  * @property {string[]} sources
+ * @property {Record<string, string>} defaults settings that differ from those of any program
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 

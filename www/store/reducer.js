@@ -146,6 +146,7 @@ const CHANGES = {
   sweep: (state, { change }) => ({ sweep: { ...state.sweep, ...change } }),
   table: (state, { change }) => ({ table: { ...state.table, ...change } }),
   map: (state, { change }) => ({ map: { ...state.map, ...change } }),
+  check: (state, { change }) => ({ check: { ...state.check, ...change } }),
   search: (state, { change }) => ({ search: { ...state.search, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
   compare: (state, { change, ticks = state.ticks }) => ({

@@ -4,7 +4,7 @@
 import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
-/** @import { InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
+/** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
 /** @import { MapCell, Plan, MapRequest } from './map.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
@@ -66,6 +66,18 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {[number, number] | null} stores the two peers whose stores are compared
  * @property {number} column @property {number} row where a table begins that is too large to show
  * @property {{ node: number, item: number } | null} cell that is selected
+ */
+/**
+ * The check of a program: its progress and its result.
+ * @typedef {object} Check
+ * @property {'idle' | 'running'} phase
+ * @property {string} text the scenario that is checked
+ * @property {number} runs how many are tried at most
+ * @property {number} tried @property {boolean} isShrinking
+ * @property {CheckReport | null} report @property {string} message
+ * @property {number | null} step of the counterexample that the reader chose last
+ * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
+ *   last, and the scenario that it replaced
  */
 /**
  * The search for the worst lie: its progress and its result.
@@ -169,7 +181,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Notice[]} notices
  * @property {Sweep} sweep @property {Comparison} compare
  * @property {TableSettings} table
- * @property {Search} search @property {MapState} map
+ * @property {Check} check @property {Search} search @property {MapState} map
  * @property {EmbedSettings} embed
  * @property {PathMessages | null} pathMessages messages of a run that is too large to be sent
  * @property {History} history what was opened or made here, step by step
@@ -208,6 +220,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'settings', open: boolean }
  *   | { type: 'sweep', change: Partial<Sweep> }
  *   | { type: 'table', change: Partial<TableSettings> }
+ *   | { type: 'check', change: Partial<Check> }
  *   | { type: 'search', change: Partial<Search> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
  *   | { type: 'compare', change: Partial<Comparison>, ticks?: number }
@@ -228,6 +241,21 @@ export const DEFAULT_TABLE = Object.freeze({
   column: 0,
   row: 0,
   cell: null,
+});
+
+/** The numbers of runs that a reader can choose for a check. */
+export const CHECK_RUNS = [500, 5000, 20_000, 200_000];
+/** @type {Check} */
+const NO_CHECK = Object.freeze({
+  phase: 'idle',
+  text: '',
+  runs: 20_000,
+  tried: 0,
+  isShrinking: false,
+  report: null,
+  message: '',
+  step: null,
+  opened: null,
 });
 
 /** A table takes some microseconds, so a search ends within a few seconds unless it is extended. */
@@ -351,6 +379,7 @@ export const INITIAL_STATE = Object.freeze({
   program: { text: '', isRestored: false, error: null },
   sweep: NO_SWEEP,
   table: DEFAULT_TABLE,
+  check: NO_CHECK,
   search: NO_SEARCH,
   embed: DEFAULT_EMBED,
   map: NO_MAP,

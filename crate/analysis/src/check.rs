@@ -34,6 +34,7 @@ pub const RUNS: u32 = 20_000;
 
 /// A run that violates a property. The least one is reported: safety comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CheckFinding"))]
 pub struct Finding {
     /// Whether it violates only termination. Then the search goes on.
     pub is_liveness: bool,

@@ -19,6 +19,10 @@ pub enum Request {
     Run { text: String },
     /// Looks for the fewest lies that reach a goal, in at most `budget` tables of lies.
     Search { text: String, goal: Goal, budget: u64 },
+    /// The least finding of the checker in the runs from `from` up to, not including, `to`.
+    Check { text: String, from: u32, to: u32 },
+    /// The result of a check of so many runs. The run with the number `found` is shrunk for it.
+    CheckReport { text: String, runs: u32, found: Option<u32> },
     /// What a general of the last run would decide at a moment.
     Answers { t: f64, node: u32 },
     /// What reports a general of the last run has at a moment, and their majorities.

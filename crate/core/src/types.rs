@@ -15,6 +15,7 @@ pub fn declarations() -> String {
     let mut text = Vec::new();
     scenarios(&mut text);
     results(&mut text);
+    checks(&mut text);
     text.join("\n\n") + "\n"
 }
 
@@ -49,6 +50,12 @@ fn scenarios(text: &mut Vec<String>) {
         protocol::analyses::PathMessages,
         protocol::analyses::PathMessage,
     );
+}
+
+/// The results of the checker.
+fn checks(text: &mut Vec<String>) {
+    use crate::check::{CheckReport, CheckResult, Finding, ModelReport, StoryStep};
+    declare!(text, CheckReport, CheckResult, Finding, ModelReport, StoryStep);
 }
 
 /// The types of results.

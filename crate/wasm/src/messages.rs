@@ -22,7 +22,7 @@ pub(crate) struct Message {
 const TYPES: &str = r#"
 import type { Description, InputError, WorstCase, LineMoment, Outcome, PathMessages,
   Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
-  SearchReport } from './types.js';
+  SearchReport, CheckFinding, CheckReport } from './types.js';
 
 export type { Request };
 
@@ -32,6 +32,8 @@ export interface Answers {
   parse: Preview;
   run: RunAnswer;
   search: SearchReport;
+  check: CheckFinding | null;
+  check_report: CheckReport;
   answers: Reply;
   report_tree: ReportTree;
   program_call: ProgramCall | null;
@@ -64,7 +66,7 @@ export type Message = { id: number, request: Request | null };
 
 export type Response =
   | { type: 'ready' }
-  | { type: 'progress', id: number, value: Progress | SearchProgress }
+  | { type: 'progress', id: number, value: Progress | SearchProgress | null }
   | { type: 'answer', id: number, value: Answers[keyof Answers] }
   | { type: 'failure', id: number, error: EngineFailure };
 

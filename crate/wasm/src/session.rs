@@ -4,11 +4,13 @@
 use crate::messages::{Failure, RunAnswer, sample_to_js, to_js};
 use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
+use bivouac::check::{Checker, Shrinker};
 use bivouac::questions;
 use bivouac::search::{Goal, Search};
 use bivouac::trace::Record;
 use bivouac::{Run, Scenario, Source, map, sweep};
 use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::JsValue;
 
 thread_local! {
@@ -20,16 +22,22 @@ thread_local! {
 /// is memory for the report.
 const MEMORY_MAX: usize = 232 << 20;
 
+/// In the size of a step, one run of a shrinker counts as so many events.
+const EVENTS_PER_RUN: u32 = 64;
+
 pub(crate) struct Session {
     /// The run in progress, or the last one. Requests such as `Answers` are about it.
     run: Option<Run>,
     work: Option<Work>,
+    /// The last checker and its text, because a check comes in many requests.
+    checker: Option<(String, Rc<Checker>)>,
 }
 
 /// The work in progress.
 enum Work {
     Run,
     Search(Box<Search>),
+    Shrink { checker: Rc<Checker>, shrinker: Box<Shrinker>, runs: u32 },
 }
 
 /// The result of a step.
@@ -42,7 +50,7 @@ pub(crate) enum Step {
 
 impl Session {
     const fn new() -> Self {
-        Self { run: None, work: None }
+        Self { run: None, work: None, checker: None }
     }
 
     /// Answers a request. A run or a search begins in place of the work before it, and has no
@@ -52,6 +60,10 @@ impl Session {
             Request::Run { text } => return self.begin_run(&text),
             Request::Search { text, goal, budget } => {
                 return self.begin_search(&text, goal, budget);
+            }
+            Request::Check { text, from, to } => to_js(&self.checker(text)?.search(from..to)),
+            Request::CheckReport { text, runs, found } => {
+                return self.begin_report(text, runs, found);
             }
             Request::Describe {} => to_js(&bivouac::describe()),
             Request::Parse { text, file } => {
@@ -103,6 +115,30 @@ impl Session {
         Ok(None)
     }
 
+    fn checker(&mut self, text: String) -> Result<Rc<Checker>, Failure> {
+        let checker = match self.checker.take() {
+            Some((last, checker)) if last == text => checker,
+            _ => Rc::new(Checker::new(&text)?),
+        };
+        self.checker = Some((text, Rc::clone(&checker)));
+        Ok(checker)
+    }
+
+    fn begin_report(
+        &mut self,
+        text: String,
+        runs: u32,
+        found: Option<u32>,
+    ) -> Result<Option<JsValue>, Failure> {
+        self.stop();
+        let checker = self.checker(text)?;
+        let Some(run) = found else { return Ok(Some(to_js(&checker.report(runs, None)?))) };
+        let shrinker = Shrinker::new(&checker, checker.case(run).0);
+        let shrinker = shrinker.ok_or_else(|| Failure::misuse("this run violates nothing"))?;
+        self.work = Some(Work::Shrink { checker, shrinker: Box::new(shrinker), runs });
+        Ok(None)
+    }
+
     /// Ends the work.
     pub(crate) fn stop(&mut self) {
         self.work = None;
@@ -123,6 +159,9 @@ impl Session {
                 let progress = search.advance(amount.into());
                 (to_js(&progress), progress.done)
             }
+            Some(Work::Shrink { checker, shrinker, .. }) => {
+                (JsValue::NULL, shrinker.advance(checker, amount.div_ceil(EVENTS_PER_RUN)))
+            }
             None => return Err(Failure::misuse("no run and no search is in progress")),
         };
         if done { self.finish() } else { Ok(Step::Progress(progress)) }
@@ -131,6 +170,9 @@ impl Session {
     fn finish(&mut self) -> Result<Step, Failure> {
         Ok(Step::Done(match self.work.take() {
             Some(Work::Search(search)) => to_js(&search.report()),
+            Some(Work::Shrink { checker, shrinker, runs }) => {
+                to_js(&checker.report(runs, Some(shrinker.case()))?)
+            }
             _ => run_answer(self.run()?),
         }))
     }

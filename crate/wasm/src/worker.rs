@@ -97,7 +97,10 @@ impl Worker {
     }
 
     fn answer(&mut self, id: u32, request: Request) {
-        if matches!(request, Request::Run { .. } | Request::Search { .. }) {
+        if matches!(
+            request,
+            Request::Run { .. } | Request::Search { .. } | Request::CheckReport { .. }
+        ) {
             self.stop();
         }
         match SESSION.with_borrow_mut(|session| session.begin(request)) {

@@ -11,8 +11,7 @@ editor-line = Zeile { $line }
 editor-strike = Streichen
 editor-put-back = Wieder einsetzen
 editor-struck =
-    Diese Zeile und ihr Block laufen nicht. Wozu ist die Zeile da? Suche einen Lauf, der das
-    Programm jetzt scheitern lässt.
+    Diese Zeile und ihr Block laufen nicht. Wozu ist die Zeile da? Prüfe das Programm jetzt.
 editor-never-ran = Sie lief nicht.
 editor-ran =
     Sie lief in { $times } { $times ->
@@ -31,30 +30,6 @@ editor-without-gossip = Ohne Gossip ausführen
 editor-payments =
     Nach dem Gossip führt jeder Peer das Programm für jede Zahlung ohne Übereinstimmung einmal aus.
     me.input ist die Version, die der Peer hält, oder None. Jeder Peer muss me.decide aufrufen.
-editor-search =
-    .begin = Einen Lauf suchen, der scheitert
-    .stop = Anhalten
-    .open = Diesen Lauf zeigen
-    .progress =
-        { $tried } { $tried ->
-            [one] Lauf
-           *[other] Läufe
-        } versucht.
-    .none =
-        In { $tried } { $tried ->
-            [one] Lauf
-           *[other] Läufen
-        } keinen gefunden. Das beweist nicht, dass es keinen gibt. Probiere auch andere fehlerhafte
-        Peers.
-    .found =
-        Nach { $tried } { $tried ->
-            [one] Lauf
-           *[other] Läufen
-        } gefunden, mit { $lies } { $lies ->
-            [one] Lüge
-           *[other] Lügen
-        }.
-    .shown = Das ist der gefundene Lauf.
 editor-ring =
     .title = Der Ring aus sechs
     .begin = Zeigen, warum drei Peers mit einem, der lügt, nicht fertigwerden

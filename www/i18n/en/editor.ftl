@@ -11,8 +11,7 @@ editor-line = Line { $line }
 editor-strike = Strike out
 editor-put-back = Put back
 editor-struck =
-    This line and its block do not run. What is the line for? Find a run that breaks the program
-    now.
+    This line and its block do not run. What is the line for? Check the program now.
 editor-never-ran = It did not run.
 editor-ran =
     It ran at { $times } { $times ->
@@ -31,29 +30,6 @@ editor-without-gossip = Run it without gossip
 editor-payments =
     After gossip, each peer runs the program once for each payment without agreement. me.input is
     the version that the peer holds, or None. Each peer must call me.decide.
-editor-search =
-    .begin = Find a run that breaks it
-    .stop = Stop
-    .open = Show this run
-    .progress =
-        { $tried } { $tried ->
-            [one] run
-           *[other] runs
-        } tried.
-    .none =
-        None found in { $tried } { $tried ->
-            [one] run
-           *[other] runs
-        }. This does not prove that there is none. Try other faulty peers, too.
-    .found =
-        Found after { $tried } { $tried ->
-            [one] run
-           *[other] runs
-        }, with { $lies } { $lies ->
-            [one] lie
-           *[other] lies
-        }.
-    .shown = This is the run that was found.
 editor-ring =
     .title = The ring of six
     .begin = Show why three peers cannot tolerate one that lies

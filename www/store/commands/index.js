@@ -1,6 +1,7 @@
 // The commands of the page: asynchronous work, mostly of the worker. A command dispatches its
 // results to the store.
 
+import { createCheck } from './check.js';
 import { createCompare } from './compare.js';
 import { createEditDraft } from './edit-draft.js';
 import { createEditProgram } from './edit-program.js';
@@ -57,6 +58,7 @@ export function createCommands(parts) {
     ...program,
     ...comparison,
     search,
+    ...createCheck(store, pool, program.runProgram),
     sweep: createSweep(store, client, pool),
     ...createDrawMap(store, pool),
     randomSeed: () => client.randomSeed(),

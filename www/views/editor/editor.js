@@ -163,6 +163,8 @@ export function createEditor(el, { label, run, typed, changed }) {
       return { number, text: content, isStruck: markIn(content) !== null };
     },
     strike,
+    /** An edit that can be undone. @param {{ from: number, to: number, insert: string }} changes */
+    change: (changes) => view.dispatch({ changes }),
     /** Shows another document. Undo must not write the one before into it. @param {string} doc */
     replace: (doc) => view.setState(EditorState.create({ doc, extensions })),
     /** @param {Marks} marks */

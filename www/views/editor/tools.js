@@ -1,14 +1,15 @@
-// The tools around the editor: Run, the library, the line at the cursor, the search for a
-// counterexample, the ring of six, and the reference.
+// The tools around the editor: Run, the library, the line at the cursor, Check, the ring of six,
+// and the reference.
 
 import { html, nothing } from 'lit';
-import { algorithmTitle, errorText } from '../../i18n/core.js';
+import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { LIBRARY, libraryAlgorithm, scenarioOf } from '../../programs/index.js';
 import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
-import { paramsOf, sameRun, withParams } from '../../trace/scenario.js';
+import { paramsOf, withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { checkSection } from './check.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -123,56 +124,12 @@ export function tools(store, commands, { editor, run, isRun }) {
       ${
         afterGossip
           ? html`<p class="small">${t('editor-payments')}</p>`
-          : [counterexampleSearch(store, commands, isRun), ring(store.state(), shown, commands)]
+          : [checkSection(store, commands, editor), ring(store.state(), shown, commands)]
       }
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
         afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
       }</button></p>${help()}`,
   };
-}
-
-/** How many runs are tried. */
-const TRIES = 5000;
-
-/** @param {State} state @returns {string} what came of the last search, if it was about this run */
-function resultOf({ search: { text, report, message }, scenario }) {
-  if (report?.scenario && sameRun(report.scenario, scenario)) return t('editor-search.shown');
-  if (text !== scenario) return '';
-  if (!report) return message;
-  if (report.fault) return `${t('core-search.fault')} ${errorText(report.fault.error)}`;
-  return report.scenario === null
-    ? t('editor-search.none', { tried: report.tried })
-    : t('editor-search.found', { tried: report.tried, lies: report.lies });
-}
-
-/** @param {Store} store @param {Commands} commands
- * @param {boolean} isRun whether the run has the program that is in the editor */
-function counterexampleSearch(store, commands, isRun) {
-  async function begin() {
-    if (!isRun) await commands.runProgram();
-    if (isRun || !store.state().program.error) commands.search(TRIES);
-  }
-  const state = store.state();
-  const { search, scenario } = state;
-  const busy = search.phase !== 'idle';
-  const found = isRun && search.text === scenario ? (search.report?.scenario ?? null) : null;
-  return html`<section class="program-search" aria-label=${t('editor-search.begin')}>
-    <button data-action="search" ?disabled=${busy}
-      @click=${begin}>${t('editor-search.begin')}</button>
-    ${
-      busy
-        ? html`<button data-action="search-stop"
-      @click=${() => commands.search.abort()}>${t('editor-search.stop')}</button>`
-        : nothing
-    }
-    ${
-      found && !busy
-        ? html`<button class="primary" data-action="open-found"
-      @click=${() => commands.openRun(found, { play: true })}>${t('editor-search.open')}</button>`
-        : nothing
-    }
-    <span role="status">${busy ? t('editor-search.progress', { tried: search.tried }) : isRun ? resultOf(state) : ''}</span>
-  </section>`;
 }
 
 /** The ring of six has two copies of three peers. In it, every program without signatures violates
@@ -181,8 +138,8 @@ const SETTINGS = 'v=1&n=6&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b';
 
 /** @param {string} scenario @returns {string} the ring with the same program */
 export function ringOf(scenario) {
-  const { alg, promise, rounds, seed, py } = paramsOf(scenario);
-  return withParams(SETTINGS, { alg, promise, rounds, seed, py });
+  const { alg, promise, problem, rounds, seed, py } = paramsOf(scenario);
+  return withParams(SETTINGS, { alg, promise, problem, rounds, seed, py });
 }
 
 /** @param {Pair} pair @returns {'agreement' | 'validity' | 'termination' | 'kept'} */

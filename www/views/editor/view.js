@@ -17,12 +17,16 @@ import { defineView } from '../../ui/view.js';
 
 /** The functions that peers call. */
 const CALLED = ['start', 'receive', 'end_round', 'wake', 'recover', 'request', 'show'];
+/** The functions that the checker calls. */
+const PROPERTY = /^(invariant|eventually)_/;
 
 /** @param {string} program @returns {string[]} the functions that no peer and no other one calls */
 export function uncalledFunctions(program) {
   const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
   const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));
-  return names.filter((name) => !CALLED.includes(name) && count(name)?.length === 1);
+  return names.filter(
+    (name) => !CALLED.includes(name) && !PROPERTY.test(name) && count(name)?.length === 1,
+  );
 }
 
 /** A sentence for each of them. @param {string} program */

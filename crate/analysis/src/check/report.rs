@@ -17,6 +17,7 @@ const MESSAGE_MAX: usize = 160;
 /// What a check has found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum CheckResult {
     /// A run violates a property.
     Violated,
@@ -27,6 +28,7 @@ pub enum CheckResult {
 /// The model of a check, by the names of its keys.
 #[derive(Clone, Debug, Serialize)]
 #[allow(missing_docs, reason = "the fields are keys of a scenario")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ModelReport {
     pub n: u32,
     pub t: u32,
@@ -49,6 +51,7 @@ pub struct ModelReport {
 
 /// The result of a check.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CheckReport {
     /// Whether a property is violated.
     pub result: CheckResult,
@@ -70,6 +73,7 @@ pub struct CheckReport {
 
 /// A sentence about a counterexample.
 #[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StoryStep {
     /// The code of the sentence.
     pub code: &'static str,

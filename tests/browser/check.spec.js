@@ -1,0 +1,49 @@
+// Check finds the bug in a wrong Paxos, shows it step by step, and finds none after the repair.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from './test.js';
+import { scenarioWith } from '../../www/trace/scenario.js';
+
+const py = readFileSync(new URL('../corpus/wrong-paxos-own-value.py', import.meta.url), 'utf8');
+const MODEL = 'up to 1 of 3 nodes may crash and restart, timing is asynchronous';
+
+test('a wrong Paxos is checked, stepped through, repaired and checked again', async ({ page }) => {
+  // The first line wins over the settings of the run.
+  await page.goto(
+    `./?view=editor#${scenarioWith({ alg: 'program', n: 4, inputs: 'a.a.a.a', py })}`,
+  );
+  await page.locator('[data-digest]').first().waitFor();
+  const button = page.locator('[data-action=check]');
+  const status = page.locator('.program-check [role=status]');
+  await button.press('Enter');
+  await expect(status).toContainText('Violated: agreement.');
+  await expect(status).toContainText(MODEL);
+
+  const steps = page.getByRole('list', { name: 'Counterexample' }).getByRole('button');
+  await page.locator('[data-action=open-counterexample]').click();
+  await expect(page.locator('[data-violation=agreement]')).toContainText('decided differently');
+  await expect(steps.last()).toHaveAttribute('aria-current', 'step');
+  for (const step of await steps.all()) {
+    await step.press('Enter');
+    await expect(step).toHaveAttribute('aria-current', 'step');
+  }
+  const done = page.locator('.program-variables tr', { hasText: 'me.done' });
+  await expect(done).toContainText('True');
+  await steps.first().click();
+  await expect(done).toContainText('False');
+
+  await page.getByRole('textbox', { name: 'Program in Python' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(py.replace('(me.input,', '(max(old)[1] if old else me.input,'));
+  await expect(status).toContainText('changed since the last check');
+  await page.locator('[name=check-runs]').selectOption('200000');
+  await button.click();
+  await expect(page.locator('.program-check progress')).toHaveAttribute('value', /^[1-9]/);
+  await button.click();
+  await expect(status).toContainText('Stopped');
+
+  await page.locator('[name=check-runs]').selectOption('500');
+  await button.click();
+  await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
+  await expect(status).toContainText(MODEL);
+  await expect(steps).toHaveCount(0);
+});

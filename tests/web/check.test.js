@@ -1,0 +1,54 @@
+// Check on the page, with the real core: what is checked, and what the result says.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { modelText, storyText, violationText } from '../../www/i18n/core.js';
+import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
+import { checkText } from '../../www/store/fault-model.js';
+import { sameRun, withParams } from '../../www/trace/scenario.js';
+import { runCheck } from '../../www/worker/checker.js';
+import { call, parse } from './core.js';
+
+const RUN = 'v=1&alg=program&n=4&bad=0&adv=flip&inputs=a.a.a.a&seed=9&loss_pm=100&promise=any';
+const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
+
+/** @param {string} name of a wrong program @param {string} scenario the run on the page */
+function textOf(name, scenario) {
+  const text = readFileSync(new URL(`../corpus/wrong-${name}.py`, import.meta.url), 'utf8');
+  const state = { scenario, preview: parse(scenario), program: { text }, check: {} };
+  return checkText(/** @type {any} */ (state));
+}
+
+test('tasks find the same run as one search, and its link is checked in the same model', async () => {
+  const text = textOf('paxos-own-value', RUN);
+  const { runs, scenario } = await runCheck(pool, text, 500);
+  assert.equal(runs - 1, call({ check: { text, from: 0, to: 500 } })?.run);
+  assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
+});
+
+test('a program can be checked from each algorithm of the library, in its graph', () => {
+  const graphOf = (/** @type {string} */ text) => parse(text).valid?.values.topo;
+  for (const scenario of LIBRARY.map((algorithm) => scenarioOf(algorithm))) {
+    const text = textOf('always-a', withParams(scenario, { inputs: null }));
+    assert.doesNotThrow(() => call({ check: { text, from: 0, to: 2 } }), scenario);
+    assert.equal(graphOf(text), graphOf(scenario));
+  }
+});
+
+test('counterexamples of different properties are told in sentences', async () => {
+  const expected = {
+    'always-a': /does not allow this decision/,
+    'order-in-a-field': /is Byzantine/,
+    'student-endless-retry': /have not terminated/,
+    'student-logs-differ': /commits/,
+  };
+  for (const [name, pattern] of Object.entries(expected)) {
+    const { model, story, violation } = await runCheck(pool, textOf(name, RUN), 200);
+    assert.ok(violation, name);
+    assert.match(
+      [modelText(model), ...story.map(storyText), violationText(violation)].join(' '),
+      pattern,
+    );
+  }
+});

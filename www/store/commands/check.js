@@ -1,0 +1,57 @@
+// Checks the program in the editor, and shows the steps of its counterexample.
+
+import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { runCheck } from '../../worker/checker.js';
+import { baseScenario, checkText, showsCounterexample } from '../fault-model.js';
+import { createTask } from './task.js';
+
+/** @import { InputError } from '../../pkg/types.js' */
+/** @import { Pool } from '../../worker/pool.js' */
+/** @import { Check } from '../state.js' */
+/** @import { Store } from '../store.js' */
+/** @import { Failure, TaskContext } from './task.js' */
+
+/** @param {Store} store @param {Pool} pool
+ * @param {(scenario: string) => Promise<void>} runProgram */
+export function createCheck(store, pool, runProgram) {
+  const { dispatch } = store;
+
+  /** @param {TaskContext<Check>} context */
+  async function check({ signal, update }) {
+    const state = store.state();
+    const text = checkText(state);
+    update({ text, report: null, tried: 0, isShrinking: false, step: null });
+    dispatch({ type: 'editProgram', change: { error: null } });
+    update({
+      report: await runCheck(pool, text, state.check.runs, { signal, onProgress: update }),
+    });
+  }
+
+  /** @param {Failure & { errors?: InputError[] }} failure */
+  function onFailure({ code, message, errors = [] }) {
+    const { tried } = store.state().check;
+    if (code === 'STOPPED') return { message: t('check-stopped', { tried }) };
+    const error = errors.find(({ key }) => key === 'py');
+    if (error) dispatch({ type: 'editProgram', change: { error } });
+    return { message: t('check-failed', { reason: errors.map(errorText).join(' ') || message }) };
+  }
+
+  /** Opens the counterexample at a step. @param {number} step after the story comes the violation */
+  async function showCounterexample(step) {
+    const state = store.state();
+    const { scenario, story = [], violation } = state.check.report ?? {};
+    if (!scenario || !violation) return;
+    if (!showsCounterexample(state) || state.phase !== 'ready') {
+      dispatch({ type: 'check', change: { opened: { scenario, base: baseScenario(state) } } });
+      await runProgram(scenario);
+      if (!showsCounterexample(store.state())) return;
+    }
+    const id = story.at(step)?.node ?? violation.nodes.at(-1);
+    dispatch({ type: 'seek', t: (story.at(step) ?? violation).t });
+    dispatch({ type: 'select', target: id === undefined ? null : { kind: 'node', id } });
+    dispatch({ type: 'check', change: { step } });
+  }
+
+  return { check: createTask(store, 'check', check, onFailure), showCounterexample };
+}

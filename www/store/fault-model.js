@@ -1,0 +1,67 @@
+// What Check checks: the text in the editor, in the fault model of its first line, such as
+// `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. Other settings, such as the
+// graph, come from the run on the page.
+
+import { libraryAlgorithm } from '../programs/index.js';
+import { paramsOf, sameRun, scenarioWith, withoutParams, withParams } from '../trace/scenario.js';
+
+/** @import { State } from './state.js' */
+
+const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
+/** The keys of a model that have no default. */
+export const REQUIRED = ['faults', 'timing', 'problem'];
+const MODEL_KEYS = [...REQUIRED, 'channels', 'signatures', 'trusted', 't_max'];
+/** What the checker chooses, and what fits only one run. */
+const RUN_KEYS = [
+  ...['bad', 't', 't_pm', 'pick', 'adv', 'say', 'do', 'loss_pm', 'timeout', 'messengers'],
+  ...['seed', 'share_pm', 'deadline', 'promise', 'title', 'names', 'at', 'c', 'd'],
+];
+
+/** A counterexample has settings that the checker chose. They must not narrow the next check.
+ * @param {State} state @returns {string} the scenario that the reader set up */
+export function baseScenario({ scenario, check: { opened } }) {
+  const settings = (/** @type {string} */ text) => withoutParams(text, ['py']);
+  return opened && sameRun(settings(opened.scenario), settings(scenario)) ? opened.base : scenario;
+}
+
+/** @param {State} state
+ * @returns {Record<string, string>} what the first line states, or without one, the scenario */
+function statedModel(state) {
+  const line = FIRST_LINE.exec(state.program.text)?.[1];
+  if (line !== undefined) return paramsOf(line.trim().replace(/\s+/g, '&'));
+  const given = Object.entries(paramsOf(baseScenario(state)));
+  return Object.fromEntries(given.filter(([key]) => MODEL_KEYS.includes(key)));
+}
+
+/** @param {State} state @returns {Record<string, string>} the model, with defaults */
+export function modelOf(state) {
+  const { n = '', f = '' } = state.preview?.valid?.values ?? {};
+  return { n, f, channels: 'reliable', signatures: 'off', ...statedModel(state) };
+}
+
+/** The edit of the program that states a value in its first line.
+ * @param {State} state @param {string} key @param {string} value empty to remove the key */
+export function firstLineEdit(state, key, value) {
+  const pairs = Object.entries({ ...statedModel(state), [key]: value });
+  const words = pairs.filter(([, given]) => given).map((pair) => pair.join('='));
+  const to = FIRST_LINE.exec(state.program.text)?.[0].length ?? 0;
+  return { from: 0, to, insert: `# bivouac: ${words.join(' ')}\n` };
+}
+
+/** @param {State} state @returns {string} the scenario for the checker */
+export function checkText(state) {
+  const given = paramsOf(baseScenario(state));
+  const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, alg: 'program' });
+  const { inputs = '', domain, topo, seed, topo_seed = topo && seed } = paramsOf(base);
+  const { t, ...model } = modelOf(state);
+  // Without a domain, only the inputs say which numbers or texts the program works with.
+  const choosesInputs = domain || /^[a-h.]*$/.test(inputs);
+  const chosen =
+    model.problem === 'election' ? ['inputs', 'domain'] : choosesInputs ? ['inputs'] : [];
+  const settings = withoutParams(base, [...RUN_KEYS, ...MODEL_KEYS, ...chosen]);
+  return withParams(settings, { topo_seed, t_max: t, ...model, py: state.program.text });
+}
+
+/** @param {State} state @returns {boolean} whether the run on the page is the one that was found */
+export const showsCounterexample = ({ scenario, check: { report } }) =>
+  !!report?.scenario && sameRun(report.scenario, scenario);

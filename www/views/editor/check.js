@@ -1,0 +1,128 @@
+// Check: the fault model, the progress, the result, and the steps of a counterexample.
+
+import { html, nothing } from 'lit';
+import { modelText, propertyName, storyText, violationText } from '../../i18n/core.js';
+import { formatNumber, suffixesOf, t } from '../../i18n/index.js';
+import {
+  checkText,
+  firstLineEdit,
+  modelOf,
+  REQUIRED,
+  showsCounterexample,
+} from '../../store/fault-model.js';
+import { CHECK_RUNS, clampTick, programOf } from '../../store/state.js';
+import { paramsOf, sameRun } from '../../trace/scenario.js';
+import { options } from '../../ui/fields.js';
+import { inputValue } from '../../ui/view.js';
+
+/** @import { CheckReport } from '../../pkg/types.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Check, State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Editor } from './editor.js' */
+
+/** The fields show and change the first line of the program.
+ * @param {Store} store @param {Editor} editor */
+function modelFields(store, editor) {
+  const model = modelOf(store.state());
+  const set = (/** @type {string} */ key) => (/** @type {Event} */ event) =>
+    editor.change(firstLineEdit(store.state(), key, inputValue(event)));
+  /** @param {string} key @param {number} min */
+  const number = (key, min) => html`<label>${t(`check-model-${key}`)}
+    <input class="field" type="number" name="check-${key}" required min=${min}
+      .value=${model[key]} @change=${set(key)}></label>`;
+  /** @param {string} key */
+  function choice(key) {
+    const values = suffixesOf(`check-model-${key}.`);
+    const selected = values.includes(model[key]) ? model[key] : '';
+    const nameOf = (/** @type {string} */ value) => t(`check-model-${key}.${value}`);
+    return html`<label>${t(`check-model-${key}`)}
+      <select class="field" name="check-${key}" required @change=${set(key)}>
+        <option value="" disabled .selected=${!selected}>${t('check-choose')}</option>
+        ${options(values, selected, nameOf)}</select></label>`;
+  }
+  return [number('n', 1), number('f', 0), [...REQUIRED, 'channels', 'signatures'].map(choice)];
+}
+
+/** @param {Store} store @param {Commands} commands @param {Editor} editor */
+function form(store, { check }, editor) {
+  const { phase, runs, tried } = store.state().check;
+  const isBusy = phase === 'running';
+  /** One button starts and stops, so that it keeps the focus. @param {Event} event */
+  function onClick(event) {
+    event.preventDefault();
+    if (isBusy) check.abort();
+    else if (/** @type {HTMLButtonElement} */ (event.currentTarget).form?.reportValidity()) check();
+  }
+  const setRuns = (/** @type {Event} */ event) =>
+    store.dispatch({ type: 'check', change: { runs: Number(inputValue(event)) } });
+  return html`<form><fieldset ?disabled=${isBusy} aria-label=${t('check-model')}>
+      ${modelFields(store, editor)}
+      <label>${t('check-runs')}<select class="field" name="check-runs" @change=${setRuns}>
+        ${options(CHECK_RUNS.map(String), String(runs), (value) => formatNumber(Number(value)))}
+      </select></label></fieldset>
+    <p class="check-start"><button class="primary" data-action="check"
+      @click=${onClick}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
+      ${
+        isBusy
+          ? html`<progress max=${runs} value=${tried} aria-label=${t('check-runs')}></progress>
+          <span>${t('check-progress', { tried, runs })}</span>`
+          : html`<span class="small quiet">${t('check-hint')}</span>`
+      }</p></form>`;
+}
+
+/** @param {Check} check @param {boolean} isCurrent whether it is of this program and model */
+function status({ phase, isShrinking, text, report, message }, isCurrent) {
+  if (phase === 'running') return t(isShrinking ? 'check-shrinking' : 'check-searching');
+  if (!isCurrent) return report ? t('check-outdated') : nothing;
+  if (!report) return message;
+  const { violation, runs, model } = report;
+  const property = violation && propertyName(violation);
+  const { inputs } = paramsOf(text);
+  return html`<b class=${violation ? 'broken' : ''}>
+      ${t(`core-check.${report.result}`, { property, runs })}</b>
+    <p class="small">${modelText(model)} ${inputs ? t('check-inputs', { inputs }) : nothing}</p>`;
+}
+
+/** @param {CheckReport} report @param {State} state @param {Commands} commands */
+function counterexample({ story, violation }, state, { showCounterexample }) {
+  if (!violation) return nothing;
+  const ticks = [...story, violation].map((step) => clampTick(state, step.t));
+  const { step } = state.check;
+  // Several steps may have the same tick.
+  const reached =
+    step !== null && ticks[step] === state.t
+      ? step
+      : ticks.findLastIndex((tick) => tick <= state.t);
+  const current = showsCounterexample(state) ? reached : null;
+  /** @param {string} sentence @param {number} index */
+  const item = (sentence, index) => html`<li><button @click=${() => showCounterexample(index)}
+    aria-current=${index === current ? 'step' : nothing}><b>${index + 1}</b>
+    <span>${sentence}</span></button></li>`;
+  return html`<ol class="check-steps" aria-label=${t('check-counterexample')}>
+      ${[...story.map(storyText), violationText(violation)].map(item)}</ol>
+    <p><button data-action="open-counterexample"
+      @click=${() => showCounterexample(story.length)}>${t('check-open')}</button></p>`;
+}
+
+/** @param {Store} store @param {Commands} commands @param {Editor} editor */
+export function checkSection(store, commands, editor) {
+  const state = store.state();
+  const { text, report } = state.check;
+  const isCurrent = text !== '' && sameRun(text, checkText(state));
+  // The steps stay while the reader repairs the program.
+  const hasSteps = report && (isCurrent || showsCounterexample(state));
+  const isRun = state.program.text === programOf(state);
+  const violation = isRun ? store.run()?.report.violation : null;
+  return html`<section class="program-check" aria-label=${t('check-start')}>
+    ${form(store, commands, editor)}
+    <div role="status">${status(state.check, isCurrent)}</div>
+    ${hasSteps ? counterexample(report, state, commands) : nothing}
+    ${
+      violation
+        ? html`<p class="broken" data-violation=${violation.property}>
+        ${t('check-run-violates', { property: propertyName(violation) })}
+        ${violationText(violation)}</p>`
+        : nothing
+    }</section>`;
+}

@@ -1,0 +1,48 @@
+// Runs the checker in a pool of workers. The result does not depend on their number, and is the
+// same as that of `bivouac check`.
+
+import { paramsOf } from '../trace/scenario.js';
+import { WORKERS_MAX } from './pool.js';
+
+/** @import { CheckFinding, CheckReport } from '../pkg/types.js' */
+/** @import { Pool } from './pool.js' */
+
+/** A task has fewer runs the more links there are between nodes. */
+const LINKS_TIMES_RUNS = 200;
+
+/**
+ * @param {Pick<Pool, 'run'>} pool @param {string} text a scenario with a fault model
+ * @param {number} runs how many are tried at most
+ * @param {{ signal?: AbortSignal,
+ *   onProgress?: (progress: { tried: number, isShrinking: boolean }) => void }} [options]
+ * @returns {Promise<CheckReport>}
+ */
+export async function runCheck(pool, text, runs, { signal, onProgress } = {}) {
+  const chunk = Math.ceil(LINKS_TIMES_RUNS / (Number(paramsOf(text).n) || 1) ** 2);
+  /** @type {CheckFinding[]} */
+  const findings = [];
+  let [next, end, tried] = [0, runs, 0];
+
+  /** Runs are taken in order, so all runs before a finding are finished. */
+  async function work() {
+    while (next < end) {
+      const [from, to] = [next, Math.min(next + chunk, end)];
+      next = to;
+      const [finding] = await pool.run([{ check: { text, from, to } }], { signal });
+      if (finding) findings.push(finding);
+      if (finding && !finding.is_liveness) end = Math.min(end, finding.run + 1);
+      tried += to - from;
+      if (end > 0) onProgress?.({ tried, isShrinking: false });
+    }
+  }
+  await Promise.all(Array.from({ length: WORKERS_MAX }, work)).catch((cause) => {
+    end = 0;
+    throw cause;
+  });
+
+  findings.sort((a, b) => Number(a.is_liveness) - Number(b.is_liveness) || a.run - b.run);
+  const found = findings.at(0)?.run ?? null;
+  onProgress?.({ tried, isShrinking: found !== null });
+  const [report] = await pool.run([{ check_report: { text, runs: end, found } }], { signal });
+  return report;
+}
