@@ -105,7 +105,7 @@ for (const [width, height, target] of [
     await page.locator('[data-action=more]').click();
     const menu = await page.locator('#more').boundingBox();
     expect(menu && menu.x >= 0 && menu.x + menu.width <= width).toBe(true);
-    await page.locator('[data-action=glossary]').click();
+    await page.locator('#more [data-action=glossary]').click();
     await expect(page.locator('dialog[open] h2')).toHaveText('Glossar');
     expect(await beyond(page)).toBeLessThanOrEqual(0);
   });

@@ -98,7 +98,7 @@ const STATES = {
   },
   'with the glossary open': async (page) => {
     await openView(page, 'algorithm');
-    await page.locator('[data-action=glossary]').click();
+    await page.locator('.algorithm-terms').click();
   },
   'on a first visit': async (page) => {
     await page.goto('./?first');

@@ -87,7 +87,7 @@ test('a long log prints 400 events, in light colours even if the screen is dark'
   await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
   const pages = page.locator('#print svg');
   await expect(pages).toHaveCount(12);
-  await expect(pages.nth(1)).toContainText('Log: events 1 to 400 of ');
+  await expect(pages.nth(1)).toContainText('Events 1 to 400 of ');
   await expect(pages.nth(1)).toContainText('The commander orders General 1 to attack.');
   await expect(page.locator('#print [fill="#fffdf9"]').first()).toBeAttached();
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));

@@ -51,7 +51,7 @@ const DIALOGS = {
   },
   glossary: async (page) => {
     await openView(page, 'algorithm');
-    await page.locator('[data-action=glossary]').click();
+    await page.locator('.algorithm-terms').click();
   },
 };
 
