@@ -257,7 +257,9 @@ impl Engine {
             }
             Event::Until => self.cut(),
         }
-        self.end_what_is_over(it);
+        if self.instances[it].pending == 0 || self.instances[it].all_decided() {
+            self.end_what_is_over(it);
+        }
     }
 
     /// A node goes offline or comes back, unless a fault made it crash.

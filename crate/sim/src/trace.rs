@@ -306,8 +306,13 @@ impl Tally {
         if value.0 < VALUES_MAX {
             self.heard[node as usize][usize::from(value.0)] += 1;
         } else if value < TAMPERED {
-            *self.heard_further.entry((node, value)).or_default() += 1;
+            self.count_further(node, value);
         }
+    }
+
+    #[cold]
+    fn count_further(&mut self, node: NodeId, value: Value) {
+        *self.heard_further.entry((node, value)).or_default() += 1;
     }
 
     /// How many messages with each value reached a node. Further values are listed only if one did.

@@ -248,11 +248,10 @@ impl Engine {
     ) -> Delivery {
         let (now, value) = (self.world.now, way.map(|(value, _)| value));
         let trace = &mut self.world.trace;
-        let (contents, signers) = if trace.keeps_all() {
-            (self.nodes.contents(slot), self.nodes.signers(slot))
-        } else {
-            Default::default()
-        };
+
+        let lists =
+            trace.keeps_all().then(|| (self.nodes.contents(slot), self.nodes.signers(slot)));
+        let (contents, signers) = lists.as_ref().map_or((&[][..], &[][..]), |it| (&it.0, &it.1));
         let sequence = trace.numbered();
         if trace.observes() {
             trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));

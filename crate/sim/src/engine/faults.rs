@@ -275,6 +275,7 @@ impl Engine {
         first && self.open && self.timeout.is_none_or(|timeout| tick < timeout)
     }
 
+    #[cold]
     pub(super) fn apply_next_action(&mut self) {
         let schedule = &mut self.world.faults;
         let index = schedule.next;
@@ -358,6 +359,7 @@ impl Engine {
     }
 
     /// A crashed node gets an event. It misses messages, and catches up on the rest at a restart.
+    #[cold]
     pub(super) fn defer(&mut self, it: usize, id: NodeId, input: Input) {
         let node = self.instances[it].world_id(id);
         if let Input::Receive(slot) = input {
@@ -536,6 +538,7 @@ impl Engine {
     }
 
     /// A node crashes with these effects of its handler left.
+    #[cold]
     pub(super) fn crash_while_sending(
         &mut self,
         (it, id): (usize, NodeId),
@@ -572,6 +575,7 @@ impl Engine {
     }
 
     /// Applies the entry at `index` to a message that has just been sent.
+    #[cold]
     pub(super) fn change_message(
         &mut self,
         it: usize,

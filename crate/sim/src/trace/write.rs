@@ -28,8 +28,8 @@ pub struct Sent<'a> {
     pub(crate) view: &'a MessageView,
     pub value: Option<Value>,
     pub cause: u32,
-    pub contents: Vec<(SubjectId, Value)>,
-    pub signers: Vec<NodeId>,
+    pub contents: &'a [(SubjectId, Value)],
+    pub signers: &'a [NodeId],
     /// The index of its content. No other message on its way has the same one.
     pub slot: u32,
 }
@@ -187,6 +187,7 @@ impl Trace {
     }
 
     /// Writes the columns of a message that are needed only if the whole trace is kept.
+    #[inline(never)]
     fn write_details(&mut self, index: usize, sent: &Sent, route: Route, outcome: Outcome) {
         let path = self.intern(sent.view.key.hops());
         let messages = &mut self.messages;
@@ -197,7 +198,7 @@ impl Trace {
         messages.outcome[index] = outcome as u8;
         messages.cause[index] = sent.cause;
         messages.path[index] = path;
-        for &signer in &sent.signers {
+        for &signer in sent.signers {
             append(&mut self.signatures.0, index as u32);
             append(&mut self.signatures.1, signer);
         }
@@ -208,7 +209,7 @@ impl Trace {
         details.handled.set(index, Tick::MAX);
         details.contents[index] = self.contents.len() as u32;
         details.count[index] = sent.contents.len() as u16;
-        for &content in &sent.contents {
+        for &content in sent.contents {
             append(&mut self.contents, content);
         }
     }
