@@ -41,7 +41,7 @@ async function settled(page) {
 }
 
 /** @param {Page} page @param {string} run @returns {Promise<Map<string, string>>} what the page
- *   shows of a run with hidden traitors, by place */
+ *   shows of a run with hidden traitors, by the name of the part */
 async function shown(page, run) {
   /** @type {Map<string, string>} */
   const found = new Map();
@@ -66,7 +66,9 @@ async function shown(page, run) {
   await page.keyboard.press('x');
   await page.locator('[data-take]').first().waitFor();
   found.set('export', await settled(page));
-  for (const button of await page.locator('[data-take$=-svg]').all()) {
+  // The export of the map has only the cells that are computed by then.
+  const buttons = page.locator('[data-take$=-svg]:not([data-take=map-svg])');
+  for (const button of await buttons.all()) {
     const { name, bytes } = await saved(page, () => button.click());
     found.set(name, bytes.toString().replace(/digest \w+/, ''));
   }
@@ -81,5 +83,5 @@ test('two choices of traitors that send the same messages look the same on the w
   const [one, other] = [await shown(page, `${run}2`), await shown(page, `${run}4`)];
   expect([...other.keys()]).toEqual([...one.keys()]);
   expect(one.size).toBeGreaterThan(10);
-  for (const [place, text] of one) expect(other.get(place), place).toBe(text);
+  for (const [name, text] of one) expect(other.get(name), name).toBe(text);
 });
