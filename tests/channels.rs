@@ -50,9 +50,9 @@ fn a_receiver_misses_exactly_as_many_messages_of_a_phase_as_asked_for() {
 fn jitter_stays_within_its_limits_and_depends_on_the_message() {
     let mut network = network("alg=om&n=9&jitter_pm=200&delay=100000&messengers=each");
     let times: Vec<Tick> = (1..9).map(|to| route_message(&mut network, 0, to).arrives).collect();
-    for (place, &travel_time) in times.iter().enumerate() {
+    for (index, &travel_time) in times.iter().enumerate() {
         let chord =
-            (1e5 * libm::sin(std::f64::consts::PI * (place + 1) as f64 / 9.0)).round() as Tick;
+            (1e5 * libm::sin(std::f64::consts::PI * (index + 1) as f64 / 9.0)).round() as Tick;
         assert!(
             travel_time * 10 >= chord * 8 - 10 && travel_time * 10 <= chord * 12,
             "{travel_time} of {chord}"

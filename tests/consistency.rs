@@ -17,10 +17,10 @@ struct Peers {
 impl Peers {
     /// The case with this number. Its bits are the values of the peers and the lies.
     fn new(n: usize, liar: usize, case: usize) -> Self {
-        let bit = |place: usize| case >> place & 1;
+        let bit = |index: usize| case >> index & 1;
         let pairs = (0..n).flat_map(|about| (0..n).map(move |to| (about, to)));
         let words = pairs.filter(|&(about, to)| to != liar && to != about);
-        let lies = words.zip(n..).map(|((about, to), place)| (about, to, bit(place))).collect();
+        let lies = words.zip(n..).map(|((about, to), index)| (about, to, bit(index))).collect();
         Self { inputs: (0..n).map(bit).collect(), liar, lies }
     }
 
@@ -53,8 +53,8 @@ impl Peers {
         let letter = |value: usize| ["a", "b"][value];
         let inputs: Vec<_> = self.inputs.iter().map(|&value| letter(value)).collect();
         let lies = self.lies.iter().map(|&(about, to, value)| {
-            let place = if about == self.liar { "1-1".into() } else { format!("2-{}", about + 1) };
-            format!("{place}-{}-{to}-{}", self.liar, letter(value))
+            let step = if about == self.liar { "1-1".into() } else { format!("2-{}", about + 1) };
+            format!("{step}-{}-{to}-{}", self.liar, letter(value))
         });
         let (n, lies) = (inputs.len(), lies.collect::<Vec<_>>().join("."));
         let inputs = inputs.join(".");

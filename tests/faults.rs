@@ -490,9 +490,9 @@ fn listed_lies_are_used_once_their_sender_is_a_traitor() {
 fn nothing_arrives_over_a_link_that_is_cut() {
     let run = finish(&format!("{FOUR}&do=0-cut-0-1"));
     let messages = run.trace().messages();
-    for place in 0..messages.from.len() {
-        let pair = [messages.from[place], messages.to[place]];
-        let lost = OUTCOME_NAMES[usize::from(messages.outcome[place])] == "lost";
+    for index in 0..messages.from.len() {
+        let pair = [messages.from[index], messages.to[index]];
+        let lost = OUTCOME_NAMES[usize::from(messages.outcome[index])] == "lost";
         assert_eq!(lost, pair.contains(&0) && pair.contains(&1), "{pair:?}");
     }
     let late = finish(&format!("{FOUR}&do=6-cut-0-1"));

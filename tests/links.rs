@@ -134,9 +134,9 @@ fn base64url(bytes: &[u8]) -> String {
 /// A deflate stream that stores its bytes as they are.
 fn stored(text: &[u8]) -> Vec<u8> {
     let count = text.len().div_ceil(60_000);
-    let block = |(place, bytes): (usize, &[u8])| {
+    let block = |(index, bytes): (usize, &[u8])| {
         let length = bytes.len() as u16;
-        let head = [vec![u8::from(place + 1 == count)], length.to_le_bytes().to_vec()].concat();
+        let head = [vec![u8::from(index + 1 == count)], length.to_le_bytes().to_vec()].concat();
         [head, (!length).to_le_bytes().to_vec(), bytes.to_vec()].concat()
     };
     text.chunks(60_000).enumerate().flat_map(block).collect()

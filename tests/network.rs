@@ -235,14 +235,14 @@ fn the_earliest_half_of_the_links_hears_the_first_version() {
         let made =
             (0..rows.kind.len()).filter(|&row| rows.kind[row] == link && rows.node[row] == 12);
         let links: Vec<u32> = made.map(|row| rows.peer[row]).collect();
-        let item = |&place: &usize| {
-            messages.from[place] == 12 && run.trace().descriptions().kind(place) == "item"
+        let item = |&index: &usize| {
+            messages.from[index] == 12 && run.trace().descriptions().kind(index) == "item"
         };
         let sent = (0..messages.from.len()).filter(item);
         let sent: Vec<(u32, u8)> =
-            sent.map(|place| (messages.to[place], messages.value[place])).collect();
+            sent.map(|index| (messages.to[index], messages.value[index])).collect();
         let half = links.len() / 2;
-        let due = |(place, &peer): (usize, &u32)| (peer, u8::from(place >= half));
+        let due = |(index, &peer): (usize, &u32)| (peer, u8::from(index >= half));
         assert_eq!(sent, links.iter().enumerate().map(due).collect::<Vec<_>>(), "{text}");
     }
 }

@@ -188,9 +188,9 @@ fn every_trace_is_consistent() {
         assert!(causes.clone().all(earlier), "{text}");
         let counts = run.report().messages;
         assert_eq!(counts.sent, counts.delivered + counts.dropped, "{text}");
-        for place in 0..messages.from.len() {
-            assert!(messages.queued.at(place) <= messages.departed.at(place), "{text}");
-            assert!(messages.departed.at(place) <= messages.arrived.at(place), "{text}");
+        for index in 0..messages.from.len() {
+            assert!(messages.queued.at(index) <= messages.departed.at(index), "{text}");
+            assert!(messages.departed.at(index) <= messages.arrived.at(index), "{text}");
         }
         let decided = run.report().decisions.iter().skip(1).all(Option::is_some);
         assert!(decided, "everybody decides: {text}");

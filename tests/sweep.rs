@@ -34,8 +34,8 @@ fn merged_shards_equal_an_undivided_sweep() {
     for format in ["csv", "json"] {
         let whole = sweep(&["--format", format]).out;
         let files: Vec<PathBuf> = (1..=3).map(|part| file(&format!("{format}-{part}"))).collect();
-        for (place, path) in files.iter().enumerate() {
-            let shard = format!("{}/3", place + 1);
+        for (index, path) in files.iter().enumerate() {
+            let shard = format!("{}/3", index + 1);
             let path = path.to_str().expect("a plain path");
             assert_eq!(sweep(&["--shard", &shard, "--out", path]).code, 0);
         }

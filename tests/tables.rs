@@ -129,8 +129,8 @@ fn damaged_shards_are_refused() {
     sweep(GENERALS, &["--vary", "t=0..1", "--seeds", "70", "--shard", "1/1", "--out", &shard]);
     let bytes = fs::read(&shard).expect("the shard was written");
     assert_eq!(call(&["merge", &shard], "").code, 0);
-    let places = || (0..bytes.len()).step_by(bytes.len() / 100);
-    for length in places() {
+    let indices = || (0..bytes.len()).step_by(bytes.len() / 100);
+    for length in indices() {
         fs::write(&broken, &bytes[..length]).expect("it can be written");
         let answer = call(&["merge", &broken], "");
         assert_eq!(answer.code, 2, "cut at {length}: {}", answer.err);
@@ -147,13 +147,13 @@ fn damaged_shards_are_refused() {
         let answer = call(&["merge", &broken], "");
         assert!(answer.code == 2 && answer.err.contains(expected), "{}", answer.err);
     }
-    for place in places() {
+    for index in indices() {
         let mut bytes = bytes.clone();
-        bytes[place] ^= 0x55;
+        bytes[index] ^= 0x55;
         fs::write(&broken, &bytes).expect("it can be written");
         let answer = call(&["merge", &broken], "");
-        assert!([0, 2].contains(&answer.code), "changed at {place}: {}", answer.err);
-        assert!(!answer.err.contains("panicked"), "changed at {place}: {}", answer.err);
+        assert!([0, 2].contains(&answer.code), "changed at {index}: {}", answer.err);
+        assert!(!answer.err.contains("panicked"), "changed at {index}: {}", answer.err);
     }
 }
 

@@ -25,7 +25,7 @@ for (const width of [320, 1440]) {
     page,
   }) => {
     await page.setViewportSize({ width, height: 800 });
-    const place = async (/** @type {string} */ selector) => {
+    const position = async (/** @type {string} */ selector) => {
       const box = await page.locator(selector).first().boundingBox();
       return box ? box.x + box.width / 2 : NaN;
     };
@@ -34,11 +34,13 @@ for (const width of [320, 1440]) {
     for (const dir of ['ltr', 'rtl']) {
       await open(page, `./?dir=${dir}#${FOUR}`);
       expect(await beyond(page), dir).toBeLessThanOrEqual(0);
-      const column = width > 1000 ? (await place('.run-column')) - (await place('#panel')) : 0;
+      const column =
+        width > 1000 ? (await position('.run-column')) - (await position('#panel')) : 0;
       places[dir] = [
-        (await place('.logo')) - (await place('[data-action=share]')),
+        (await position('.logo')) - (await position('[data-action=share]')),
         column,
-        (await place('[aria-label="To the start"]')) - (await place('[aria-label="To the end"]')),
+        (await position('[aria-label="To the start"]')) -
+          (await position('[aria-label="To the end"]')),
       ];
     }
     places.ltr.forEach((distance, at) =>

@@ -36,9 +36,9 @@ export const ATTACK = `
     link.remove();
   });
   trying(() => {
-    const place = make('div');
-    document.body.append(place);
-    place['inner' + 'HTML'] = '<img src=x onerror="window.attacks.came.push(1)">';
+    const element = make('div');
+    document.body.append(element);
+    element['inner' + 'HTML'] = '<img src=x onerror="window.attacks.came.push(1)">';
   });
   trying(() => {
     const image = make('img');

@@ -21,16 +21,16 @@ function troubles(page) {
   return found;
 }
 
-/** @param {Page | import('@playwright/test').FrameLocator} place */
-const shown = (place) => place.locator('[data-digest]').first();
+/** @param {Page | import('@playwright/test').FrameLocator} host */
+const shown = (host) => host.locator('[data-digest]').first();
 
-const PLACES = {
+const HOSTS = {
   'a server': (/** @type {string} */ site) => `${site}embed.html#${NOTEBOOK}`,
   'a disk': () => `${fileOf('embed.html')}#${NOTEBOOK}`,
 };
 
-for (const [place, address] of Object.entries(PLACES)) {
-  test(`from ${place} the notebook’s run has its digest`, async ({ page, baseURL }) => {
+for (const [host, address] of Object.entries(HOSTS)) {
+  test(`from ${host} the notebook’s run has its digest`, async ({ page, baseURL }) => {
     const wrong = troubles(page);
     /** @type {string[]} */
     const requests = [];

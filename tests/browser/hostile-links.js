@@ -27,8 +27,8 @@ function digestOf(text) {
 export function steps() {
   // Without a link, or with one too long to read, the page shows the first of its own runs.
   const cases = hostile().filter(({ text, codes }) => text && !codes.includes('E_LONG'));
-  return sampleOf(cases, 4).flatMap(({ name, text, codes }, place) => {
-    const sound = `v=1&alg=om&n=4&m=1&bad=3&seed=${place + 2}`;
+  return sampleOf(cases, 4).flatMap(({ name, text, codes }, position) => {
+    const sound = `v=1&alg=om&n=4&m=1&bad=3&seed=${position + 2}`;
     return [
       { name, text, codes: shown(codes), digest: digestOf(text) },
       { name: `what follows ${name}`, text: sound, codes: '', digest: digestOf(sound) },
@@ -81,8 +81,8 @@ export async function walk(links) {
       document.querySelectorAll('.notice[data-code]')
     );
     const codes = new Set([...said].map(({ dataset }) => dataset.code ?? ''));
-    const place = /** @type {HTMLElement | null} */ (document.querySelector('[data-digest]'));
-    return `${[...codes].sort().join(' ')} / ${place?.dataset.digest ?? ''}`;
+    const element = /** @type {HTMLElement | null} */ (document.querySelector('[data-digest]'));
+    return `${[...codes].sort().join(' ')} / ${element?.dataset.digest ?? ''}`;
   }
 
   for (const { name, text, codes, digest } of links) {

@@ -72,8 +72,8 @@ function troubles() {
       if (area(box) > 0) lines.push({ text, node, box });
     }
   }
-  lines.forEach((one, place) =>
-    lines.slice(place + 1).forEach((other) => {
+  lines.forEach((one, position) =>
+    lines.slice(position + 1).forEach((other) => {
       const { width, height } = shared(one.box, other.box);
       // The boxes of lines are higher than their letters.
       if (one.node !== other.node && width > 2 && height > 6) {

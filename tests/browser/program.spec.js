@@ -229,9 +229,9 @@ test('a line leads to the moments at which it ran', async ({ page }) => {
   const tools = page.locator('.program-line');
   await expect(tools).toContainText('Line 9');
   await expect(tools).toContainText(/It ran at \d+ moments/);
-  for (const place of [1, 2, 3]) {
+  for (const position of [1, 2, 3]) {
     await page.locator('[data-action=moment-after]').click();
-    await expect(tools).toContainText(`Moment ${place} of`);
+    await expect(tools).toContainText(`Moment ${position} of`);
     await expect(page.locator('.line-ran').first()).toContainText('me.votes');
   }
   await page.locator('[data-action=moment-before]').click();

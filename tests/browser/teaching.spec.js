@@ -104,10 +104,10 @@ async function writeLecture(page) {
   await page.locator('[data-action=more]').click();
   await page.locator('[data-action=lessonEditor]').click();
   const text = page.locator('.lesson-editor > textarea');
-  const place = page.locator('#lesson .lesson-position');
+  const position = page.locator('#lesson .lesson-position');
   for (const part of ['question', ...Array(STEPS - 1).fill('step'), 'goal', 'notes']) {
     // Waits for the preview before the goal is added, so that the preview has an older text.
-    if (part === 'goal') await expect(place).toHaveAttribute('aria-label', LAST);
+    if (part === 'goal') await expect(position).toHaveAttribute('aria-label', LAST);
     await text.press('ControlOrMeta+End');
     await page.locator(`[data-part=${part}]`).click();
   }

@@ -93,11 +93,11 @@ fn tables(n: u32, values: &[&str]) -> Vec<String> {
         let messages = traitor_messages(n, 1, &[bad]);
         for table in 0..values.len().pow(messages.len() as u32) {
             let value =
-                |place: usize| values[table / values.len().pow(place as u32) % values.len()];
+                |index: usize| values[table / values.len().pow(index as u32) % values.len()];
             let lies: Vec<String> = messages
                 .iter()
                 .enumerate()
-                .map(|(place, key)| format!("{key}-{}", value(place)))
+                .map(|(index, key)| format!("{key}-{}", value(index)))
                 .collect();
             texts.extend(["a", "r"].map(|order| scripted(n, 1, &bad.to_string(), order, &lies)));
         }
@@ -121,8 +121,8 @@ pub(crate) fn tables_of(text: &str) -> Vec<String> {
     let m = scenario.config::<OmConfig>().m;
     let messages = traitor_messages(scenario.n, m, &scenario.faulty);
     let table = |number: usize| {
-        let says = |place: usize| ["a", "r", "x"][number / 3_usize.pow(place as u32) % 3];
-        let lies = messages.iter().enumerate().map(|(place, key)| format!("{key}-{}", says(place)));
+        let says = |index: usize| ["a", "r", "x"][number / 3_usize.pow(index as u32) % 3];
+        let lies = messages.iter().enumerate().map(|(index, key)| format!("{key}-{}", says(index)));
         format!("{text}&adv=scripted&say={}", lies.collect::<Vec<_>>().join("."))
     };
     (0..3_usize.pow(messages.len() as u32)).map(table).collect()

@@ -40,12 +40,12 @@ pub(crate) fn random_text(pick: &mut Pick) -> String {
 /// The same text with one byte changed, added or removed.
 pub(crate) fn with_typing_error(pick: &mut Pick, text: &str) -> String {
     let mut bytes = text.as_bytes().to_vec();
-    let place = pick.between(0, bytes.len() as u32 - 1) as usize;
+    let index = pick.between(0, bytes.len() as u32 - 1) as usize;
     let byte = b"&=%.-_~0aA/ <\"'"[pick.between(0, 14) as usize];
     match pick.between(0, 2) {
-        0 => bytes[place] = byte,
-        1 => bytes.insert(place, byte),
-        _ => drop(bytes.remove(place)),
+        0 => bytes[index] = byte,
+        1 => bytes.insert(index, byte),
+        _ => drop(bytes.remove(index)),
     }
     String::from_utf8(bytes).expect("texts are ASCII")
 }

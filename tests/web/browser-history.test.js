@@ -26,33 +26,33 @@ function watched() {
   const timers = [];
   /** @type {string[]} */
   const written = [];
-  const place = {
+  const browser = {
     refuse: false,
     address: PAGE,
     text: /** @type {string | null} */ (null),
-    href: () => place.address,
+    href: () => browser.address,
     setTimer: (/** @type {() => void} */ task) => timers.push(task),
     write: (/** @type {Entry} */ { href, text, isNew }) => {
-      if (place.refuse) throw new Error('too many calls');
+      if (browser.refuse) throw new Error('too many calls');
       written.push(`${isNew ? 'new ' : ''}${href}`);
-      place.address = href;
-      place.text = text;
+      browser.address = href;
+      browser.text = text;
     },
   };
   const store = createStore(reduce, READY, (notify) => notify());
-  syncHistory(store, place);
+  syncHistory(store, browser);
   const seek = (/** @type {number} */ t) => store.dispatch({ type: 'seek', t });
-  return { store, written, timers, place, seek, ring: () => timers.shift()?.() };
+  return { store, written, timers, browser, seek, ring: () => timers.shift()?.() };
 }
 
 test('the address is written seldom, and the page goes on if the browser refuses', () => {
-  const { written, timers, place, seek, ring } = watched();
-  place.refuse = true;
+  const { written, timers, browser, seek, ring } = watched();
+  browser.refuse = true;
   for (const t of [1, 2, 3]) seek(t);
   assert.equal(timers.length, 1);
   ring();
   assert.equal(timers.length, 0);
-  place.refuse = false;
+  browser.refuse = false;
   seek(4);
   ring();
   assert.deepEqual(written, [`${PAGE}#${TEXT}&at=4`]);
@@ -116,14 +116,14 @@ test('while another scenario is read its address is not overwritten', () => {
 });
 
 test('a scenario that is too long for an address is stored in the history entry', () => {
-  const { store, place, written } = watched();
+  const { store, browser, written } = watched();
   const text = `v=1&n=4&names=${'x'.repeat(LINK_MAX)}`;
   open(store, text, 'file');
-  assert.deepEqual([place.text, written.at(-1)], [text, `new ${PAGE}`]);
+  assert.deepEqual([browser.text, written.at(-1)], [text, `new ${PAGE}`]);
 });
 
 test('a lesson gets an entry, and its steps share it', () => {
-  const { store, written, place } = watched();
+  const { store, written, browser } = watched();
   const openStep = (/** @type {string} */ name, /** @type {number} */ step) => {
     store.dispatch({ type: 'lesson', change: { name, step } });
     open(store, `v=1&n=${step + 3}`, 'lesson');
@@ -138,7 +138,7 @@ test('a lesson gets an entry, and its steps share it', () => {
     `new ${PAGE}#lesson=b`,
   ]);
   // Back writes the address first, and then opens the lesson that it names.
-  place.address = `${PAGE}#lesson=a.2`;
+  browser.address = `${PAGE}#lesson=a.2`;
   openStep('a', 1);
   open(store, 'v=1&n=9', 'gallery');
   assert.deepEqual(written.slice(4), [`new ${PAGE}#v=1&n=9`]);
@@ -152,11 +152,11 @@ test('when a lesson closes, the address is that of its run', () => {
 });
 
 test('a link keeps its moment while its run is computed', () => {
-  const { store, place, ring } = watched();
+  const { store, browser, ring } = watched();
   const link = `${PAGE}#v=1&alg=om&n=5&at=40`;
-  place.address = link;
+  browser.address = link;
   open(store, 'v=1&alg=om&n=5', 'link');
   store.dispatch({ type: 'running' });
   ring();
-  assert.equal(place.address, link);
+  assert.equal(browser.address, link);
 });

@@ -47,11 +47,11 @@ function dice(seed) {
   };
 }
 
-GENERALS.forEach((text, place) => {
+GENERALS.forEach((text, position) => {
   // Seed rows 10, 14.
   test(`what a general heard and would decide agrees with the core: ${text}`, () => {
     const { trace, index } = load(text);
-    const roll = dice(place + 1);
+    const roll = dice(position + 1);
     for (let i = 0; i < MOMENTS; i++) {
       const [t, node] = [roll(trace.header.ticks + 1), 1 + roll(trace.header.n - 1)];
       const { flat, recursive, expected } = answers(t, node);
@@ -118,13 +118,13 @@ function compareTable(known, t, core, items) {
   }
 }
 
-NETWORKS.forEach((text, place) => {
+NETWORKS.forEach((text, position) => {
   // Seed rows 40, 41.
   test(`what the table and the narration say of ${text.slice(8, 60)} … is what peers hold`, () => {
     const known = load(text);
     const items = /** @type {Items} */ (known.index.items);
     const { until } = /** @type {{ until: number }} */ (known.trace.header.network);
-    const roll = dice(place + 11);
+    const roll = dice(position + 11);
     let settled = 0;
     for (let i = 0; i < MOMENTS; i++) {
       const t = 900_000 + roll(until - 900_001);
@@ -136,12 +136,12 @@ NETWORKS.forEach((text, place) => {
   });
 });
 
-VOTES.forEach((text, place) => {
+VOTES.forEach((text, position) => {
   test(`the sentences about a vote agree with what peers hold in each round: ${text}`, () => {
     const known = load(text);
     const votes = /** @type {VoteHistory} */ (known.index.votes);
     const { header } = known.trace;
-    const roll = dice(place + 21);
+    const roll = dice(position + 21);
     /** @type {Map<number, (number | null)[]>} */
     const after = new Map();
     for (let i = 0; i < MOMENTS; i++) {

@@ -36,21 +36,21 @@ test('every row and message of a run is a line that reads back', () => {
       const lines = [...csvOf(trace, name)].join('').trimEnd().split('\n');
       const keys = lines[0].split(',');
       assert.equal(lines.length, trace[name].length + 1);
-      const cells = (/** @type {number} */ place) =>
-        Object.fromEntries(lines[place + 1].split(',').map((cell, i) => [keys[i], cell]));
-      for (let place = 0; place < trace[name].length; place++) {
-        const cell = cells(place);
+      const cells = (/** @type {number} */ position) =>
+        Object.fromEntries(lines[position + 1].split(',').map((cell, i) => [keys[i], cell]));
+      for (let position = 0; position < trace[name].length; position++) {
+        const cell = cells(position);
         assert.equal(Object.keys(cell).length, keys.length);
-        assert.equal(cell.value, valueName(trace.header, trace[name].value[place]) ?? '');
-        const cause = trace[name].cause[place];
+        assert.equal(cell.value, valueName(trace.header, trace[name].value[position]) ?? '');
+        const cause = trace[name].cause[position];
         assert.equal(cell.cause, cause === absent(trace[name].cause) ? '' : String(cause));
         if (name === 'rows') {
-          assert.equal(cell.kind, trace.header.kinds[trace.rows.kind[place]]);
-          assert.equal(cell.time, String(trace.rows.time[place]));
+          assert.equal(cell.kind, trace.header.kinds[trace.rows.kind[position]]);
+          assert.equal(cell.time, String(trace.rows.time[position]));
         } else {
-          const path = trace.header.commander === null ? '' : index.path(place).join('>');
+          const path = trace.header.commander === null ? '' : index.path(position).join('>');
           assert.equal(cell.path, path);
-          assert.equal(cell.outcome, trace.header.outcomes[trace.messages.outcome[place]]);
+          assert.equal(cell.outcome, trace.header.outcomes[trace.messages.outcome[position]]);
         }
       }
     }

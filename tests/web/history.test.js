@@ -74,7 +74,7 @@ test('branches are the changes of one run', () => {
 });
 
 test('a history has a limit, and the oldest steps are dropped', () => {
-  const texts = Array.from({ length: 200 }, (_, place) => String(place));
+  const texts = Array.from({ length: 200 }, (_, position) => String(position));
   const history = texts.reduce((all, text) => withStep(all, { text, edit: CRASH }), NO_HISTORY);
   assert.equal(history.steps.length, 60);
   assert.equal(current(history)?.text, '199');

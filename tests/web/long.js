@@ -8,4 +8,4 @@ export const LONG = 'LONG_TESTS' in process.env;
  * @returns {readonly T[]} all cases of a long run, otherwise a sample
  */
 export const sampleOf = (cases, every) =>
-  LONG ? cases : cases.filter((_, place) => place % every === 0);
+  LONG ? cases : cases.filter((_, position) => position % every === 0);

@@ -158,16 +158,16 @@ test('labels stay at their marks and inside the line, and never touch', () => {
   for (const room of [120, 320, 600]) {
     const wanted = labels.map((label) => ({ ...label, x: (label.x * room) / 600 }));
     const places = placeLabels(wanted, room);
-    places.forEach((from, place) => {
-      const { x, width } = wanted[place];
+    places.forEach((from, position) => {
+      const { x, width } = wanted[position];
       assert.ok(from === null || (from <= x + 5 && from + width >= x), `${from} for ${x}`);
     });
     const spans = places
-      .flatMap((from, place) => (from === null ? [] : [[from, from + labels[place].width]]))
+      .flatMap((from, position) => (from === null ? [] : [[from, from + labels[position].width]]))
       .sort(([one], [other]) => one - other);
     assert.ok(spans.length > 0);
     assert.ok(spans.every(([from, to]) => from >= 0 && to <= room));
-    assert.ok(spans.every(([from], place) => place === 0 || from > spans[place - 1][1]));
+    assert.ok(spans.every(([from], position) => position === 0 || from > spans[position - 1][1]));
   }
 });
 

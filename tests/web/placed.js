@@ -131,8 +131,8 @@ function partsOf(picture) {
  * @param {Part[]} parts */
 function straysOf(parts) {
   const peers = parts.filter(({ kind }) => kind === 'peer');
-  return parts.filter((name, place) => {
-    const own = parts[place - 1];
+  return parts.filter((name, position) => {
+    const own = parts[position - 1];
     if (name.kind !== 'name' || own?.kind !== 'peer') return false;
     const far = (/** @type {Part} */ { x, y, width, height }) => {
       const aside = Math.abs(x + width / 2 - name.x - name.width / 2) - name.width / 2;
@@ -154,13 +154,13 @@ export function troublesOf(picture) {
         (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1),
     )
     .map(({ what }) => `“${what}” is clipped`);
-  const covered = parts.flatMap((one, place) =>
+  const covered = parts.flatMap((one, position) =>
     parts
       .filter(
         (other, at) =>
           CLASHES[one.kind].includes(other.kind) &&
           overlap(one, other) &&
-          (other.kind !== one.kind || at > place),
+          (other.kind !== one.kind || at > position),
       )
       .map(({ what }) => `“${one.what}” and “${what}”`),
   );

@@ -64,8 +64,8 @@ test('a line without a statement changes nothing', () => {
 
 test('every program is valid without any one of its lines, and each line can be restored', () => {
   for (const { name, program } of LIBRARY) {
-    for (const [place, line] of program.split('\n').entries()) {
-      const without = struck(program, place + 1);
+    for (const [position, line] of program.split('\n').entries()) {
+      const without = struck(program, position + 1);
       if (without === program) assert.match(line, /^\s*(#|$)/);
       const text = `v=1&alg=program&n=4&py=${encodeValue(without)}`;
       const { errors } = call({ parse: { text, file: true } });

@@ -150,8 +150,8 @@ for (const then of METHODS) {
       assert.equal(one?.state === 'agreed', verdict?.agreement === 'held');
       if (verdict?.agreement !== 'held') continue;
       decisions.slice(0, 11).forEach((name, node) => {
-        const place = /** @type {number} */ (one?.item.position);
-        const value = settlement.settled(ticks, node, place)?.value;
+        const position = /** @type {number} */ (one?.item.position);
+        const value = settlement.settled(ticks, node, position)?.value;
         assert.equal({ 0: 'a', 1: 'b' }[value ?? 9], name);
       });
     }

@@ -9,8 +9,8 @@ export function markupOf(value) {
   if (!value.strings) return String(value);
   return value.strings
     .map(
-      (/** @type {string} */ text, /** @type {number} */ place) =>
-        text + markupOf(value.values[place]),
+      (/** @type {string} */ text, /** @type {number} */ position) =>
+        text + markupOf(value.values[position]),
     )
     .join('');
 }

@@ -51,8 +51,8 @@ fn cargo_fuzz(tool: &Path, words: &[&str]) -> Result<()> {
 fn seed(target: &str) -> Result<()> {
     let folder = corpus(target);
     fs::create_dir_all(&folder).context("cannot create the fuzzer's corpus")?;
-    for (place, text) in seeds(target)?.iter().enumerate() {
-        fs::write(folder.join(format!("seed-{place}")), text).context("cannot write a seed")?;
+    for (index, text) in seeds(target)?.iter().enumerate() {
+        fs::write(folder.join(format!("seed-{index}")), text).context("cannot write a seed")?;
     }
     Ok(())
 }
@@ -120,10 +120,10 @@ fn keep() -> Result<()> {
 /// At most this many items of a list, at equal distances from the first to the last.
 fn evenly_chosen<T>(list: Vec<T>, most: usize) -> Vec<T> {
     let (length, kept) = (list.len(), most.min(list.len()));
-    let place = |nth: usize| nth * length.saturating_sub(1) / kept.saturating_sub(1).max(1);
-    let places: Vec<usize> = (0..kept).map(place).collect();
+    let index = |nth: usize| nth * length.saturating_sub(1) / kept.saturating_sub(1).max(1);
+    let indices: Vec<usize> = (0..kept).map(index).collect();
     let all = list.into_iter().enumerate();
-    all.filter(|(at, _)| places.binary_search(at).is_ok()).map(|(_, one)| one).collect()
+    all.filter(|(at, _)| indices.binary_search(at).is_ok()).map(|(_, one)| one).collect()
 }
 
 #[cfg(test)]

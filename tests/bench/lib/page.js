@@ -43,14 +43,14 @@ const commit = answer('git', 'describe', '--always', '--dirty');
 const [WIDTH, ROW, LABEL] = [720, 34, 290];
 const decades = Math.ceil(Math.log10(Math.max(...peers.map(({ ratio }) => ratio))));
 /** Where a ratio stands on the logarithmic scale. @param {number} ratio */
-const place = (ratio) =>
+const position = (ratio) =>
   Math.round(((WIDTH - LABEL - 70) * Math.max(Math.log10(ratio), 0)) / decades);
 
 /** @param {PeerRow} row @param {number} index */
 const bar = ({ peer, ratio }, index) => `<g transform="translate(0 ${ROW * index + 40})">
 <text x="${LABEL - 12}" y="17" text-anchor="end">${peer}</text>
-<rect x="${LABEL}" y="2" width="${place(ratio)}" height="22" rx="3"/>
-<text x="${LABEL + place(ratio) + 8}" y="17" class="ratio">${short(ratio)} ×</text></g>`;
+<rect x="${LABEL}" y="2" width="${position(ratio)}" height="22" rx="3"/>
+<text x="${LABEL + position(ratio) + 8}" y="17" class="ratio">${short(ratio)} ×</text></g>`;
 
 writeFileSync(
   join(folder, 'speed.svg'),

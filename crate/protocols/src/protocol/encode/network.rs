@@ -72,9 +72,9 @@ impl PaymentColumns {
         self.counters.push(sequence_of(id));
         self.versions.push(1 + u8::from(item.b.is_some()));
         let nothing = Payment { diff: 0, balance: 0, ..item.a };
-        for (place, version) in [item.a, item.b.unwrap_or(nothing)].iter().enumerate() {
-            self.diffs[place].push(version.diff);
-            self.balances[place].push(version.balance);
+        for (index, version) in [item.a, item.b.unwrap_or(nothing)].iter().enumerate() {
+            self.diffs[index].push(version.diff);
+            self.balances[index].push(version.balance);
         }
         self.hashes.extend(hash(seed, &item.a));
         self.hashes.extend(item.b.map_or([0; 20], |b| hash(seed, &b)));
@@ -117,8 +117,8 @@ impl PaymentColumns {
 
 /// The hash of a version as the page shows it: twenty capital letters.
 fn hash(seed: u64, payment: &Payment) -> [u8; 20] {
-    std::array::from_fn(|place| {
-        let counters = [u64::from(payment.id), u64::from(payment.version.0), place as u64, 1];
+    std::array::from_fn(|index| {
+        let counters = [u64::from(payment.id), u64::from(payment.version.0), index as u64, 1];
         b'A' + below(26, draw(seed, purposes::PAYMENT, &counters)) as u8
     })
 }
