@@ -29,6 +29,7 @@ mod facts;
 
 use crate::map::{self, Finding, Ground};
 use crate::search::Search;
+use bivouac_protocols::payments::formulas::Formula;
 use bivouac_protocols::protocol::Scenario;
 use bivouac_protocols::protocol::analyses::{Goal, SearchReport};
 use bivouac_protocols::protocol::report::Report;
@@ -75,11 +76,38 @@ pub struct QuestionAnswer {
     pub answer: String,
     /// A scenario whose run shows it, if one run can.
     pub scenario: Option<String>,
+    /// The runs behind an answer about many runs. `is less` has two sets: without the changes, and
+    /// with them.
+    pub runs: Vec<RunSet>,
+}
+
+/// Runs of one scenario with different seeds, and one fact about each.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct RunSet {
+    /// The scenario, without a seed.
+    pub scenario: String,
+    /// The seed of each run, in decimal digits.
+    pub seeds: Vec<String>,
+    /// The name of the fact: a verdict, `rounds`, `messages` or a measure.
+    pub fact: String,
+    /// Its value in each run.
+    pub values: Vec<String>,
+    /// What is asked about the values: `percent`, `greatest` or `mean`.
+    pub statistic: &'static str,
+    /// The value that `percent` counts, or the greatest one.
+    pub marked: Option<String>,
+    /// What theory expects of the statistic. For `percent` it is a share, not a percentage.
+    pub formula: Option<Formula>,
 }
 
 impl QuestionAnswer {
     fn new(answer: impl Into<String>, scenario: &str) -> Self {
-        Self { answer: answer.into(), scenario: Some(scenario.into()) }
+        Self::showing(answer, Some(scenario.into()))
+    }
+
+    fn showing(answer: impl Into<String>, scenario: Option<String>) -> Self {
+        Self { answer: answer.into(), scenario, runs: Vec::new() }
     }
 }
 
@@ -109,10 +137,15 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
         if expected == "less" && found.answer != ERROR {
             let before = answer(subject, scenario)?;
             let less = number(&found.answer) < number(&before.answer);
-            return Ok(QuestionAnswer { answer: yes_or_no(less).into(), ..before });
+            let runs = [before.runs, found.runs].concat();
+            return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
         }
         let yes = is_as_expected(&found.answer, expected);
-        return Ok(QuestionAnswer { answer: yes_or_no(yes).into(), ..found });
+        // If few runs should be counted and few are, the run that is shown is not one of them.
+        let wants_few = expected == "0" || expected.starts_with("at most ");
+        let example = found.runs.first().filter(|runs| runs.statistic == "percent");
+        let scenario = example.and_then(|runs| runs.example(yes != wants_few)).or(found.scenario);
+        return Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..found });
     }
     if let Some(runs) = subject.strip_prefix("percent of ") {
         return facts::percent(runs, &text);
@@ -215,11 +248,11 @@ fn smallest(key: &str, condition: &str, scenario: &str) -> Result<QuestionAnswer
         match answer(condition, &scenario) {
             Ok(reply) if reply.answer == "yes" => {
                 let scenario = failing.or(reply.scenario);
-                return Ok(QuestionAnswer { answer: value.to_string(), scenario });
+                return Ok(QuestionAnswer::showing(value.to_string(), scenario));
             }
             Ok(reply) => {
                 failing = reply.scenario;
-                found = Ok(QuestionAnswer { answer: "none".into(), scenario: None });
+                found = Ok(QuestionAnswer::showing("none", None));
             }
             Err(_) => {}
         }
@@ -241,7 +274,7 @@ fn unbreakable(scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     }
     let broken = findings.into_iter().find(|finding| finding.ground == Ground::Violated);
     let scenario = broken.and_then(|finding| finding.scenario.clone());
-    Ok(QuestionAnswer { answer: "no".into(), scenario })
+    Ok(QuestionAnswer::showing("no", scenario))
 }
 
 /// Whether a search finds a run that breaks the promise: `500 tries`. If so, the run is shown.
@@ -253,8 +286,8 @@ fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
         Search::begin(&Scenario::parse(text)?, Goal::Most, budget).map_err(|error| vec![error])?;
     while !search.advance(budget).done {}
     let SearchReport { scenario: found, fault, .. } = search.report();
-    let answer = fault.map_or(yes_or_no(found.is_some()), |_| ERROR).into();
-    Ok(QuestionAnswer { answer, scenario: found.or_else(|| Some(text.into())) })
+    let answer = fault.map_or(yes_or_no(found.is_some()), |_| ERROR);
+    Ok(QuestionAnswer::new(answer, found.as_deref().unwrap_or(text)))
 }
 
 /// How few lies of the scenario's traitors break a verdict, with a scenario that has them.
@@ -270,7 +303,7 @@ fn fewest_lies(verdict: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     let report = search.report();
     let answer = report.scenario.as_ref().map_or("none".into(), |_| report.lies.to_string());
     let answer = report.fault.map_or(answer, |_| ERROR.into());
-    Ok(QuestionAnswer { answer, scenario: report.scenario })
+    Ok(QuestionAnswer::showing(answer, report.scenario))
 }
 
 #[cfg(test)]

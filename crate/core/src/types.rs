@@ -100,6 +100,8 @@ fn results(text: &mut Vec<String>) {
         protocol::analyses::Finding,
         protocol::analyses::WorstCase,
         bivouac_analysis::questions::QuestionAnswer,
+        bivouac_analysis::questions::RunSet,
+        bivouac_protocols::payments::formulas::Formula,
         bivouac_analysis::sweep::Outcome,
         bivouac_analysis::sweep::Distribution,
         bivouac_analysis::sweep::Bin,

@@ -3,6 +3,7 @@
 
 mod config;
 mod cost;
+pub mod formulas;
 mod measures;
 mod monitor;
 mod report;

@@ -1,7 +1,8 @@
 //! Facts about one run, and how often they hold in many runs.
 
-use super::{ERROR, QuestionAnswer, no_question};
+use super::{ERROR, QuestionAnswer, RunSet, no_question};
 use crate::sweep::{Block, Grid, results};
+use bivouac_protocols::payments::formulas::formula;
 use bivouac_protocols::protocol::properties::{Agreement, Validity};
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::run_result::RunResult;
@@ -28,72 +29,95 @@ pub(super) fn percent(question: &str, text: &str) -> Result<QuestionAnswer, Vec<
     let (runs, condition) =
         question.split_once(" runs where ").ok_or_else(|| no_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| no_question(question))?;
-    let found = facts(name, runs, text)?;
-    if let Some(failed) = first_error(&found) {
-        return Ok(failed);
-    }
-    let (count, runs) = (found.iter().filter(|(fact, _)| fact == expected).count(), found.len());
-    let shown = found.iter().find(|(fact, _)| fact == expected).or(found.first());
-    Ok(QuestionAnswer {
-        answer: rounding::scaled(count as u64, runs as u64, 100).to_string(),
-        scenario: shown.map(|(_, scenario)| scenario.clone()),
-    })
+    let mut runs = RunSet::of("percent", name, runs, text)?;
+    runs.marked = Some(expected.into());
+    // The mean of a measure is the share of the runs with 1 if it is never more than 1.
+    runs.formula = runs.formula.filter(|formula| formula.name == "rosenfeld" && expected == "1");
+    let count = runs.values.iter().filter(|value| *value == expected).count();
+    let percent = rounding::scaled(count as u64, runs.values.len() as u64, 100);
+    let shown = runs.values.iter().position(|value| value == expected);
+    Ok(runs.into_answer(percent, shown.unwrap_or(0)))
 }
 
 /// The greatest number in some runs, and the first run that has it: `rounds in 500 runs`.
 pub(super) fn greatest(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    of_numbers(question, text, |found| {
-        let most = found.iter().map(|(number, _)| *number).max().unwrap_or(0);
-        let shown = found.into_iter().find(|(number, _)| *number == most);
-        QuestionAnswer { answer: most.to_string(), scenario: shown.map(|(_, run)| run) }
-    })
+    let (runs, numbers) = numbers("greatest", question, text)?;
+    let most = numbers.iter().copied().max().unwrap_or(0);
+    let shown = numbers.iter().position(|&number| number == most);
+    let runs = RunSet { marked: Some(most.to_string()), formula: None, ..runs };
+    Ok(runs.into_answer(most, shown.unwrap_or(0)))
 }
 
 /// The mean number in some runs, rounded, and the run that is nearest to it.
 pub(super) fn mean(question: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    of_numbers(question, text, |found| {
-        let (sum, count) =
-            (found.iter().map(|(number, _)| number).sum::<u64>(), found.len() as u64);
-        let mean = (2 * sum + count) / (2 * count);
-        let shown = found.into_iter().min_by_key(|(number, _)| number.abs_diff(mean));
-        QuestionAnswer { answer: mean.to_string(), scenario: shown.map(|(_, run)| run) }
-    })
+    let (runs, numbers) = numbers("mean", question, text)?;
+    let (sum, count) = (numbers.iter().sum::<u64>(), numbers.len() as u64);
+    let mean = (2 * sum + count) / (2 * count);
+    let shown = (0..numbers.len()).min_by_key(|&index| numbers[index].abs_diff(mean));
+    Ok(runs.into_answer(mean, shown.unwrap_or(0)))
 }
 
-/// The answer that follows from a number of each run: `rounds in 500 runs`.
-fn of_numbers(
+/// Some runs and a number of each, 0 where a program failed: `rounds in 500 runs`.
+fn numbers(
+    statistic: &'static str,
     question: &str,
     text: &str,
-    answer: fn(Vec<(u64, String)>) -> QuestionAnswer,
-) -> Result<QuestionAnswer, Vec<InputError>> {
+) -> Result<(RunSet, Vec<u64>), Vec<InputError>> {
     let runs = question.strip_suffix(" runs").and_then(|rest| rest.split_once(" in "));
     let (name, runs) = runs.ok_or_else(|| no_question(question))?;
-    let found = facts(name, runs, text)?;
-    if let Some(failed) = first_error(&found) {
-        return Ok(failed);
+    let runs = RunSet::of(statistic, name, runs, text)?;
+    let number = |value: &String| if value == ERROR { Some(0) } else { value.parse().ok() };
+    let numbers: Option<_> = runs.values.iter().map(number).collect();
+    Ok((runs, numbers.ok_or_else(|| no_question(name))?))
+}
+
+impl RunSet {
+    /// Computes the runs. Those that lack the fact are left out; at least one remains.
+    fn of(
+        statistic: &'static str,
+        name: &str,
+        runs: &str,
+        text: &str,
+    ) -> Result<Self, Vec<InputError>> {
+        let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
+        let indices = 0..runs.ok_or_else(|| no_question(name))?;
+        // The first run finds out what is wrong with the text or with the name.
+        of_run(name, text)?;
+        let grid = Grid::new(text, &[], indices.end).map_err(|error| vec![error])?;
+        let cell = &grid.cells()[0];
+        let found = results(&grid, &Block { cell: 0, seeds: indices.clone() });
+        let (seeds, values): (Vec<_>, Vec<_>) = indices
+            .zip(found)
+            .filter_map(|(index, result)| {
+                Some((grid.seed(cell, index).to_string(), fact(&result?, name)?))
+            })
+            .unzip();
+        if values.is_empty() {
+            return Err(no_question(name));
+        }
+        let formula = formula(&Scenario::parse(text)?, name);
+        let (scenario, fact) = (cell.text().into(), name.into());
+        Ok(Self { scenario, seeds, fact, values, statistic, marked: None, formula })
     }
-    let found: Vec<_> =
-        found.into_iter().filter_map(|(fact, run)| Some((fact.parse().ok()?, run))).collect();
-    if found.is_empty() { Err(no_question(name)) } else { Ok(answer(found)) }
-}
 
-fn first_error(facts: &[(String, String)]) -> Option<QuestionAnswer> {
-    facts.iter().find(|(fact, _)| fact == ERROR).map(|(_, run)| QuestionAnswer::new(ERROR, run))
-}
+    fn run(&self, index: usize) -> String {
+        format!("{}&seed={}", self.scenario, self.seeds[index])
+    }
 
-/// A fact about each of some runs with different seeds, and the scenario of each.
-fn facts(name: &str, runs: &str, text: &str) -> Result<Vec<(String, String)>, Vec<InputError>> {
-    let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
-    let seeds = 0..runs.ok_or_else(|| no_question(name))?;
-    // The first run finds out what is wrong with the text or with the name.
-    of_run(name, text)?;
-    let grid = Grid::new(text, &[], seeds.end).map_err(|error| vec![error])?;
-    let found = results(&grid, &Block { cell: 0, seeds: seeds.clone() });
-    let scenario = |index| grid.text(&grid.cells()[0], index);
-    let facts = seeds
-        .zip(found)
-        .filter_map(|(index, result)| Some((fact(&result?, name)?, scenario(index))));
-    Ok(facts.collect())
+    /// The first run that is marked, or the first that is not.
+    pub(super) fn example(&self, marked: bool) -> Option<String> {
+        let is_wanted = |value: &String| (Some(value) == self.marked.as_ref()) == marked;
+        self.values.iter().position(is_wanted).map(|index| self.run(index))
+    }
+
+    /// The answer with the run that shows it, unless a program failed in one of the runs.
+    fn into_answer(self, answer: u64, shown: usize) -> QuestionAnswer {
+        if let Some(failed) = self.values.iter().position(|value| value == ERROR) {
+            return QuestionAnswer::new(ERROR, &self.run(failed));
+        }
+        let scenario = Some(self.run(shown));
+        QuestionAnswer { answer: answer.to_string(), scenario, runs: vec![self] }
+    }
 }
 
 fn fact(result: &RunResult, name: &str) -> Option<String> {
