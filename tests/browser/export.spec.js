@@ -93,7 +93,8 @@ for (const [kind, scenario] of sampleOf(Object.entries(RUNS), 3)) {
       .locator('[data-take]')
       .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-take') ?? ''));
     const views = takes.flatMap((what) => (what.endsWith('-svg') ? [what.slice(0, -4)] : []));
-    expect(views.length).toBeGreaterThanOrEqual(3);
+    // The block tree of a lottery is its stage, not a further picture.
+    expect(views.length).toBeGreaterThanOrEqual(scenario === RUNS.mined ? 2 : 3);
     for (const view of views) await readsAsPictures(page, view, digest ?? '');
     const tables = takes.filter((what) => !/-(svg|png)$/.test(what));
     const plain = scenario.replace(/&at=\d+/, '');

@@ -29,6 +29,7 @@ const OWN_SCRIPT = [
   'map',
   'network',
   'path-messages',
+  'pictures',
   'search',
   'sweep',
   'table',

@@ -61,7 +61,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
 });
 
 test('a click in the strip goes to a round and to a peer', async ({ page }) => {
-  await page.goto(`./#${VOTE}`);
+  await page.goto('./#v=1&alg=majority&n=25&t=5&values=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   await openView(page, 'votes');
   await page.locator('[data-holds]').first().waitFor();

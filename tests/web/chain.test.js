@@ -7,7 +7,6 @@ import { GENESIS, GENESIS_ID } from '../../www/trace/chain.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { plainText } from '../../www/ui/values.js';
-import { layOutChain } from '../../www/views/chain/diagram.js';
 import { blockStatus, paymentResult } from '../../www/views/chain/view.js';
 import { run } from './core.js';
 import { encode, kind } from './trace-buffer.js';
@@ -222,38 +221,5 @@ for (const text of LOTTERIES) {
     assert.equal(paid, payments.length);
     if (text.includes('valid=any')) assert.ok(chain.clashes.length > 0, 'both versions get in');
     else assert.deepEqual(chain.clashes, []);
-  });
-
-  test(`blocks stand apart, below their parents, and time never runs back: ${text}`, () => {
-    const trace = decode(run(text).buffer);
-    const chain = /** @type {Chain} */ (indexTrace(trace).chain);
-    const { ticks } = trace.header;
-    for (const width of [300, 600]) {
-      const layout = layOutChain(chain, ticks, width);
-      const { height, width: wide } = layout.box;
-      const spots = chain.blocks.map(({ position }) => layout.at(position));
-      chain.blocks.forEach(({ position, parent }) => {
-        assert.ok(spots[position].y >= layout.at(parent).y + height, 'below its parent');
-        assert.ok(
-          position === 0 || spots[position].y >= spots[position - 1].y,
-          'not above an older one',
-        );
-        assert.ok(spots[position].x + wide / 2 <= layout.size.width);
-        for (let other = Math.max(0, position - 12); other < position; other++) {
-          const apart =
-            Math.abs(spots[position].x - spots[other].x) >= wide ||
-            Math.abs(spots[position].y - spots[other].y) >= height;
-          assert.ok(apart, `${other} and ${position} overlap`);
-        }
-        const [from, to] = layout.between(spots[position].y - 1, spots[position].y + 1);
-        assert.ok(from <= position && position < to);
-      });
-      let before = -1;
-      for (let i = 0; i <= 200; i++) {
-        const y = layout.y((ticks * i) / 200);
-        assert.ok(y >= before && y <= layout.size.height);
-        before = y;
-      }
-    }
   });
 }

@@ -258,6 +258,7 @@ const lessonAt = (name, step) => ({
   phase: 'done',
   guess: null,
   answer: null,
+  runs: [],
   tasks: [],
   results: {},
   settings: {},

@@ -172,7 +172,10 @@ test('in a lottery every peer shows how high its chain is', () => {
     assert.ok(content && 'height' in content);
     assert.equal(content.height, chain?.heightOf(chain.head(t, id)));
   }
-  assert.match(draw(sceneAt(run, { t: Math.floor(t / 2) })).text, /last block of \d+ chains/);
+  assert.match(
+    draw(sceneAt(run, { t: Math.floor(t / 2), layout: 'force' })).text,
+    /last block of \d+ chains/,
+  );
 });
 
 test('thousands of peers are drawn as a field, and their messages in transit are counted', () => {

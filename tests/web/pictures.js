@@ -2,7 +2,6 @@
 
 import { NAMED, themed } from '../../crate/xtask/build/thumbnails.js';
 import { asSvg } from '../../www/ui/picture.js';
-import * as chain from '../../www/views/chain/view.js';
 import * as graph from '../../www/views/graph/view.js';
 import * as spacetime from '../../www/views/spacetime/view.js';
 import * as stage from '../../www/views/stage/view.js';
@@ -54,6 +53,7 @@ export const KEPT = [
     view: stage.picture,
     size: [1000, 660],
     share: 0.42,
+    change: { layout: 'force' },
   },
   {
     name: 'graph-notebook',
@@ -93,12 +93,12 @@ export const KEPT = [
   },
   { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
   { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },
-  { name: 'chain', scenario: 'lottery-forks', view: chain.picture, size: [760, 1000], share: 0.5 },
+  { name: 'chain', scenario: 'lottery-forks', view: stage.picture, size: [1000, 620], share: 0.5 },
   {
     name: 'chain-robbed',
     scenario: 'double-spend',
-    view: chain.picture,
-    size: [760, 1000],
+    view: stage.picture,
+    size: [1000, 620],
     share: 1,
   },
 ];

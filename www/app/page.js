@@ -113,7 +113,7 @@ function partsOfPage(
     keyboard: () => keys.listen(store, commands),
     header: () => header.mount(byId('header'), store, { commands, languageMenu, href, lessons }),
     stage: () => stage.mount(byId('stage'), store, { defer: scheduler.paint }),
-    toolbar: () => stageToolbar.mount(byId('stage-toolbar'), store),
+    toolbar: () => stageToolbar.mount(byId('stage-toolbar'), store, { commands }),
     placeholder: () => placeholder.mount(byId('placeholder'), store),
     narration: () =>
       narration.mount(byId('narration'), store, {

@@ -111,6 +111,47 @@ export function glyph(pen, shape, x, y, r) {
 /** Adds a diagonal cross to the pen's path. @param {Pen} pen @param {number} r */
 export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r);
 
+/** Adds a rectangle with round corners to the pen's path.
+ * @param {Pen} pen @param {import('./pen.js').Box} box */
+export function roundedRect(pen, { x, y, width, height }, radius = 8) {
+  const [r, right, bottom] = [Math.min(radius, width / 4, height / 4), x + width, y + height];
+  pen
+    .move(x + r, y)
+    .line(right - r, y)
+    .bend(right, y, right, y + r);
+  pen.line(right, bottom - r).bend(right, bottom, right - r, bottom);
+  pen.line(x + r, bottom).bend(x, bottom, x, bottom - r);
+  return pen
+    .line(x, y + r)
+    .bend(x, y, x + r, y)
+    .close();
+}
+
+/** The sign of a miner, around the origin. @param {Pen} pen */
+export function pickaxe(pen) {
+  pen.move(-8, 11).line(4, -7).paint('pole', { width: 2.6 });
+  pen.shape('M -10 -9 Q 8 -17 14 5 Q 5 -9 -10 -9 Z').paint('rider');
+}
+
+/** The merchant's shop. @param {Pen} pen */
+export function shop(pen) {
+  pen.rect(-21, -30, 42, 30).paint('mark');
+  pen.rect(-15, -19, 13, 10).paint('wall');
+  pen.rect(5, -19, 10, 19).paint('gate');
+  for (let i = 0; i < 5; i++) {
+    const [top, low] = [-20 + 8 * i, -26 + 10.4 * i];
+    const stripe = () =>
+      pen
+        .move(top, -46)
+        .line(top + 8, -46)
+        .line(low + 10.4, -30)
+        .bend(low + 5.2, -21, low, -30)
+        .close();
+    stripe().paint(i % 2 === 0 ? 'awning-stripe' : 'ground-plain');
+    stripe().paint('awning');
+  }
+}
+
 const DOME = 'M -15 -52 C -15 -74 -6 -76 0 -80 C 6 -76 15 -74 15 -52 Z';
 const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
 

@@ -3,7 +3,7 @@
 
 import { withoutMoment } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
-import { hasPart } from '../store/state.js';
+import { hasPart, INITIAL_STATE } from '../store/state.js';
 import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
 import { withoutNotes } from './source.js';
 import { isRight, lessonId, settingsText, tasksOf, withSettings } from './tasks.js';
@@ -71,12 +71,14 @@ export function createOpener(store, services) {
         step: index,
         guess: null,
         answer: null,
+        runs: [],
         settings: {},
         problem: '',
         phase: question ? 'asking' : goal ? 'trying' : accusation ? 'accusing' : 'done',
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
+    store.dispatch({ type: 'layout', layout: INITIAL_STATE.layout });
     await commands.openRun(scenario, { from: 'lesson' });
     markPending();
     if (!goal?.against) return;
@@ -239,7 +241,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
     else if (isOpen && !hasSkipped(store.state(), t)) replay(store);
     if (hasMovedOn(asked)) return;
-    update({ answer: found.answer });
+    update({ answer: found.answer, runs: found.runs });
     if (found.scenario === null) finishStep(store, opener, progress);
   }
 
@@ -257,8 +259,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (isReached) record(progress, tried, { given: settingsText(settings), right: true });
     if (hasMovedOn(tried)) return;
     // The line of the reader may have errors.
-    if (typeof found === 'string') return update({ phase: 'trying', problem: found });
-    if (!isReached) update({ phase: 'trying' });
+    if (typeof found === 'string') return update({ phase: 'trying', problem: found, runs: [] });
+    update({ runs: found.runs, ...(isReached ? {} : { phase: 'trying' }) });
     await showRun(found.scenario ?? changed, true);
     if (!isReached || hasMovedOn(tried)) return;
     update({ phase: 'playing', answer: state().answer ?? found.answer });
@@ -274,6 +276,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     progress,
     answer,
     change,
+    /** Plays one of the runs behind an answer. @param {string} scenario */
+    watch: (scenario) => showRun(scenario, true),
     playAgain: () => replay(store),
     showSolution: () => solve(store, opener, progress, change),
     next: () => nextLesson(store.state(), names),

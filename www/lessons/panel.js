@@ -14,6 +14,7 @@ import { accusePart, createLies } from './games.js';
 import { homeworkCode } from './homework.js';
 import { answerButton, drawText, outcome, problemList } from './templates.js';
 import { LESSONS } from './list.js';
+import { runsPart } from './runs.js';
 import { copyText } from '../platform/browser.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
@@ -284,6 +285,7 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal ? nothing : program}
       ${question ? questionPart(question, lesson, control, store) : nothing}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
+      ${runsPart(lesson.runs, state.scenario, control.watch)}
       ${accusation ? accusePart(accusation, store) : nothing}
       ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
       ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null) : nothing}
@@ -293,7 +295,7 @@ export const mount = defineView(({ el, store }, control) => {
   return {
     reads: [...reads],
     render: template,
-    updated: ({ lesson }) => {
+    updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // After a step, the focus goes to the new heading. It does not move when the lesson opens, or
       // while somebody writes the lesson.
@@ -302,6 +304,12 @@ export const mount = defineView(({ el, store }, control) => {
         el.ownerDocument.getElementById('lesson-heading')?.focus();
       }
       shown = step;
+      if (lesson?.runs.length) {
+        if (lesson === before?.lesson) return;
+        // On a small screen the page scrolls, and the explanation would end up behind the stage.
+        if (el.scrollHeight > el.clientHeight)
+          el.querySelector('.lesson-runs')?.scrollIntoView({ block: 'nearest' });
+      }
       // The answer to a line of a program stands below the whole program.
       if (lesson?.phase !== 'done' && !el.querySelector('.missing-line')) return;
       el.querySelector('.outcome')?.scrollIntoView({ block: 'nearest' });

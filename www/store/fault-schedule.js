@@ -2,7 +2,7 @@
 // from the start (`bad`). Each edit starts a branch at the playhead and keeps what happened before.
 // Later faults remain only in the old branch.
 
-import { listOf, paramsOf, withoutList, withParams } from '../trace/scenario.js';
+import { listOf, paramsOf, withoutList, withoutParams, withParams } from '../trace/scenario.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
 /** @import { Valid } from '../pkg/types.js' */
@@ -22,8 +22,8 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  */
 /**
  * What made a branch, for its name. A message is from `node` to `peer`.
- * @typedef {{ kind: Fault['kind'] | 'corrupt' | 'restore' | 'say' | 'remove', t: number,
- *   node?: number, peer?: number, value?: number | string }} FaultEdit
+ * @typedef {{ kind: Fault['kind'] | 'corrupt' | 'restore' | 'say' | 'remove' | 'input'
+ *   | 'link' | 'unlink', t: number, node?: number, peer?: number, value?: number | string }} FaultEdit
  */
 /** @typedef {{ text: string, edit: FaultEdit }} Branch `text` is its scenario */
 
@@ -118,6 +118,42 @@ export function toggleFaulty(now, node) {
       ? withParams(scenario, { pick: null, m, f, ...toggledFromStart(scenario, valid, node) })
       : addFault(now, { kind: 'turn', node }).text;
   return { text, edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, t } };
+}
+
+/** Gives a peer of a vote another value at the start.
+ * @param {Run} run @param {string} scenario @param {number} node @param {string} value its letter
+ * @returns {Branch} */
+export function setInput({ trace: { header } }, scenario, node, value) {
+  const inputs = header.inputs
+    .slice(0, header.n - header.clients)
+    .map((input) => header.values[input])
+    .with(node, value);
+  return {
+    text: withParams(scenario, { inputs, share_pm: null }),
+    edit: { kind: 'input', node, value, t: 0 },
+  };
+}
+
+/** The keys that only generated graphs have. */
+const GENERATED = ['p_pm', 'p_ppm', 'links', 'degree', 'rewire_pm', 'attach'];
+
+/** Adds the edge between two peers, or removes it. The scenario then lists all its edges.
+ * @param {Run} run @param {string} scenario @param {number} node @param {number} peer
+ * @returns {Branch} */
+export function toggleEdge({ trace: { header } }, scenario, node, peer) {
+  const ids = [...Array(header.n - header.clients).keys()];
+  // The edges of clients are drawn by chance, and cannot be listed.
+  const listed = header.complete
+    ? ids.flatMap((a) => ids.slice(a + 1).map((b) => [a, b]))
+    : header.edges.filter((ends) => Math.max(...ends) < ids.length);
+  const nameOf = (/** @type {number[]} */ ends) => ends.toSorted((a, b) => a - b).join('-');
+  const edges = new Set(listed.map(nameOf));
+  const existed = edges.delete(nameOf([node, peer]));
+  if (!existed) edges.add(nameOf([node, peer]));
+  return {
+    text: withParams(withoutParams(scenario, GENERATED), { topo: 'edges', edges: [...edges] }),
+    edit: { kind: existed ? 'unlink' : 'link', node, peer, t: 0 },
+  };
 }
 
 /** @param {string} lie an entry of `say` @returns {string} the name of its message */

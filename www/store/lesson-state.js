@@ -19,6 +19,7 @@
  *   done: also where there is nothing to do
  * @property {string | null} guess
  * @property {string | null} answer the core's
+ * @property {readonly import('../pkg/types.js').RunSet[]} runs behind it, if it is about many
  * @property {readonly Task[]} tasks
  * @property {Results} results of this lesson so far
  * @property {Record<string, string>} settings that were changed to reach the goal
@@ -43,6 +44,7 @@ const OPENING = Object.freeze({
   phase: 'asking',
   guess: null,
   answer: null,
+  runs: [],
   tasks: [],
   results: {},
   settings: {},

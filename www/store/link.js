@@ -103,7 +103,7 @@ export function lessonIn(text) {
 /** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
 
 /** @type {readonly Layout[]} */
-const LAYOUTS = ['place', 'force', 'hops', 'race'];
+const LAYOUTS = ['blocks', 'place', 'force', 'hops', 'race'];
 /** @param {string} name @returns {name is Layout} */
 const isLayout = (name) => LAYOUTS.includes(/** @type {Layout} */ (name));
 

@@ -20,7 +20,8 @@ import { decodeValue } from '../trace/scenario.js';
 /** @typedef {'auto' | 'light' | 'dark' | 'contrast' | 'projector'} Theme */
 /** @typedef {'gallery' | 'help' | 'share' | 'export'
  *   | 'glossary' | 'embed' | 'lessons' | 'drafts' | null} DialogName */
-/** @typedef {'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has it */
+/** @typedef {'blocks' | 'place' | 'force' | 'hops' | 'race'} Layout of a network, if its run has
+ *   it; `blocks` is the block tree */
 /** @typedef {{ line: number, moments: LineMoment[] }} LineMoments */
 /** @typedef {{ answers?: Reply, reportTree?: ReportTree, pathMessages?: PathMessages,
  *   programCall?: ProgramCall | null, lineMoments?: LineMoments }} Details see commands/queries.js */
@@ -356,7 +357,7 @@ export const INITIAL_STATE = Object.freeze({
   preview: null,
   names: [],
   speed: 1,
-  layout: 'place',
+  layout: 'blocks',
   viewSettings: DEFAULT_VIEW_SETTINGS,
   hideTraitors: false,
   view: 'inspector',

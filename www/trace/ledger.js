@@ -24,7 +24,8 @@ import { groupBy } from './binary-search.js';
  * @property {Moment | null} reversed when a payment that was final, or for which goods were
  *   shipped, left the chain. The core reports this for final payments; for the others it follows
  *   from the merchant's chain.
- * @property {number} lost the value of shipped goods whose payment is not in the chain now
+ * @property {boolean} unpaid goods were shipped, and their payment is not in the chain now
+ * @property {number} lost the value of these goods; a plain client's payments have none
  */
 /**
  * @typedef {Object} Ledger
@@ -64,6 +65,7 @@ export function ledgerOf({ header, rows }, kinds, items, chain) {
       confirmed: confirmed(t, item).at(0) ?? null,
       shipped: sent,
       reversed: reversed(t, item).at(-1) ?? (sent && gone(t, item.id, sent)),
+      unpaid: sent !== null && !paid,
       lost: sent && !paid ? (item.versions[sent.value]?.diff ?? 0) : 0,
     };
   };

@@ -37,7 +37,8 @@ export const SECOND = 1000 * MS;
  * @property {(t: number) => boolean} parted  whether the network is partitioned
  * @property {(t: number, node: number, item: number) => number | null} decided  the version that a
  *   node has decided on or treats as final
- * @property {(t: number) => number} reversals  how often a final payment was reversed
+ * @property {(t: number) => number} reversals  how many payments were final for a peer, and then
+ *   reversed
  * @property {(t: number, item: number) => boolean} unanimous  whether the observer saw that all
  *   agree
  */
@@ -180,6 +181,9 @@ function decisionsOf({ rows, header }, kinds) {
         : rows.value[found];
     },
     unanimous: (t, item) => upperBoundBy(unanimous.get(item) ?? [], rows.time, t) > 0,
-    reversals: (t) => upperBoundBy(reversals, rows.time, t),
+    reversals: (t) => {
+      const past = reversals.subarray(0, upperBoundBy(reversals, rows.time, t));
+      return new Set(past.map((row) => rows.about[row])).size;
+    },
   };
 }

@@ -92,7 +92,7 @@ export function branchName({ kind, node = 0, peer = 0, value }, run, hideTraitor
     node: name(node),
     peer: name(peer),
     generals: commander !== null,
-    value: kind === 'alter' ? valueText(run, String(value)) : value,
+    value: kind === 'alter' || kind === 'input' ? valueText(run, String(value)) : value,
   });
 }
 

@@ -59,6 +59,17 @@ function propertyBadge(state, { trace, index }, property, definition = property,
   return { name, status, label: t(`verdict-${name}`, { status, definition }), help };
 }
 
+/** Whether the chain of the merchant pays for all that it has shipped.
+ * @param {Run} run @param {number} tick @returns {Badge | null} */
+function merchantBadge({ index: { ledger } }, tick) {
+  if (!ledger) return null;
+  const sold = ledger.entries(tick).filter(({ shipped }) => shipped);
+  const isPaid = !sold.some(({ unpaid }) => unpaid);
+  const status = sold.length === 0 ? 'undecided' : isPaid ? 'held' : 'violated';
+  const [label, help] = [t('verdict-merchant', { status }), t('verdict-merchant.help')];
+  return { name: 'merchant', status, label, help };
+}
+
 /** @param {State} state @param {Run} run @returns {Badge[]} */
 function networkBadges(state, run) {
   const { t: tick, hideTraitors } = state;
@@ -84,6 +95,7 @@ function networkBadges(state, run) {
         : propertyBadge(state, run, 'no_double_spend'),
       statusOf('finality') === 'violated' ? propertyBadge(state, run, 'finality') : [],
       progress('confirmed', 'termination', confirmedAt(run, tick), made),
+      merchantBadge(run, tick) ?? [],
     ].flat();
   }
   if (settling(run, tick) && made > 0) {

@@ -1,5 +1,6 @@
 // The votes of peers. A chart shows how many honest peers hold each value, and a strip below it the
 // value of each peer after each round. All rounds are equally wide. A click goes to that moment.
+// Where the stage has the values of the peers, there is no strip.
 
 import { html } from 'lit';
 import { glyph, mask } from '../draw/figures.js';
@@ -10,6 +11,8 @@ import { t } from '../i18n/index.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { literalOf, reportedValue, valueName, valueNames } from '../trace/votes.js';
 import { defineView, paint, trackHover } from '../ui/view.js';
+import { hasRoundTable } from './stage/scene.js';
+import { drawCells, drawDecisions, drawLetters } from './vote-cells.js';
 
 /** @import { Pen, Size } from '../draw/pen.js' */
 /** @import { Target, State } from '../store/state.js' */
@@ -25,7 +28,7 @@ import { defineView, paint, trackHover } from '../ui/view.js';
 export const pictureSize = { width: 1000, height: 700 };
 
 const layoutFor = memoizeLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
-  run?.index.votes ? layOutVotes(run.trace, run.index.votes, width) : null,
+  run?.index.votes ? layOutVotes(run.trace, run.index.votes, width, !hasRoundTable(run)) : null,
 );
 
 export const mount = defineView((host) => {
@@ -67,7 +70,7 @@ function drawVotes(pen, store, run, layout) {
   if (!votes) return;
   const { t: tick, selection, hover, hideTraitors } = store.state();
   const scene = { ...run, votes, t: tick, selection, hover, hideTraitors };
-  drawStrip(pen, scene, layout);
+  if (layout.nodes.length > 0) drawStrip(pen, scene, layout);
   drawChart(pen, scene, layout);
 }
 
@@ -111,16 +114,16 @@ const MARGIN = { left: 40, right: 12, top: 46, between: 88, foot: 12 };
  * @param {number} width
  * @returns {VotesLayout}
  */
-export function layOutVotes({ header }, votes, width) {
+export function layOutVotes({ header }, votes, width, hasStrip = true) {
   const available = Math.max(60, width - MARGIN.left - MARGIN.right);
   const step = available / (votes.rounds + 1);
   const { left } = MARGIN;
   const everyRound = Math.max(1, Math.ceil(COLUMN_MIN / step));
   const everyNode = Math.max(1, Math.ceil(header.n / ROWS_MAX));
   const cell = Math.min(17, Math.max(9, 560 / Math.ceil(header.n / everyNode)));
-  const nodes = every(header.n, everyNode);
+  const nodes = hasStrip ? every(header.n, everyNode) : [];
   const chart = { top: MARGIN.top, height: Math.min(190, Math.max(120, width * 0.42)) };
-  const stripTop = chart.top + chart.height + MARGIN.between;
+  const stripTop = chart.top + chart.height + (hasStrip ? MARGIN.between : MARGIN.foot);
   const x = (/** @type {number} */ tick) => {
     const over = Math.min(votes.roundAt(tick), votes.rounds - 1);
     const [from, to] = [votes.endOf(over), votes.endOf(over + 1)];
@@ -193,13 +196,9 @@ function drawChart(pen, scene, layout) {
   if (scene.t < scene.trace.header.ticks) {
     pen.rect(now, chart.top, Math.max(0, size.width - 12 - now), chart.height).paint('later');
   }
-  // The height of the caption between chart and strip, in px.
-  pen
-    .move(now, chart.top - 4)
-    .line(now, chart.top + chart.height + 4)
-    .move(now, layout.stripTop - 4)
-    .line(now, size.height - 8)
-    .paint('playhead');
+  pen.move(now, chart.top - 4).line(now, chart.top + chart.height + 4);
+  if (layout.nodes.length > 0) pen.move(now, layout.stripTop - 4).line(now, size.height - 8);
+  pen.paint('playhead');
 }
 
 /** Writes the counts at the playhead. @param {Pen} pen @param {VotesScene} scene */
@@ -303,9 +302,7 @@ function drawAxis(pen, { votes }, { chart, left, step, rounds }) {
   }
 }
 
-/** @typedef {{x: number, y: number, width: number, height: number}} Box */
-/** @typedef {{name: string, node: number, round: number, box: Box, faulty: boolean,
- *   later: boolean}} Cell */
+/** @typedef {import('./vote-cells.js').Cell & {later: boolean}} Cell */
 
 const LETTERS_MAX = 1500;
 const PROPOSAL_MIN = 26;
@@ -396,38 +393,6 @@ function cellsOf(scene, layout) {
   );
 }
 
-/** Draws all cells of the same style at once. @param {Pen} pen @param {VotesScene} scene
- * @param {Cell[]} cells */
-function drawCells(pen, { votes, trace: { header } }, cells) {
-  const tossed = (/** @type {Cell} */ { node, round }) => votes.toss(round, node) !== null;
-  for (const name of valueNames(header)) {
-    const alike = cells.filter((cell) => cell.name === name && !cell.faulty);
-    for (const cell of alike) {
-      const { x, y, width, height } = cell.box;
-      if (!tossed(cell)) pen.rect(x, y, width, height);
-      else pen.ellipse(x + width / 2, y + height / 2, Math.min(width, height) / 2);
-    }
-    if (alike.length > 0) pen.paint(`cell.${name}`);
-  }
-  const faulty = cells.filter((cell) => cell.faulty);
-  for (const { box } of faulty) {
-    pen.rect(box.x + 0.5, box.y + 0.5, Math.max(0, box.width - 1), Math.max(0, box.height - 1));
-  }
-  if (faulty.length > 0) pen.paint('cell-faulty');
-}
-
-/** @param {Pen} pen @param {Cell[]} cells */
-function drawLetters(pen, cells) {
-  for (const { name, box, faulty } of cells) {
-    pen.text(
-      valueStyle(name, Math.max(2, Math.floor(box.width / 7))).letter,
-      box.x + box.width / 2,
-      box.y + box.height / 2 + 4,
-      faulty ? 'cell-text-faulty' : 'cell-text',
-    );
-  }
-}
-
 /** @param {Pen} pen @param {VotesScene} scene @param {VotesLayout} layout @param {Cell[]} cells */
 function drawProposals(pen, { votes, trace: { header } }, { step }, cells) {
   for (const { node, round, box } of cells) {
@@ -436,15 +401,6 @@ function drawProposals(pen, { votes, trace: { header } }, { step }, cells) {
     const x = box.x - Math.min(16, step * 0.36) / 2;
     pen.text(valueStyle(name).letter, x, box.y + box.height / 2 + 4, `proposal-text.${name}`);
   }
-}
-
-/** @param {Pen} pen @param {VotesScene} scene @param {Cell[]} cells */
-function drawDecisions(pen, { votes }, cells) {
-  const decided = cells.filter(({ node, round }) => votes.decidedIn(node) === round);
-  for (const { box } of decided) {
-    pen.move(box.x + box.width - 1, box.y).line(box.x + box.width - 1, box.y + box.height);
-  }
-  if (decided.length > 0) pen.paint('decision');
 }
 
 /**

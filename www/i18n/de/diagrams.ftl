@@ -110,14 +110,8 @@ votes-chart-rounds-thinned = jede { $every }. Runde
 
 ## The chain and the merchant.
 
-chain-title = Alle Blöcke von oben nach unten und der letzte Block jedes Peers
 chain-heading = Die Kette
 chain-none = In diesem Lauf werden keine Blöcke geschürft.
-chain-genesis = Anfang
-chain-by = von { $name }
-chain-more = +{ $count }
-chain-heads-at = ×{ $count }
-chain-reorganisation-mark = ↺ { $count }
 chain-summary =
     Die Kette der meisten Peers hat { $height } { $height ->
         [one] Block
@@ -150,9 +144,6 @@ chain-double-spends =
         [one] Zahlung
        *[other] Zahlungen
     }.
-chain-legend =
-    ↺ Peers haben zu einer längeren Kette gewechselt. Zahlen neben einem Block: die Peers, deren
-    letzter Block er ist. Gestrichelt: verwaiste Blöcke.
 chain-block = Block { $height }
 chain-genesis-name = Der erste Block, vor dem Lauf
 chain-miner = Geschürft von Peer

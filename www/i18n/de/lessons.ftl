@@ -104,3 +104,30 @@ game-lies = Sei der Verräter
 game-lies-count = Deine Lügen: { $lies }.
 game-lies-fewest = So wenige genügen: { $fewest }.
 game-today = Rätsel des Tages
+
+## The runs behind a question about many runs. $fact is the name of a measure.
+
+runs-heading = { $count } Läufe
+    .hint = Wähle einen, um ihn zu sehen.
+runs-square = Lauf { $run }: { $result }
+runs-result = { $fact }: { $value }
+    .shipped_lost-0 = der Händler verliert nicht
+    .shipped_lost-1 = der Händler verliert
+    .agreement-held = Übereinstimmung
+    .agreement-violated = Übereinstimmung verletzt
+    .agreement-undecided = keine Entscheidung
+    .validity-held = Gültigkeit
+    .validity-violated = Gültigkeit verletzt
+    .validity-vacuous = jeder Wert ist gültig
+runs-count = { $count } von { $all }
+runs-statistic =
+    .mean = { $fact }, im Mittel
+    .greatest = { $fact }, höchstens
+runs-formula = nach der Formel
+    .rosenfeld =
+        Rosenfeld (2014). Wie in diesen Läufen beginnt der Angreifer mit einem Block Vorsprung und
+        hat Zeit aufzuholen.
+    .eyal-sirer =
+        Eyal und Sirer (2014), Gleichung 8, mit der Rechenleistung und den Gleichständen dieser Läufe.
+    .power = Der Anteil eines ehrlichen Miners an den Blöcken ist sein Anteil an der Rechenleistung.
+runs-compared = Zum Vergleich, mit { $changes }: { $figure }

@@ -277,4 +277,7 @@ ending-network =
     .double-spend = Aber die Kette enthält beide Versionen von { event-payments }.
     .merchant =
         Der Händler hat die Ware geliefert, aber die Kette enthält die andere Version der Zahlung.
-        Der Händler verliert Ware im Wert von { $count }.
+        { $count ->
+            [0] Der Händler verliert die Ware.
+           *[other] Der Händler verliert Ware im Wert von { $count }.
+        }

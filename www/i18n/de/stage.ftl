@@ -167,6 +167,10 @@ stage-traffic = { stage-messages }/s · { $size }/s
 ## The toolbar
 
 stage-arrange = Die Peers anordnen
+stage-arrange-blocks = Blöcke
+    .title = Der Blockbaum: Welche Kette ist die längste, und wer schürft wo?
+stage-arrange-network = Netz
+    .title = Die Peers und ihre Nachrichten
 stage-arrange-place = Orte
     .title = Nach Orten: Wie weit sind die Peers voneinander entfernt?
 stage-arrange-force = Verbindungen

@@ -29,6 +29,13 @@ verdict-no_double_spend =
        *[other] Kein Double Spend
     }
 verdict-finality = Endgültige Zahlung rückgängig
+verdict-merchant =
+    { $status ->
+        [violated] Der Händler verliert
+        [held] Der Händler ist bezahlt
+       *[other] Der Händler wartet
+    }
+    .help = Ob die Kette des Händlers jede Zahlung enthält, für die er Ware geliefert hat.
 verdict-coverage =
     { $all ->
         [0] Bekommen

@@ -105,14 +105,8 @@ votes-chart-rounds-thinned = every { $every }th round
 
 ## The chain and the merchant.
 
-chain-title = All blocks from top to bottom, and the last block of every peer
 chain-heading = The chain
 chain-none = No blocks are mined in this run.
-chain-genesis = start
-chain-by = by { $name }
-chain-more = +{ $count }
-chain-heads-at = ×{ $count }
-chain-reorganisation-mark = ↺ { $count }
 chain-summary =
     The chain of most peers has { $height } { $height ->
         [one] block
@@ -148,9 +142,6 @@ chain-double-spends =
         [one] payment
        *[other] payments
     }.
-chain-legend =
-    ↺ Peers changed to a longer chain. Numbers next to a block: the peers whose last block it is.
-    Dashed: stale blocks.
 chain-block = Block { $height }
 chain-genesis-name = The first block, before the run
 chain-miner = Mined by peer

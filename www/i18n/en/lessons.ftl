@@ -101,3 +101,29 @@ game-lies = Be the traitor
 game-lies-count = Your lies: { $lies }.
 game-lies-fewest = The fewest that can do it: { $fewest }.
 game-today = Puzzle of the day
+
+## The runs behind a question about many runs. $fact is the name of a measure.
+
+runs-heading = { $count } runs
+    .hint = Choose one to watch it.
+runs-square = Run { $run }: { $result }
+runs-result = { $fact }: { $value }
+    .shipped_lost-0 = the merchant does not lose
+    .shipped_lost-1 = the merchant loses
+    .agreement-held = agreement
+    .agreement-violated = agreement broken
+    .agreement-undecided = no decision
+    .validity-held = validity
+    .validity-violated = validity broken
+    .validity-vacuous = any value is valid
+runs-count = { $count } of { $all }
+runs-statistic =
+    .mean = { $fact }, on average
+    .greatest = { $fact }, at most
+runs-formula = by the formula
+    .rosenfeld =
+        Rosenfeld (2014). As in these runs, the attacker starts one block ahead and has time to
+        catch up.
+    .eyal-sirer = Eyal and Sirer (2014), equation 8, with the hash power and the ties of these runs.
+    .power = An honest miner’s share of the blocks is its share of the hash power.
+runs-compared = For comparison, with { $changes }: { $figure }

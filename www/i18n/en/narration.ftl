@@ -282,4 +282,7 @@ ending-network =
     .double-spend = But the chain contains both versions of { event-payments }.
     .merchant =
         The merchant delivered the goods, but the chain contains the other version of the payment.
-        The merchant loses goods worth { $count }.
+        { $count ->
+            [0] The merchant loses the goods.
+           *[other] The merchant loses goods worth { $count }.
+        }

@@ -163,6 +163,10 @@ stage-traffic = { stage-messages }/s · { $size }/s
 ## The toolbar
 
 stage-arrange = Arrange the peers
+stage-arrange-blocks = Blocks
+    .title = The block tree: which chain is the longest, and who mines where?
+stage-arrange-network = Network
+    .title = The peers and their messages
 stage-arrange-place = Places
     .title = By place: how far are the peers from each other?
 stage-arrange-force = Connections

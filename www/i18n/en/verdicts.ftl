@@ -31,6 +31,13 @@ verdict-no_double_spend =
        *[other] No double spend
     }
 verdict-finality = Final payment reversed
+verdict-merchant =
+    { $status ->
+        [violated] The merchant loses
+        [held] The merchant is paid
+       *[other] The merchant waits
+    }
+    .help = Whether the merchant’s chain contains every payment for which it has shipped goods.
 verdict-coverage =
     { $all ->
         [0] Received

@@ -1,104 +1,46 @@
-// The chain view: a summary, the tree of blocks, the selected block, and the merchant's ledger.
+// The chain view: a summary, the selected block, the merchant's ledger, and the blocks as a list.
+// The stage draws their tree.
 
 import { html } from 'lit';
-import { guard } from 'lit/directives/guard.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { GENESIS } from '../../trace/chain.js';
-import { memoizeLast } from '../../trace/memoize.js';
 import { itemName, nodeName } from '../../ui/names.js';
 import { coloredText, versionLabel, versionLetter } from '../../ui/values.js';
-import { defineView, isHovered, paint, selectClicked, trackHover } from '../../ui/view.js';
+import { defineView, selectClicked, trackHover } from '../../ui/view.js';
 import { formatTime, versionMarkup } from '../payment-text.js';
-import { drawChain, layOutChain } from './diagram.js';
 
-/** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Block, Chain } from '../../trace/chain.js' */
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { Entry, Ledger, Moment } from '../../trace/ledger.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Picture } from '../../ui/picture.js' */
-
-export const pictureSize = { width: 760, height: 1400 };
-/** How far beyond the visible part the tree is painted, in px. */
-const OVERSCAN = 60;
 
 /** @param {State} state @param {Store} store @returns {Run | null} */
 const ready = ({ phase }, store) => (phase === 'ready' ? store.run() : null);
 
-/** @param {State} state @param {Chain} chain @param {number} top @param {number} bottom */
-function sceneOf({ t: tick, selection, hover, names }, chain, top, bottom) {
-  const name = (/** @type {number} */ node) => nodeName(names, node);
-  return { chain, t: tick, selection, hover, top, bottom, name };
-}
-
-const layoutFor = memoizeLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
-  run?.index.chain && width > 0
-    ? layOutChain(run.index.chain, run.trace.header.ticks, width)
-    : null,
-);
-
-/**
- * The tree up to the moment shown; of a long tree, the last part.
- * @param {Store} store
- * @param {Size} size
- * @returns {Picture | null}
- */
-export function picture(store, size) {
-  const run = store.run();
-  const state = store.state();
-  const { chain } = run?.index ?? {};
-  if (!run || !chain) return null;
-  const layout = layOutChain(chain, run.trace.header.ticks, size.width);
-  const bottom = layout.y(state.t) + 24;
-  const top = Math.max(0, bottom - size.height);
-  const scene = sceneOf({ ...state, hover: null }, chain, top, bottom);
-  return {
-    size: { width: layout.size.width, height: bottom - top },
-    draw: (pen) => pen.group({ y: -top }, () => drawChain(pen, scene, layout)),
-  };
-}
-
 export const mount = defineView((host) => {
-  const { store, query, update } = host;
+  const { store } = host;
   trackHover(host);
   return {
-    responsive: true,
+    // The texts change with events, not with every tick.
+    reads: [
+      'phase',
+      'selection',
+      store.run,
+      ({ t: tick }) => upperBound(store.run()?.trace.rows.time ?? [], tick),
+    ],
     render(state) {
       const run = ready(state, store);
       if (!run) return html`<p class="quiet pad">${t('panel-no-run')}</p>`;
       const { chain } = run.index;
       if (!chain) return html`<p class="quiet pad">${t('chain-none')}</p>`;
-      // The texts change with events, the tree with every tick.
-      const inputs = [run, upperBound(run.trace.rows.time, state.t), state.selection];
-      const details = () => [
-        blockCard(state, run),
-        ledgerSection(state, store, run),
-        blockList(state, chain),
-      ];
-      return html`<div @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
-        <div class="table-section">${guard(inputs, () => summary(state, chain))}</div>
-        <div class="chain-scroll" tabindex="0" role="region" aria-label=${t('chain-heading')}
-          @scroll=${update}><svg class="diagram" role="img" aria-label=${t('chain-title')}></svg></div>
-        <div class="table-section">${guard(inputs, details)}</div></div>`;
-    },
-    updated(state, previous) {
-      const run = ready(state, store);
-      const chain = run?.index.chain;
-      const box = query('.chain-scroll');
-      const layout = chain && layoutFor(run, box.clientWidth);
-      if (!layout) return;
-      const top = box.scrollTop - OVERSCAN;
-      const scene = sceneOf(state, chain, top, top + box.clientHeight + 2 * OVERSCAN);
-      paint(query('.diagram'), { size: layout.size, draw: (pen) => drawChain(pen, scene, layout) });
-      const moved = state.t !== previous?.t || state.phase !== previous.phase;
-      if (!moved || (previous && isHovered(box))) return;
-      const y = layout.y(state.t);
-      const position = (y - box.scrollTop) / Math.max(1, box.clientHeight);
-      if (position > 0.95 || position < 0.45) box.scrollTop = y - 0.75 * box.clientHeight;
+      return html`<div class="table-section"
+        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}>
+        ${summary(state, chain)}${blockCard(state, run)}${ledgerSection(state, store, run)}
+        ${blockList(state, chain)}</div>`;
     },
   };
 });
@@ -133,8 +75,7 @@ function summary({ t: tick, names }, chain) {
       clashes.size > 0
         ? html`<p class="wrong" data-clashes=${clashes.size}><b>${t('chain-double-spends', { count: clashes.size })}</b></p>`
         : null
-    }
-    <p class="small quiet">${t('chain-legend')}</p>`;
+    }`;
 }
 
 /** @param {string} label @param {unknown} value */
@@ -212,7 +153,7 @@ function pays({ payments: all }) {
   );
 }
 
-/** The same tree as a list, for screen readers. @param {State} state @param {Chain} chain */
+/** The tree as a list, for screen readers. @param {State} state @param {Chain} chain */
 function blockList({ t: tick, names }, chain) {
   const made = chain.minedBy(tick);
   const shown = chain.blocks.slice(Math.max(0, made - LIST_MAX), made).toReversed();
@@ -234,9 +175,9 @@ const LEDGER_COLUMNS = ['item', 'seen', 'block', 'depth', 'shipped', 'reversed',
 const ROWS_MAX = 100;
 
 /** @param {Entry} entry @param {number} ship @returns {string} */
-export function paymentResult({ seen, inBlock, depth, holds, shipped, lost }, ship) {
+export function paymentResult({ seen, inBlock, depth, holds, shipped, unpaid, lost }, ship) {
   if (shipped) {
-    return lost > 0
+    return unpaid
       ? t('chain-payment-result.lost', {
           version: versionMarkup(versionLetter(shipped.value)),
           inChain: versionLetter(holds) !== null,
@@ -263,7 +204,7 @@ function momentCell(store, moment, versioned = false) {
 
 /** @param {State} state @param {Store} store @param {Entry} entry @param {number} ship */
 function line({ names, selection }, store, entry, ship) {
-  const { item, seen, inBlock, depth, shipped, reversed, lost } = entry;
+  const { item, seen, inBlock, depth, shipped, reversed, unpaid, lost } = entry;
   const chosen = selection?.kind === 'item' && selection.id === item.id;
   return html`<tr data-lost=${lost} class=${chosen ? 'row-chosen' : ''}>
     <th scope="row"><button class="plain" data-item=${item.id}>${itemName(
@@ -272,7 +213,7 @@ function line({ names, selection }, store, entry, ship) {
     )}</button></th>
     ${momentCell(store, seen, true)}${momentCell(store, inBlock, true)}<td>${depth || '—'}</td>
     ${momentCell(store, shipped)}${momentCell(store, reversed)}
-    <td class="verdict-words ${lost > 0 ? 'wrong' : ''}">${coloredText(
+    <td class="verdict-words ${unpaid ? 'wrong' : ''}">${coloredText(
       paymentResult(entry, ship),
     )}</td></tr>`;
 }
@@ -286,7 +227,7 @@ function ledgerSection(state, store, { index: { ledger } }) {
     (sum, { item, shipped }) => sum + (item.versions[shipped?.value ?? 0]?.diff ?? 0),
     0,
   );
-  const reversed = entries.filter(({ lost }) => lost > 0).length;
+  const reversed = entries.filter(({ unpaid }) => unpaid).length;
   const loss = entries.reduce((sum, { lost }) => sum + lost, 0);
   const result =
     sent.length === 0
@@ -295,7 +236,7 @@ function ledgerSection(state, store, { index: { ledger } }) {
   const shown = entries.slice(-ROWS_MAX);
   return html`<section class="part" data-book><h3>${t('chain-ledger')}</h3>
     <p class="quiet">${t('chain-merchant', { who: nodeName(state.names, ledger.shop), ship: ledger.ship })}.</p>
-    <p class="verdict ${loss > 0 ? 'wrong' : ''}" data-loss=${loss}>${result}</p>
+    <p class="verdict ${reversed > 0 ? 'wrong' : ''}" data-loss=${loss}>${result}</p>
     <div class="scroll-x" tabindex="0" role="region" aria-label=${t('chain-ledger')}>
     <table class="tally"><thead><tr>${LEDGER_COLUMNS.map((key) => html`<th scope="col">${t(`chain-ledger-columns.${key}`)}</th>`)}</tr></thead>
     <tbody>${shown.map((entry) => line(state, store, entry, ledger.ship))}</tbody></table></div>

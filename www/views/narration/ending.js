@@ -172,6 +172,7 @@ function networkEnding(run, { info, list, blocksOnly, reversals }) {
     };
     return sentences(gossip, settling(run, ticks) && t('ending-network.vote', vote));
   }
+  const { ledger } = run.index;
   const ifAny = (/** @type {string} */ id, amount = 0) => amount > 0 && t(id, { count: amount });
   return sentences(
     gossip,
@@ -179,6 +180,7 @@ function networkEnding(run, { info, list, blocksOnly, reversals }) {
     count > 0 && t('ending-network.final', { final: confirmedAt(run, ticks), count }),
     ifAny('ending-network.reversed', reversals(ticks)),
     ifAny('ending-network.double-spend', run.report.measures.contradictions),
-    ifAny('ending-network.merchant', run.index.ledger?.lost(ticks)),
+    ledger?.entries(ticks).some(({ unpaid }) => unpaid) &&
+      t('ending-network.merchant', { count: ledger.lost(ticks) }),
   );
 }

@@ -4,13 +4,15 @@
 import { cross } from '../../draw/figures.js';
 import { t } from '../../i18n/index.js';
 import { nodeName } from '../../ui/names.js';
+import { blocks } from './blocks/skin.js';
 import { camps } from './camps/skin.js';
 import { dots } from './dots/skin.js';
 import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
 import { drawLinks, drawUndelivered } from './links.js';
 import { drawAggregate, drawDots, locateMessages } from './messages.js';
-import { faultOf, isCrashed } from './scene.js';
+import { neighbours } from './neighbours/skin.js';
+import { faultOf, hasRoundTable, isCrashed } from './scene.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -20,7 +22,11 @@ import { faultOf, isCrashed } from './scene.js';
 const REACH = { message: 9, node: 20 };
 
 /** @param {Scene} scene @returns {Skin<any>} */
-const skinOf = (scene) => (scene.generals ? camps : dots);
+function skinOf(scene) {
+  if (scene.arrangement === 'blocks') return blocks;
+  if (hasRoundTable(scene.run)) return neighbours;
+  return scene.generals ? camps : dots;
+}
 
 /** @param {Scene} scene @param {Size} size @returns {Layout} */
 export const layOut = (scene, size, top = 0) => skinOf(scene).layOut(scene, size, top);
@@ -69,7 +75,11 @@ function drawCrashes(pen, frame) {
  * Finds the figure of a message at a point, else the node there, else something within reach.
  * @param {Frame} frame @param {number} x @param {number} y @returns {State['selection']}
  */
-export function hitTest({ messages, layout: { nodes, outline } }, x, y) {
+export function hitTest(frame, x, y) {
+  const own = frame.skin.targetAt?.(frame, x, y);
+  if (own) return own;
+  const { messages } = frame;
+  const { nodes, outline } = frame.layout;
   const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
     Math.hypot((at.x - x) / rx, (at.y - y) / ry);
   const figure = nearest(messages, ({ box }) => {
@@ -124,6 +134,7 @@ export function describeNode(scene, id) {
       .map((times, value) => (times > 0 || words.length <= 2) && `${times} × ${words[value]}`)
       .reverse(),
     count > 0 && t('stage-node.queued', { count }),
+    skinOf(scene).describe?.(scene, id),
   ]
     .filter(Boolean)
     .join(', ');

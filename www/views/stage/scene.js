@@ -46,7 +46,24 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}}
  *   legend explains what only this skin draws
+ * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] finds what
+ *   only this skin draws
+ * @property {(scene: Scene, node: number) => string} [describe] says it in words
  */
+
+/** With more nodes, the columns of the table of rounds would be too narrow. */
+const COLUMNS_MAX = 60;
+
+/** Whether the stage has the table of peers by rounds. @param {Run} run */
+export const hasRoundTable = ({ trace: { header } }) =>
+  header.algorithm === 'neighbours' && header.n <= COLUMNS_MAX;
+
+/** The block tree is shown once the peers mine, unless the reader has chosen the network.
+ * @param {Run} run @param {Pick<State, 'layout' | 't'>} state @returns {State['layout']} */
+export function arrangementAt({ trace, index }, { layout, t }) {
+  const isMining = index.chain !== null && t >= (trace.header.network?.phase ?? 0);
+  return layout === 'blocks' && !isMining ? 'place' : layout;
+}
 
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
@@ -61,7 +78,7 @@ export function sceneOf(run, state) {
     hideTraitors,
     names,
     paused: !state.playing,
-    arrangement: state.layout,
+    arrangement: arrangementAt(run, state),
     /** The item that the reader follows, and how it spreads. */
     followed: followedItem === null ? null : (run.index.items?.wave(followedItem) ?? null),
     /** The causes of an event, if the reader asked for them. Everything else is dimmed. */
@@ -74,7 +91,7 @@ export function sceneOf(run, state) {
 }
 
 /**
- * @param {Scene} scene @param {'node' | 'message'} kind @param {number} id
+ * @param {Scene} scene @param {'node' | 'message' | 'block'} kind @param {number} id
  * @returns {'selected' | 'hovered' | null} also the name of a style
  */
 export function highlightOf({ selection, hover }, kind, id) {

@@ -1,36 +1,65 @@
-// The toolbar over a network: buttons for its arrangement, and the item to follow.
+// The toolbar over a network: buttons for its arrangement, the item to follow, and the tools of a
+// majority among neighbours.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { hasPart } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
 import { arrangementsOf } from './dots/layout.js';
+import { createTools } from './neighbours/tools.js';
+import { arrangementAt, hasRoundTable } from './scene.js';
 
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Item } from '../../trace/items.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-export const mount = defineView(({ store }) => ({
-  reads: ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection'],
-  render(state) {
+export const mount = defineView((host, /** @type {{ commands: Commands }} */ { commands }) => {
+  const { store } = host;
+  const tools = createTools(host, commands);
+  /** @param {State} state */
+  const arrangement = (state) => {
     const run = store.run();
-    if (!run?.index.items || state.phase !== 'ready') return nothing;
-    return html`${arrangementButtons(store, run)}${itemMenu(store, run.index.items.list)}`;
-  },
-}));
+    return run && arrangementAt(run, state);
+  };
+  return {
+    reads: ['phase', arrangement, 'followedItem', 'names', 'scenario', 'selection', 'hiddenParts'],
+    render(state) {
+      const run = store.run();
+      if (!run || state.phase !== 'ready') return nothing;
+      if (hasRoundTable(run)) return hasPart(state, 'branches') ? tools(run) : nothing;
+      if (!run.index.items) return nothing;
+      const isTree = arrangement(state) === 'blocks';
+      return html`${arrangementButtons(store, run, isTree)}${itemMenu(store, isTree ? [] : run.index.items.list)}`;
+    },
+  };
+});
 
-/** @param {Store} store @param {Run} run */
-function arrangementButtons(store, run) {
+/** Over the block tree, one button stands for all arrangements of the network.
+ * @param {Store} store @param {Run} run @param {boolean} isTree */
+function arrangementButtons(store, run, isTree) {
   const { offered, shown } = arrangementsOf(run, store.state().layout);
-  if (offered.length < 2) return nothing;
-  const buttons = offered.map(
-    (layout) => html`<button class="layout-choice" data-layout=${layout}
-      aria-pressed=${layout === shown} title=${t(`stage-arrange-${layout}.title`)}
-      @click=${() => store.dispatch({ type: 'layout', layout })}
-      >${t(`stage-arrange-${layout}`)}</button>`,
-  );
-  return html`<div class="layouts" role="group" aria-label=${t('stage-arrange')}>${buttons}</div>`;
+  /** @type {State['layout'][]} */
+  const all = run.index.chain ? ['blocks', ...(isTree ? [shown] : offered)] : offered;
+  if (all.length < 2) return nothing;
+  /** After gossip, the tree begins later. @param {State['layout']} layout */
+  const choose = (layout) => {
+    store.dispatch({ type: 'layout', layout });
+    const start = run.trace.header.network?.phase ?? 0;
+    if (layout === 'blocks' && store.state().t < start) store.dispatch({ type: 'seek', t: start });
+  };
+  const buttons = all.map((layout) => {
+    const name = isTree && layout !== 'blocks' ? 'network' : layout;
+    return html`<button class="layout-choice" data-layout=${layout}
+      aria-pressed=${layout === (isTree ? 'blocks' : shown)}
+      title=${t(`stage-arrange-${name}.title`)} @click=${() => choose(layout)}
+      >${t(`stage-arrange-${name}`)}</button>`;
+  });
+  return html`<div class="layouts ${isTree ? 'layouts-over' : ''}" role="group"
+    aria-label=${t('stage-arrange')}>${buttons}</div>`;
 }
 
 /** @param {Store} store @param {Item | undefined} item */

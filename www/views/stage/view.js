@@ -96,7 +96,10 @@ function listBox(store, prefix, targetAt) {
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
-  const select = (target) => store.dispatch({ type: 'select', target });
+  const select = (target) => {
+    store.dispatch({ type: 'select', target });
+    if (target?.kind === 'block') store.dispatch({ type: 'view', view: 'chain' });
+  };
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     const next = selectionAfter(event.key, n, store.state().selection);

@@ -58,15 +58,18 @@ export function arrangementsOf({ trace: { header, items } }, requested) {
 }
 
 /** @param {Scene} scene @param {Size} size */
-export function layOut(scene, size) {
+export const layOut = (scene, size) => layOutBelow(scene, size, CAPTION_HEIGHT);
+
+/** @param {Scene} scene @param {Size} size @param {number} top the height of the captions */
+export function layOutBelow(scene, size, top) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
   const charts = layOutCharts(scene, size);
   const margin = nodesOnly ? 18 : 0;
   const area = {
     x: margin,
-    y: CAPTION_HEIGHT + margin / 2,
+    y: top + margin / 2,
     width: Math.max(40, size.width - 2 * margin),
-    height: Math.max(40, charts.top - CAPTION_HEIGHT - margin),
+    height: Math.max(40, charts.top - top - margin),
   };
   const arranged = nodesOnly ? asSquares(scene.trace.header.n, area) : arrange(scene, area);
   const { nodes, r } = arranged;
@@ -120,7 +123,7 @@ function layOutNames({ names, index }, arranged, area) {
   const inbox = (/** @type {Point} */ { x, y }) =>
     boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5);
   const taken = [
-    { x: 0, y: 0, width: area.width, height: 18 },
+    { x: 0, y: 0, width: area.width, height: Math.max(18, area.y - 11) },
     ...nodes.map((node) => boxAround(node, r)),
     ...linesBetween(regions).map((line) => textBox(line, WIDTHS.latency)),
     ...regions.map(({ x, y, rx, ry }) =>

@@ -1,0 +1,83 @@
+// What a reader does with the pictures of a lottery and of a majority among neighbours, with the
+// mouse and with the keyboard.
+
+import { expect, test } from './test.js';
+import { placeTree } from '../../www/views/stage/blocks/layout.js';
+import { draw, sceneAt } from '../web/stage.js';
+import { load } from '../web/store.js';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+const GROUPS =
+  'v=1&alg=neighbours&n=6&topo=edges&edges=0-1.0-2.1-2.2-3.3-4.3-5.4-5&inputs=a.a.a.b.b.b';
+const LOTTERY = 'v=1&alg=lottery&n=4&clients=0&topo=complete&mine_mean=1000000&blocks=5';
+
+/** @param {Page} page */
+const stageOf = (page) => page.locator('#stage canvas');
+
+/** Opens a run, and computes the picture on its stage. @param {Page} page @param {string} text */
+async function open(page, text, t = 0) {
+  const run = load(text);
+  await page.goto(`./#${text}&at=${t}`);
+  await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', run.report.digest);
+  const { width = 0, height = 0 } = (await stageOf(page).boundingBox()) ?? {};
+  return draw(sceneAt(run, { t }), { width, height });
+}
+
+test('clicks on the stage remove an edge, and undo brings it back', async ({ page }) => {
+  const { nodes } = (await open(page, GROUPS)).layout;
+  await stageOf(page).click({ position: nodes[2] });
+  await page.getByRole('button', { name: 'Change an edge' }).click();
+  await stageOf(page).click({ position: nodes[3] });
+  await expect(page).toHaveURL(/edges=0-1\.0-2\.1-2\.3-4\./);
+  await expect(page.locator('.narration-text')).toHaveText('No edge between peer 2 and peer 3.');
+  await page.locator('[data-action=undo]').click();
+  await expect(page).toHaveURL(/1-2\.2-3\.3-4/);
+});
+
+test('keys change a value and add an edge, and the link opens the same run', async ({ page }) => {
+  await open(page, GROUPS);
+  await stageOf(page).press('ArrowRight');
+  await page.locator('[data-input=b]').press('Enter');
+  await expect(page).toHaveURL(/inputs=b\.a\.a\.b\.b\.b/);
+  await expect(page.locator('[data-input=b]')).toHaveAttribute('aria-pressed', 'true');
+  await page.locator('[data-action=edge]').press('Enter');
+  await expect(stageOf(page)).toBeFocused();
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/0-5/);
+  const { digest } = load(GROUPS.replace('=a.', '=b.').replace('0-2', '0-2.0-5')).report;
+  await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);
+  await page.reload();
+  await expect(page.locator('[data-digest]')).toHaveAttribute('data-digest', digest);
+});
+
+test('a lottery opens as its block tree, and the network is one click away', async ({ page }) => {
+  const { blocks, chain } = placeTree(await open(page, LOTTERY, load(LOTTERY).trace.header.ticks));
+  await stageOf(page).click({ position: blocks.get(2) });
+  await expect(page.locator('[data-detail] h3').first()).toHaveText(`Block ${chain.heightOf(2)}`);
+  await page.getByRole('button', { name: 'Network', exact: true }).click();
+  await expect(page.locator('[data-layout=force]')).toHaveAttribute('aria-pressed', 'true');
+  await page.getByRole('button', { name: 'Blocks', exact: true }).click();
+  await expect(page.locator('[data-layout=blocks]')).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('after the guess, each of many runs is a square that opens it', async ({ page }) => {
+  await page.goto('./#lesson=longest-chain');
+  await expect(page.locator('[data-answer="0"]')).toBeVisible();
+  const squares = page.getByRole('radio');
+  await expect(squares).toHaveCount(0);
+  await page.locator('[data-answer="0"]').click();
+  await expect(squares).toHaveCount(100);
+  const losses = await page.getByRole('radio', { name: 'the merchant loses' }).count();
+  await expect(page.locator('[data-figure=runs]')).toContainText(`${losses} of 100`);
+  await expect(page.locator('[data-figure=formula]')).toContainText('15.6');
+  const digest = page.locator('[data-digest]');
+  for (const choose of [() => squares.nth(41).click(), () => page.keyboard.press('ArrowRight')]) {
+    const before = await digest.getAttribute('data-digest');
+    await choose();
+    await expect(digest).not.toHaveAttribute('data-digest', before ?? '');
+    await expect(digest).toHaveCount(1);
+  }
+  await expect(squares.nth(42)).toBeChecked();
+});

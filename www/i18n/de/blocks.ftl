@@ -1,0 +1,62 @@
+## The block tree on the stage. Texts inside a block have room for about ten letters.
+
+blocks-genesis = Genesis
+blocks-stale = verwaist
+blocks-premined = im Voraus
+blocks-by = von { $name }
+blocks-more = +{ $count }
+blocks-pays = zahlt an
+    .merchant = Händler
+    .attacker = Angreifer
+blocks-next = neuer Block
+    .chance = Chance
+    .power = Leistung
+blocks-team =
+    .honest =
+        { $count ->
+            [one] Ehrlicher Miner
+           *[other] Ehrliche Miner
+        }
+    .attacker = Angreifer
+    .any = Miner
+blocks-miner =
+    hat { $share } der Rechenleistung, schürft auf { $secret ->
+        [true] seinem geheimen Block { $height }
+       *[false] Block { $height }
+    }
+
+## Around the tree
+
+blocks-tree = Blockbaum
+    .note = Jeder Miner verlängert die längste Kette, die er kennt.
+blocks-public = Öffentliche Kette
+    .note = Alle sehen sie. Die längste Kette zählt.
+blocks-secret = Geheime Kette
+    .note = Nur der Angreifer sieht die gestrichelten Blöcke.
+    .waits = Wird veröffentlicht, wenn sie nach der Lieferung die längere ist.
+blocks-attacker = Die Blöcke des Angreifers
+    .note = Er schürft heimlich und veröffentlicht später.
+blocks-split = Netz geteilt: Die Peers { $peers } hören die anderen nicht
+    .over = Die Peers { $peers } waren getrennt und sind wieder verbunden
+blocks-race =
+    .equal = Gleich lang
+    .ahead = Angreifer { $count } voraus
+    .behind = Angreifer { $count } zurück
+blocks-twice = Dasselbe Geld, zweimal ausgegeben
+    .note = Die längere Kette entscheidet, wer es hat.
+blocks-confirmations =
+    { $ship ->
+        [one] 1 Bestätigung
+       *[other] { $ship } Bestätigungen
+    }
+blocks-merchant-waits = Der Händler wartet
+    .note = auf { blocks-confirmations }, hat { $depth }
+blocks-merchant-shipped = Der Händler hat geliefert
+    .note = nach { blocks-confirmations }
+blocks-merchant-lost = Zahlung rückgängig: Der Händler verliert
+    .note = Er lieferte nach { blocks-confirmations }. Dann gewann eine längere Kette.
+blocks-tally = Blöcke in der längsten Kette: { $all }
+    .attacker = Blöcke des Angreifers in der Kette: { $count } von { $all } ({ $share })
+blocks-lost = Verwaiste Blöcke, die nicht mehr zählen: { $count }
+    .attacker = Verwaist: { $honest } von ehrlichen Minern, { $count } vom Angreifer
+blocks-power = seine Rechenleistung: { $share }

@@ -1,0 +1,205 @@
+// The words around the block tree: what its lanes are, how far the merchant's payment is confirmed,
+// who leads the race, and whose blocks count.
+
+import { shop } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { wrapText } from '../../../draw/text-layout.js';
+import { formatShortPercent, t } from '../../../i18n/index.js';
+import { minersOf } from '../../../trace/miners.js';
+import { itemName, nodeName } from '../../../ui/names.js';
+import { sum } from '../scene.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Placed } from './layout.js' */
+/** @import { Payment } from './tree.js' */
+
+/** The width of the buttons in the upper corner. */
+const TOOLBAR = 176;
+
+/** @param {Pen} pen @param {Placed} tree */
+export function drawNotes(pen, tree) {
+  const { payment, grid, scene } = tree;
+  if (payment) drawConfirmations(pen, tree, payment);
+  if (scene.isThumbnail) return;
+  drawHeadings(pen, tree);
+  drawRace(pen, tree);
+  if (payment) drawMerchant(pen, tree, payment);
+  if (payment && grid.isRoomy) drawDoubleSpend(pen, tree, payment);
+  if (grid.hasTally) drawTally(pen, tree);
+}
+
+/** The text in the upper corner of a small stage.
+ * @param {Pen} pen @param {Placed} tree @param {string} text @param {string} style */
+function drawCorner(pen, { scene, grid }, text, style, indent = 0) {
+  const lines = wrapText(text, scene.layout.size.width - TOOLBAR - grid.margin - indent, 12);
+  const top = Math.max(13, 25 - 7 * (lines.length - 1));
+  lines.forEach((line, i) =>
+    pen.text(line, grid.margin + indent, top + 13 * i, style, { size: 12 }),
+  );
+}
+
+/** A partition explains a fork, also when it is over.
+ * @param {Placed} tree @returns {string} empty if there was none */
+function splitText({ scene: { index, names, t: now } }) {
+  const { part = [], partFrom = 0 } = index.network?.info ?? {};
+  if (index.faults.partitioned(now)) return t('stage-partition');
+  if (part.length === 0 || now < (partFrom ?? 0)) return '';
+  const named = part.slice(0, 4).map((node) => nodeName(names, node));
+  const peers = [...named, ...(part.length > 4 ? ['…'] : [])].join(', ');
+  return t(index.network?.parted(now) ? 'blocks-split' : 'blocks-split.over', { peers });
+}
+
+/** @param {Pen} pen @param {Placed} tree */
+function drawHeadings(pen, tree) {
+  const { grid, lanes, payment, scene, teams } = tree;
+  const split = splitText(tree);
+  const open = lanes.secret > 0 ? 'public' : 'tree';
+  if (grid.isRoomy) {
+    const y = grid.top - (scene.index.ledger ? 88 : 34);
+    pen.text(t(`blocks-${open}`), grid.margin, y, 'lane-honest');
+    pen.text(
+      split || t(`blocks-${open}.note`),
+      grid.margin,
+      y + 20,
+      split ? 'remark-attacker' : 'remark',
+    );
+  } else if (!payment)
+    drawCorner(pen, tree, split || t(`blocks-${open}`), `remark-${split ? 'attacker' : 'honest'}`);
+  if (lanes.secret === 0) return;
+  const isSecret = teams.some(({ tip, hides }) => hides && tip >= 0 && tree.isSecret(tip));
+  const id = isSecret ? 'secret' : 'attacker';
+  const y = grid.y(-lanes.secret) + grid.block.height / 2;
+  if (grid.isRoomy) {
+    pen.text(t(`blocks-${id}`), grid.margin, y + 30, 'lane-attacker');
+    const waits = isSecret && payment && scene.trace.header.settings.adv === 'private';
+    pen.text(t(waits ? 'blocks-secret.waits' : `blocks-${id}.note`), grid.margin, y + 50, 'remark');
+  } else pen.text(t(`blocks-${id}`), grid.margin, y + 15, 'remark-attacker', { size: 12 });
+}
+
+/** Between the lanes: how the secret chain compares with the public one.
+ * @param {Pen} pen @param {Placed} tree */
+function drawRace(pen, { teams, chain, best, grid, scene }) {
+  const [attacker, honest] = [true, false].map((hides) => teams.find((one) => one.hides === hides));
+  if (!attacker?.next || !honest?.next || attacker.tip === best) return;
+  const lead = chain.heightOf(attacker.tip) - chain.heightOf(best);
+  const id = lead === 0 ? 'equal' : lead > 0 ? 'ahead' : 'behind';
+  const text = t(`blocks-race.${id}`, { count: Math.abs(lead) });
+  const size = grid.isRoomy ? 14 : 11;
+  const x = Math.max(attacker.next.x, honest.next.x) - grid.block.width / 2;
+  const left = Math.min(x, scene.layout.size.width - 4 - textWidth(text, size, 700));
+  pen.text(text, left, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest', { size });
+}
+
+/** The blocks that confirm a payment. @param {Placed} tree @param {Payment} payment */
+function confirmationsOf({ blocks, chain, grid }, { block, end }) {
+  if (block === null) return [];
+  return [...blocks]
+    .filter(([position]) => chain.within(block, position) && chain.within(position, end))
+    .map(([position, { x, y }]) => ({
+      count: chain.heightOf(position) - chain.heightOf(block) + 1,
+      x,
+      y: y - grid.block.height / 2 - grid.over / 2,
+    }));
+}
+
+/** @param {Pen} pen @param {Placed} tree @param {Payment} payment */
+function drawConfirmations(pen, tree, payment) {
+  const r = tree.grid.over * 0.4;
+  if (r < 5) return;
+  for (const { count, x, y } of confirmationsOf(tree, payment)) {
+    const ships = count === tree.scene.index.ledger?.ship;
+    const size = Math.min(13, r * (count > 99 ? 0.95 : 1.3));
+    pen.group({ x, y, data: { confirmations: count } }, () => {
+      pen.ellipse(0, 0, r).paint(ships ? 'pays-merchant' : 'confirmation');
+      pen.text(String(count), 0, 0.36 * size, ships ? 'cell-text' : 'title-merchant', { size });
+    });
+  }
+}
+
+/** @param {Pen} pen @param {Placed} tree @param {Payment} payment */
+function drawMerchant(pen, tree, payment) {
+  const { grid, scene } = tree;
+  const { item, shipped, unpaid, depth } = payment.entry;
+  const ship = scene.index.ledger?.ship ?? 0;
+  const id = unpaid ? 'lost' : shipped ? 'shipped' : 'waits';
+  const isOnly = scene.index.items?.list.length === 1;
+  const name = isOnly ? '' : ` (${itemName(scene.names, item)})`;
+  const title = t(`blocks-merchant-${id}`) + name;
+  const note = t(`blocks-merchant-${id}.note`, { depth, ship });
+  const style = unpaid ? 'remark-attacker' : 'remark-merchant';
+  if (!grid.isRoomy) {
+    pen.group({ x: grid.margin + 13, y: 32, scale: 0.48 }, () => shop(pen));
+    drawCorner(pen, tree, unpaid ? title : `${title} ${note}`, style, 32);
+    return;
+  }
+  const last = confirmationsOf(tree, payment).findLast(({ count }) => count <= ship);
+  const [x, y] = [last?.x ?? grid.margin + grid.pitch * 1.4, grid.top - 6];
+  if (last)
+    pen
+      .move(x, y)
+      .line(x, last.y - grid.over * 0.4)
+      .paint('confirmation');
+  pen.group({ x, y, data: { merchant: id } }, () => shop(pen));
+  const width = Math.max(textWidth(title, 15, 700), textWidth(note, 13));
+  const left = x + 36 + width < scene.layout.size.width ? x + 36 : Math.max(4, x - 30 - width);
+  pen.text(title, left, y - 28, style, { size: 15 });
+  pen.text(note, left, y - 9, 'remark');
+}
+
+/** Joins the two blocks that spend the same coin.
+ * @param {Pen} pen @param {Placed} tree @param {Payment} payment */
+function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, value }) {
+  const rival = chain
+    .placements(entry.item.id)
+    .find((one) => one.value !== value && blocks.has(one.block));
+  const [from, to] = [block, rival?.block].map((position) => blocks.get(position ?? NaN));
+  if (!from || !to || from.y > grid.y(0) || to.y < grid.y(-1) || grid.y(-1) <= grid.y(0)) return;
+  const half = grid.block.height / 2 + 3;
+  pen
+    .move(from.x, from.y + half)
+    .line(to.x, to.y - half)
+    .paint('route-strong');
+  const [x, y] = [Math.max(from.x, to.x) + 6, (grid.y(0) + grid.y(-1)) / 2];
+  const free = Math.max(...teams.map(({ next }) => next?.x ?? 0)) - grid.block.width / 2 - x;
+  if (textWidth(t('blocks-twice'), 14, 700) > free) return;
+  pen.text(t('blocks-twice'), x, y - 4, 'remark-honest');
+  if (textWidth(t('blocks-twice.note'), 13) <= free)
+    pen.text(t('blocks-twice.note'), x, y + 14, 'remark');
+}
+
+/** Whose blocks are in the longest chain, and whose are stale. @param {Pen} pen @param {Placed} tree */
+function drawTally(pen, { scene, grid, chain, mined, best, isStale, isAttacker }) {
+  const { width, height } = scene.layout.size;
+  const main = mined.filter(({ position }) => chain.within(position, best));
+  const stale = mined.filter(({ position }) => !chain.within(position, best) && isStale(position));
+  const [won, lost] = [main, stale].map(
+    (all) => all.filter(({ miner }) => isAttacker(miner)).length,
+  );
+  const power = sum(minersOf(scene.run).shares.filter((_, node) => isAttacker(node)));
+  const share = won / Math.max(1, main.length);
+  const counts = { all: main.length, count: won, share: formatShortPercent(share) };
+  const lines =
+    power > 0
+      ? [
+          t('blocks-tally.attacker', counts),
+          t('blocks-lost.attacker', { honest: stale.length - lost, count: lost }),
+        ]
+      : [t('blocks-tally', counts), t('blocks-lost', { count: stale.length })];
+  const hasBar = grid.isRoomy && power > 0;
+  const [size, step] = grid.isRoomy ? [14, 20] : [11, 14];
+  const y = height - step - (hasBar ? 48 : grid.isRoomy ? 16 : 6);
+  pen.text(lines[0], grid.margin, y, 'remark-honest', { size });
+  pen.text(lines[1], grid.margin, hasBar ? height - 12 : y + step, 'remark', { size });
+  if (!hasBar) return;
+  const whole = width - 2 * grid.margin;
+  pen.rect(grid.margin, y + 9, whole, 14).paint('tally-none');
+  pen.rect(grid.margin, y + 9, whole * share, 14).paint('pays-attacker');
+  const x = grid.margin + whole * power;
+  pen
+    .move(x, y + 6)
+    .line(x, y + 27)
+    .paint('decision');
+  const text = t('blocks-power', { share: formatShortPercent(power) });
+  const half = textWidth(text, 11, 700) / 2;
+  pen.text(text, Math.min(Math.max(x, half), width - half), y + 39, 'count-strong');
+}
