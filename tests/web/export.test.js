@@ -6,6 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
+import { t } from '../../www/i18n/index.js';
 import { csvOf, csvOfCells } from '../../www/trace/csv.js';
 import { absent } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
@@ -151,7 +152,7 @@ test('every table of every kind of run is a rectangle that reads back', () => {
       const store = storeAt(text, share);
       const known = /** @type {Run} */ (store.run());
       for (const [name, { has, cells }] of Object.entries(all)) {
-        if (!has(known, store.state())) continue;
+        if (!has(store.state(), known)) continue;
         seen.add(name);
         const made = cells(store.state(), known);
         assert.ok(
@@ -165,6 +166,10 @@ test('every table of every kind of run is a rectangle that reads back', () => {
   }
   const expected = Object.keys(all).filter((name) => name !== 'map' && name !== 'sweep');
   assert.deepEqual([...seen].sort(), expected.sort());
+});
+
+test('every table has a title', () => {
+  for (const name of Object.keys(tables())) assert.ok(t(`export-table.${name}`), name);
 });
 
 test('the tables agree with the result of the run', () => {

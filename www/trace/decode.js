@@ -16,10 +16,11 @@
 /**
  * One entry for each message: `from[id]` is the sender of message `id`. `queued`, `departed` and
  * `arrived` are ticks. An empty cell, such as the departure of a message that never left, holds a
- * number above all ticks (`absent`).
+ * number above all ticks (`absent`). A lost or withheld message can have `arrived`, too: only
+ * `header.outcomes[outcome[id]]` says whether it was delivered.
  *
- * `held` is the value that an honest sender would have sent. `about`
- * and the columns after it are empty if all messages are votes.
+ * `held` is the value that an honest sender would have sent. `about` and the columns after it are
+ * empty if all messages are votes.
  * @typedef {{length: number, from: Column, to: Column, value: Column, held: Column,
  *   round: Column, phase: Column, queued: Column, departed: Column, arrived: Column,
  *   outcome: Column, cause: Column, path: Column, kind: Column, about: Column, bytes: Column,

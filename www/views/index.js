@@ -36,7 +36,7 @@ export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events
  * @property {(store: Store, run: Run) => Iterable<string>} [text] the view as plain text, in pieces
  */
 /** @typedef {{ commands: Commands, galleryEntries: GalleryEntry[] }} ViewServices */
-/** @typedef {{ has: (run: Run, state: State) => boolean,
+/** @typedef {{ has: (state: State, run: Run) => boolean,
  *   cells: (state: State, run: Run) => Cells }} ExportTable */
 
 /**

@@ -230,5 +230,5 @@ export const mount = defineView(({ store }, { commands }) => ({
 
 /** @type {Record<string, ExportTable>} */
 export const tables = {
-  sweep: { has: (_, state) => hasResults(state), cells: ({ sweep }) => outcomeTable(sweep.rows) },
+  sweep: { has: hasResults, cells: ({ sweep }) => outcomeTable(sweep.rows) },
 };

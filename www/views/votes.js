@@ -447,4 +447,4 @@ function rounds({ t: tick }, { trace: { header }, index }) {
 }
 
 /** @type {Record<string, ExportTable>} */
-export const tables = { rounds: { has: ({ index }) => index.votes !== null, cells: rounds } };
+export const tables = { rounds: { has: (_, { index }) => index.votes !== null, cells: rounds } };

@@ -94,7 +94,7 @@ function tablesOf({ store, run, views }) {
   const all = Object.assign({}, ...Object.values(views).map(({ tables }) => tables));
   return Object.fromEntries(
     /** @type {[string, ExportTable][]} */ (Object.entries(all)).filter(([, table]) =>
-      table.has(run, store.state()),
+      table.has(store.state(), run),
     ),
   );
 }

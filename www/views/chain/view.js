@@ -312,6 +312,6 @@ function ledgerCells({ t: tick, names }, { index }) {
 
 /** @type {Record<string, import('../index.js').ExportTable>} */
 export const tables = {
-  blocks: { has: ({ index }) => index.chain !== null, cells: blocks },
-  book: { has: ({ index }) => index.ledger !== null, cells: ledgerCells },
+  blocks: { has: (_, { index }) => index.chain !== null, cells: blocks },
+  book: { has: (_, { index }) => index.ledger !== null, cells: ledgerCells },
 };

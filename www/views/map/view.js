@@ -59,7 +59,7 @@ export const caption = ({ map }) =>
 /** @type {Record<string, ExportTable>} */
 export const tables = {
   map: {
-    has: (_, { map }) => map.cells.length > 0,
+    has: ({ map }) => map.cells.length > 0,
     cells: ({ map }) => (map.plan ? mapCells(map.plan, map.cells) : []),
   },
 };

@@ -126,13 +126,13 @@ function items({ t, names }, run) {
   ];
 }
 
-/** @param {Run} run */
-const passesOn = (run) => run.index.items !== null;
+/** @param {unknown} _ @param {Run} run */
+const passesOn = (_, run) => run.index.items !== null;
 
 /** @type {Record<string, import('../index.js').ExportTable>} */
 export const tables = {
   table: { has: passesOn, cells: shown },
   stores: { has: passesOn, cells: stores },
   items: { has: passesOn, cells: items },
-  settled: { has: (run) => settlementOf(run) !== null, cells: settled },
+  settled: { has: (_, run) => settlementOf(run) !== null, cells: settled },
 };
