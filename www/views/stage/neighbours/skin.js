@@ -49,8 +49,14 @@ export const neighbours = {
     if (focus) drawSenders(pen, frame, focus);
   },
   drawMessage(pen, frame, message, box) {
-    const { bubble } = explanationOf(frame);
-    if (!bubble || !overlap(box, bubble.box)) dots.drawMessage(pen, frame, message, box);
+    const { focus, bubble } = explanationOf(frame);
+    // The next message on a link would cover the arrow, which has the value of an earlier one.
+    const { from, to } = frame.trace.messages;
+    const ends = [from[message.id], to[message.id]];
+    const isOnArrow =
+      focus && ends.includes(focus.node) && focus.turn.heard.some((id) => ends.includes(from[id]));
+    if (isOnArrow || (bubble && overlap(box, bubble.box))) return;
+    dots.drawMessage(pen, frame, message, box);
   },
   drawForeground(pen, frame) {
     if (frame.isThumbnail) return;
