@@ -10,6 +10,7 @@ import { sentencesOf } from './fluent.js';
 import { withoutMoment } from '../../www/trace/scenario.js';
 import { pack, unpack } from '../../www/platform/packed-text.js';
 import { reduce } from '../../www/store/reducer.js';
+import { SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { readPresentation } from '../../www/embed/parameters.js';
 import { lessonAddress, lessonIn } from '../../www/store/link.js';
@@ -262,6 +263,9 @@ const lessonAt = (name, step) => ({
   results: {},
   settings: {},
   problem: '',
+  show: SHOW_ALL,
+  runs: [],
+  attempts: [],
 });
 
 test('before the reader has guessed, the page shows no more of the run', () => {

@@ -28,6 +28,8 @@ const MAN =
   'M -6 -28 C -8 -36 -6 -44 -1 -49 C 3 -51 7 -49 8 -45 L 14 -38 L 13 -35.5 L 6 -40 ' +
   'C 6 -35 7 -31 9 -27 L 7 -17 L 3.5 -17 L 3 -26 Z ' +
   'M -3 -47 C -10 -44 -15 -38 -22 -37 C -17 -34 -10 -33 -5 -36 Z';
+const SOLDIER =
+  'M -3 -19 L 3 -19 L 6.5 -14 L 3 -13 L 3 -9 L 6 0 L 2.5 0 L 0 -6.5 L -3.5 0 L -7 0 L -3.5 -9 Z';
 
 /** @param {Pen} pen @param {'tents' | 'tent'} form */
 export function tents(pen, form) {
@@ -92,6 +94,29 @@ export function mask(pen) {
  */
 export function rider(pen, style) {
   pen.shape(HORSE).shape(MAN).ellipse(4, -54.5, 5.2).paint(style);
+}
+
+/** Four soldiers who march to the right. @param {Pen} pen @param {string} value their colour */
+export function army(pen, value) {
+  for (const x of [-18, -6, 6, 18]) {
+    pen.group({ x }, () => {
+      pen.move(3, -8).line(8, -33).paint('spear');
+      pen.shape(SOLDIER).ellipse(0.6, -23, 3.3).paint(`army.${value}`);
+    });
+  }
+}
+
+/** Adds a box with round ends to the path.
+ * @param {Pen} pen @param {import('./pen.js').Box} box */
+export function capsule(pen, { x, y, width, height }) {
+  const [left, right, bottom] = [x + height / 2, x + width - height / 2, y + height];
+  const bulge = (2 * height) / 3;
+  return pen
+    .move(left, y)
+    .line(right, y)
+    .curve(right + bulge, y, right + bulge, bottom, right, bottom)
+    .line(left, bottom)
+    .curve(left - bulge, bottom, left - bulge, y, left, y);
 }
 
 /**

@@ -97,8 +97,8 @@ const KNOWN = {
   g: { letter: 'G', token: 'value-g', shape: 'hexagon' },
   h: { letter: 'H', token: 'value-h', shape: 'bar' },
   u: { letter: '?', token: 'ink-2', shape: 'ring' },
-  // An altered value is not a choice but an error.
-  t: { letter: 'T', token: 'violated', shape: 'cross' },
+  // An altered value has no hue: red is too close to the colour of A, which it stands beside.
+  t: { letter: 'T', token: 'ink', shape: 'cross' },
 };
 
 /** The most characters of a literal in a picture. */

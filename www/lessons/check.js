@@ -4,12 +4,15 @@
 import { t } from '../i18n/index.js';
 import { withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
+import { viewNamed } from '../views/index.js';
+import { isTriangle } from '../views/worlds/facts.js';
 import { LessonError, parseLesson } from './parse.js';
+import { worldScenario } from './show.js';
 import { isWithinReach, withSettings } from './tasks.js';
 
 /** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
-/** @import { Goal, Lesson, Question } from './parse.js' */
+/** @import { Goal, Lesson, Question, Step } from './parse.js' */
 
 /**
  * The functions of the core that this needs.
@@ -37,6 +40,39 @@ export async function problemsOfRuns({ steps }, { preview }) {
     if (errors.length === 0 && isLarge)
       problems.push({ line, problem: t('lesson-problem-large-run') });
   }
+  for (const step of steps) {
+    if (problems.length === 0) problems.push(...(await problemsOfShow(step, preview)));
+  }
+  return problems;
+}
+
+/** Whether the run has the view and the node that a step names, and its worlds can be drawn.
+ * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
+async function problemsOfShow({ scenario, show, trial }, preview) {
+  const { view, follow, worlds, line } = show;
+  if (line === 0) return [];
+  const plain = await unpacked(scenario, { preview });
+  const { valid } = await preview(withoutMoment(plain).plain);
+  if (!valid) return [];
+  /** @type {Problem[]} */
+  const problems = [];
+  if (!viewNamed(view).applies(valid.capabilities, valid.values))
+    problems.push({ line, problem: t('lesson-problem-view', { view }) });
+  if (follow !== null && follow >= valid.n) {
+    const wrong = { name: 'follow', got: String(follow), allowed: `0 … ${valid.n - 1}` };
+    problems.push({ line, problem: t('lesson-problem-value', wrong) });
+  }
+  const choices = [{}, ...(trial?.choices.map(({ value }) => paramsOf(value)) ?? [])];
+  for (const world of worlds) {
+    const texts = choices.map((settings) => worldScenario(plain, world, settings));
+    const found = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
+      if (one.errors.length > 0 || !one.valid) return one.errors.map(errorText);
+      if (one.valid.cost.band !== 'draw') return t('lesson-problem-large-run');
+      const fits = world.groupSize === 1 || isTriangle(one.valid, world.groupSize);
+      return fits ? [] : t('lesson-problem-groups', { size: world.groupSize });
+    });
+    for (const problem of new Set(found)) problems.push({ line: world.line, problem });
+  }
   return problems;
 }
 
@@ -53,7 +89,8 @@ export function tryLesson(text) {
 }
 
 /** A share link has a checksum and may be packed, so its settings cannot be changed as text.
- * @param {string} scenario @param {Core} core @returns {Promise<string>} the plain text */
+ * @param {string} scenario @param {Pick<Core, 'preview'>} core
+ * @returns {Promise<string>} the plain text */
 async function unpacked(scenario, { preview }) {
   const { c, z } = paramsOf(scenario);
   if (!c && !z) return scenario;

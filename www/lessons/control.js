@@ -1,10 +1,13 @@
 // What a reader can do with a lesson: open it, go to a step, answer a question, change a setting.
 // This opens the run of each step, and asks the core for the answers.
 
-import { withoutMoment } from '../trace/scenario.js';
+import { toString } from 'mdast-util-to-string';
+import { paramsOf, withoutMoment } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
-import { hasPart } from '../store/state.js';
+import { hasPart, showNotice } from '../store/state.js';
+import { violationIn } from '../views/worlds/facts.js';
 import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
+import { worldScenario } from './show.js';
 import { withoutNotes } from './source.js';
 import { isRight, lessonId, settingsText, tasksOf, withSettings } from './tasks.js';
 
@@ -12,7 +15,7 @@ import { isRight, lessonId, settingsText, tasksOf, withSettings } from './tasks.
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { LessonState, Result, Results } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Lesson, Step } from './parse.js' */
+/** @import { Choice, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
 /** @typedef {{ commands: Commands, progress: Progress,
@@ -50,6 +53,29 @@ function followResults(store, { commands, progress }, current) {
   return { markPending, restore };
 }
 
+/**
+ * Opens a run of a step. If the step has worlds, they are computed instead, and the longest of them
+ * is opened, so that the timeline has room for all.
+ * @param {Store} store @param {Commands} commands @param {Step} step @param {string} scenario
+ */
+async function openStepRun(store, commands, step, scenario, play = false) {
+  const { worlds } = step.show;
+  if (worlds.length === 0) return commands.openRun(scenario, { from: 'lesson', play });
+  const settings = store.state().lesson?.settings;
+  const scenarios = worlds.map((world) => worldScenario(step.scenario, world, settings));
+  const runs = await commands.computeRuns(scenarios).catch(reasonOf);
+  if (store.state().lesson?.settings !== settings) return false;
+  if (typeof runs === 'string') {
+    store.dispatch(showNotice('E_LESSON', runs));
+    return false;
+  }
+  const ticks = runs.map(({ trace }) => trace.header.ticks);
+  store.dispatch({ type: 'seek', t: 0 });
+  store.dispatch({ type: 'lesson', change: { runs } });
+  const longest = scenarios[Math.max(0, ticks.indexOf(Math.max(...ticks)))];
+  return commands.openRun(longest, { from: 'lesson', play });
+}
+
 /** @param {Store} store @param {Services} services */
 export function createOpener(store, services) {
   const { commands, loadLesson, progress } = services;
@@ -63,7 +89,7 @@ export function createOpener(store, services) {
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const { question, goal, accusation, scenario } = lesson.steps[index];
+    const { question, goal, accusation, trial, scenario, show } = lesson.steps[index];
     store.dispatch({
       type: 'lesson',
       change: {
@@ -73,11 +99,14 @@ export function createOpener(store, services) {
         answer: null,
         settings: {},
         problem: '',
-        phase: question ? 'asking' : goal ? 'trying' : accusation ? 'accusing' : 'done',
+        show,
+        runs: [],
+        attempts: [],
+        phase: question ? 'asking' : (goal ?? trial) ? 'trying' : accusation ? 'accusing' : 'done',
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
-    await commands.openRun(scenario, { from: 'lesson' });
+    await openStepRun(store, commands, lesson.steps[index], scenario);
     markPending();
     if (!goal?.against) return;
     const { answer } = await commands.ask(fewestLies(goal.against), withoutMoment(scenario).plain);
@@ -186,6 +215,22 @@ async function solve(store, opener, progress, change) {
   await change(solution);
 }
 
+/** Plays the worlds with one choice of a trial. The step is done once all choices are tried.
+ * @param {Store} store @param {Commands} commands @param {Step} step @param {Choice} choice */
+async function attempt(store, commands, step, { value, label }) {
+  const settings = paramsOf(value);
+  store.dispatch({ type: 'lesson', change: { settings, guess: value } });
+  const isOpen = await openStepRun(store, commands, step, step.scenario, true);
+  const { lesson } = store.state();
+  if (!isOpen || lesson?.settings !== settings) return;
+  const fails = lesson.runs.map((run) => violationIn(run, Infinity) !== null);
+  const others = lesson.attempts.filter((one) => one.value !== value);
+  const attempts = [...others, { value, label: toString(label).trim(), fails }];
+  const isLast = lesson.phase === 'trying' && attempts.length === step.trial?.choices.length;
+  const end = /** @type {const} */ ({ phase: 'playing', answer: 'yes' });
+  store.dispatch({ type: 'lesson', change: { attempts, ...(isLast ? end : {}) } });
+}
+
 /** @param {State} state @param {readonly string[]} names @returns {string | null} */
 function nextLesson(state, names) {
   const index = names.indexOf(state.lesson?.name ?? '');
@@ -214,7 +259,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
   /** @param {Partial<LessonState>} change */
   const update = (change) => store.dispatch({ type: 'lesson', change });
   /** @param {string} scenario @param {boolean} play */
-  const showRun = (scenario, play) => commands.openRun(scenario, { from: 'lesson', play });
+  const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
   /** Each opening of a step and each change has its own `settings`. @param {LessonState} before */
   const hasMovedOn = (before) => store.state().lesson?.settings !== before.settings;
 
@@ -235,7 +280,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (hasMovedOn(asked)) return;
     if (typeof found === 'string') return update({ phase: 'asking', problem: found });
     // If the reader answers before the run is ready, it is opened again.
-    const isOpen = found.scenario === scenario && store.state().phase === 'ready';
+    const isComputed = state().runs.length === step().show.worlds.length;
+    const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
     if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
     else if (isOpen && !hasSkipped(store.state(), t)) replay(store);
     if (hasMovedOn(asked)) return;
@@ -264,6 +310,13 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update({ phase: 'playing', answer: state().answer ?? found.answer });
   }
 
+  /** In a trial, the next choice that was not tried. */
+  function showSolution() {
+    const tried = state().attempts.map(({ value }) => value);
+    const next = step().trial?.choices.find(({ value }) => !tried.includes(value));
+    return next ? attempt(store, commands, step(), next) : solve(store, opener, progress, change);
+  }
+
   store.subscribe((now, before) => {
     if (before.lesson && !now.lesson) progress.leave();
     if (isShown(now)) finishStep(store, opener, progress);
@@ -275,7 +328,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     answer,
     change,
     playAgain: () => replay(store),
-    showSolution: () => solve(store, opener, progress, change),
+    attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
+    showSolution,
     next: () => nextLesson(store.state(), names),
     close: () => close(store, commands, firstRun),
   };

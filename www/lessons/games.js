@@ -19,8 +19,9 @@ import { listOf, withParams } from '../trace/scenario.js';
 // Writes the games “Find the traitor” and “Be the traitor” as texts of lessons. The same number
 // always gives the same game. So the date gives everybody the same puzzle of the day.
 
-/** @param {'accuse' | 'lies'} game @param {string} run @param {string} [attributes] of its task */
-const gameText = (game, run, attributes = '') => `# ${t(`game-${game}`)}
+/** @param {'accuse' | 'lies'} game @param {string} run @param {string} [attributes] of its task
+ * @param {string} [note] about this run */
+const gameText = (game, run, attributes = '', note = '') => `# ${t(`game-${game}`)}
 
 ${t(`game-${game}.hook`)}
 
@@ -28,7 +29,7 @@ ${t(`game-${game}.hook`)}
 
 ::run{scenario="${run}"}
 
-${t(`game-${game}.text`)}
+${note} ${t(`game-${game}.text`)}
 
 :::${game}${attributes}
 ${t(`game-${game}.task`)}
@@ -57,7 +58,8 @@ export function liesText(number) {
   const helper = Math.floor(number / 4) % n;
   const traitors = helper === 0 ? { m: 0, bad: [0] } : { m: 1, bad: [0, helper] };
   const run = withParams(GENERALS, { n, ...traitors, adv: 'honest' });
-  return gameText('lies', run, '{against="agreement"}');
+  const note = t(helper === 0 ? 'game-lies.no-relay' : 'game-lies.two-traitors');
+  return gameText('lies', run, '{against="agreement"}', note);
 }
 
 /** The puzzle of the day. @param {Date} date @returns {string} */

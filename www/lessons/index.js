@@ -27,6 +27,7 @@ const loadModules = () =>
     import('./panel.js'),
     import('./classroom.js'),
     import('./list.js'),
+    import('./step-view.js'),
   ]);
 
 /** Shows the first run of the gallery, and why there is no lesson.
@@ -93,7 +94,8 @@ export function createLessons(el, store, { commands, documents, href }) {
 
   /** Imports each time, so that each failed download is reported. */
   async function load() {
-    const [{ createControl, createOpener }, panel, { createPresenter }, list] = await loadModules();
+    const [{ createControl, createOpener }, panel, { createPresenter }, list, stepView] =
+      await loadModules();
     if (loaded) return loaded;
     const opener = createOpener(store, { commands, progress, loadLesson: list.loadLesson });
     const control = createControl(store, {
@@ -104,6 +106,7 @@ export function createLessons(el, store, { commands, documents, href }) {
       firstRun: GALLERY[0].text,
     });
     panel.mount(el, store, { ...control, edit: () => edit() });
+    stepView.mount(/** @type {HTMLElement} */ (page.getElementById('step-view')), store, commands);
     loaded = { ...control, ...createPresenter(page, store, control) };
     return loaded;
   }

@@ -6,6 +6,7 @@ import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
+import { stepShows } from '../store/lesson-state.js';
 import { hasPart } from '../store/state.js';
 import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
@@ -20,7 +21,7 @@ import { copyText } from '../platform/browser.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
-/** @import { Choice, Goal, Question, Setting, Step } from './parse.js' */
+/** @import { Choice, Goal, Question, Setting, Step, Trial } from './parse.js' */
 /** @import { LessonControl } from './control.js' */
 
 /** A longer program is folded, so that the task stays in sight. */
@@ -30,10 +31,12 @@ const LINES_SHOWN = 25;
 const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing);
 
 /** @param {Step} step @param {LessonState} lesson @param {LessonControl} control */
-function programPart({ scenario, goal }, { name, step, tasks, settings }, control) {
+function programPart({ scenario, goal }, lesson, control) {
+  const { name, step, tasks, settings } = lesson;
   const program = programIn(scenario);
   if (!program) return nothing;
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
+    if (!stepShows({ lesson }, 'program')) return nothing;
     const listing = html`<div class="lesson-program">${code(program)}</div>`;
     return program.split('\n').length <= LINES_SHOWN
       ? listing
@@ -79,10 +82,14 @@ function head({ name, packed, step }, title, steps, control) {
 }
 
 /** @param {Choice} choice @param {LessonState} lesson @param {LessonControl} control */
-function guessButton({ value, label }, { guess, phase }, control) {
+function guessButton({ value, label }, { guess, phase, answer }, control) {
   const isChosen = value === guess;
-  const hint = isChosen ? html`<small>${t('lesson-your-guess')}</small>` : nothing;
-  const state = { value, isChosen, disabled: phase !== 'asking' && !isChosen };
+  const isRight = phase === 'done' && value === answer;
+  const note = isChosen ? t('lesson-your-guess') : isRight && t('lesson-right-answer');
+  const hint = note
+    ? html`<small>${isRight ? icons.verdict.held : nothing}${note}</small>`
+    : nothing;
+  const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
   return answerButton(html`<span>${drawText(label)}</span>${hint}`, state, () =>
     control.answer(value),
   );
@@ -205,6 +212,40 @@ function goalPart(goal, store, lesson, control, program) {
     }</div>`;
 }
 
+/** A row for each choice, with its button and its result in each world. The newest result appears
+ * when its run has ended.
+ * @param {Trial} trial @param {Store} store @param {LessonState} lesson
+ * @param {LessonControl} control */
+function trialPart({ text, choices: all, reached }, store, lesson, control) {
+  const { attempts, guess, phase, show } = lesson;
+  const row = (/** @type {Choice} */ choice) => {
+    const { value, label } = choice;
+    const isKnown = value !== guess || hasEnded(store.state());
+    const fails = isKnown ? attempts.find((one) => one.value === value)?.fails : undefined;
+    const results = show.worlds.map((_, world) => {
+      if (!fails) return html`<td></td>`;
+      return fails[world]
+        ? html`<td><b class="trial-fails">${t('lesson-trial.fails')}</b></td>`
+        : html`<td>${icons.verdict.held}<span class="unseen">${t('lesson-trial.works')}</span></td>`;
+    });
+    return html`<tr><th scope="row"><button class="answer ${value === guess ? 'answer-chosen' : ''}"
+      data-answer=${value} aria-pressed=${value === guess}
+      @click=${() => control.attempt(choice)}>${drawText(label)}</button></th>${results}</tr>`;
+  };
+  return html`<div class="lesson-question" id="lesson-question">${drawText(text)}</div>
+    <table class="trial" aria-labelledby="lesson-question">
+      <thead><tr><td></td>${show.worlds.map(
+        (_, i) => html`<th scope="col">${t('worlds-number', { world: i + 1 })}</th>`,
+      )}</tr></thead><tbody>${all.map(row)}</tbody></table>
+    ${guess !== null && !hasEnded(store.state()) ? watchPart(store) : nothing}
+    <div role="status">${
+      phase === 'done' ? outcome(true, t('lesson-trial'), drawText(reached)) : nothing
+    }</div>`;
+}
+
+/** @param {State} state */
+const hasEnded = ({ phase, t: now, ticks }) => phase === 'ready' && now >= ticks;
+
 /** The code that a student sends to the lecturer. The page never writes into these fields.
  * @param {LessonState} lesson @param {(() => void) | null} startAgain */
 function homeworkPart({ name, tasks, results }, startAgain) {
@@ -246,7 +287,7 @@ function foot({ step, phase }, steps, control, store) {
   const back = html`<button class="ghost" data-action="lesson-back"
     @click=${() => control.go(step - 1)}>${t('lesson-back')}</button>`;
   const again = html`<button class="ghost" data-action="lesson-again"
-    @click=${control.playAgain}>${t('lesson-again')}</button>`;
+    @click=${control.playAgain}>${t(store.state().notStarted ? 'lesson-play' : 'lesson-again')}</button>`;
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
@@ -272,7 +313,7 @@ export const mount = defineView(({ el, store }, control) => {
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
-    const { heading, text: body, question, goal, accusation, homework } = step;
+    const { heading, text: body, question, goal, accusation, trial, homework } = step;
     const isPractice = hasPart(state, 'practice');
     const isMarked = !isPractice || text.steps.some((one) => one.homework);
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
@@ -285,13 +326,14 @@ export const mount = defineView(({ el, store }, control) => {
       ${question ? questionPart(question, lesson, control, store) : nothing}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
       ${accusation ? accusePart(accusation, store) : nothing}
+      ${trial ? trialPart(trial, store, lesson, control) : nothing}
       ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
       ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase', 'hideTraitors']);
   return {
-    reads: [...reads],
+    reads: [...reads, 'notStarted', hasEnded],
     render: template,
     updated: ({ lesson }) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';

@@ -6,11 +6,13 @@ import { directiveFromMarkdown } from 'mdast-util-directive';
 import { directive } from 'micromark-extension-directive';
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
+import { SHOW_ALL } from '../store/lesson-state.js';
+import { withDirective } from './show.js';
 import { readSource } from './source.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
-/** @import { Problem } from '../store/lesson-state.js' */
+/** @import { Problem, Show } from '../store/lesson-state.js' */
 
 /**
  * @typedef {object} Lesson
@@ -26,9 +28,11 @@ import { readSource } from './source.js';
  * @property {RootContent[]} text
  * @property {string} scenario the run that it shows
  * @property {number} runLine where the run is named
+ * @property {Show} show
  * @property {Question | null} question
  * @property {Goal | null} goal
  * @property {Accusation | null} accusation
+ * @property {Trial | null} trial
  * @property {boolean} homework it ends with a code for the lecturer
  * @property {RootContent[]} notes only for whoever presents the lesson
  */
@@ -56,6 +60,10 @@ import { readSource } from './source.js';
 /**
  * The roles are hidden, and the reader says who the traitors are.
  * @typedef {{ text: RootContent[], reached: RootContent[] }} Accusation
+ */
+/**
+ * The reader tries every choice in all worlds of the step.
+ * @typedef {{ text: RootContent[], choices: Choice[], reached: RootContent[] }} Trial
  */
 /**
  * A setting that the reader changes: a number in a range, one of several choices, or the line that
@@ -123,6 +131,8 @@ export function parseLesson(text) {
   for (const step of lesson.steps) {
     step.scenario = scenarios.get(step.runLine) ?? step.scenario;
     if (!step.scenario) problems.push({ line: step.line, problem: t('lesson-problem-no-run') });
+    if (step.trial && step.show.worlds.length === 0)
+      problems.push({ line: step.line, problem: t('lesson-problem-no-worlds') });
   }
   if (problems.length > 0) throw new LessonError(problems);
   return lesson;
@@ -141,9 +151,11 @@ const emptyStep = (node, before) => ({
   text: [],
   scenario: before?.scenario ?? '',
   runLine: before?.runLine ?? 1,
+  show: before?.show ?? SHOW_ALL,
   question: null,
   goal: null,
   accusation: null,
+  trial: null,
   homework: false,
   notes: [],
 });
@@ -151,7 +163,7 @@ const emptyStep = (node, before) => ({
 /** @typedef {(node: Positioned, problem: string) => void} Report */
 
 /** Parts that give the reader something to do. */
-const TASKS = ['question', 'goal', 'lies', 'accuse'];
+const TASKS = ['question', 'goal', 'lies', 'accuse', 'try'];
 
 /** @param {Step} step @param {RootContent} node @param {Report} report */
 function addToStep(step, node, report) {
@@ -159,11 +171,17 @@ function addToStep(step, node, report) {
     step.text.push(node);
     return;
   }
-  if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.accusation)) {
+  if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.accusation ?? step.trial)) {
     report(node, t('lesson-problem-both'));
   } else if (node.name === 'run') {
     step.scenario = attribute(node, 'scenario', report);
     step.runLine = lineOf(node);
+    if (step.show.line < step.line) step.show = SHOW_ALL;
+  } else if (['show', 'world'].includes(node.name) && node.type === 'leafDirective') {
+    step.show = withDirective(step, node, (problem) => report(node, problem));
+  } else if (node.name === 'try' && node.type === 'containerDirective') {
+    step.trial = { ...textsOf(node), text: beforeList(node), choices: choicesIn(node, report) };
+    if (step.trial.choices.length === 0) report(node, t('lesson-problem-settings'));
   } else if (node.name === 'question' && node.type === 'containerDirective') {
     step.question = questionOf(node, report);
   } else if (node.name === 'goal' && node.type === 'containerDirective') {

@@ -51,12 +51,14 @@ export const problemList = (problems) =>
 /**
  * An item in a list of `answers`.
  * @param {unknown} label
- * @param {{ value: string | number, isChosen: boolean, disabled?: boolean }} state
+ * @param {{ value: string | number, isChosen: boolean, isRight?: boolean,
+ *   disabled?: boolean }} state
  * @param {() => void} choose
  */
-export const answerButton = (label, { value, isChosen, disabled = false }, choose) =>
+export const answerButton = (label, { value, isChosen, isRight, disabled = false }, choose) =>
   html`<li><button class="answer ${isChosen ? 'answer-chosen' : ''}" data-answer=${value}
-    aria-pressed=${isChosen} ?disabled=${disabled} @click=${choose}>${label}</button></li>`;
+    ?data-right=${isRight} aria-pressed=${isChosen} ?disabled=${disabled}
+    @click=${choose}>${label}</button></li>`;
 
 /** Says how a task ended. @param {boolean} isRight @param {string} heading @param {unknown} body */
 export const outcome = (isRight, heading, body) =>

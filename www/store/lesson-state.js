@@ -1,9 +1,33 @@
 // The state of the open lesson, and which parts of the page it hides.
 
+/** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
 
 /** @typedef {{ line: number, problem: string }} Problem what is wrong in a line of a lesson */
 /** @typedef {{ id: string, step: number }} Task a question or a goal */
+
+/**
+ * What a step shows of its run.
+ * @typedef {object} Show
+ * @property {string} view the name of a view; the stage shows a question until it is answered
+ * @property {number | null} follow the node whose messages are shown
+ * @property {readonly string[]} parts those of `STEP_PARTS` that are not hidden
+ * @property {readonly World[]} worlds runs side by side, in place of the view
+ * @property {number} line where the lesson says so
+ */
+/**
+ * @typedef {object} World
+ * @property {string} label
+ * @property {string} changes settings that replace those of the step's run, as in `bad=0&n=4`
+ * @property {number} groupSize so many generals are drawn as one group
+ * @property {number} line
+ */
+
+/** What a step hides unless it asks for it. */
+export const STEP_PARTS = ['charts', 'ids', 'program', 'tools'];
+
+/** A step that does not say what it shows. @type {Show} */
+export const SHOW_ALL = { view: 'stage', follow: null, parts: STEP_PARTS, worlds: [], line: 0 };
 
 /**
  * @typedef {object} LessonState
@@ -23,7 +47,12 @@
  * @property {Results} results of this lesson so far
  * @property {Record<string, string>} settings that were changed to reach the goal
  * @property {string} problem why the core has no answer
+ * @property {Show} show of the current step
+ * @property {readonly Run[]} runs one for each of its worlds, once they are computed
+ * @property {readonly Attempt[]} attempts the choices that the reader has tried, the newest last
  */
+
+/** @typedef {{ value: string, label: string, fails: boolean[] }} Attempt `fails` is by world */
 
 /**
  * @typedef {object} Result
@@ -47,7 +76,28 @@ const OPENING = Object.freeze({
   results: {},
   settings: {},
   problem: '',
+  show: SHOW_ALL,
+  runs: [],
+  attempts: [],
 });
+
+/** @param {Pick<State, 'lesson'>} state @param {string} part one of `STEP_PARTS` */
+export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
+
+/**
+ * The node that a step follows: the selected one, or else the one that it names. Among generals it
+ * is always a loyal lieutenant.
+ * @param {Partial<Pick<State, 'lesson' | 'selection'>>} state @param {Pick<Run, 'trace'>} run
+ * @returns {number | null}
+ */
+export function followedNode({ lesson, selection }, { trace: { header } }) {
+  const named = lesson?.show.follow ?? null;
+  if (named === null) return null;
+  const { n, commander, bad } = header;
+  const candidates = [selection?.kind === 'node' ? selection.id : n, named, ...Array(n).keys()];
+  const isLoyalLieutenant = (/** @type {number} */ id) => id !== commander && !bad.includes(id);
+  return candidates.find((id) => id < n && (commander === null || isLoyalLieutenant(id))) ?? null;
+}
 
 /** Parts that the page hides while a lesson is open. */
 const OUTSIDE = ['settings', 'branches', 'sweep', 'export', 'embed'];

@@ -110,7 +110,9 @@ function bandShapes(state, { index }) {
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
-export function marks({ hideTraitors, compare, history }, { index }) {
+export function marks({ hideTraitors, compare, history, lesson }, { index }) {
+  // They would be those of only one world.
+  if (lesson?.runs.length) return [];
   const parts =
     compare.phase === 'ready' && compare.first !== null
       ? [{ kind: /** @type {const} */ ('first-difference'), t: compare.first }]

@@ -101,6 +101,10 @@ game-lies = Sei der Verräter
         möglich.
     .reached = Einige loyale Generäle greifen jetzt an, und andere ziehen sich zurück. Jeder hat
         getan, was die meisten seiner Nachrichten sagten.
+    .no-relay = In diesem Spiel geben die Generäle den Befehl nicht weiter: Diese Runde fehlt. Mit
+        ihr könnte ein Verräter nicht schaden.
+    .two-traitors = In diesem Spiel gibt es zwei Verräter, aber die Generäle geben den Befehl nur
+        einmal weiter. Das genügt gegen einen Verräter, aber nicht gegen zwei.
 game-lies-count = Deine Lügen: { $lies }.
 game-lies-fewest = So wenige genügen: { $fewest }.
 game-today = Rätsel des Tages

@@ -151,6 +151,9 @@ narration-chains =
     .hidden = { $same } von { $peers } Peers haben dieselbe Kette mit { narration-blocks }.
 
 ending-generals =
+    .no-receipt =
+        Eine Nachricht ging verloren, also blieben die Quittungen aus. Beide Generäle entscheiden
+        sich für { $retreat }.
     .nobody = Kein loyaler General ist übrig, der entscheidet.
     .capped = Der Lauf endete, bevor jeder loyale General entschieden hatte.
     .split =
@@ -183,6 +186,9 @@ ending-other-rule =
         [true] wäre die Entscheidung { $value }.
        *[false] wären sie sich nicht einig.
     }
+narration-followed =
+    Du siehst nur die Nachrichten an { INFLECT($node, "den") }. Bisher angekommen: { $count } von { $all }.
+
 ending-heard =
     { CAPITALIZE($node) } hat { $a ->
         [1] einmal

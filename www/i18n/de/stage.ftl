@@ -31,6 +31,10 @@ stage-node =
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
 stage-city = die feindliche Stadt
+stage-lost = verloren
+stage-army =
+    .a = greift an
+    .r = zieht ab
 stage-commander = Befehlshaber
 stage-byzantine =
     { $generals ->

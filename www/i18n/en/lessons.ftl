@@ -98,6 +98,10 @@ game-lies = Be the traitor
     .task = Make some loyal generals attack and others retreat. Use as few lies as you can.
     .reached = Some loyal generals now attack, and others retreat. Each of them did what most of its
         messages said.
+    .no-relay = In this game the generals do not pass the order on: that round is removed. With it,
+        one traitor could do no harm.
+    .two-traitors = In this game there are two traitors, but the generals pass the order on only
+        once. That is enough against one traitor, and not against two.
 game-lies-count = Your lies: { $lies }.
 game-lies-fewest = The fewest that can do it: { $fewest }.
 game-today = Puzzle of the day

@@ -161,6 +161,7 @@ narration-chains =
 ## How a run of generals ended. $count loyal generals decide, and $node is the first of them.
 
 ending-generals =
+    .no-receipt = A message was lost, so the receipts stopped. Both generals decide to { $retreat }.
     .nobody = No loyal general is left to decide.
     .capped = The run ended before every loyal general had decided.
     .split = The loyal generals disagree: some attack, others retreat.
@@ -192,6 +193,8 @@ ending-other-rule =
         [true] the decision would be { $value }.
        *[false] they would disagree.
     }
+narration-followed = Only the messages to { $node } are shown. So far, { $count } of { $all } have arrived.
+
 ending-heard =
     { CAPITALIZE($node) } heard { $attack } { $a ->
         [1] once

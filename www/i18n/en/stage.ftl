@@ -27,6 +27,10 @@ stage-node =
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
 stage-city = the enemy city
+stage-lost = lost
+stage-army =
+    .a = attacks
+    .r = retreats
 stage-commander = Commander
 stage-byzantine =
     { $generals ->

@@ -53,8 +53,8 @@ lesson-problem-no-steps = The lesson has no step. A step begins with a line such
 lesson-problem-many-steps = A lesson may have at most { $most } steps.
 lesson-problem-no-run = This step has no run. Write a line such as:
     ::run{ "{" }scenario="v=1&alg=om&n=4&t=1"{ "}" }
-lesson-problem-unknown = There is no part called "{ $name }". There are ::run, :::question, :::goal,
-    :::lies, :::accuse, :::notes and ::homework.
+lesson-problem-unknown = There is no part called "{ $name }". There are ::run, ::show, ::world,
+    :::question, :::goal, :::try, :::lies, :::accuse, :::notes and ::homework.
 lesson-problem-both = This step has a task already. Begin a new step for the next one.
 lesson-problem-attribute = The { $part } needs { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.

@@ -1,4 +1,4 @@
-// Computes a second run and shows it beside the first.
+// Computes further runs, to be shown beside the first.
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -55,5 +55,18 @@ export function createCompare(store, client) {
     store.setOtherRun(null);
     set({ phase: 'off', text: '', first: null }, store.run()?.trace.header.ticks);
   }
-  return { compareWith, endComparison };
+
+  /** The worker has one run at a time. @type {Promise<unknown>} */
+  let queue = Promise.resolve();
+  /** @param {string[]} scenarios valid ones, which are quickly computed */
+  function computeRuns(scenarios) {
+    const { signal } = new AbortController();
+    const runs = scenarios.map((scenario) => {
+      const run = queue.then(() => computeRun(client, scenario, { signal }));
+      queue = run.catch(() => {});
+      return run;
+    });
+    return Promise.all(runs);
+  }
+  return { compareWith, endComparison, computeRuns };
 }

@@ -31,6 +31,8 @@ import { sleep } from '../../platform/browser.js';
 
 /** Where a scenario comes from that another person may have written. */
 const EXTERNAL = ['link', 'file'];
+/** In a lesson, the armies march for this share of the run's time after the last decision. */
+const MARCH = 0.25;
 /** Codes of notices that do not mean that the run differs from the one in the link. */
 export const HARMLESS = [
   'UNKNOWN',
@@ -180,14 +182,16 @@ export function createOpenRun(store, client, abortTasks) {
     store.setRun(result);
     if (replaces) dispatch(parsed);
     for (const action of noticesAfterRun(request, preview, report)) dispatch(action);
-    const { n, bad, ticks } = trace.header;
+    const { n, bad, ticks, commander } = trace.header;
+    const hasMarch = commander !== null && store.state().lesson?.show.worlds.length === 0;
+    const end = hasMarch ? Math.round(ticks * (1 + MARCH)) : ticks;
     dispatch({
       type: 'ready',
       n,
       bad,
-      ticks,
+      ticks: end,
       messages: trace.messages.length,
-      at: firstTick(store, preview, request),
+      at: hasMarch && request.moment === 'last-decision' ? end : firstTick(store, preview, request),
     });
   }
 

@@ -1,6 +1,7 @@
 // Asks the core for details that are not in the trace. A view calls these commands whenever it is
 // drawn. The core is asked only if the request or the run is new.
 
+import { followedNode } from '../lesson-state.js';
 import { latest } from './task.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
@@ -13,19 +14,20 @@ import { latest } from './task.js';
 const THROTTLE_MS = 120;
 
 /**
- * The lieutenant whose report tree is shown: the selected one, or else the first loyal one.
- * @param {Pick<State, 'selection' | 'why' | 'reportTree'>} state
+ * The lieutenant whose report tree is shown: the followed or selected one, or else the first loyal
+ * one.
+ * @param {Pick<State, 'selection' | 'why' | 'reportTree'> & Partial<State>} state
  * @param {Run} run
  * @returns {number | null}  null if there is no lieutenant
  */
-export function lieutenantOf(
-  { selection, why, reportTree },
-  { trace: { header, rows, messages } },
-) {
+export function lieutenantOf(state, run) {
+  const { selection, why, reportTree } = state;
+  const { header, rows, messages } = run.trace;
   const { n, bad, commander } = header;
   if (commander === null || n < 2) return null;
   const all = Array.from({ length: n }, (_, node) => node).filter((node) => node !== commander);
   const requested = [
+    followedNode(state, run),
     why === null ? null : rows.node[why],
     selection?.kind === 'node' ? selection.id : null,
     selection?.kind === 'message' ? messages.to[selection.id] : null,

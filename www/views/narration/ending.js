@@ -33,6 +33,8 @@ function generalsEnding(run, { agreement, validity, termination }, compareRules)
   );
   if (loyal.length === 0) return t('ending-generals.nobody');
   if (termination === 'capped') return t('ending-generals.capped');
+  if (Number(header.settings.receipts) > 0 && agreement === 'held' && plan !== order)
+    return t('ending-generals.no-receipt', markedOrders());
   const obedience =
     validity === 'violated' ? 'disobeyed' : validity === 'vacuous' ? 'traitor' : 'obeyed';
   return sentences(

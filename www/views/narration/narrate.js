@@ -5,6 +5,7 @@
 import { libraryTitle } from '../../i18n/core.js';
 import { capitalize, t } from '../../i18n/index.js';
 import { current } from '../../store/history.js';
+import { followedNode } from '../../store/lesson-state.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { madeBy, offlineAt, settling } from '../../trace/network-counts.js';
@@ -16,6 +17,7 @@ import { branchName } from '../../ui/fault-menus.js';
 import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
 import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
+import { isFiltered } from '../stage/scene.js';
 import { chainsText, endingOf } from './ending.js';
 
 /** @import { State } from '../../store/state.js' */
@@ -59,7 +61,7 @@ const ROUND_END_SHARE = 0.3;
  * @returns {Narration} */
 export function narrate(state, run, hint) {
   const { hideTraitors } = state;
-  if (state.t >= state.ticks) {
+  if (state.t >= (state.lesson ? Math.min(state.ticks, run.trace.header.ticks) : state.ticks)) {
     const sentence = hideTraitors ? summary(state, run, state.t) : endingOf(run, !state.lesson);
     return { kicker: t('narration-heading.end'), sentence };
   }
@@ -70,6 +72,13 @@ export function narrate(state, run, hint) {
     return { kicker: t('narration-heading.start'), sentence };
   }
   const tick = narratedTick(state, run);
+  const followed = followedNode(state, run);
+  if (followed !== null && isFiltered({ followedNode: followed, trace: run.trace })) {
+    const [count, all] = [tick, Infinity].map((at) => run.index.arrivals(at, followed).length);
+    const node = nodeNamesOf(run.trace.header).name(followed);
+    const kicker = headingParts(run, state.t, null).filter(Boolean).join(' · ');
+    return { kicker, sentence: t('narration-followed', { node, count, all }) };
+  }
   const row = run.index.items?.item(state.followedItem ?? -1) ? null : rowToNarrate(run, tick);
   return {
     kicker: headingParts(run, run.index.votes || run.index.network ? tick : state.t, row)

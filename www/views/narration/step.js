@@ -25,7 +25,9 @@ export function stepFrom(store, by) {
   // Beside the editor every event of the program is a step, because it runs other lines.
   const programFrom =
     activeView(state).name === 'editor' ? (run.trace.header.network?.phase ?? 0) : Infinity;
+  // The sentence above worlds tells no events.
   const isNews = (/** @type {number} */ t) =>
+    Boolean(state.lesson?.runs.length) ||
     t >= programFrom ||
     t === 0 ||
     t === state.ticks ||

@@ -10,6 +10,7 @@ import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 import { errorReport, unsavedDraftNotice, stallNotice } from '../../ui/notices.js';
 import { defineView } from '../../ui/view.js';
+import { narrateWorlds } from '../worlds/facts.js';
 import { narrate } from './narrate.js';
 
 /** @import { Valid, Verdict } from '../../pkg/types.js' */
@@ -30,7 +31,9 @@ const NOTICES_MAX = 4;
 /** @param {State} state @param {Run | null} run @param {string | null} hint
  * @returns {import('./narrate.js').Narration} */
 export function narrationOf(state, run, hint) {
-  const { phase } = state;
+  const { phase, lesson } = state;
+  if (lesson?.runs.length)
+    return narrateWorlds(lesson, state.t, state.t > 0 && state.t >= state.ticks);
   if (phase === 'ready' && run) return narrate(state, run, hint);
   const valid = state.preview?.valid;
   const status = (/** @type {string} */ id) => ({ kicker: t(`${id}.heading`), sentence: t(id) });
@@ -142,6 +145,8 @@ function notices(state, store, { commands }) {
 function needsStrip(state) {
   const { capabilities, n = 0 } = state.preview?.valid ?? {};
   const hasProblem = !state.matchesLink || state.notices.some(({ code }) => code !== 'COPIED');
+  const { follow = null, view = 'stage', worlds = [] } = state.lesson?.show ?? {};
+  if (follow !== null || view !== 'stage' || worlds.length > 0) return true;
   return capabilities?.commander === false || n > 5 || hasProblem || state.theme === 'projector';
 }
 

@@ -37,6 +37,7 @@ export function drawFrame(pen, frame) {
   skin.drawBackground(pen, frame);
   if (!layout.nodesOnly) drawLinks(pen, frame);
   drawAggregate(pen, frame);
+  drawFollowed(pen, frame);
   // Dots would hide small nodes, and large nodes would hide dots.
   if (!skin.detailed) drawDots(pen, frame);
   skin.drawNodes(pen, frame);
@@ -51,6 +52,13 @@ export function drawFrame(pen, frame) {
   skin.drawForeground(pen, frame);
   drawLabels(pen, frame);
   drawLegend(pen, frame);
+}
+
+/** @param {Pen} pen @param {Frame} frame */
+function drawFollowed(pen, { followedNode, layout: { nodes, outline } }) {
+  if (followedNode === null) return;
+  const { x, y } = nodes[followedNode];
+  pen.ellipse(x + outline.x, y + outline.y, 1.15 * outline.ry + 6).paint('followed');
 }
 
 /** @param {Pen} pen @param {Frame} frame */

@@ -8,7 +8,7 @@ import { groupBy } from '../../trace/binary-search.js';
 import { carriedBy, itemsIn, messageClassOf, messageTypeOf } from '../../trace/message-types.js';
 import { valueName } from '../../trace/votes.js';
 import { along } from './route.js';
-import { highlightOf, sum } from './scene.js';
+import { highlightOf, isMessageShown, sum } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */
@@ -60,7 +60,8 @@ export function formFor(count, { nodes, nodesOnly, figuresMax }) {
 
 /** @param {Scene} scene @param {Layout} layout @param {Skin} skin @returns {Messages} */
 export function locateMessages(scene, layout, skin) {
-  const inFlight = scene.index.inFlight(scene.t);
+  const isShown = (/** @type {number} */ id) => isMessageShown(scene, id);
+  const inFlight = scene.index.inFlight(scene.t).filter(isShown);
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
@@ -68,7 +69,9 @@ export function locateMessages(scene, layout, skin) {
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
   if (form === 'figures') assignBoxes(scene, layout, skin, prominent);
-  const withheld = Array.from(justWithheld(scene), (id) => locate(scene, layout, id, 0.35));
+  const withheld = [...justWithheld(scene)]
+    .filter(isShown)
+    .map((id) => locate(scene, layout, id, 0.35));
   return { inFlight, form, messages, withheld };
 }
 

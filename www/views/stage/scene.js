@@ -2,6 +2,7 @@
 // shown. A skin (camps/, dots/) decides where the nodes are, and what a node and a message look
 // like.
 
+import { followedNode, stepShows } from '../../store/lesson-state.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
@@ -68,10 +69,27 @@ export function sceneOf(run, state) {
     past: causalPastOf(run, state.why),
     /** Whether sentences speak of generals or of peers. */
     generals: run.trace.header.commander !== null,
+    followedNode: followedNode(state, run),
+    hasCharts: stepShows(state, 'charts'),
+    hasIds: stepShows(state, 'ids'),
+    /** The last tick of the playhead. It may be later than the end of the run. */
+    lastTick: state.ticks,
     /** A thumbnail has neither legend nor charts. */
     isThumbnail: false,
   };
 }
+
+/** Among so few nodes, the messages of all are shown even if one node is followed. */
+const FEW_NODES = 4;
+
+/** Whether only the messages to the followed node are shown.
+ * @param {Pick<Scene, 'followedNode' | 'trace'>} scene */
+export const isFiltered = ({ followedNode: node, trace }) =>
+  node !== null && trace.header.n > FEW_NODES;
+
+/** @param {Scene} scene @param {number} id a message */
+export const isMessageShown = (scene, id) =>
+  !isFiltered(scene) || scene.trace.messages.to[id] === scene.followedNode;
 
 /**
  * @param {Scene} scene @param {'node' | 'message'} kind @param {number} id

@@ -2,6 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { stepShows } from '../../store/lesson-state.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/names.js';
 import { defineView, inputValue } from '../../ui/view.js';
@@ -12,8 +13,9 @@ import { arrangementsOf } from './dots/layout.js';
 /** @import { Run } from '../../trace/run.js' */
 
 export const mount = defineView(({ store }) => ({
-  reads: ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection'],
+  reads: ['phase', 'layout', 'followedItem', 'names', 'scenario', 'selection', 'lesson'],
   render(state) {
+    if (!stepShows(state, 'tools')) return nothing;
     const run = store.run();
     if (!run?.index.items || state.phase !== 'ready') return nothing;
     return html`${arrangementButtons(store, run)}${itemMenu(store, run.index.items.list)}`;

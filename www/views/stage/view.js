@@ -38,7 +38,7 @@ export const mount = defineView((host, options) => {
 
   function repaint() {
     if (signal.aborted) return;
-    const canvas = /** @type {HTMLCanvasElement} */ (query('canvas'));
+    const canvas = /** @type {HTMLCanvasElement} */ (query('.stage-canvas'));
     const scene = currentScene(store);
     frame = null;
     if (scene) {
@@ -53,7 +53,9 @@ export const mount = defineView((host, options) => {
 
   /** @param {MouseEvent} event */
   const targetAt = ({ target, offsetX, offsetY }) =>
-    frame && target === query('canvas') ? hitTest(frame, offsetX / zoom, offsetY / zoom) : null;
+    frame && target === query('.stage-canvas')
+      ? hitTest(frame, offsetX / zoom, offsetY / zoom)
+      : null;
   trackHover(host, targetAt);
 
   return {
@@ -76,7 +78,8 @@ function layoutCache() {
   let last;
   return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
     const { run, arrangement, followed, names } = scene;
-    const inputs = [run, arrangement, followed, names.join('\n'), size.width, size.height];
+    const step = [scene.hasCharts, scene.hasIds, scene.followedNode].join();
+    const inputs = [step, run, arrangement, followed, names.join('\n'), size.width, size.height];
     if (!last?.inputs.every((input, i) => input === inputs[i])) {
       const top = size.width >= NARRATION.from ? NARRATION.height : 0;
       last = { inputs, layout: layOut(scene, size, top) };

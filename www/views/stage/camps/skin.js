@@ -7,6 +7,8 @@ import { t } from '../../../i18n/index.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, nodeOpacity } from '../scene.js';
+import { armiesOf, drawArmy, drawMarch } from './armies.js';
+import { arrowsOf, drawArrow, drawTags } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
@@ -26,6 +28,8 @@ const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
 const RIDER_AREA = 16_000;
 /** On a lower stage there is no legend: the flags also have letters. */
 const LEGEND_FROM = 170;
+/** Beside an inbox, which names the values too, the camps need the space. */
+const LEGEND_BESIDE_INBOX_FROM = 400;
 /** If fewer letters of a name fit, only the id is shown. */
 const LETTERS_MIN = 4;
 
@@ -44,7 +48,8 @@ export const camps = {
 
 /** @param {Scene} scene @param {Size} size @param {number} top */
 function layOut(scene, size, top) {
-  const hasLegend = !scene.isThumbnail && size.height >= LEGEND_FROM;
+  const least = scene.followedNode === null ? LEGEND_FROM : LEGEND_BESIDE_INBOX_FROM;
+  const hasLegend = !scene.isThumbnail && size.height >= least;
   const bottom = hasLegend ? LEGEND_HEIGHT + (size.width < NARROW ? 14 : 0) : 4;
   const arranged = arrangeCamps(scene.trace.header.n, size, top, bottom);
   const { ring, scale, riderScale, figure } = arranged;
@@ -141,21 +146,37 @@ function drawBackground(pen, { layout, form }) {
 
 /** @param {Pen} pen @param {CampFrame} frame */
 function drawNodes(pen, frame) {
-  for (const camp of frame.layout.nodes.toSorted((a, b) => a.y - b.y)) {
+  const { layout, followedNode } = frame;
+  const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
+  for (const one of armies) drawMarch(pen, one);
+  for (const arrow of arrows) drawArrow(pen, arrow);
+  for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
-    if (frame.layout.figure === 'disc') continue;
-    if (camp.id !== frame.trace.header.commander) drawTally(pen, frame, frame.layout, camp);
-    drawQueue(pen, frame, frame.layout, camp);
+    if (layout.figure === 'disc') continue;
+    const counts = camp.id !== frame.trace.header.commander && !isTraitor(frame, camp.id);
+    // The inbox of a followed general replaces the tallies.
+    if (counts && followedNode === null) drawTally(pen, frame, layout, camp);
+    drawQueue(pen, frame, layout, camp);
+  }
+  for (const one of armies) drawArmy(pen, one, layout.size.width);
+  // The inbox says more clearly what many messages on one arrow say.
+  if (arrows.length > 0 && (followedNode === null || frame.trace.header.rounds <= 2)) {
+    const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
+    drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)]);
   }
   drawEmptyRiders(pen, frame);
 }
+
+/** A traitor follows no rule, so it has neither a flag nor a tally.
+ * @param {Scene} scene @param {number} id */
+const isTraitor = (scene, id) => faultOf(scene, id) === 'byzantine';
 
 /** @param {Pen} pen @param {CampFrame} frame @param {Camp} camp */
 function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale, figure } = frame.layout;
-  const value = header.values[frame.index.valueHeld(frame.t, id) ?? -1] ?? null;
-  const [traitor, commands] = [faultOf(frame, id) === 'byzantine', id === header.commander];
+  const [traitor, commands] = [isTraitor(frame, id), id === header.commander];
+  const value = traitor ? null : (header.values[frame.index.valueHeld(frame.t, id) ?? -1] ?? null);
   const highlight = highlightOf(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
@@ -256,7 +277,7 @@ function legend(frame) {
       hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
     ],
-    captions: [figure !== 'disc' && bricks],
+    captions: [figure !== 'disc' && frame.followedNode === null && bricks],
   };
 }
 

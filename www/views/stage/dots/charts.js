@@ -42,7 +42,7 @@ export function layOutCharts(scene, size) {
   const width = size.width - 2 * MARGIN;
   let top = size.height - (hasLegend ? LEGEND_HEIGHT : 8);
   let history = null;
-  if (network && traffic && height >= SHOWN_FROM.charts) {
+  if (network && traffic && scene.hasCharts && height >= SHOWN_FROM.charts) {
     top -= HEIGHT.charts;
     const box = { x: MARGIN, y: top + 20, width: (width - GAP) / 2, height: HEIGHT.charts - 26 };
     history = {
@@ -200,7 +200,7 @@ function tallyOf(scene) {
   /** @type {Segment[]} */
   const segments = counts.map(([value, count]) => ({
     style: `cell.${value}`,
-    text: countedValue(value, count),
+    text: countedValue(value, count, value === 't' ? t('stage-forged') : undefined),
     count,
     value,
   }));

@@ -114,7 +114,7 @@ const textBox = ({ x, y }, width) => boxAround({ x, y: y - 4 }, width / 2, 6);
  * A name without a free position is shown only while its node is highlighted.
  * @param {Scene} scene @param {Arrangement} arranged @param {Box} area
  */
-function layOutNames({ names, index }, arranged, area) {
+function layOutNames({ names, index, hasIds }, arranged, area) {
   const { nodes, r, regions = [], race } = arranged;
   const size = Math.max(10, Math.min(12, r * 0.62));
   const inbox = (/** @type {Point} */ { x, y }) =>
@@ -137,7 +137,8 @@ function layOutNames({ names, index }, arranged, area) {
       const width = textWidth(text, size);
       const at = race ? below : freePosition(node, width, arranged, area, taken);
       if (!at) continue;
-      const isShown = r >= LABEL_RADIUS_MIN && (isMerchant || width <= Math.max(2.4 * r, 30));
+      const fits = hasIds && width <= Math.max(2.4 * r, 30);
+      const isShown = r >= LABEL_RADIUS_MIN && (isMerchant || fits);
       taken.push(textBox(at, width));
       return { ...at, text, size, box: isShown ? textBox(at, width) : null };
     }

@@ -182,7 +182,7 @@ function legend(frame) {
   return {
     entries: /** @type {(keyof typeof SYMBOLS)[]} */ (Object.keys(occurs))
       .filter((id) => occurs[id])
-      .map((id) => entry(t(id, variants), SYMBOLS[id], { isFault: id === 'stage-forged' })),
+      .map((id) => entry(t(id, variants), SYMBOLS[id])),
     captions: [isComplete && t('stage-complete')],
   };
 }

@@ -1,0 +1,67 @@
+// What a step shows of its run: reads `::show` and `::world`.
+
+import { toString } from 'mdast-util-to-string';
+import { t } from '../i18n/index.js';
+import { SHOW_ALL, STEP_PARTS } from '../store/lesson-state.js';
+import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
+import { VIEWS } from '../views/index.js';
+import { withSettings } from './tasks.js';
+
+/** @import { LeafDirective } from 'mdast-util-directive' */
+/** @import { Show, World } from '../store/lesson-state.js' */
+/** @import { Step } from './parse.js' */
+
+const WORLDS_MAX = 3;
+/** The views of one run. */
+const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').map(
+  ({ name }) => name,
+);
+
+/**
+ * Adds `::show` or `::world` to what a step shows. The first of them replaces what the step before
+ * has shown.
+ * @param {Step} step @param {LeafDirective} node @param {(problem: string) => void} report
+ * @returns {Show}
+ */
+export function withDirective(step, node, report) {
+  const line = node.position?.start.line ?? 1;
+  const show = step.show.line > step.line ? step.show : { ...SHOW_ALL, parts: [], line };
+  /** @param {string} name @param {string} got @param {readonly string[]} allowed */
+  const oneOf = (name, got, allowed) => {
+    if (!allowed.includes(got)) {
+      report(t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
+    }
+    return got;
+  };
+  /** @param {string} name @param {string} got */
+  const number = (name, got) => {
+    if (!/^\d{1,5}$/.test(got))
+      report(t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
+    return Number(got);
+  };
+  const given = node.attributes ?? {};
+  const known = node.name === 'show' ? ['view', 'follow', 'parts'] : ['with', 'groups-of'];
+  for (const name of Object.keys(given)) oneOf(`::${node.name}`, name, known);
+  if (node.name === 'show') {
+    const parts = given.parts?.split(' ').filter(Boolean) ?? [];
+    return {
+      ...show,
+      view: oneOf('view', given.view ?? 'stage', STEP_VIEWS),
+      follow: given.follow ? number('follow', given.follow) : null,
+      parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
+    };
+  }
+  if (show.worlds.length === WORLDS_MAX) report(t('lesson-problem-worlds', { most: WORLDS_MAX }));
+  const groupSize = number('groups-of', given['groups-of'] ?? '1');
+  const world = { label: toString(node), changes: given.with ?? '', groupSize, line };
+  return { ...show, worlds: [...show.worlds, world] };
+}
+
+/** An empty value removes a setting.
+ * @param {string} scenario of the step @param {World} world
+ * @param {Record<string, string>} [settings] those that the reader has changed */
+export function worldScenario(scenario, { changes }, settings = {}) {
+  const entries = Object.entries(paramsOf(changes)).map(([key, value]) => [key, value || null]);
+  const changed = withSettings(withoutMoment(scenario).plain, settings);
+  return withParams(changed, Object.fromEntries(entries));
+}

@@ -1,0 +1,158 @@
+// The inbox of the general whom a lesson follows, and how it counts: the majority of the reports
+// about each other general is one vote, and the majority of the votes is its decision. All
+// majorities are those of the core's report tree.
+
+import { html, noChange, nothing } from 'lit';
+import { valueStyle } from '../draw/values.js';
+import { t } from '../i18n/index.js';
+import { followedNode } from '../store/lesson-state.js';
+import * as icons from '../ui/icons.js';
+import { fullName } from '../ui/names.js';
+import { coloredText, markedValue } from '../ui/values.js';
+import { defineView } from '../ui/view.js';
+
+/** @import { Level, ReportTree } from '../pkg/types.js' */
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { Run } from '../trace/run.js' */
+/** @import { Mount } from '../ui/view.js' */
+
+/** @typedef {{ state: State, run: Run, tree: ReportTree, isFlat: boolean }} Inbox */
+
+/** With more generals there is only the count. */
+const GENERALS_MAX = 12;
+
+/** An order as a letter or a word, or an empty place for one.
+ * @param {string | null} value @param {{ isWord?: boolean, isLie?: boolean }} [how] */
+export function valueChip(value, { isWord = false, isLie = false } = {}) {
+  if (value !== 'a' && value !== 'r') {
+    return html`<span class="order-chip">${value === 's' ? '–' : nothing}</span>`;
+  }
+  return html`<b class="order-chip" data-value=${value} ?data-lie=${isLie} ?data-word=${isWord}
+    ><span aria-hidden="true">${valueStyle(value).letter}</span
+    ><span>${t(`value-${value}.inline`)}</span
+    >${isLie ? html`<span class="unseen">, ${t('stage-lie.short')}</span>` : nothing}</b>`;
+}
+
+/** @param {string} value @returns {unknown} such as "so it attacks" */
+export const decisionText = (value) =>
+  html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
+
+/** @param {Inbox} inbox @param {Level} level @param {number} i */
+function reportChip({ run }, { heard, message }, i, isWord = false) {
+  const id = message[i];
+  return valueChip(heard[i], { isWord, isLie: id !== null && run.index.isLie(id) });
+}
+
+/** @param {Level} level @param {number} i @returns {string | null} once no report is missing */
+const majorityOf = ({ complete, answer }, i) => (complete[i] === '1' ? answer[i] : null);
+
+/** @param {Inbox} inbox @param {number} node @param {unknown} name */
+const withRole = ({ run, tree }, node, name) =>
+  run.index.faults.byzantine(tree.t, node)
+    ? html`<span class="inbox-traitor">${name}${icons.mask}<span class="unseen"
+        >, ${t('stage-byzantine', { generals: true })}</span></span>`
+    : name;
+
+/** Where orders are passed on at most once, each message is a vote. @param {Inbox} inbox */
+function messageList(inbox) {
+  const rows = inbox.tree.levels.flatMap((level) =>
+    level.from.map(
+      (
+        from,
+        i,
+      ) => html`<tr><th scope="row">${withRole(inbox, from, fullName(inbox.state, from))}</th>
+        <td>${reportChip(inbox, level, i, true)}</td></tr>`,
+    ),
+  );
+  return html`<tbody>${rows}</tbody>`;
+}
+
+/** A report of the third level. If there are further levels, it stands for them too: as their
+ * majority, or where each message is a vote, as their counts.
+ * @param {Inbox} inbox @param {number} i */
+function relayedCell(inbox, i) {
+  const [, , level, ...deeper] = inbox.tree.levels;
+  if (deeper.length === 0) return reportChip(inbox, level, i);
+  if (!inbox.isFlat) return valueChip(majorityOf(level, i));
+  const heard = [level, ...deeper].flatMap(({ heard: all }) => {
+    const each = all.length / level.heard.length;
+    return [...all.slice(i * each, (i + 1) * each)];
+  });
+  return ['a', 'r'].map(
+    (value) => html`<small class="value value-${value}"
+      >${heard.filter((one) => one === value).length}<span class="unseen"
+      > ${t(`value-${value}.inline`)}</span></small>`,
+  );
+}
+
+/** A row for the order that each general got, and a column for each general who reports it.
+ * @param {Inbox} inbox */
+function reportTable(inbox) {
+  const { state, tree, isFlat } = inbox;
+  const [order, direct, relayed] = tree.levels;
+  const others = direct.from;
+  /** @param {string | null} value @param {string} count */
+  const vote = (value, count) =>
+    isFlat ? nothing : html`<td class="inbox-count">${count}</td><td>${valueChip(value)}</td>`;
+  const rows = others.map((about, i) => {
+    const cells = others.map((from) =>
+      from === about
+        ? reportChip(inbox, direct, i)
+        : relayedCell(inbox, relayed.from.indexOf(from, i * direct.relays)),
+    );
+    const [a, r, value] = [direct.attack[i], direct.retreat[i], majorityOf(direct, i)];
+    const count = a === r ? t('inbox-tie', { count: a }) : `${a} : ${r}`;
+    return html`<tr><th scope="row">${withRole(inbox, about, fullName(state, about))}</th>
+      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(value, value ? count : '')}</tr>`;
+  });
+  return html`<thead>
+      <tr><th scope="col" rowspan="2">${t('inbox-order-to')}</th>
+        <th scope="colgroup" colspan=${others.length}>${t('inbox-according-to')}</th>
+        ${isFlat ? nothing : html`<th scope="col" rowspan="2" colspan="2">${t('inbox-vote')}</th>`}</tr>
+      <tr>${others.map((from) => html`<th scope="col">${withRole(inbox, from, from)}</th>`)}</tr>
+    </thead>
+    <tbody><tr><th scope="row">${fullName(state, tree.node)}</th>
+      <td colspan=${others.length} class="inbox-own">${reportChip(inbox, order, 0)}
+        ${withRole(inbox, 0, t('inbox-own'))}</td>
+      ${vote(order.heard === 's' ? 'r' : order.heard, '')}</tr>${rows}</tbody>`;
+}
+
+/** The votes so far, and the decision. @param {Inbox} inbox */
+function total({ run, tree, isFlat }) {
+  const { header } = run.trace;
+  const [order, direct] = tree.levels;
+  const votes = [order.heard, ...(direct?.from.map((_, i) => majorityOf(direct, i)) ?? [])];
+  const count = (/** @type {string[]} */ ...values) =>
+    votes.filter((vote) => vote !== null && values.includes(vote)).length;
+  const [a, r] = isFlat ? [tree.flat.attack, tree.flat.retreat] : [count('a'), count('r', 's')];
+  const decision = header.values[run.index.decision(tree.t, tree.node) ?? -1];
+  const [attack, retreat] = ['a', 'r'].map((value) => markedValue(header, value));
+  return html`<p class="inbox-total"><span>${coloredText(t('inbox-votes', { a, r, attack, retreat }))}</span>
+    <span>${decision && a === r ? t('inbox-so.tie') : nothing}
+      ${decision ? decisionText(decision) : nothing}</span></p>`;
+}
+
+/** @param {Inbox} inbox */
+export function inboxTable(inbox) {
+  const { state, run, tree, isFlat } = inbox;
+  const depth = tree.levels.length;
+  const body = run.trace.header.n > GENERALS_MAX ? null : depth > 2 ? reportTable : messageList;
+  const note = isFlat ? 'inbox-note.flat' : depth > 3 ? 'inbox-note.deep' : 'inbox-note';
+  return html`<div class="inbox" ?data-deep=${depth > 2}><table>
+      <caption>${t('inbox-of', { node: fullName(state, tree.node) })}</caption>${body?.(inbox)}</table>
+    ${total(inbox)}${depth > 2 ? html`<p class="inbox-note">${t(note)}</p>` : nothing}</div>`;
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView(({ store }, { commands }) => ({
+  reads: ['t', 'phase', 'reportTree', 'selection', 'hideTraitors', 'lesson'],
+  render(state) {
+    const [run, tree] = [store.run(), state.reportTree];
+    if (run && followedNode(state, run) === null) return nothing;
+    // The inbox of the run before stays until the new one is there, so the stage keeps its size.
+    if (!run || !tree?.levels.length) return noChange;
+    return inboxTable({ state, run, tree, isFlat: run.trace.header.settings.rule === 'flat' });
+  },
+  updated: () => commands.loadReportTree(),
+}));

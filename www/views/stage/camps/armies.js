@@ -1,0 +1,80 @@
+// The armies of the loyal generals after the last decision: they march to the city, or away from it.
+
+import { army } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { faultOf, isCrashed } from '../scene.js';
+
+/** @import { Pen, Point } from '../../../draw/pen.js' */
+/** @import { Camp, Ring } from './layout.js' */
+/** @import { CampFrame } from './skin.js' */
+
+/** @typedef {ReturnType<typeof armiesOf>[number]} Army */
+
+/** More armies would hide the city. */
+const GENERALS_MAX = 10;
+/** With more armies, or smaller camps, the colour and the direction must do without a word. */
+const LABELS = { generals: 7, scale: 0.45 };
+
+/** While the traitors are hidden nobody marches, because only the loyal would.
+ * @param {CampFrame} frame */
+export function armiesOf(frame) {
+  const { trace, index, layout, t: now, lastTick } = frame;
+  const { n, ticks, values, commander } = trace.header;
+  if (now < ticks || frame.hideTraitors || n > GENERALS_MAX || layout.figure === 'disc') return [];
+  const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
+  const scale = Math.max(0.5, layout.scale);
+  return layout.nodes.flatMap((camp) => {
+    const decided = (camp.id === commander ? index.valueHeld : index.decision)(now, camp.id);
+    if (decided === null || faultOf(frame, camp.id) || isCrashed(frame, camp.id)) return [];
+    const value = values[decided];
+    const [from, to] = (value === 'a' ? towardsCity : awayFromCity)(camp, layout);
+    const at = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
+    const hasLabel = n <= LABELS.generals && layout.scale >= LABELS.scale;
+    const label = hasLabel ? t(`stage-army.${value}`) : '';
+    const half = Math.max(26 * scale, textWidth(label, 13, 700) / 2);
+    const box = boxAround({ x: at.x, y: at.y - 6 }, half, 17 * scale + 8);
+    return { value, from, at, scale, label, box, flip: to.x < from.x - 1 };
+  });
+}
+
+/** @param {Camp} camp @param {Ring} layout @returns {Point[]} where the march begins and ends */
+function towardsCity({ x, y }, { city, scale }) {
+  const center = { x: city.x, y: city.y - 32 * city.scale };
+  const [dx, dy] = [x - center.x, y - 16 * scale - center.y];
+  const wall = Math.hypot(
+    dx / (105 * city.scale + 32 * scale),
+    dy / (66 * city.scale + 42 * scale),
+  );
+  const start = 1 - (50 * scale) / Math.hypot(dx, dy);
+  return [start, Math.min(start, 1 / wall)].map((part) => ({
+    x: center.x + part * dx,
+    y: center.y + part * dy,
+  }));
+}
+
+/** It passes above the tally. @param {Camp} camp @param {Ring} layout @returns {Point[]} */
+const awayFromCity = ({ x, y, side }, { scale }) => [
+  { x: x + side * 22 * scale, y: y - 28 * scale },
+  { x: x + side * 76 * scale, y: y - 62 * scale },
+];
+
+/** The way that an army has come. @param {Pen} pen @param {Army} one */
+export function drawMarch(pen, { from, at, scale, value }) {
+  const angle = Math.atan2(at.y - from.y, at.x - from.x);
+  const [dx, dy] = [14 * scale * Math.sin(angle), -14 * scale * Math.cos(angle)];
+  pen
+    .move(from.x, from.y)
+    .line(at.x + dx, at.y + dy)
+    .line(at.x - dx, at.y - dy)
+    .close()
+    .paint(`march.${value}`);
+}
+
+/** @param {Pen} pen @param {Army} one @param {number} width of the stage */
+export function drawArmy(pen, { at, scale, flip, value, label, box }, width) {
+  pen.group({ x: at.x, y: at.y + 12 * scale, scale, flip }, () => army(pen, value));
+  const x = Math.max(box.width / 2, Math.min(at.x, width - box.width / 2));
+  if (label) pen.text(label, x, at.y - 23 * scale - 2, `army-text.${value}`);
+}

@@ -1,0 +1,201 @@
+// Draws a commander and two lieutenants, with an arrow for what each tells the others. Each of the
+// three may be a group of generals: their tents begin on a ring, and move together as the run plays.
+
+import { banner, crown, flag, glyph, mask, rider, tents } from '../../draw/figures.js';
+import { textWidth } from '../../draw/pen.js';
+import { wrapText } from '../../draw/text-layout.js';
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { drawArrow, drawTag } from '../stage/camps/arrows.js';
+import { straightRoute } from '../stage/route.js';
+
+/** @import { Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Route } from '../stage/route.js' */
+
+/** @typedef {{ run: Run, tick: number, groupSize: number }} Moment */
+/** @typedef {Moment & ReturnType<typeof layOut>} Triangle */
+
+/** The tents have merged after this share of the run. */
+const MERGE = 0.3;
+/** How far apart the tents of a group stand, at scale 1. */
+const SPACING = 50;
+/** From this width on, names and values are words. */
+const WORDS_FROM = 250;
+/** Who tells whom, by corner. */
+const SIDES = [
+  [0, 1],
+  [0, 2],
+  [1, 2],
+  [2, 1],
+];
+
+/** A program has the values a and b. @param {Run} run @param {number | null} value */
+export const orderOf = ({ trace }, value) => {
+  const name = trace.header.values[value ?? -1];
+  return name === undefined ? null : name === 'a' ? 'a' : 'r';
+};
+
+/** @param {number} corner */
+export const roleName = (corner) =>
+  corner === 0 ? t('stage-commander') : t('node-general', { name: String(corner) });
+
+/** @param {Point} from @param {Point} to @param {number} share */
+const between = (from, to, share) => ({
+  x: from.x + share * (to.x - from.x),
+  y: from.y + share * (to.y - from.y),
+});
+
+/** @param {Moment} moment @param {Size} size */
+function layOut({ run, tick, groupSize }, { width, height }) {
+  const { n, ticks } = run.trace.header;
+  const wide = SPACING * (groupSize - 1);
+  const scale = Math.min(1.15, width / (270 + 2.6 * wide), height / 290);
+  const hasWords = width >= WORDS_FROM;
+  const text = Math.min(14, Math.max(11, 14 * scale));
+  const names = groupSize > 1 ? 2 * text + 22 * scale + 6 : text + 18;
+  const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.75 * height);
+  const drop = Math.min(height - names - 104 * scale, 2.2 * side);
+  const top = (height - names - drop + 104 * scale) / 2;
+  const corners = [0, -1, 1].map((x) => ({ x: width / 2 + x * side, y: top + (x ? drop : 0) }));
+  const merged = groupSize === 1 ? 1 : Math.min(1, tick / Math.max(1, MERGE * ticks));
+  const nodes = Array.from({ length: n }, (_, id) => {
+    const corner = Math.floor(id / groupSize);
+    const angle = (2 * Math.PI * (id - (groupSize - 1) / 2)) / n;
+    const apart = {
+      x: width / 2 - (side + (wide / 2) * scale) * Math.sin(angle),
+      y: top + (drop * (Math.cos(Math.PI / n) - Math.cos(angle))) / (1 + Math.cos(Math.PI / n)),
+    };
+    const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - wide / 2) * scale;
+    return between(apart, { x: corners[corner].x + offset, y: corners[corner].y }, merged);
+  });
+  return { scale, hasWords, text, corners, nodes, merged, half: (wide / 2 + 34) * scale };
+}
+
+/** @param {Triangle} triangle @param {number} from @param {number} to corners @returns {Route} */
+function routeOf({ corners, scale, text, half, groupSize }, from, to) {
+  const [a, b] = [corners[from], corners[to]];
+  const sign = Math.sign(b.x - a.x);
+  const gap = groupSize > 1 ? 16 * scale : 0;
+  const lane = a.y - 22 * scale - sign * Math.max(10, 17 * scale);
+  const ends =
+    from === 0
+      ? [
+          { x: a.x + sign * 22 * scale, y: a.y + text + 14 + (gap && gap + text) },
+          { x: b.x - sign * 14 * scale, y: b.y - 92 * scale - gap / 2 },
+        ]
+      : [
+          { x: a.x + sign * (half + gap - 4), y: lane },
+          { x: b.x - sign * (half + gap - 4), y: lane },
+        ];
+  // Without a radius, a route leaves 6 px free at each end.
+  return straightRoute(ends[0], ends[1], 0, a);
+}
+
+/** @param {Pen} pen @param {Moment} moment @param {Size} size */
+export function drawTriangle(pen, moment, size) {
+  const triangle = { ...moment, ...layOut(moment, size) };
+  const { merged, nodes, groupSize, corners } = triangle;
+  if (merged === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
+  if (groupSize > 1) {
+    pen.group({ opacity: merged ** 4 }, () =>
+      corners.forEach((_, i) => drawGroup(pen, triangle, i)),
+    );
+  }
+  nodes.forEach((_, id) => drawGeneral(pen, triangle, id));
+  if (moment.tick === 0) return;
+  for (const id of moment.run.index.inFlight(moment.tick)) drawMessage(pen, triangle, id);
+}
+
+/** The first message from one corner to another, if it has arrived.
+ * @param {Moment} moment @param {number} from @param {number} to corners */
+export function firstMessage({ run, tick, groupSize }, from, to) {
+  const { messages, header } = run.trace;
+  const cornerOf = (/** @type {number} */ node) => Math.floor(node / groupSize);
+  const id = messages.from.findIndex(
+    (sender, i) => cornerOf(sender) === from && cornerOf(messages.to[i]) === to,
+  );
+  const isThere =
+    messages.arrived[id] <= tick && header.outcomes[messages.outcome[id]] === 'delivered';
+  return isThere ? { value: orderOf(run, messages.value[id]), isLie: run.index.isLie(id) } : null;
+}
+
+/** @param {Pen} pen @param {Triangle} triangle @param {number} from @param {number} to */
+function drawSide(pen, triangle, from, to) {
+  const message = firstMessage(triangle, from, to);
+  if (!message) return;
+  const { text, hasWords, corners } = triangle;
+  const other = from === 0 && firstMessage(triangle, 0, 3 - to);
+  const differs = Boolean(other && other.value !== message.value);
+  const route = routeOf(triangle, from, to);
+  const [at, values] = [route.at(0.48), [message.value]];
+  drawArrow(pen, { route, values, hasLie: message.isLie || differs });
+  const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
+  drawTag(pen, at, values, text, hasWords && length > 60);
+  if (message.isLie && from > 0) {
+    pen.text(t('stage-lie.short'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
+  }
+  if (!differs || to === 1 || !hasWords) return;
+  wrapText(t('worlds-two-orders'), 90, 11.5).forEach((line, i) =>
+    pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
+  );
+}
+
+/** @param {Pen} pen @param {Triangle} triangle @param {number} corner */
+function drawGroup(pen, { corners, scale, half, text, hasWords }, corner) {
+  const { x, y } = corners[corner];
+  const top = y - 102 * scale;
+  const [left, right, bottom] = [
+    x - half - 12 * scale,
+    x + half + 12 * scale,
+    y + text + 14 * scale,
+  ];
+  const r = 14 * scale;
+  pen.move(left + r, top).line(right - r, top);
+  pen.bend(right, top, right, top + r).line(right, bottom - r);
+  pen.bend(right, bottom, right - r, bottom).line(left + r, bottom);
+  pen.bend(left, bottom, left, bottom - r).line(left, top + r);
+  pen.bend(left, top, left + r, top).paint('group-ring');
+  const role = t('worlds-acts-as', { role: roleName(corner) });
+  const fits = hasWords && textWidth(role, text, 600) < 1.3 * (right - left);
+  pen.text(fits ? role : roleName(corner), x, bottom + text + 3, 'group-name', { size: text });
+}
+
+/** @param {Pen} pen @param {Triangle} triangle @param {number} id */
+function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize }, id) {
+  const { x, y } = nodes[id];
+  const isTraitor = run.index.faults.byzantine(tick, id);
+  const value = id === 0 ? run.index.valueHeld(tick, id) : run.index.decision(tick, id);
+  pen.group({ x, y, scale, data: { node: id } }, () => {
+    tents(pen, 'tent');
+    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
+    else banner(pen, orderOf(run, value));
+    if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
+  });
+  const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
+  pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
+}
+
+/** Between groups there are too many messages for riders. Those inside a group are not drawn once
+ * it has merged. @param {Pen} pen @param {Triangle} triangle @param {number} id */
+function drawMessage(pen, triangle, id) {
+  const { run, tick, nodes, groupSize, scale, merged } = triangle;
+  const { from, to, departed, arrived, value } = run.trace.messages;
+  const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);
+  const order = orderOf(run, value[id]) ?? 'u';
+  const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
+  if (start === end && merged === 1) return;
+  if (groupSize > 1 || end === 0 || start === end) {
+    const { x, y } = between(nodes[from[id]], nodes[to[id]], share);
+    glyph(pen, valueStyle(order).shape, x, y - 20 * scale, 4).paint(`dot.${order}`);
+    return;
+  }
+  const { x, y, angle } = routeOf(triangle, start, end).at(0.15 + 0.75 * share);
+  const size = Math.max(0.3, 0.42 * scale);
+  pen.group({ x, y: y + 24 * size, scale: size, data: { message: id } }, () => {
+    pen.move(0, -34).line(0, -100).paint('lance', { width: 3 });
+    const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
+    pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
+    pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order));
+  });
+}

@@ -1,0 +1,149 @@
+// The worlds of a lesson's step: runs side by side at the same moment, each with its verdict. Three
+// generals are a triangle with their inboxes under it; any other run is a small stage.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { concealedRun } from '../../trace/run.js';
+import * as icons from '../../ui/icons.js';
+import { nodeNamesOf } from '../../ui/names.js';
+import { defineView, paintCanvas } from '../../ui/view.js';
+import { decisionText, valueChip } from '../inbox.js';
+import { describeNode, drawFrame, frameOf, layOut } from '../stage/frame.js';
+import { sceneOf } from '../stage/scene.js';
+import { verdicts } from '../verdicts.js';
+import { hasSameInbox, isTriangle, violationIn } from './facts.js';
+import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
+
+/** @import { Size } from '../../draw/pen.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Picture } from '../../ui/picture.js' */
+/** @import { Layout } from '../stage/scene.js' */
+
+/** @typedef {ReturnType<typeof worldsOf>[number]} ShownWorld */
+
+const LIEUTENANTS = [1, 2];
+/** So many nodes are described to screen readers. */
+const DESCRIBED_MAX = 12;
+
+/** Until a question is answered, the playhead may still be that of the step before.
+ * @param {State} state */
+function worldsOf({ lesson, t: now, hideTraitors }) {
+  const tick = lesson?.phase === 'asking' ? 0 : now;
+  return (lesson?.runs ?? []).map((known, i) => {
+    const { label, groupSize } = lesson?.show.worlds[i] ?? { label: '', groupSize: 1 };
+    const run = hideTraitors ? concealedRun(known) : known;
+    return { run, tick, label, groupSize, triangle: isTriangle(run.trace.header, groupSize) };
+  });
+}
+
+/** @param {ShownWorld[]} worlds */
+const haveInboxes = (worlds) => worlds.every((one) => one.triangle && one.groupSize === 1);
+
+/** What a triangle is judged by: validity if the commander is loyal, and else agreement.
+ * @param {ShownWorld} world */
+function triangleVerdict({ run, tick }) {
+  const broken = violationIn(run, tick);
+  const property = broken ?? (run.trace.header.bad.includes(0) ? 'agreement' : 'validity');
+  const { status } = run.index.verdict(tick, property);
+  if (status !== 'held' && status !== 'violated') return nothing;
+  return html`<p class="world-${status}">${icons.verdict[status]}
+    <span><b>${t(`worlds-${property}`, { status })}</b>
+    <span class="world-long">${t(`worlds-${property}.reason`, { status })}</span></span></p>`;
+}
+
+/** @param {ShownWorld} world @param {number} node a lieutenant */
+function inboxOf(world, node) {
+  const { run, tick } = world;
+  if (run.index.faults.byzantine(tick, node)) {
+    return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
+  }
+  const row = (/** @type {number} */ from) => html`<li>
+    <span class="world-long">${roleName(from)}</span>
+    <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
+    ${valueChip(firstMessage(world, from, node)?.value ?? null, { isWord: true })}</li>`;
+  const decision = orderOf(run, run.index.decision(tick, node));
+  return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
+    <b class="world-long" aria-hidden="true">${t('lesson-view.inbox')}</b>
+    <ul>${row(0)}${row(3 - node)}</ul>
+    <p><span class="world-long">${decision ? decisionText(decision) : '?'}</span>
+      <span class="world-short" aria-hidden="true">${icons.stepForward}${valueChip(decision)}</span></p>
+  </div>`;
+}
+
+/** @param {State} state @param {ShownWorld} world */
+const sceneIn = (state, { run, tick }) => ({
+  ...sceneOf(run, { ...state, t: tick, selection: null, hover: null, why: null }),
+  lastTick: run.trace.header.ticks,
+});
+
+/** @param {State} state @param {ShownWorld} world @param {number} i @param {boolean} hasInboxes */
+function card(state, world, i, hasInboxes) {
+  const { run, tick, label, triangle } = world;
+  const scene = sceneIn(state, world);
+  const described = hasInboxes ? 0 : Math.min(run.trace.header.n, DESCRIBED_MAX);
+  const nodes = Array.from({ length: described }, (_, id) => describeNode(scene, id));
+  return html`<li class="world" ?data-broken=${violationIn(run, tick) !== null}>
+    <p class="world-title"><span class="kicker">${t('worlds-number', { world: i + 1 })}</span>
+      <b>${label}</b></p>
+    <div class="world-verdict">${
+      triangle ? triangleVerdict(world) : verdicts({ ...state, t: tick }, run)
+    }</div>
+    <canvas role="img" aria-label=${nodes.join('; ') || label}></canvas>
+    ${
+      hasInboxes
+        ? html`<div class="world-inboxes">${LIEUTENANTS.map((id) => inboxOf(world, id))}</div>`
+        : nothing
+    }</li>`;
+}
+
+/** Joins the equal inboxes of neighbouring worlds. Without inboxes, it speaks of the followed node.
+ * @param {ShownWorld[]} worlds @param {number | null} follow */
+function sameInboxes(worlds, follow) {
+  const hasInboxes = haveInboxes(worlds);
+  const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
+  const links = worlds.slice(1).flatMap(({ run, tick }, i) =>
+    nodes
+      .filter((node) => hasSameInbox(worlds[i].run, run, node, tick))
+      .map((node) => {
+        const name = hasInboxes ? roleName(node) : nodeNamesOf(run.trace.header).name(node);
+        return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>
+          <b>${t('worlds-same')}</b>
+          <span>${t('worlds-same.why', { node: name, one: i + 1, other: i + 2 })}</span></li>`;
+      }),
+  );
+  return nodes.length > 0 ? html`<ul class="same-inboxes">${links}</ul>` : nothing;
+}
+
+export const mount = defineView(({ el, store }) => {
+  /** The layout of each small stage, for its last size.
+   * @type {WeakMap<ShownWorld['run'], Layout>} */
+  const layouts = new WeakMap();
+
+  /** @param {ShownWorld} world @param {Size} size @returns {Picture['draw']} */
+  function drawing(world, size) {
+    if (world.triangle) return (pen) => drawTriangle(pen, world, size);
+    const scene = sceneIn(store.state(), world);
+    const known = layouts.get(world.run);
+    const fits = known?.size.width === size.width && known.size.height === size.height;
+    const layout = fits ? known : layOut(scene, size);
+    layouts.set(world.run, layout);
+    return (pen) => drawFrame(pen, frameOf(scene, layout));
+  }
+
+  return {
+    responsive: true,
+    render(state) {
+      const worlds = worldsOf(state);
+      const cards = worlds.map((world, i) => card(state, world, i, haveInboxes(worlds)));
+      return html`<div class="worlds" data-count=${worlds.length}><ol>${cards}</ol>
+        ${sameInboxes(worlds, state.lesson?.show.follow ?? null)}</div>`;
+    },
+    updated(state) {
+      const worlds = worldsOf(state);
+      el.querySelectorAll('canvas').forEach((canvas, i) => {
+        const size = { width: canvas.clientWidth || 1, height: canvas.clientHeight || 1 };
+        paintCanvas(canvas, { size, draw: drawing(worlds[i], size) });
+      });
+    },
+  };
+});
