@@ -41,13 +41,14 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await expect(lesson.getByText('attacks alone')).toBeHidden();
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('Not correct');
+  await expect(lesson.locator('[data-answer=r]')).toContainText('the correct answer');
   await expect(outcomeOf(page)).toContainText('That is a tie, so it retreats');
 });
 
 test('a goal is reached with the keyboard, and the next visit continues after it', async ({
   page,
 }) => {
-  await page.goto('./#lesson=three-generals.3');
+  await page.goto('./#lesson=three-generals.4');
   const lesson = lessonOf(page);
   const more = lesson.locator('[data-step=n-more]');
   await expect(lesson.locator('output')).toHaveText('3');
@@ -62,11 +63,11 @@ test('a goal is reached with the keyboard, and the next visit continues after it
 
   await lesson.locator('[data-action=lesson-next]').click();
   await expect(lesson.getByRole('heading')).toBeFocused();
-  await expect(page).toHaveURL(/#lesson=three-generals\.4$/);
+  await expect(page).toHaveURL(/#lesson=three-generals\.5$/);
   await page.goto('./?again');
   await expect(lesson.getByRole('heading')).toHaveText('Two traitors');
   await page.locator('[data-action=lessons]').click();
-  await expect(page.locator('[data-lesson=three-generals]')).toContainText('Step 4 of 6');
+  await expect(page.locator('[data-lesson=three-generals]')).toContainText('Step 5 of 9');
   await page.locator('[data-lesson=count-sources]').click();
   await expect(lesson.getByRole('heading')).toHaveText('Count every message');
 });
@@ -109,7 +110,7 @@ for (const [width, height] of [
 
 test('on a small screen, the run of a goal can be played and paused', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./#lesson=three-generals.3');
+  await page.goto('./#lesson=three-generals.4');
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
   const play = lessonOf(page).locator('[data-action=lesson-play]');
   await play.click();

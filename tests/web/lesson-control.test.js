@@ -87,7 +87,7 @@ test('a run that arrives after the reader’s answer is still played', async () 
 
 test('the step of a goal is done when the run that shows it has ended', async () => {
   const { store, control, go, reply } = openLesson((notify) => notify());
-  go(2);
+  go(3);
   store.dispatch({ type: 'ready', ticks: 9, n: 4, bad: [3], at: 0 });
   reply({ answer: 'yes', scenario: 'v=1&alg=om&n=4' });
   await control.change({ n: '4' });
@@ -98,7 +98,7 @@ test('the step of a goal is done when the run that shows it has ended', async ()
 
 test('a late solution changes nothing after the lesson was closed', async () => {
   const { control, go, opened, reply } = openLesson();
-  go(2);
+  go(3);
   const shown = control.showSolution();
   control.close();
   reply({ answer: 'yes', scenario: null });

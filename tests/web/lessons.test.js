@@ -72,7 +72,7 @@ for (const { language, file, lesson } of ALL) {
 }
 
 /** With the longest explanation. @param {Step} step @returns {number} */
-function wordsInView({ heading, text, question, goal }) {
+function wordsInView({ heading, text, question, goal, trial }) {
   const count = (/** @type {unknown[]} */ ...nodes) =>
     nodes
       .flat()
@@ -90,6 +90,13 @@ function wordsInView({ heading, text, question, goal }) {
     heading.split(' ').length +
     count(text) +
     asked +
+    (trial
+      ? count(
+          trial.text,
+          trial.choices.flatMap(({ label }) => label),
+          trial.reached,
+        )
+      : 0) +
     (goal
       ? count(
           goal.text,
@@ -102,8 +109,15 @@ function wordsInView({ heading, text, question, goal }) {
 
 /** What must not depend on the language. @param {Lesson} lesson */
 const shapeOf = ({ steps }) =>
-  steps.map(({ scenario, question, goal }) => ({
+  steps.map(({ scenario, question, goal, show, trial }) => ({
     scenario,
+    show: [
+      show.view,
+      show.follow,
+      show.parts,
+      show.worlds.map((one) => [one.changes, one.groupSize]),
+    ],
+    tried: trial?.choices.map(({ value }) => value),
     ask: question?.ask,
     answers: question?.answers.map(({ value }) => value),
     want: goal?.want,
@@ -310,8 +324,8 @@ test('an address can hold a whole lesson; a damaged or too long one is refused',
   const packed = pack(text);
   const address = lessonAddress({ ...lessonAt('text-1a2b', 1), packed });
   assert.deepEqual(lessonIn(address), { name: '', packed, step: 1 });
-  assert.equal(await unpack(packed, 9000), text);
-  assert.equal(await unpack(packed.slice(0, -9), 9000), null);
+  assert.equal(await unpack(packed, 12_000), text);
+  assert.equal(await unpack(packed.slice(0, -9), 12_000), null);
   assert.equal(await unpack(pack('x'.repeat(9001)), 9000), null);
 });
 
@@ -345,7 +359,7 @@ test('the core checks homework by running it, so a code cannot claim a missed go
         given.map((one, step) => [tasksOf(lesson)[step].id, { given: one, right: true }]),
       ),
     });
-  const good = code('Ana Öz', ['r', 'yes', 'n=5', '7', 'n=8']);
+  const good = code('Ana Öz', ['r', 'yes', 'n=5', 'r', 'n=8', 'say=0-2-r.0-3-1-r']);
   const text = [
     `Dear all, ${good}!`,
     code('Ben', ['a', 'yes', 'n=3']),
@@ -353,9 +367,17 @@ test('the core checks homework by running it, so a code cannot claim a missed go
     good.replace('homework.W', 'homework.X'),
   ].join('\n');
   assert.deepEqual(await readHomework(text, lesson, core), [
-    { who: 'Ana Öz', problem: null, marks: ['right', 'right', 'right', 'right', 'right'] },
-    { who: 'Ben', problem: null, marks: ['wrong', 'right', 'wrong', 'missing', 'missing'] },
-    { who: 'Cy', problem: null, marks: ['right', 'right', 'wrong', 'missing', 'missing'] },
+    { who: 'Ana Öz', problem: null, marks: ['right', 'right', 'right', 'right', 'right', 'right'] },
+    {
+      who: 'Ben',
+      problem: null,
+      marks: ['wrong', 'right', 'wrong', 'missing', 'missing', 'missing'],
+    },
+    {
+      who: 'Cy',
+      problem: null,
+      marks: ['right', 'right', 'wrong', 'missing', 'missing', 'missing'],
+    },
     { who: '', problem: 'damaged', marks: [] },
   ]);
   const broken = `${good.slice(0, 60)}\n> ${good.slice(60)} ${good.slice(0, -8)}`;
@@ -386,11 +408,12 @@ const blocksOf = (language) =>
     .map((block) => block.slice(language.length + 1));
 
 test('the lesson and every question in the guide for lecturers work', async () => {
-  const [text, ...more] = blocksOf('markdown');
-  assert.equal(more.length, 0);
-  const lesson = parseLesson(text);
-  assert.deepEqual(await problemsOfRuns(lesson, core), []);
-  assert.deepEqual(await problemsOfAnswers(lesson, core), []);
+  const lessons = blocksOf('markdown').map(parseLesson);
+  for (const one of lessons) {
+    assert.deepEqual(await problemsOfRuns(one, core), []);
+    assert.deepEqual(await problemsOfAnswers(one, core), []);
+  }
+  const [lesson] = lessons;
   const [, table] = GUIDE.split('| `ask` or `want` | answers |');
   const questions = Array.from(
     table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),

@@ -2,7 +2,7 @@
 // This opens the run of each step, and asks the core for the answers.
 
 import { toString } from 'mdast-util-to-string';
-import { paramsOf, withoutMoment } from '../trace/scenario.js';
+import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { hasPart, showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds/facts.js';
@@ -73,7 +73,11 @@ async function openStepRun(store, commands, step, scenario, play = false) {
   store.dispatch({ type: 'seek', t: 0 });
   store.dispatch({ type: 'lesson', change: { runs } });
   const longest = scenarios[Math.max(0, ticks.indexOf(Math.max(...ticks)))];
-  return commands.openRun(longest, { from: 'lesson', play });
+  const { moment } = withoutMoment(step.scenario);
+  return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
+    from: 'lesson',
+    play,
+  });
 }
 
 /** @param {Store} store @param {Services} services */
@@ -219,12 +223,12 @@ async function solve(store, opener, progress, change) {
  * @param {Store} store @param {Commands} commands @param {Step} step @param {Choice} choice */
 async function attempt(store, commands, step, { value, label }) {
   const settings = paramsOf(value);
-  store.dispatch({ type: 'lesson', change: { settings, guess: value } });
+  const others = store.state().lesson?.attempts.filter((one) => one.value !== value) ?? [];
+  store.dispatch({ type: 'lesson', change: { settings, guess: value, attempts: others } });
   const isOpen = await openStepRun(store, commands, step, step.scenario, true);
   const { lesson } = store.state();
   if (!isOpen || lesson?.settings !== settings) return;
   const fails = lesson.runs.map((run) => violationIn(run, Infinity) !== null);
-  const others = lesson.attempts.filter((one) => one.value !== value);
   const attempts = [...others, { value, label: toString(label).trim(), fails }];
   const isLast = lesson.phase === 'trying' && attempts.length === step.trial?.choices.length;
   const end = /** @type {const} */ ({ phase: 'playing', answer: 'yes' });

@@ -218,6 +218,7 @@ function goalPart(goal, store, lesson, control, program) {
  * @param {LessonControl} control */
 function trialPart({ text, choices: all, reached }, store, lesson, control) {
   const { attempts, guess, phase, show } = lesson;
+  const isPlaying = attempts.at(-1)?.value === guess && !hasEnded(store.state());
   const row = (/** @type {Choice} */ choice) => {
     const { value, label } = choice;
     const isKnown = value !== guess || hasEnded(store.state());
@@ -237,7 +238,7 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
       <thead><tr><td></td>${show.worlds.map(
         (_, i) => html`<th scope="col">${t('worlds-number', { world: i + 1 })}</th>`,
       )}</tr></thead><tbody>${all.map(row)}</tbody></table>
-    ${guess !== null && !hasEnded(store.state()) ? watchPart(store) : nothing}
+    ${isPlaying ? watchPart(store) : nothing}
     <div role="status">${
       phase === 'done' ? outcome(true, t('lesson-trial'), drawText(reached)) : nothing
     }</div>`;
@@ -274,7 +275,7 @@ function homeworkPart({ name, tasks, results }, startAgain) {
 
 /** @param {LessonState} lesson @param {number} steps @param {LessonControl} control
  * @param {Store} store */
-function foot({ step, phase }, steps, control, store) {
+function foot({ step, phase, guess }, steps, control, store) {
   const next = control.next();
   const last = step === steps - 1;
   const go = last ? () => next && control.open(next, 0) : () => control.go(step + 1);
@@ -291,7 +292,7 @@ function foot({ step, phase }, steps, control, store) {
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${phase === 'trying' || phase === 'accusing' ? playButton(store, 'ghost') : nothing}
+    ${(phase === 'trying' && guess === null) || phase === 'accusing' ? playButton(store, 'ghost') : nothing}
     ${isDone ? again : nothing}
     ${last && !next ? nothing : forward}</footer>`;
 }

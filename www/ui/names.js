@@ -57,6 +57,7 @@ export function titleOf(state) {
   const { preview, hideTraitors } = state;
   const valid = preview?.valid;
   if (!valid) return '';
+  if (state.lesson?.show.worlds.length) return t('lesson-view.worlds');
   const { algorithm, capabilities, title, n } = valid;
   // A title may tell who lies.
   if (title && !hideTraitors) return scenarioTitle(title);

@@ -74,7 +74,11 @@ function messageList(inbox) {
 function relayedCell(inbox, i) {
   const [, , level, ...deeper] = inbox.tree.levels;
   if (deeper.length === 0) return reportChip(inbox, level, i);
-  if (!inbox.isFlat) return valueChip(majorityOf(level, i));
+  if (!inbox.isFlat) {
+    const value = majorityOf(level, i);
+    const count = value ? `${level.attack[i]}:${level.retreat[i]}` : '…';
+    return html`${valueChip(value)}<small class="inbox-further">${count}</small>`;
+  }
   const heard = [level, ...deeper].flatMap(({ heard: all }) => {
     const each = all.length / level.heard.length;
     return [...all.slice(i * each, (i + 1) * each)];
@@ -138,7 +142,7 @@ export function inboxTable(inbox) {
   const { state, run, tree, isFlat } = inbox;
   const depth = tree.levels.length;
   const body = run.trace.header.n > GENERALS_MAX ? null : depth > 2 ? reportTable : messageList;
-  const note = isFlat ? 'inbox-note.flat' : depth > 3 ? 'inbox-note.deep' : 'inbox-note';
+  const note = `inbox-note.${isFlat ? 'flat' : 'recursive'}${depth > 3 ? '-deep' : ''}`;
   return html`<div class="inbox" ?data-deep=${depth > 2}><table>
       <caption>${t('inbox-of', { node: fullName(state, tree.node) })}</caption>${body?.(inbox)}</table>
     ${total(inbox)}${depth > 2 ? html`<p class="inbox-note">${t(note)}</p>` : nothing}</div>`;

@@ -32,6 +32,12 @@ stage-node =
 
 stage-city = die feindliche Stadt
 stage-lost = verloren
+stage-receipt =
+    { $number ->
+        [0] Befehl
+       *[other] Quittung { $number }
+    }
+    .lost = { $name }: verloren
 stage-army =
     .a = greift an
     .r = zieht ab

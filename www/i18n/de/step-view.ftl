@@ -34,7 +34,7 @@ worlds-validity =
             [held] Der Befehl wird befolgt.
            *[other] Der Befehl wird nicht befolgt.
         }
-worlds-two-orders = zwei verschiedene Befehle
+worlds-two-orders = ungleiche Befehle
 worlds-no-rule = Ein Verräter folgt keiner Regel.
 worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang
@@ -51,11 +51,14 @@ inbox-so = also
     .a = Angriff
     .r = Rückzug
     .tie = Gleichstand,
-inbox-note = Die Mehrheit jeder Zeile ist eine Stimme. Gleichstand zählt als Rückzug. Gestrichelt:
-    eine Lüge.
-    .deep = Jeder Buchstabe ist die Mehrheit weiterer Nachrichten. Die Mehrheit jeder Zeile ist eine
-        Stimme. Gleichstand zählt als Rückzug.
+inbox-note =
+    .recursive = Die Mehrheit jeder Zeile ist eine Stimme. Gleichstand zählt als Rückzug. Gestrichelt:
+        eine Lüge.
+    .recursive-deep = Ein Buchstabe über zwei Zahlen ist die Mehrheit weiterer Nachrichten. Die
+        Mehrheit jeder Zeile ist eine Stimme. Gleichstand zählt als Rückzug.
     .flat = Jede Nachricht ist eine Stimme, auch eine Lüge, die ein loyaler General weitergibt.
+    .flat-deep = Jede Nachricht ist eine Stimme. Die kleinen Zahlen zählen weitere Nachrichten: oben
+        für Angriff, unten für Rückzug.
 
 ## Fehler im Text einer Lektion.
 

@@ -28,6 +28,12 @@ stage-node =
 
 stage-city = the enemy city
 stage-lost = lost
+stage-receipt =
+    { $number ->
+        [0] order
+       *[other] receipt { $number }
+    }
+    .lost = { $name }: lost
 stage-army =
     .a = attacks
     .r = retreats

@@ -51,10 +51,13 @@ inbox-so = so it
     .a = attacks
     .r = retreats
     .tie = a tie,
-inbox-note = The majority of each row is one vote. A tie counts as retreat. Dashed: a lie.
-    .deep = Each letter is the majority of further messages. The majority of each row is one vote.
-        A tie counts as retreat.
+inbox-note =
+    .recursive = The majority of each row is one vote. A tie counts as retreat. Dashed: a lie.
+    .recursive-deep = A letter with a count under it is the majority of further messages. The
+        majority of each row is one vote. A tie counts as retreat.
     .flat = Every message is one vote, also a lie that a loyal general has passed on.
+    .flat-deep = Every message is one vote. The small numbers count further messages: above for
+        attack, below for retreat.
 
 ## Mistakes in the text of a lesson.
 

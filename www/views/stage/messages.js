@@ -8,7 +8,7 @@ import { groupBy } from '../../trace/binary-search.js';
 import { carriedBy, itemsIn, messageClassOf, messageTypeOf } from '../../trace/message-types.js';
 import { valueName } from '../../trace/votes.js';
 import { along } from './route.js';
-import { highlightOf, isMessageShown, sum } from './scene.js';
+import { highlightOf, isFiltered, isMessageShown, sum } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */
@@ -61,7 +61,8 @@ export function formFor(count, { nodes, nodesOnly, figuresMax }) {
 /** @param {Scene} scene @param {Layout} layout @param {Skin} skin @returns {Messages} */
 export function locateMessages(scene, layout, skin) {
   const isShown = (/** @type {number} */ id) => isMessageShown(scene, id);
-  const inFlight = scene.index.inFlight(scene.t).filter(isShown);
+  const all = scene.index.inFlight(scene.t);
+  const inFlight = isFiltered(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }

@@ -6,7 +6,7 @@ import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { drawArrow, drawTag } from '../stage/camps/arrows.js';
+import { drawArrow, drawTag, wordsOf } from '../stage/camps/arrows.js';
 import { straightRoute } from '../stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -50,12 +50,12 @@ const between = (from, to, share) => ({
 function layOut({ run, tick, groupSize }, { width, height }) {
   const { n, ticks } = run.trace.header;
   const wide = SPACING * (groupSize - 1);
-  const scale = Math.min(1.15, width / (270 + 2.6 * wide), height / 290);
   const hasWords = width >= WORDS_FROM;
+  const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * wide), height / 290);
   const text = Math.min(14, Math.max(11, 14 * scale));
   const names = groupSize > 1 ? 2 * text + 22 * scale + 6 : text + 18;
-  const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.75 * height);
-  const drop = Math.min(height - names - 104 * scale, 2.2 * side);
+  const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.6 * height);
+  const drop = Math.min(height - names - 104 * scale, Math.max(2.2 * side, 170));
   const top = (height - names - drop + 104 * scale) / 2;
   const corners = [0, -1, 1].map((x) => ({ x: width / 2 + x * side, y: top + (x ? drop : 0) }));
   const merged = groupSize === 1 ? 1 : Math.min(1, tick / Math.max(1, MERGE * ticks));
@@ -78,12 +78,14 @@ function routeOf({ corners, scale, text, half, groupSize }, from, to) {
   const sign = Math.sign(b.x - a.x);
   const gap = groupSize > 1 ? 16 * scale : 0;
   const lane = a.y - 22 * scale - sign * Math.max(10, 17 * scale);
+  // In a low picture there is no space under the commander's name.
+  const isLow = b.y - a.y - 92 * scale - gap < 2 * text + 30;
+  const start = isLow
+    ? { x: a.x + sign * (half + gap), y: a.y - 36 * scale }
+    : { x: a.x + sign * 22 * scale, y: a.y + text + 14 + (gap && gap + text) };
   const ends =
     from === 0
-      ? [
-          { x: a.x + sign * 22 * scale, y: a.y + text + 14 + (gap && gap + text) },
-          { x: b.x - sign * 14 * scale, y: b.y - 92 * scale - gap / 2 },
-        ]
+      ? [start, { x: b.x - sign * 14 * scale, y: b.y - 92 * scale - gap / 2 }]
       : [
           { x: a.x + sign * (half + gap - 4), y: lane },
           { x: b.x - sign * (half + gap - 4), y: lane },
@@ -131,7 +133,7 @@ function drawSide(pen, triangle, from, to) {
   const [at, values] = [route.at(0.48), [message.value]];
   drawArrow(pen, { route, values, hasLie: message.isLie || differs });
   const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
-  drawTag(pen, at, values, text, hasWords && length > 60);
+  drawTag(pen, at, wordsOf(values, hasWords && length > 60), text);
   if (message.isLie && from > 0) {
     pen.text(t('stage-lie.short'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }

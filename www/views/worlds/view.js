@@ -66,7 +66,7 @@ function inboxOf(world, node) {
     <b class="world-long" aria-hidden="true">${t('lesson-view.inbox')}</b>
     <ul>${row(0)}${row(3 - node)}</ul>
     <p><span class="world-long">${decision ? decisionText(decision) : '?'}</span>
-      <span class="world-short" aria-hidden="true">${icons.stepForward}${valueChip(decision)}</span></p>
+      <span class="world-short" aria-hidden="true">${valueChip(decision)}</span></p>
   </div>`;
 }
 

@@ -14,8 +14,8 @@ import { faultOf, isCrashed } from '../scene.js';
 
 /** More armies would hide the city. */
 const GENERALS_MAX = 10;
-/** With more armies, or smaller camps, the colour and the direction must do without a word. */
-const LABELS = { generals: 7, scale: 0.45 };
+/** The width in px that each army needs for a word. Otherwise it has only its colour and its way. */
+const LABEL_FROM = 70;
 
 /** While the traitors are hidden nobody marches, because only the loyal would.
  * @param {CampFrame} frame */
@@ -31,10 +31,11 @@ export function armiesOf(frame) {
     const value = values[decided];
     const [from, to] = (value === 'a' ? towardsCity : awayFromCity)(camp, layout);
     const at = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
-    const hasLabel = n <= LABELS.generals && layout.scale >= LABELS.scale;
+    const hasLabel =
+      (value === 'a' ? (700 * layout.city.scale) / n : 140 * layout.scale) >= LABEL_FROM;
     const label = hasLabel ? t(`stage-army.${value}`) : '';
     const half = Math.max(26 * scale, textWidth(label, 13, 700) / 2);
-    const box = boxAround({ x: at.x, y: at.y - 6 }, half, 17 * scale + 8);
+    const box = boxAround({ x: at.x, y: at.y - 6 }, half, 20 * scale + 10);
     return { value, from, at, scale, label, box, flip: to.x < from.x - 1 };
   });
 }
@@ -54,11 +55,21 @@ function towardsCity({ x, y }, { city, scale }) {
   }));
 }
 
-/** It passes above the tally. @param {Camp} camp @param {Ring} layout @returns {Point[]} */
-const awayFromCity = ({ x, y, side }, { scale }) => [
-  { x: x + side * 22 * scale, y: y - 28 * scale },
-  { x: x + side * 76 * scale, y: y - 62 * scale },
-];
+/** It passes above the tally. From the lowest camp that would lead back into the ring, so this army
+ * leaves on the other side. @param {Camp} camp @param {Ring} layout @returns {Point[]} */
+function awayFromCity({ x, y, side }, { scale, ring }) {
+  const isLowest = y > ring.y + 0.99 * ring.ry;
+  const way = isLowest
+    ? [
+        [-40, -10],
+        [-112, 4],
+      ]
+    : [
+        [22, -28],
+        [74, -62],
+      ];
+  return way.map(([dx, dy]) => ({ x: x + side * dx * scale, y: y + dy * scale }));
+}
 
 /** The way that an army has come. @param {Pen} pen @param {Army} one */
 export function drawMarch(pen, { from, at, scale, value }) {

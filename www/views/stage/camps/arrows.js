@@ -18,8 +18,11 @@ import { highlightOf, isMessageShown } from '../scene.js';
  * @typedef {object} Arrow
  * @property {Route} route
  * @property {(string | null)[]} values in the order of sending; null for one that did not arrive
+ * @property {number[]} rounds of these messages
  * @property {boolean} hasLie
+ * @property {boolean} isFaint it is neither an order nor for the followed general
  */
+/** @typedef {{ text: string, value: string | null }} Word on a tag, in the colour of its value */
 
 /** Among more generals, only the arrows to the followed or selected one are drawn. */
 const ALL_MAX = 5;
@@ -33,7 +36,7 @@ const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7];
 /** @param {Frame} frame @returns {Arrow[]} */
 export function arrowsOf(frame) {
   const { trace, index, layout, followedNode, hideTraitors } = frame;
-  const { n, values, outcomes } = trace.header;
+  const { n, values, outcomes, commander } = trace.header;
   const { from, to, arrived, value, outcome, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
   const isWanted = (/** @type {number} */ id) =>
@@ -46,11 +49,13 @@ export function arrowsOf(frame) {
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: layout.route(from[ids[0]], to[ids[0]]),
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
+    rounds: ids.map((id) => trace.messages.round[id]),
+    isFaint: followedNode !== null && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
     hasLie: !hideTraitors && ids.some(index.isLie),
   }));
 }
 
-/** @param {Pen} pen @param {Arrow} arrow */
+/** @param {Pen} pen @param {Pick<Arrow, 'route' | 'values' | 'hasLie'>} arrow */
 export function drawArrow(pen, { route, values, hasLie }) {
   const hue = hueOf(values);
   if (values.every((value) => value === null)) {
@@ -65,33 +70,34 @@ export function drawArrow(pen, { route, values, hasLie }) {
 /** @param {Arrow['values']} values @returns {string} their value, or `u` if they differ */
 const hueOf = (values) => (values.every((value) => value === values[0]) && values[0]) || 'u';
 
-/** @param {Arrow['values']} values @param {boolean} hasWords otherwise it has letters */
-function wordsOf(values, hasWords) {
-  return values.map((value) => {
-    if (value === null) return t('stage-lost');
-    return hasWords && values.length === 1 ? t(`value-${value}.inline`) : valueStyle(value).letter;
+/** @param {Arrow['values']} values @param {boolean} hasWords or else letters @returns {Word[]} */
+export const wordsOf = (values, hasWords) =>
+  values.map((value) => {
+    if (value === null) return { value, text: t('stage-lost') };
+    const isWord = hasWords && values.length === 1;
+    return { value, text: isWord ? t(`value-${value}.inline`) : valueStyle(value).letter };
   });
-}
 
-/** @param {Point} at @param {Arrow['values']} values @param {number} size of the text
- * @param {boolean} hasWords @returns {Box} */
-export function tagBox(at, values, size, hasWords) {
-  const width = textWidth(wordsOf(values, hasWords).join(' '), size, 700);
-  return boxAround(at, Math.max(0.8 * size, width / 2 + 0.5 * size), 0.8 * size);
-}
+/** @param {Word[]} words @param {number} size */
+const widthOf = (words, size) => textWidth(words.map(({ text }) => text).join(' '), size, 700);
 
-/** @param {Pen} pen @param {Point} at @param {Arrow['values']} values @param {number} size
- * @param {boolean} hasWords */
-export function drawTag(pen, at, values, size, hasWords) {
-  capsule(pen, tagBox(at, values, size, hasWords)).paint(`tag.${hueOf(values)}`);
-  const words = wordsOf(values, hasWords);
-  const widthOf = (/** @type {string[]} */ some) => textWidth(some.join(' '), size, 700);
+/** @param {Point} at @param {Word[]} words @param {number} size of the text @returns {Box} */
+const tagBox = (at, words, size) =>
+  boxAround(at, Math.max(0.8 * size, widthOf(words, size) / 2 + 0.5 * size), 0.8 * size);
+
+/** @param {Pen} pen @param {Point} at @param {Word[]} words @param {number} size */
+export function drawTag(pen, at, words, size) {
+  capsule(pen, tagBox(at, words, size)).paint(`tag.${hueOf(words.map(({ value }) => value))}`);
+  const left = at.x - widthOf(words, size) / 2;
   words.forEach((word, i) => {
-    const x = at.x - widthOf(words) / 2 + widthOf(words.slice(0, i + 1)) - widthOf([word]) / 2;
-    const style = values[i] === null ? 'tag-lost' : `tag-text.${values[i]}`;
-    pen.text(word, x, at.y + 0.35 * size, style, { size });
+    const x = left + widthOf(words.slice(0, i + 1), size) - widthOf([word], size) / 2;
+    const style = word.value === null ? 'tag-lost' : `tag-text.${word.value}`;
+    pen.text(word.text, x, at.y + 0.35 * size, style, { size });
   });
 }
+
+/** @param {number} scale of the camps */
+const textSize = (scale) => Math.min(14, Math.max(10.5, 14 * scale));
 
 /**
  * Draws the tag of each arrow where it covers nothing, or else not at all.
@@ -100,15 +106,35 @@ export function drawTag(pen, at, values, size, hasWords) {
  */
 export function drawTags(pen, arrows, scale, obstacles) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
-  const size = Math.min(14, Math.max(10.5, 14 * scale));
-  for (const { route, values } of arrows) {
-    if (values.length > LETTERS_MAX) continue;
+  const size = textSize(scale);
+  for (const { route, values, isFaint } of arrows) {
+    if (isFaint || values.length > LETTERS_MAX) continue;
     const free = (scale < 0.5 ? [false] : [true, false])
-      .flatMap((hasWords) => SHARES.map((share) => ({ hasWords, at: route.at(share) })))
-      .map((one) => ({ ...one, box: tagBox(one.at, values, size, one.hasWords) }))
-      .find(({ box }) => !taken.some((other) => overlap(box, other)));
+      .map((hasWords) => wordsOf(values, hasWords))
+      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })))
+      .find(({ at, words }) => !taken.some((other) => overlap(tagBox(at, words, size), other)));
     if (!free) continue;
-    taken.push(free.box);
-    drawTag(pen, free.at, values, size, free.hasWords);
+    taken.push(tagBox(free.at, free.words, size));
+    drawTag(pen, free.at, free.words, size);
+  }
+}
+
+/**
+ * Two generals who send receipts have a list beside each arrow, with a tag for each message.
+ * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
+ * @param {number} width of the stage
+ */
+export function drawReceipts(pen, arrows, scale, width) {
+  const size = textSize(scale);
+  for (const { route, values, rounds } of arrows) {
+    const middle = route.at(0.5);
+    values.forEach((value, i) => {
+      const name = t('stage-receipt', { number: rounds[i] - 1 });
+      const words = [{ value, text: value === null ? t('stage-receipt.lost', { name }) : name }];
+      const half = widthOf(words, size) / 2 + size;
+      const beside = middle.x + Math.sign(middle.x - route.from.x) * half;
+      const x = Math.max(half, Math.min(beside, width - half));
+      drawTag(pen, { x, y: middle.y + 1.9 * size * (i - (values.length - 1) / 2) }, words, size);
+    });
   }
 }

@@ -8,7 +8,7 @@ import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, nodeOpacity } from '../scene.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
-import { arrowsOf, drawArrow, drawTags } from './arrows.js';
+import { arrowsOf, drawArrow, drawReceipts, drawTags } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
@@ -149,23 +149,31 @@ function drawNodes(pen, frame) {
   const { layout, followedNode } = frame;
   const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
   for (const one of armies) drawMarch(pen, one);
-  for (const arrow of arrows) drawArrow(pen, arrow);
+  for (const arrow of arrows)
+    pen.group({ opacity: arrow.isFaint ? 0.3 : 1 }, () => drawArrow(pen, arrow));
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
     if (layout.figure === 'disc') continue;
     const counts = camp.id !== frame.trace.header.commander && !isTraitor(frame, camp.id);
-    // The inbox of a followed general replaces the tallies.
-    if (counts && followedNode === null) drawTally(pen, frame, layout, camp);
+    if (counts && hasTallies(frame)) drawTally(pen, frame, layout, camp);
     drawQueue(pen, frame, layout, camp);
   }
   for (const one of armies) drawArmy(pen, one, layout.size.width);
+  if (hasReceipts(frame)) drawReceipts(pen, arrows, layout.scale, layout.size.width);
   // The inbox says more clearly what many messages on one arrow say.
-  if (arrows.length > 0 && (followedNode === null || frame.trace.header.rounds <= 2)) {
+  else if (arrows.length > 0 && (followedNode === null || frame.trace.header.rounds <= 2)) {
     const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
     drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)]);
   }
   drawEmptyRiders(pen, frame);
 }
+
+/** @param {Scene} scene */
+const hasReceipts = ({ trace }) => Number(trace.header.settings.receipts) > 0;
+
+/** Receipts are no votes, and the inbox of a followed general replaces the tallies.
+ * @param {Scene} scene */
+const hasTallies = (scene) => !hasReceipts(scene) && scene.followedNode === null;
 
 /** A traitor follows no rule, so it has neither a flag nor a tally.
  * @param {Scene} scene @param {number} id */
@@ -277,7 +285,7 @@ function legend(frame) {
       hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
     ],
-    captions: [figure !== 'disc' && frame.followedNode === null && bricks],
+    captions: [figure !== 'disc' && hasTallies(frame) && bricks],
   };
 }
 

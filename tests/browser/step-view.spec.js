@@ -1,0 +1,85 @@
+// A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
+
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, test } from './test.js';
+import { pack } from '../../www/platform/packed-text.js';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+/** @param {Page} page */
+async function expectAccessible(page) {
+  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`)).toEqual([]);
+}
+
+test('the reader tries all four rules by keyboard, and each fails in some world', async ({
+  page,
+}) => {
+  await page.goto('./#lesson=three-generals.3');
+  await expect(page.locator('.world')).toHaveCount(3);
+  await expect(page.locator('.same-inboxes li')).toHaveCount(0);
+  const failures = {
+    'Always retreat': ['fails', 'works', 'works'],
+    'Always attack': ['works', 'works', 'fails'],
+    'Believe the other general': ['fails', 'fails', 'fails'],
+    'Obey the commander': ['works', 'fails', 'works'],
+  };
+  for (const [name, results] of Object.entries(failures)) {
+    await expect(page.getByText('You have tried them all')).toBeHidden();
+    await page.getByRole('button', { name }).press('Enter');
+    await expect(page.locator('#narration .kicker')).toHaveText(name);
+    await expect(page.locator('[data-action=to-end]')).toBeVisible();
+    await page.locator('[data-action=to-end]').press('Enter');
+    await expect(page.getByRole('row', { name }).getByRole('cell')).toHaveText(results);
+  }
+  await expect(page.getByText('You have tried them all')).toBeVisible();
+  await expect(page.locator('.world[data-broken]')).toContainText('The commander lies');
+  await expect(page.locator('.same-inboxes li')).toContainText([
+    'General 1 cannot tell worlds 1 and 2 apart',
+    'General 2 cannot tell worlds 2 and 3 apart',
+  ]);
+  await expectAccessible(page);
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(page.locator('.world[data-broken], .same-inboxes li')).toHaveCount(0);
+});
+
+test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
+  await page.goto('./#lesson=three-generals.8');
+  const inbox = page.getByRole('group', { name: 'Inbox' });
+  await expect(inbox).toContainText('so it attacks');
+  await expectAccessible(page);
+  for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
+  await expect(inbox).toContainText('Inbox of General 2');
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(inbox).toContainText('0 × attack, 0 × retreat');
+  await page.locator('[data-action=close-lesson]').click();
+  await expect(inbox).toBeHidden();
+});
+
+test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {
+  const text = `# T\n\n## Log\n\n::run{scenario="v=1&alg=missing-line&n=4"}\n\n::show{view="log"}
+\n## Stage\n\n::show{parts="program"}`;
+  await page.goto(`./#lesson-text=${pack(text)}.1`);
+  await expect(page.locator('#step-view .panel-log > *').first()).toBeVisible();
+  await expect(page.locator('.stage-canvas')).toBeHidden();
+  await expect(page.locator('.lesson-program')).toHaveCount(0);
+  await page.locator('[data-action=lesson-next]').click();
+  await expect(page.locator('.stage-canvas')).toBeVisible();
+  await expect(page.locator('.lesson-program')).toBeVisible();
+});
+
+test('in a frame and on a phone, the worlds and the inbox need no scrolling', async ({ page }) => {
+  for (const [address, width, height] of /** @type {const} */ ([
+    ['embed.html?controls=basic', 720, 600],
+    ['?lang=de', 390, 844],
+  ])) {
+    await page.setViewportSize({ width, height });
+    for (const [step, part] of [
+      [3, '.world'],
+      [8, '.inbox'],
+    ]) {
+      await page.goto(`./${address}#lesson=three-generals.${step}`);
+      await expect(page.locator(`${part}`).last()).toBeInViewport({ ratio: 0.99 });
+    }
+  }
+});

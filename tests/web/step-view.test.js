@@ -1,0 +1,193 @@
+// What a step shows: its worlds, the followed general, arrows and armies. The expected values are
+// those of Lamport, Shostak and Pease (1982, sections 2 and 3), and the numbers in the lessons' texts.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { readLesson } from '../../www/lessons/check.js';
+import { liesText } from '../../www/lessons/games.js';
+import { parseLesson } from '../../www/lessons/parse.js';
+import { worldScenario } from '../../www/lessons/show.js';
+import { SHOW_ALL } from '../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
+import { inboxTable } from '../../www/views/inbox.js';
+import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
+import { ask, parse, reportTree } from './core.js';
+import { draw, sceneAt } from './stage.js';
+import { load, narrationAt } from './store.js';
+import { markupOf } from './template.js';
+
+/** @param {string} name */
+const stepsOf = (name) =>
+  parseLesson(readFileSync(new URL(`../../www/lessons/en/${name}.md`, import.meta.url), 'utf8'))
+    .steps;
+
+const [, , RULES, , SIX, , , SEVEN] = stepsOf('three-generals');
+const OM = 'v=1&alg=om&messengers=each';
+
+/** @param {string} choice */
+const worldsWith = (choice) =>
+  RULES.show.worlds.map((world) => load(worldScenario(RULES.scenario, world, paramsOf(choice))));
+
+/** @param {object} change @returns {object} a state with a step that shows this */
+const showing = (change) => ({ lesson: { show: { ...SHOW_ALL, ...change } } });
+
+test('each of the four rules for three generals fails in some world', () => {
+  const broken = RULES.trial?.choices.map(({ value }) =>
+    worldsWith(value).map((run) => violationIn(run, Infinity)),
+  );
+  assert.deepEqual(broken, [
+    ['validity', null, null],
+    [null, null, 'validity'],
+    [null, 'agreement', null],
+    ['validity', 'agreement', 'validity'],
+  ]);
+});
+
+test('two inboxes are the same only for a loyal general, and once they are complete', () => {
+  const [one, two, three] = worldsWith('line=return order');
+  const { ticks } = one.trace.header;
+  const same = (/** @type {typeof one} */ other, tick = ticks) =>
+    [1, 2].filter((node) => hasSameInbox(two, other, node, tick));
+  assert.deepEqual([same(one), same(three), same(one, ticks / 2)], [[1], [2], []]);
+  assert.ok(!hasSameInbox(one, load(RULES.scenario.replace('flip', 'honest')), 1, ticks));
+});
+
+/** The words in the inbox of General 1. @param {string} scenario */
+function inboxOf(scenario, share = 1) {
+  const run = load(withoutMoment(scenario).plain);
+  const { ticks, settings } = run.trace.header;
+  const tree = reportTree(Math.round(share * ticks), 1);
+  const markup = markupOf(
+    inboxTable({ state: INITIAL_STATE, run, tree, isFlat: settings.rule === 'flat' }),
+  );
+  return markup.replace(/<[^>]*>/g, '').replace(/\s+/g, ' ');
+}
+
+test('the inbox has the counts that the lessons name, and no result before it is known', () => {
+  const six = inboxOf(SIX.scenario);
+  assert.equal(six.match(/tie 2 : 2/g)?.length, 2);
+  assert.match(six, /1 × attack, 4 × retreat.*so it retreats/);
+  assert.doesNotMatch(inboxOf(SIX.scenario, 0.5), /2 : 2|so it/);
+  const seven = inboxOf(SEVEN.scenario);
+  assert.equal(seven.match(/3 : 2/g)?.length, 3);
+  assert.match(seven, /4 × attack, 2 × retreat.*so it attacks/);
+  const [flat, , ten] = stepsOf('count-sources');
+  assert.match(inboxOf(flat.scenario), /10 × attack, 16 × retreat/);
+  assert.match(inboxOf(ten.scenario), /86 × attack, 315 × retreat/);
+});
+
+test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
+  const found = [1, 2, 3].map((m) => {
+    const [enough, fewer] = [3 * m + 1, 3 * m].map((n) => `${OM}&n=${n}&t=${m}&m=${m}`);
+    return [ask('unbreakable', enough), ask('validity', fewer), ask('messages', enough)];
+  });
+  assert.deepEqual(
+    found.map((answers) => answers.map(({ answer }) => answer).join()),
+    ['yes,violated,9', 'yes,violated,156', 'yes,violated,3609'],
+  );
+});
+
+test('only the messages to the followed node are drawn, whatever the algorithm', () => {
+  for (const scenario of [SIX.scenario, 'v=1&alg=majority&n=7']) {
+    const run = load(scenario);
+    const t = run.trace.messages.departed[run.trace.messages.length - 1];
+    const receivers = (/** @type {object} */ state) =>
+      new Set(draw(sceneAt(run, { t, ...state })).drawn.map((id) => run.trace.messages.to[id]));
+    assert.ok(receivers({}).size > 1);
+    assert.deepEqual([...receivers(showing({ follow: 2 }))], [2]);
+  }
+});
+
+test('a step hides charts and ids unless it names them', () => {
+  const run = load(stepsOf('signatures')[0].scenario);
+  const has = (/** @type {string[]} */ parts) => {
+    const { text } = draw(sceneAt(run, showing({ parts })));
+    return [text.includes('over time'), text.includes('>24<')];
+  };
+  assert.deepEqual(
+    [has([]), has(['charts']), has(['ids'])],
+    [
+      [false, false],
+      [true, false],
+      [false, true],
+    ],
+  );
+});
+
+test('at the end the arrows stay, only loyal armies march, and the traitor has no flag', () => {
+  const run = load(`${OM}&n=3&t=1`);
+  const words = (/** @type {object} */ state) => {
+    const { text } = draw({ ...sceneAt(run, state), isThumbnail: true });
+    return text
+      .match(/(?<=>)(attacks?|retreats?|A|R)(?=<)/g)
+      ?.sort()
+      .join(' ');
+  };
+  const t = run.trace.header.ticks;
+  assert.equal(words({ t }), 'A R attack attack attack attacks retreat retreats');
+  assert.equal(words({ t, hideTraitors: true }), 'A A R attack attack attack retreat');
+});
+
+test('if the receipts stop early, the narration says that both generals retreat', () => {
+  const run = load(`${OM}&n=2&t=0&receipts=4&do=drop-0-1-2`);
+  assert.match(
+    narrationAt(run, run.trace.header.ticks).sentence,
+    /Both generals decide to retreat/,
+  );
+});
+
+test('the last step of a lesson shows the solved run', () => {
+  for (const name of ['count-sources', 'three-m-plus-one', 'own-plans', 'crash-or-lie']) {
+    const run = load(withoutMoment(stepsOf(name).at(-1)?.scenario ?? '').plain);
+    assert.equal(run.report.verdict?.agreement, 'held', name);
+    assert.equal(violationIn(run, Infinity), null, name);
+  }
+});
+
+test('“Be the traitor” says when the round of passing on is removed', () => {
+  for (let number = 0; number < 28; number++) {
+    const text = liesText(number);
+    assert.equal(text.includes('that round is removed'), text.includes('&m=0'), text);
+  }
+});
+
+/** @param {string[]} lines after a run of four generals */
+const read = (...lines) =>
+  readLesson(`# T\n\n## S\n\n::run{scenario="${OM}&n=4"}\n\n${lines.join('\n\n')}`, {
+    preview: parse,
+    ask,
+  });
+
+test('what a step shows holds until the next run', async () => {
+  const { lesson } = await read(
+    '::show{view="tree"}',
+    '## B',
+    '## C',
+    `::run{scenario="${OM}&n=5"}`,
+  );
+  assert.deepEqual(
+    lesson?.steps.map(({ show }) => show.view),
+    ['tree', 'tree', 'stage'],
+  );
+});
+
+test('mistakes in what a step shows are named', async () => {
+  /** @type {[string, RegExp][]} */
+  const wrong = [
+    ['::show{view="film"}', /“film”. Allowed: stage, /],
+    ['::show{view="chain"}', /does not have the view “chain”/],
+    ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
+    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, parts/],
+    ['::show{parts="ids all"}', /“all”. Allowed: charts, /],
+    ['::world[A]{with="n=2000"}', /2000/],
+    ['::world[A]{groups-of="2"}', /Groups of 2/],
+    ['::world[A]\n'.repeat(4), /at most 3 worlds/],
+    [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],
+    ['::world[A]\n\n:::try\nTry.\n\n- `rule=dice` No\n:::', /dice/],
+  ];
+  for (const [text, problem] of wrong) {
+    assert.match((await read(text)).problems[0]?.problem ?? '', problem, text);
+  }
+});
