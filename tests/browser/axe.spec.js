@@ -100,6 +100,18 @@ const STATES = {
     await openView(page, 'algorithm');
     await page.locator('.algorithm-terms').click();
   },
+  'in a lesson with three worlds': async (page) => {
+    await page.goto('./?lesson#lesson=three-generals.3');
+    await page.getByRole('button', { name: 'Obey the commander' }).click();
+    await page.locator('[data-action=to-end]').click();
+    await page.locator('.same-inboxes li').first().waitFor();
+  },
+  'in a lesson with an inbox': async (page) => {
+    await page.goto('./?lesson#lesson=three-generals.5');
+    await page.locator('[data-answer=a]').click();
+    await page.locator('[data-action=to-end]').click();
+    await page.locator('.inbox-total .value-r').nth(1).waitFor();
+  },
   'on a first visit': async (page) => {
     await page.goto('./?first');
     await page.locator('#lesson .answer').first().waitFor();

@@ -1,16 +1,7 @@
 // A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
 
-import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from './test.js';
 import { pack } from '../../www/platform/packed-text.js';
-
-/** @typedef {import('@playwright/test').Page} Page */
-
-/** @param {Page} page */
-async function expectAccessible(page) {
-  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`)).toEqual([]);
-}
 
 test('the reader tries all four rules by keyboard, and each fails in some world', async ({
   page,
@@ -38,7 +29,6 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
     'General 1 cannot tell worlds 1 and 2 apart',
     'General 2 cannot tell worlds 2 and 3 apart',
   ]);
-  await expectAccessible(page);
   await page.locator('#timeline [role=slider]').press('Home');
   await expect(page.locator('.world[data-broken], .same-inboxes li')).toHaveCount(0);
 });
@@ -47,7 +37,6 @@ test('the inbox is that of the selected general, and closes with the lesson', as
   await page.goto('./#lesson=three-generals.8');
   const inbox = page.getByRole('group', { name: 'Inbox' });
   await expect(inbox).toContainText('so it attacks');
-  await expectAccessible(page);
   for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
   await expect(inbox).toContainText('Inbox of General 2');
   await page.locator('#timeline [role=slider]').press('Home');

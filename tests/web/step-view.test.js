@@ -120,7 +120,9 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
   const run = load(`${OM}&n=3&t=1`);
   const words = (/** @type {object} */ state) => {
     const { text } = draw({ ...sceneAt(run, state), isThumbnail: true });
+    // A text with a halo is drawn twice.
     return text
+      .replace(/<text[^>]* stroke=[^<]*/g, '')
       .match(/(?<=>)(attacks?|retreats?|A|R)(?=<)/g)
       ?.sort()
       .join(' ');

@@ -83,9 +83,16 @@ export function drawMarch(pen, { from, at, scale, value }) {
     .paint(`march.${value}`);
 }
 
-/** @param {Pen} pen @param {Army} one @param {number} width of the stage */
-export function drawArmy(pen, { at, scale, flip, value, label, box }, width) {
+/** Its word is left out where it would cover the name of a general.
+ * @param {Pen} pen @param {Army} one @param {CampFrame['layout']} layout */
+export function drawArmy(pen, { at, scale, flip, value, label, box }, { size, names }) {
   pen.group({ x: at.x, y: at.y + 12 * scale, scale, flip }, () => army(pen, value));
-  const x = Math.max(box.width / 2, Math.min(at.x, width - box.width / 2));
-  if (label) pen.text(label, x, at.y - 23 * scale - 2, `army-text.${value}`);
+  const half = box.width / 2;
+  const [x, y] = [Math.max(half, Math.min(at.x, size.width - half)), at.y - 23 * scale - 2];
+  const covers = names.some(
+    (name) =>
+      Math.abs(name.y - y) < 15 &&
+      Math.abs(name.x - x) < half + textWidth(name.text, name.size, 600) / 2,
+  );
+  if (label && !covers) pen.text(label, x, y, `army-text.${value}`);
 }

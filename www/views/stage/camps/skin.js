@@ -158,7 +158,7 @@ function drawNodes(pen, frame) {
     if (counts && hasTallies(frame)) drawTally(pen, frame, layout, camp);
     drawQueue(pen, frame, layout, camp);
   }
-  for (const one of armies) drawArmy(pen, one, layout.size.width);
+  for (const one of armies) drawArmy(pen, one, layout);
   if (hasReceipts(frame)) drawReceipts(pen, arrows, layout.scale, layout.size.width);
   // The inbox says more clearly what many messages on one arrow say.
   else if (arrows.length > 0 && (followedNode === null || frame.trace.header.rounds <= 2)) {
