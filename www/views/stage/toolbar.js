@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { stepShows } from '../../store/lesson-state.js';
 import { hasPart } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { itemName } from '../../ui/names.js';
@@ -26,10 +27,10 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
     return run && arrangementAt(run, state);
   };
   return {
-    reads: ['phase', arrangement, 'followedItem', 'names', 'scenario', 'selection', 'hiddenParts'],
+    reads: ['phase', arrangement, 'followedItem', 'names', 'scenario', 'selection', 'hiddenParts', 'lesson'],
     render(state) {
       const run = store.run();
-      if (!run || state.phase !== 'ready') return nothing;
+      if (!run || state.phase !== 'ready' || !stepShows(state, 'tools')) return nothing;
       if (hasRoundTable(run)) return hasPart(state, 'branches') ? tools(run) : nothing;
       if (!run.index.items) return nothing;
       const isTree = arrangement(state) === 'blocks';
