@@ -36,10 +36,12 @@ fn protocol(folder: &Path) -> String {
     let defaults: BTreeMap<String, String> =
         serde_json::from_value(json("algorithm.json")["defaults"].take())
             .unwrap_or_else(|error| panic!("{name}/algorithm.json, defaults: {error}"));
+    let timeout = defaults.get("timeout").and_then(|ticks| ticks.parse::<u64>().ok());
+    let timeout = timeout.map_or("None".into(), |ticks| format!("Some({ticks})"));
     let defaults = Vec::from_iter(defaults);
     let text = read("program.py").replace("\r\n", "\n");
     let votes = if json("algorithm.json")["after_gossip"] == true {
-        format!("Some(&Votes::Library({text:?}))")
+        format!("Some(&Votes::Library {{ text: {text:?}, timeout: {timeout} }})")
     } else {
         "None".into()
     };

@@ -61,6 +61,7 @@ pub(super) static OWN_PROGRAM: InPython = InPython {
 };
 
 /// One algorithm for each folder of `www/programs`. `build.rs` writes the list.
+#[allow(clippy::unreadable_literal, reason = "the list is generated")]
 pub(super) static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
 const STEPS: &[AlgorithmStep] = &[

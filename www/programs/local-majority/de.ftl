@@ -5,6 +5,6 @@ about-local-majority = Mehrheit der Nachbarn in Python
         verschieden.
     .guarantee-2 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich nach 10
         Runden.
-    .assumption-1 = Übereinstimmung ist nur in einem vollständigen Graphen ohne fehlerhafte Knoten
+    .assumption-1 = Übereinstimmung ist nur in einem vollständigen Graphen ohne byzantinische Knoten
         sicher.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.

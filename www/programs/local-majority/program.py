@@ -1,20 +1,22 @@
-# Majority with neighbours, from the exercise of a course on peer-to-peer networks.
-# In each round a peer tells its neighbours its value, and takes the most common one that it heard.
-# After the last round it decides. Nobody knows whether that was late enough.
+# bivouac: n=4 f=2 faults=crash timing=sync problem=consensus
+# Majority of neighbours. In each round a node sends its value to its neighbours, and takes the most
+# common one that it has received. After the last round it decides. In a complete graph, one round
+# without a crash is enough. In other graphs, or with a Byzantine node, no number of rounds is.
 
 LAST_ROUND = 10
 
 def start(me):
-    me.votes = []
+    me.votes = {}
     me.broadcast(me.value)
 
 def receive(me, message):
-    me.votes.append(message.value)
+    me.votes[message.sender] = message.value
 
 def end_round(me, round):
-    me.value = max(me.values, key=me.votes.count)
-    me.votes = []
-    if round == LAST_ROUND:
-        me.decide(me.value)
-    else:
+    if round <= LAST_ROUND:
+        me.value = max(me.values, key=list(me.votes.values()).count)
+        me.votes = {}
+    if round < LAST_ROUND:
         me.broadcast(me.value)
+    else:
+        me.decide(me.value)

@@ -1,17 +1,19 @@
-# Peer 0 sends an order. All honest peers must do the same, even if one of the four peers lies.
+# bivouac: n=4 f=1 faults=byzantine timing=sync problem=broadcast
+# Node 0 sends an order. All honest nodes must do the same, even if one of the four nodes lies.
 # One line is missing. Write it in place of "pass".
 
 def start(me):
-    me.heard = []
+    me.heard = {}
     if me.id == 0:
-        me.heard.append(me.input)
+        me.heard[0] = me.input
         me.broadcast(me.input)
 
 def receive(me, message):
-    if message.sender != me.id:
-        me.heard.append(message.value)
+    if message.sender != me.id and message.sender not in me.heard:
+        me.heard[message.sender] = message.value
         if message.sender == 0:
             pass
 
 def end_round(me, round):
-    me.decide(max(me.values, key=me.heard.count))
+    if round == 1:
+        me.decide(max(me.values, key=list(me.heard.values()).count))

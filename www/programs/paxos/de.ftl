@@ -1,16 +1,18 @@
 about-paxos = Paxos
     .summary = Ein Proposer sammelt Zusagen einer Mehrheit. Er schlägt den neuesten Wert vor, den
         einer von ihnen angenommen hat, sonst seinen eigenen. Ein Wert ist gewählt, wenn eine
-        Mehrheit den Vorschlag annimmt.
+        Mehrheit den Vorschlag annimmt. Sende einem Knoten eine Anfrage, damit er diesen Wert
+        vorschlägt.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
-    .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist die Eingabe eines Knotens.
-    .guarantee-3 = [termination:Terminierung]: Die Knoten entscheiden sich, wenn ein Proposer lange
-        genug ungestört bleibt.
-    .assumption-1 = Weniger als die Hälfte der Knoten fällt aus, und keiner ist byzantinisch.
-    .assumption-2 = Nur die Knoten 0 und 1 schlagen vor, darum darf einer von ihnen nicht ausfallen.
-    .assumption-3 = Nachrichten dürfen sich verspäten oder verloren gehen.
+    .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist ein Wert, den ein Knoten
+        vorgeschlagen hat.
+    .guarantee-3 = [termination:Terminierung]: Die Knoten entscheiden sich, wenn ein Proposer eine
+        Mehrheit erreicht und lange genug ungestört bleibt.
+    .assumption-1 = Knoten dürfen ausfallen und neu starten, aber keiner ist byzantinisch. Was sie
+        zugesagt und angenommen haben, liegt auf der Festplatte.
+    .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
-card-paxos-holds = Paxos
-    .text = Zwei Proposer konkurrieren, zwei von fünf Knoten können ausfallen, und Nachrichten gehen
-        verloren. Nur ein Wert wird gewählt.
+card-paxos-two-proposers = Paxos
+    .text = Knoten 0 schlägt A vor. Dann will Knoten 4 mit einer höheren Nummer B vorschlagen. Er
+        erfährt, dass A angenommen wurde, und muss auch A vorschlagen.

@@ -6,7 +6,8 @@ about-pbft = PBFT
         verschieden.
     .guarantee-2 = [termination:Terminierung]: Die Knoten entscheiden sich in einer View mit
         ehrlichem Primary, wenn ihre Nachrichten rechtzeitig ankommen.
-    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.
+    .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f. Niemand kann die
+        Signatur eines ehrlichen Knotens fälschen.
     .assumption-2 = Jede Nachricht kommt an, mit beliebiger Verzögerung.
 
 card-pbft-holds = PBFT

@@ -4,7 +4,8 @@ about-pbft = PBFT
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [termination:Termination]: The nodes decide in a view with an honest primary, if
         its messages arrive in time.
-    .assumption-1 = At most f nodes are Byzantine, and n > 3f.
+    .assumption-1 = At most f nodes are Byzantine, and n > 3f. Nobody can forge the signature of an
+        honest node.
     .assumption-2 = Every message arrives, after any delay.
 
 card-pbft-holds = PBFT

@@ -1,85 +1,112 @@
-# PBFT for one decision: Castro, Liskov, "Practical Byzantine Fault Tolerance", 1999.
-# If n > 3f, f peers that lie cannot make two honest peers decide differently, however long messages
-# take. Each view has another primary, which proposes a value. Peer 0 is the first.
-
-VIEWS = 8
+# bivouac: n=4 f=1 faults=byzantine timing=async signatures=on problem=agreement
+# PBFT for one sequence number: Castro, Liskov, "Practical Byzantine Fault Tolerance", 1999.
+# It tolerates f Byzantine replicas if n > 3f, however long messages take. The primary of view v is
+# replica v mod n. Its input stands for the request of a client. Here it also sends a prepare.
+# A message inside another one counts as signed by its sender.
 
 def start(me):
-    # Any two quorums have an honest peer in common. If n = 3f + 1, a quorum is 2f + 1 peers.
+    # Any two quorums have an honest replica in common. If n = 3f + 1, a quorum is 2f + 1 replicas.
     me.quorum = (me.n + me.f) // 2 + 1
-    me.view = me.accepted = -1
-    me.proof = []
-    me.changes = {}
-    me.votes = {}
-    me.done = False
-    enter(me, 0)
+    me.view, me.phase = 0, 'pre-prepare'
+    me.messages = {}
+    me.prepared = []
+    start_timer(me)
     if me.id == 0:
-        me.broadcast(me.input, kind='pre-prepare', view=0, changes=[])
-
-def enter(me, view):
-    # Each view has twice the time of the one before it.
-    if view > me.view:
-        me.view, me.round = view, view + 1
-        me.wake_in(200 * 2 ** view, view)
-
-def wake(me, view):
-    # The view takes too long. All tell the next primary what could have been decided.
-    if view == me.view and view < VIEWS:
-        enter(me, view + 1)
-        me.broadcast(kind='view-change', view=view + 1, proof=me.proof)
+        me.broadcast(me.input, kind='pre-prepare', view=0)
 
 def receive(me, message):
-    if message.view < me.view:
-        return
-    if message.kind == 'pre-prepare':
-        prepare(me, message)
-    elif message.kind == 'view-change':
-        change_view(me, message)
-    else:
-        count(me, message)
+    if is_valid(me, message):
+        # Only the first message of each kind, view and sender counts.
+        by_sender = me.messages.setdefault((message.kind, message.view), {})
+        by_sender.setdefault(message.sender, message)
+        if message.kind == 'commit' and certificate(me, 'commit', message.view):
+            me.decide(certificate(me, 'commit', message.view)[0].value)
+        follow_view_change(me)
+        run_normal_case(me)
 
-def prepare(me, message):
-    # A peer accepts one proposal in each view.
-    view = message.view
-    if message.sender == view % me.n and view > me.accepted and is_safe(me, message):
-        enter(me, view)
-        me.accepted = view
-        me.broadcast(message.value, kind='prepare', view=view)
+def received(me, kind, view):
+    return list(me.messages.get((kind, view), {}).values())
 
-def count(me, message):
-    kind, view, value = message.kind, message.view, message.value
-    votes = me.votes.setdefault((kind, view, value), {})
-    votes[message.sender] = message
-    if len(votes) != me.quorum:
-        return
-    if kind == 'prepare':
-        # No other value can get so many votes in this view. These messages prove it: in the paper
-        # they are signed, and here nobody can change data that has a name.
-        enter(me, view)
-        me.proof = list(votes.values())
-        me.broadcast(value, kind='commit', view=view)
-    elif not me.done:
-        # So many can prove it that every later primary hears of it.
-        me.done = True
-        me.decide(value)
+def certificate(me, kind, view):
+    # A quorum of messages with the same value, or an empty list.
+    messages = received(me, kind, view)
+    for value in me.values:
+        matching = [message for message in messages if message.value == value]
+        if len(matching) >= me.quorum:
+            return matching
+    return []
 
-def change_view(me, message):
-    view = message.view
-    changes = me.changes.setdefault(view, {})
-    changes[message.sender] = message
-    if me.id == view % me.n and len(changes) == me.quorum:
-        enter(me, view)
-        changes = list(changes.values())
-        value = me.input if proved(changes) is None else proved(changes)
-        me.broadcast(value, kind='pre-prepare', view=view, changes=changes)
+# Normal-case operation (section 4.2)
 
-def proved(changes):
-    # The value with the latest proof must stay.
-    proofs = [change.proof for change in changes if change.proof]
-    return max(proofs, key=lambda proof: proof[0].view)[0].value if proofs else None
+def run_normal_case(me):
+    if me.phase == 'pre-prepare':
+        # After a view change, the new-view message is the pre-prepare.
+        for proposal in received(me, 'new-view' if me.view > 0 else 'pre-prepare', me.view):
+            me.phase = 'prepare'
+            me.broadcast(proposal.value, kind='prepare', view=me.view)
+    if me.phase == 'prepare' and certificate(me, 'prepare', me.view):
+        # No other value can be prepared in this view.
+        me.prepared = certificate(me, 'prepare', me.view)
+        me.phase = 'commit'
+        me.broadcast(me.prepared[0].value, kind='commit', view=me.view)
 
-def is_safe(me, message):
-    # The primary shows what it has heard, so it cannot propose another value.
-    if message.view == 0:
-        return True
-    return len(message.changes) >= me.quorum and proved(message.changes) in (None, message.value)
+# View changes (sections 4.4 and 4.5.2). A replica that has decided goes on: others may need it.
+
+def start_timer(me):
+    # Each view has twice the time of the one before it.
+    me.wake_in(100 * 2 ** me.view, 'view-change')
+
+def wake(me, name):
+    send_view_change(me)
+
+def send_view_change(me):
+    me.cancel('view-change')
+    me.view, me.phase = me.view + 1, 'view-change'
+    me.broadcast(kind='view-change', view=me.view, prepared=me.prepared)
+
+def follow_view_change(me):
+    # Of f + 1 replicas that have left the view, one is honest.
+    if len(received(me, 'view-change', me.view + 1)) > me.f:
+        send_view_change(me)
+    if me.phase == 'view-change' and len(received(me, 'view-change', me.view)) >= me.quorum:
+        me.phase = 'pre-prepare'
+        start_timer(me)
+        if me.id == me.view % me.n:
+            view_changes = received(me, 'view-change', me.view)
+            me.broadcast(safe_value(view_changes, me.input), kind='new-view', view=me.view,
+                         view_changes=view_changes)
+
+def safe_value(view_changes, default):
+    # The value that was prepared in the highest view may be committed already, so it stays.
+    prepares = [message.prepared[0] for message in view_changes if message.prepared]
+    return max(prepares, key=lambda prepare: prepare.view).value if prepares else default
+
+# A Byzantine replica can send anything, so each message must prove what it claims.
+
+def is_valid(me, message):
+    if message.kind == 'view-change':
+        return not message.prepared or proves_prepared(me, message.prepared)
+    if message.kind in ('pre-prepare', 'new-view') and message.sender != message.view % me.n:
+        return False
+    if message.kind == 'new-view' and not proves_new_view(me, message):
+        return False
+    return message.value in me.values
+
+def proves_prepared(me, prepares):
+    same_value = all(prepare.value == prepares[0].value for prepare in prepares)
+    return same_value and is_quorum(me, prepares, 'prepare', prepares[0].view)
+
+def proves_new_view(me, message):
+    return (is_quorum(me, message.view_changes, 'view-change', message.view)
+            and message.value == safe_value(message.view_changes, message.value))
+
+def is_quorum(me, messages, kind, view):
+    senders = {message.sender for message in messages}
+    return len(senders) >= me.quorum and all(
+        message.kind == kind and message.view == view and is_valid(me, message)
+        for message in messages)
+
+def show(me):
+    prepared = (me.prepared[0].view, me.prepared[0].value) if me.prepared else None
+    return {'role': 'primary' if me.id == me.view % me.n else 'backup', 'view': me.view,
+            'phase': me.phase, 'prepared': prepared}

@@ -1,15 +1,22 @@
 about-raft = Raft
-    .summary = Die Knoten wählen einen Leader, der sein Log repliziert. Ein Eintrag aus seinem Term
-        ist bestätigt, wenn eine Mehrheit ihn hat. Hier entscheiden sich die Knoten für den ersten
-        Eintrag.
-    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
-        verschieden.
-    .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist die Eingabe eines Knotens.
-    .guarantee-3 = [termination:Terminierung]: Die Knoten entscheiden sich, wenn ein Leader sie
-        lange genug erreicht.
-    .assumption-1 = Weniger als die Hälfte der Knoten fällt aus, und keiner ist byzantinisch.
-    .assumption-2 = Nachrichten dürfen sich verspäten oder verloren gehen.
+    .summary = Die Knoten wählen einen Leader, der die Befehle von Clients in einem Log repliziert.
+        Ein Eintrag aus seinem Term ist bestätigt, wenn eine Mehrheit ihn hat. Außerdem entscheiden
+        sich alle Knoten für die Eingabe des Leaders, der den ersten Eintrag geschrieben hat.
+    .guarantee-1 = Election Safety: Ein Term hat höchstens einen Leader.
+    .guarantee-2 = Leader Completeness: Ein Leader hat alle Einträge, die in früheren Terms
+        bestätigt wurden.
+    .guarantee-3 = State Machine Safety: Keine zwei Knoten bestätigen verschiedene Einträge am
+        selben Index.
+    .guarantee-4 = [termination:Terminierung]: Ein Befehl wird bestätigt, wenn ein Leader ihn erhält
+        und lange genug eine Mehrheit erreicht.
+    .assumption-1 = Knoten dürfen ausfallen und neu starten, aber keiner ist byzantinisch. Term,
+        Stimme und Log liegen auf der Festplatte.
+    .assumption-2 = Nachrichten dürfen sich verspäten, verloren gehen oder doppelt ankommen.
 
-card-raft-holds = Raft
+card-raft-requests = Raft
+    .text = Fünf Knoten wählen einen Leader, und er repliziert drei Befehle. Wähle den Leader aus,
+        und lass ihn ausfallen.
+
+card-raft-holds = Raft: Ausfälle und verlorene Nachrichten
     .text = Fünf Knoten wählen einen Leader und replizieren sein Log. Zwei von ihnen können
         ausfallen, und Nachrichten gehen verloren.

@@ -1,13 +1,21 @@
 about-raft = Raft
-    .summary = The nodes elect a leader, which replicates its log. An entry of the leader’s term is
-        committed when a majority has it. Here the nodes decide the first entry.
-    .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [validity:Validity]: The decision is the input of some node.
-    .guarantee-3 = [termination:Termination]: The nodes decide if one leader reaches them for long
-        enough.
-    .assumption-1 = Fewer than half of the nodes crash, and none is Byzantine.
-    .assumption-2 = Messages may be late or lost.
+    .summary = The nodes elect a leader, which replicates the commands of clients in a log. An entry
+        of the leader’s term is committed when a majority has it. All nodes also decide the
+        input of the leader that wrote the first entry.
+    .guarantee-1 = Election Safety: A term has at most one leader.
+    .guarantee-2 = Leader Completeness: A leader has all entries that were committed in earlier
+        terms.
+    .guarantee-3 = State Machine Safety: No two nodes commit different entries at the same index.
+    .guarantee-4 = [termination:Termination]: A command is committed if a leader gets it and reaches
+        a majority for long enough.
+    .assumption-1 = Nodes may crash and restart, but none is Byzantine. Term, vote and log are on
+        disk.
+    .assumption-2 = Messages may be late, lost or duplicated.
 
-card-raft-holds = Raft
+card-raft-requests = Raft
+    .text = Five nodes elect a leader, and it replicates three commands. Select the leader and let
+        it crash.
+
+card-raft-holds = Raft: crashes and lost messages
     .text = Five nodes elect a leader and replicate its log. Two of them can crash, and messages get
         lost.

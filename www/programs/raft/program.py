@@ -1,110 +1,198 @@
-# Raft: Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014.
-# The servers elect a leader, which copies its log to the others. An entry of the leader's own term
-# is committed when most servers have it, and with it all entries before it. An entry of an older
-# term can still be replaced, even if most servers have it (figure 8 of the paper).
-# This copes with crashes of fewer than half of the servers, and with lost and slow messages.
-# Here a new leader adds its input, and all decide the first entry. They give up after LAST ms.
+# bivouac: n=3 f=1 faults=restart timing=async channels=lossy problem=log
+# Raft: Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2.
+# The servers elect a leader, which replicates the commands of clients in a log. This tolerates
+# crashes and restarts, and lost and late messages. It makes progress while a majority is up.
+# In the paper, me.term is currentTerm and me.committed is commitIndex. Indexes begin at 1.
 
-LAST = 3000
+import random
 
 def start(me):
-    me.term, me.voted, me.role = 0, None, 'follower'
-    me.log, me.committed = [], 0
-    me.heard = 0
-    draw_patience(me)
-    me.wake_in(20, 'timer')
+    me.disk = (0, None, ())
+    recover(me)
 
-def draw_patience(me):
-    # Chance decides how long a server waits for a leader. So two seldom want to lead at once.
-    me.patience = 100 + 20 * sum(factor for factor in (1, 2, 4) if me.toss() == me.values[0])
+def recover(me):
+    me.term, me.voted_for, log = me.disk
+    me.log, me.committed = list(log), 0
+    me.role, me.leader = 'follower', None
+    reset_election_timer(me)
+
+def persist(me):
+    me.disk = (me.term, me.voted_for, tuple(me.log))
+
+def term_at(me, index):
+    # An entry begins with its term and ends with its command.
+    return me.log[index - 1][0] if 0 < index <= len(me.log) else 0
 
 def wake(me, name):
-    if me.role == 'leader':
-        copy_log(me)
-    elif me.now - me.heard >= me.patience:
-        ask_for_votes(me)
-    if me.now < LAST:
-        me.wake_in(40 if me.role == 'leader' else 20, 'timer')
-
-def enter_term(me, term):
-    me.term, me.voted, me.role = term, None, 'follower'
-    me.round = term
-
-def last_entry(me):
-    return (me.log[-1][0] if me.log else 0, len(me.log))
-
-def ask_for_votes(me):
-    enter_term(me, me.term + 1)
-    me.role, me.votes, me.heard = 'candidate', set(), me.now
-    draw_patience(me)
-    me.broadcast(kind='ask', term=me.term, last=last_entry(me))
+    if name == 'election':
+        start_election(me)
+    else:
+        send_heartbeats(me)
 
 def receive(me, message):
     if message.term > me.term:
         enter_term(me, message.term)
-    if message.kind == 'ask':
-        vote(me, message)
-    elif message.kind == 'copy':
-        keep(me, message)
-    elif message.term == me.term and message.kind == 'vote' and me.role == 'candidate':
+    if message.kind == 'ClientRequest':
+        request(me, message.command)
+    elif message.kind == 'RequestVote':
+        handle_request_vote(me, message)
+    elif message.kind == 'AppendEntries':
+        handle_append_entries(me, message)
+    elif message.term == me.term:
+        if message.kind == 'RequestVoteResponse' and me.role == 'candidate':
+            handle_request_vote_response(me, message)
+        elif message.kind == 'AppendEntriesResponse' and me.role == 'leader':
+            handle_append_entries_response(me, message)
+
+def enter_term(me, term):
+    if me.role == 'leader':
+        me.cancel('heartbeat')
+        reset_election_timer(me)
+    me.term, me.voted_for = term, None
+    me.role, me.leader = 'follower', None
+    persist(me)
+
+# Leader election (section 5.2)
+
+def reset_election_timer(me):
+    # Timeouts are random, so two servers seldom become candidates at once.
+    me.cancel('election')
+    me.wake_in(random.uniform(150, 300), 'election')
+
+def start_election(me):
+    enter_term(me, me.term + 1)
+    me.role, me.votes = 'candidate', set()
+    reset_election_timer(me)
+    # The candidate gets this message at once, and votes for itself.
+    me.broadcast(kind='RequestVote', term=me.term,
+                 last_log_index=len(me.log), last_log_term=term_at(me, len(me.log)))
+
+def handle_request_vote(me, message):
+    # The election restriction (section 5.4.1): the candidate's log is at least as up to date.
+    own = (term_at(me, len(me.log)), len(me.log))
+    up_to_date = (message.last_log_term, message.last_log_index) >= own
+    granted = message.term == me.term and me.voted_for in (None, message.sender) and up_to_date
+    if granted:
+        me.voted_for = message.sender
+        persist(me)
+        reset_election_timer(me)
+    me.send(message.sender, kind='RequestVoteResponse', term=me.term, vote_granted=granted)
+
+def handle_request_vote_response(me, message):
+    if message.vote_granted:
         me.votes.add(message.sender)
-        if len(me.votes) > me.n / 2:
-            lead(me)
-    elif message.term == me.term and message.kind == 'kept' and me.role == 'leader':
-        count(me, message)
+    if len(me.votes) > me.n // 2:
+        become_leader(me)
 
-def vote(me, message):
-    # A server votes once in a term, and only for a candidate whose log is at least as up to date:
-    # its last entry has a later term, or the same term and at least the same index.
-    free = message.term == me.term and me.voted in (None, message.sender)
-    if free and message.last >= last_entry(me):
-        me.voted, me.heard = message.sender, me.now
-        me.send(message.sender, kind='vote', term=me.term)
-
-def lead(me):
+def become_leader(me):
     me.role = 'leader'
-    me.next = [len(me.log)] * me.n
-    me.kept = [0] * me.n
-    me.log.append((me.term, me.input))
-    me.kept[me.id] = len(me.log)
-    commit_majority(me)
-    copy_log(me)
+    me.next_index = [len(me.log) + 1] * me.n
+    me.match_index = [0] * me.n
+    me.cancel('election')
+    # A leader begins with an entry without a command (section 8). Here it also has the leader's
+    # input. All decide the input in the first entry, so the log solves consensus, too.
+    append_entry(me, (me.term, me.input, None))
+    send_heartbeats(me)
 
-def copy_log(me):
-    for other in me.neighbours:
-        place = me.next[other]
-        before = me.log[place - 1][0] if place else 0
-        me.send(other, me.log[-1][1], kind='copy', term=me.term, place=place, before=before,
-                entries=me.log[place:], committed=me.committed)
+# Log replication (section 5.3)
 
-def keep(me, message):
-    # New entries fit if both logs have the same entry before them.
-    place, entries, length = message.place, message.entries, -1
+def request(me, command):
+    # A client repeats a command until it is committed. The log gets it only once.
+    if me.role == 'leader' and command not in [entry[-1] for entry in me.log]:
+        append_entry(me, (me.term, command))
+        for server in me.neighbours:
+            send_append_entries(me, server)
+    elif me.leader is not None:
+        me.send(me.leader, kind='ClientRequest', term=me.term, command=command)
+
+def append_entry(me, entry):
+    me.log.append(entry)
+    persist(me)
+    me.match_index[me.id] = len(me.log)
+    advance_commit_index(me)
+
+def send_heartbeats(me):
+    for server in me.neighbours:
+        send_append_entries(me, server)
+    me.wake_in(75, 'heartbeat')
+
+def send_append_entries(me, server):
+    # A message has at most one entry.
+    index = me.next_index[server] - 1
+    me.send(server, kind='AppendEntries', term=me.term, prev_log_index=index,
+            prev_log_term=term_at(me, index), entries=me.log[index:index + 1],
+            leader_commit=me.committed)
+
+def handle_append_entries(me, message):
+    index = message.prev_log_index
+    success = message.term == me.term and term_at(me, index) == message.prev_log_term
     if message.term == me.term:
-        me.role, me.heard = 'follower', me.now
-        if place == 0 or len(me.log) >= place and me.log[place - 1][0] == message.before:
-            length = place + len(entries)
-            if me.log[place:length] != entries:
-                me.log = me.log[:place] + entries
-            commit(me, min(message.committed, length))
-    me.send(message.sender, kind='kept', term=me.term, length=length)
+        me.role, me.leader = 'follower', message.sender
+        reset_election_timer(me)
+    if success:
+        for entry in message.entries:
+            index += 1
+            # Only a conflict deletes entries. A late message must not shorten the log.
+            if term_at(me, index) != entry[0]:
+                me.log = me.log[:index - 1] + [entry]
+                persist(me)
+        commit(me, min(message.leader_commit, index))
+    me.send(message.sender, kind='AppendEntriesResponse', term=me.term, success=success,
+            match_index=index if success else 0)
 
-def count(me, message):
-    other = message.sender
-    if message.length < 0:
+def handle_append_entries_response(me, message):
+    server = message.sender
+    if not message.success:
         # The logs differ further back.
-        me.next[other] = max(me.next[other] - 1, 0)
-        return
-    me.kept[other] = me.next[other] = max(me.kept[other], message.length)
-    commit_majority(me)
+        me.next_index[server] = max(me.next_index[server] - 1, me.match_index[server] + 1)
+        send_append_entries(me, server)
+    elif message.match_index > me.match_index[server]:
+        me.match_index[server] = message.match_index
+        me.next_index[server] = message.match_index + 1
+        advance_commit_index(me)
+        if message.match_index < len(me.log):
+            send_append_entries(me, server)
 
-def commit_majority(me):
-    # Most servers have so many entries. Those of earlier terms count only with one of this term.
-    length = sorted(me.kept)[(me.n - 1) // 2]
-    if length and me.log[length - 1][0] == me.term:
-        commit(me, length)
+def advance_commit_index(me):
+    # An entry of the leader's own term is committed when a majority has it, and with it all entries
+    # before it. One of an older term can still be replaced, even if a majority has it (figure 8).
+    index = sorted(me.match_index)[(me.n - 1) // 2]
+    if term_at(me, index) == me.term:
+        commit(me, index)
 
-def commit(me, length):
-    if length > me.committed == 0:
+def commit(me, index):
+    if index > me.committed:
+        me.committed = index
         me.decide(me.log[0][1])
-    me.committed = max(me.committed, length)
+
+def show(me):
+    state = {'role': me.role, 'term': me.term, 'voted_for': me.voted_for,
+             'log': me.log, 'committed': me.committed}
+    if me.role == 'leader':
+        state.update(next_index=me.next_index, match_index=me.match_index)
+    return state
+
+# The properties of figure 3. The checker itself tests State Machine Safety, as log agreement.
+
+def invariant_election_safety(nodes):
+    # A term has at most one leader.
+    terms = [node.term for node in nodes if node.role == 'leader']
+    return len(terms) == len(set(terms))
+
+def invariant_leader_append_only(nodes):
+    # A leader still has each entry that it has sent in its term.
+    return all(node.log[-1] in leader.log
+               for leader in nodes if leader.role == 'leader'
+               for node in nodes if node.log and node.log[-1][0] == leader.term)
+
+def invariant_log_matching(nodes):
+    # If two logs have the same term at an index, they are identical up to it.
+    return all(a.log[:i + 1] == b.log[:i + 1]
+               for a in nodes for b in nodes if a.id < b.id and a.log != b.log
+               for i in range(min(len(a.log), len(b.log))) if a.log[i][0] == b.log[i][0])
+
+def invariant_leader_completeness(nodes):
+    # A leader has all entries that were committed up to its term.
+    return all(leader.log[:node.committed] == node.log[:node.committed]
+               for leader in nodes if leader.role == 'leader'
+               for node in nodes if node.term <= leader.term)

@@ -1,26 +1,26 @@
-# Random agreement in rounds, from the exercise of a course on peer-to-peer networks. The idea is
-# Ben-Or's, 1983: whoever sees no clear majority tosses a coin. It copes with f liars if n > 5f.
+# bivouac: n=6 f=1 faults=byzantine timing=sync problem=consensus
+# Randomized consensus in synchronous rounds. The idea is Ben-Or's, 1983: a node that sees no clear
+# majority tosses a coin. It tolerates f Byzantine nodes if n > 5f.
 
 def start(me):
-    me.done = False
-    me.votes = []
+    me.votes = {}
     me.broadcast(me.value)
 
 def receive(me, message):
-    me.votes.append(message.value)
+    # Each sender has one vote in each round.
+    me.votes[message.sender] = message.value
 
 def end_round(me, round):
-    best = max(me.values, key=me.votes.count)
-    count = me.votes.count(best)
-    many = 2 * count > me.n + me.f
-    me.votes = []
+    votes = list(me.votes.values())
+    me.votes = {}
+    best = max(me.values, key=votes.count)
+    many = 2 * votes.count(best) > me.n + me.f
     if round % 2 == 1:
-        # Propose the value that most peers have, or none.
+        # Propose the value that most nodes have, or none.
         me.broadcast(best if many else None)
-        return
-    # Take a value that more than f peers proposed. Otherwise toss a coin.
-    me.value = best if count > me.f else me.toss()
-    if many and not me.done:
-        me.done = True
-        me.decide(me.value)
-    me.broadcast(me.value)
+    else:
+        # Adopt what an honest node has proposed, or toss a coin.
+        me.value = best if votes.count(best) > me.f else me.toss()
+        if many:
+            me.decide(me.value)
+        me.broadcast(me.value)

@@ -1,7 +1,8 @@
+# bivouac: n=4 f=2 faults=byzantine timing=sync signatures=on problem=broadcast
 # Signed messages, SM(m): Lamport, Shostak, Pease, "The Byzantine Generals Problem", 1982.
-# Peer 0 gives an order. All honest peers follow the same one, and that of peer 0 if it is honest.
-# This works with any number of peers if at most m = f of them lie: nobody can change a signed
-# order without being noticed.
+# Node 0 gives an order. All honest nodes follow the same one, and that of node 0 if it is honest.
+# This tolerates m = f Byzantine nodes among any number of nodes: nobody can change a signed order
+# without being noticed. The set V of the paper is me.orders.
 
 def start(me):
     me.orders = []
@@ -10,17 +11,18 @@ def start(me):
         me.broadcast(me.sign(me.input))
 
 def receive(me, message):
-    # An order counts if peer 0 has signed it. Each different one is passed on once.
-    if message.signers[:1] != [0] or message.value in me.orders:
+    # An order counts if node 0 has signed it. Each different one is passed on once.
+    if message.signers[:1] != [0] or message.value not in me.values or message.value in me.orders:
         return
     me.orders.append(message.value)
-    # With m + 1 signatures, an honest peer has signed it, too, and has told all others.
-    if len(message.signers) <= me.f:
+    # Of m + 1 different signers one is honest, and has told all others.
+    if len(set(message.signers)) <= me.f:
         signed = me.sign(message)
         for other in me.neighbours:
             if other not in signed.signers:
                 me.send(other, signed)
 
 def end_round(me, round):
-    # No more messages can come. If two orders arrived, or none, peer 0 is faulty.
-    me.decide(me.orders[0] if len(me.orders) == 1 else me.values[0])
+    # No more messages can come in time. If two orders arrived, or none, node 0 is faulty.
+    if round == 1:
+        me.decide(me.orders[0] if len(me.orders) == 1 else me.values[0])

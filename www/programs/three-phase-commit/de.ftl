@@ -1,0 +1,16 @@
+about-three-phase-commit = Drei-Phasen-Commit
+    .summary = Jeder Knoten sendet seine Stimme an den Koordinator, Knoten 0: A für Commit, B für
+        Abbruch. Vor dem Commit sendet der Koordinator „precommit“ an alle. Fällt er aus, sammelt
+        der nächste Knoten die Zustände der anderen und beendet seine Arbeit.
+    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
+        verschieden.
+    .guarantee-2 = [validity:Gültigkeit]: Es gibt nur dann ein Commit, wenn alle dafür gestimmt
+        haben.
+    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich, auch wenn
+        Koordinatoren ausfallen.
+    .assumption-1 = Knoten dürfen ausfallen, aber keiner ist byzantinisch.
+    .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.
+
+card-three-phase-commit-new-coordinator = Drei-Phasen-Commit blockiert nicht
+    .text = Knoten 0 koordiniert und fällt aus, während er „precommit“ sendet. Knoten 1 übernimmt,
+        und die anderen entscheiden sich für das Commit.
