@@ -345,10 +345,11 @@ impl Machine {
         self.budget.free(self.counted);
     }
 
-    /// A record with all fields of the node that can be copied.
-    pub fn snapshot(&mut self) -> Data {
+    /// A record with the wanted fields of the node, as far as they can be copied.
+    pub fn snapshot(&mut self, is_wanted: impl Fn(&str) -> bool) -> Data {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return Data::None };
-        let names: Vec<String> = fields.iter().map(|(name, _)| name.to_string()).collect();
+        let names = fields.iter().map(|(name, _)| &**name).filter(|name| is_wanted(name));
+        let names: Vec<String> = names.map(Into::into).collect();
         let field = |name: String| self.field(&name).map(|data| (name, data));
         Data::Record("node", names.into_iter().filter_map(field).collect())
     }

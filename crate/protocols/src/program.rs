@@ -11,6 +11,7 @@ mod node;
 mod params;
 mod payment_votes;
 mod properties;
+mod reachable;
 mod ring;
 mod run;
 mod search;
@@ -156,7 +157,14 @@ impl Protocol for InPython {
     fn normalize(&self, reader: &mut ParamReader) {
         match self.title.and_then(|_| reader.text(params::KEY)) {
             Some(text) if text == self.text => reader.remove(params::KEY),
-            Some(_) => reader.change_algorithm(OWN_PROGRAM.name()),
+            Some(_) => {
+                // A run with a fault model has a deadline in place of a default time limit.
+                let has_deadline = reader.has("faults") && !reader.has("timeout");
+                reader.change_algorithm(OWN_PROGRAM.name());
+                if has_deadline {
+                    reader.remove("timeout");
+                }
+            }
             None => {}
         }
     }

@@ -1,5 +1,7 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
+use super::properties::{EVENTUALLY, INVARIANT};
+use super::reachable::words_reached;
 use crate::neighbours::ROUNDS_OF_VOTES;
 use crate::protocol::{Config, Participants};
 use bivouac_interpreter::{Arguments, Data, Handler, Program};
@@ -10,7 +12,7 @@ use bivouac_scenario::params::groups::{ANY_GRAPH, SHARES};
 use bivouac_scenario::params::{NODES_OR_NONE, Param, SOME_TICKS, choice, param};
 use bivouac_scenario::{Allowed, InputError, ParamReader, ParamType, Topology, choice};
 use bivouac_sim::{NodeId, Round};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The key of the program's text.
@@ -33,6 +35,8 @@ pub struct ProgramConfig {
     pub text: String,
     /// What was read from it.
     pub(super) program: Arc<Program>,
+    /// Its properties read only fields with these names. `None` if they may read any.
+    pub(super) property_words: Option<Arc<BTreeSet<String>>>,
     /// How many faulty nodes the program is told to tolerate.
     pub f: u32,
     /// The most rounds whose end nodes are told.
@@ -222,6 +226,7 @@ pub(super) fn basic(
     ProgramConfig {
         program,
         watched: None,
+        property_words: words_reached(&text, [INVARIANT, EVENTUALLY]).map(Arc::new),
         text,
         f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
         rounds: reader.int(rounds_key) as Round,

@@ -3,7 +3,7 @@
 //! A run ends at its first violation. So a node counts as correct until it fails: the run so far is
 //! also the beginning of one in which it never does.
 
-use super::params::KEY;
+use super::params::{KEY, ProgramConfig};
 use super::run::Shared;
 use super::{COMMIT, SENDER};
 use crate::protocol::report::RunFault;
@@ -20,8 +20,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-const INVARIANT: &str = "invariant_";
-const EVENTUALLY: &str = "eventually_";
+pub(super) const INVARIANT: &str = "invariant_";
+pub(super) const EVENTUALLY: &str = "eventually_";
 /// How many rounds a run goes on after termination.
 const GRACE_ROUNDS: Round = 2;
 /// The commands of the client of a replicated log.
@@ -33,16 +33,16 @@ pub(super) fn has_own(program: &Program) -> bool {
 }
 
 /// What properties read of a node, as it was after its last handler.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct NodeState {
     /// `me.log[:me.committed]`.
     committed: Vec<Data>,
-    /// All fields of `me`, if the program has properties of its own.
+    /// The fields of `me` that the program's own properties can read, if it has any.
     fields: Option<Data>,
 }
 
 impl NodeState {
-    pub(super) fn of(machine: &mut Machine, with_fields: bool) -> Self {
+    pub(super) fn of(machine: &mut Machine, with_fields: bool, config: &ProgramConfig) -> Self {
         let mut committed = Vec::new();
         if let Some(Data::Int(count @ 1..)) = machine.field("committed")
             && let Some(Data::List(log) | Data::Tuple(log)) = machine.field("log")
@@ -50,7 +50,9 @@ impl NodeState {
             committed = log;
             committed.truncate(usize::try_from(count).unwrap_or(usize::MAX));
         }
-        Self { committed, fields: with_fields.then(|| machine.snapshot()) }
+        let is_read =
+            |name: &str| config.property_words.as_ref().is_none_or(|it| it.contains(name));
+        Self { committed, fields: with_fields.then(|| machine.snapshot(is_read)) }
     }
 }
 
@@ -216,6 +218,9 @@ impl Properties {
             if !engine.faults().crashed(node) {
                 self.check_log(engine.now(), node)?;
             }
+        }
+        if !std::mem::take(&mut self.shared.borrow_mut().has_changed) {
+            return Ok(());
         }
         self.check_own(engine, INVARIANT, PropertyKind::Invariant, self.honest(engine))
     }

@@ -43,6 +43,8 @@ pub(super) struct Shared {
     pub(super) model: Option<Arc<Model>>,
     /// What properties read of each node; empty without a model.
     pub(super) states: Vec<NodeState>,
+    /// Whether one of them has changed since the invariants were checked.
+    pub(super) has_changed: bool,
     /// The program before its first handler, if it has properties of its own.
     pub(super) pristine: Option<Machine>,
 }
@@ -65,6 +67,7 @@ impl Shared {
             values,
             model: None,
             states: Vec::new(),
+            has_changed: false,
             pristine: None,
         }))
     }
@@ -83,7 +86,11 @@ impl Shared {
     /// Copies what properties read of a node.
     pub(super) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
         if let Some(state) = self.states.get_mut(node as usize) {
-            *state = NodeState::of(machine, self.pristine.is_some());
+            let old = std::mem::replace(
+                state,
+                NodeState::of(machine, self.pristine.is_some(), &self.config),
+            );
+            self.has_changed |= old != *state;
         }
     }
 
