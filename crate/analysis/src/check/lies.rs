@@ -17,6 +17,8 @@ use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Tick, Value};
 
 /// How many messages of a run are remembered.
 const SEEN_MAX: usize = 32;
+/// The fields of its own message that a liar does not change when it sends it inside another one.
+const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
 
 /// How likely each kind of lie is in one run.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +29,8 @@ struct Strengths {
     late: u64,
     silence: u64,
     replay: u64,
+    /// That a message has the contents of an earlier one of its kind, but its own numbers.
+    stale: u64,
 }
 
 impl Strengths {
@@ -42,6 +46,7 @@ impl Strengths {
                 late: random.one_of(&[0, 0, 20, 60]),
                 silence: random.one_of(&[0, 0, 0, 20, 60]),
                 replay: random.one_of(&[0, 0, 0, 20]),
+                stale: 0,
             },
         }
     }
@@ -60,6 +65,9 @@ pub(super) struct Liars {
     /// Whether this differs from round to round.
     splits_by_round: bool,
     strengths: Strengths,
+    /// The value that they claim wherever they can, also in messages inside messages. Independent
+    /// lies seldom fit together so well that a certificate seems to prove something false.
+    claimed: Option<Data>,
     /// The values of the scenario.
     values: Vec<Data>,
     /// Whether a message may have none of them.
@@ -72,7 +80,9 @@ pub(super) struct Liars {
 impl Liars {
     pub(super) fn new(checker: &Checker, case: &Case) -> Self {
         let (base, mut random) = (&checker.base, Random::new(case.seed, &[]));
-        let has_twins = checker.is_program() && random.chance(60);
+        let mut choice = Random::new(case.seed, &[0]);
+        let is_coherent = checker.is_program() && choice.chance(20);
+        let has_twins = checker.is_program() && random.chance(60) && !is_coherent;
         let twin = |&node: &NodeId| {
             let other = 1 + random.below(u64::from(base.values) - 1);
             let input = (u64::from(case.inputs[node as usize].0) + other) % u64::from(base.values);
@@ -89,7 +99,10 @@ impl Liars {
             strengths = Strengths::default();
         } else if capabilities.payments {
             strengths.value = 0;
+        } else if is_coherent {
+            strengths = Strengths { stale: choice.one_of(&[0, 100]), ..Strengths::default() };
         }
+        let values: Vec<Data> = (0..base.values).map(|index| table.data(Value(index))).collect();
         Self {
             seed: case.seed,
             nodes: case.byzantine.clone(),
@@ -98,7 +111,8 @@ impl Liars {
             splits: has_twins && random.chance(50),
             splits_by_round: random.chance(50),
             strengths,
-            values: (0..base.values).map(|index| table.data(Value(index))).collect(),
+            claimed: is_coherent.then(|| choice.one_of(&values)),
+            values,
             proposals: capabilities.proposals,
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
             seen: Vec::new(),
@@ -238,6 +252,20 @@ impl Liars {
     /// Perhaps changes the value, and perhaps some fields.
     fn distort(&mut self, mut content: Content) -> Content {
         let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
+        if self.random.chance(self.strengths.stale)
+            && let Some(earlier) = self.alike(&content)
+        {
+            let pairs = content.fields.iter_mut().zip(earlier.fields);
+            pairs
+                .filter(|(field, _)| !matches!(field.1, Data::Int(_)))
+                .for_each(|(it, old)| *it = old);
+        }
+        if let Some(claimed) = &self.claimed {
+            let fields = content.fields.iter_mut().map(|(_, data)| data);
+            for data in fields.chain(can_sign.then_some(&mut content.value)) {
+                self.claim(claimed, data);
+            }
+        }
         if can_sign && self.random.chance(self.strengths.value) {
             if content.value == Data::None {
                 content.value = self.alike(&content).map_or(Data::None, |other| other.value);
@@ -266,6 +294,19 @@ impl Liars {
         content
     }
 
+    /// Puts a value in place of all others that no honest node has signed.
+    fn claim(&self, value: &Data, data: &mut Data) {
+        match data {
+            _ if self.values.contains(data) => data.clone_from(value),
+            Data::Record(_, fields) if self.is_own(fields) => {
+                let open = fields.iter_mut().filter(|(name, _)| !FIXED.contains(&name.as_str()));
+                open.for_each(|(_, data)| self.claim(value, data));
+            }
+            Data::Record(..) => {}
+            _ => data.parts_mut().into_iter().for_each(|part| self.claim(value, part)),
+        }
+    }
+
     /// Makes it a nearby value of the same type.
     fn change(&mut self, data: &mut Data) {
         let is_value = self.values.contains(data);
@@ -287,7 +328,7 @@ impl Liars {
             }
             Data::Record(_, fields) if self.is_own(fields) => {
                 for (name, data) in fields {
-                    let is_fixed = ["sender", "signers", "round", "phase"].contains(&name.as_str());
+                    let is_fixed = FIXED.contains(&name.as_str());
                     if name == "value" || (!is_fixed && self.random.chance(25)) {
                         self.change(data);
                     }
