@@ -89,7 +89,9 @@ fn the_votes_after_gossip_share_one_budget() {
 #[test]
 fn the_programs_of_the_library_run_with_fifty_peers() {
     for name in bivouac::describe().library.keys() {
-        assert_eq!(printed(&format!("alg={name}&n=50&t=3&adv=crash")), Ok(Vec::new()), "{name}");
+        // EIG sends about n^(f + 2) messages.
+        let t = if *name == "eig" { 0 } else { 3 };
+        assert_eq!(printed(&format!("alg={name}&n=50&t={t}&adv=crash")), Ok(Vec::new()), "{name}");
     }
 }
 
@@ -104,11 +106,11 @@ def start(me):
     begin(me)
     if me.id == 0:
         me.term, me.log, me.committed = 4, [(1, 'a'), (2, 'a'), (4, 'a')], 1
-        for me.kept in [3, 2, 2, 1, 1], [3, 3, 3, 1, 1]:
-            commit_majority(me)
+        for me.match_index in [3, 2, 2, 1, 1], [3, 3, 3, 1, 1]:
+            advance_commit_index(me)
             print(me.committed)
 ";
-    assert_eq!(printed(&scenario(&(raft + start), "n=5")).expect("no error"), ["1", "3"]);
+    assert_eq!(printed(&scenario(&(raft + start), "n=5&timeout=1")).expect("no error"), ["1", "3"]);
 }
 
 #[test]

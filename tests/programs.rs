@@ -8,7 +8,7 @@ mod program;
 
 use bivouac::properties::{Agreement, Termination, Validity};
 use bivouac::search::{Goal, Search};
-use bivouac::{NO_PROPOSAL, Pair, Report, Run, Scenario, Source, describe, preview};
+use bivouac::{Pair, Report, Run, Scenario, Source, describe, preview};
 use program::{path, read, scenario};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -286,24 +286,42 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
 /// another one. Here the first leader keeps one follower, and has another value than all others.
 #[test]
 fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
-    let program = read("www/programs/raft/program.py");
     for seed in 1..=long::cases(100) {
-        let settings = format!("n=5&adv=crash&inputs=a.a.a.a.a&seed={seed}");
-        let run = Run::begin(&scenario(&program, &settings)).expect("a scenario").finish();
-        // Only a leader sends values. The partition begins when it sends the first one.
-        let messages = run.trace().messages();
-        let first = messages.value.iter().position(|&value| value != NO_PROPOSAL.0);
+        let text = format!("alg=raft&n=5&inputs=a.a.a.a.a&seed={seed}");
+        let run = Run::begin(&text).expect("a scenario").finish();
+        // The partition begins when the leader sends its first entry.
+        let (messages, fields) = (run.trace().messages(), run.report().output.unwrap().fields);
+        let first = fields.iter().position(|fields| fields.contains("prev_log_index"));
         let first = first.expect("a leader");
         let (leader, follower) = (messages.from[first], messages.to[first]);
         let most: Vec<u32> = (0..5).filter(|&id| id != leader && id != follower).collect();
         let cuts = format!("{}-partition-{leader}-{follower}", messages.queued.at(first));
         let inputs = [0, 1, 2, 3, 4].map(|id| if id == leader { "b" } else { "a" }).join(".");
-        let settings = format!("n=5&adv=crash&inputs={inputs}&seed={seed}&do={cuts}");
-        let decisions = report(&scenario(&program, &settings)).decisions;
+        let settings = format!("alg=raft&n=5&inputs={inputs}&seed={seed}&do={cuts}");
+        let decisions = report(&settings).decisions;
         for id in 0..5 {
             let wanted = most.contains(&id).then_some("a");
             assert_eq!(decisions[id as usize].as_deref(), wanted, "node {id} in {settings}");
         }
+    }
+}
+
+/// Lamport: a proposer gets its own value chosen, unless a majority has accepted another one.
+#[test]
+fn in_paxos_the_scenario_chooses_who_proposes_what() {
+    let chosen = |requests| report(&format!("alg=paxos&n=5&do={requests}")).decisions;
+    assert_eq!(chosen("1-request-3('x')"), vec![Some("'x'".into()); 5]);
+    assert_eq!(chosen("1-request-1('x').2-request-3('y')"), vec![Some("'y'".into()); 5]);
+    assert_eq!(chosen("1-request-1('x').30000-request-3('y')"), vec![Some("'x'".into()); 5]);
+}
+
+/// The timers of Raft never stop, also after gossip.
+#[test]
+fn raft_without_a_majority_ends_at_its_time_limit() {
+    for text in ["alg=raft&n=5&t=3&adv=silent", "alg=gossip&n=5&t=3&then=raft&then_adv=silent"] {
+        let report = report(text);
+        assert_eq!(report.fault(), None, "{text}");
+        assert_eq!(report.verdict.unwrap().termination, Termination::Capped, "{text}");
     }
 }
 
@@ -312,7 +330,7 @@ fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_com
 fn pbft_replaces_a_faulty_primary() {
     for (n, bad) in [(4, "0"), (7, "0.1")] {
         for seed in 1..=long::cases(300) {
-            let settings = format!("alg=pbft&n={n}&bad={bad}&adv=equivocate&promise=sender");
+            let settings = format!("alg=pbft&n={n}&bad={bad}&adv=equivocate");
             let settings = with_faults(&settings, seed);
             let Report { verdict, output, .. } = report(&settings);
             let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
@@ -349,7 +367,8 @@ fn in_a_ring_of_six_every_program_for_three_breaks_a_guarantee() {
         let program = read(&format!("www/programs/{file}/program.py"));
         for promise in ["unanimous", "sender"] {
             let settings = "n=6&t=0&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b&rounds=50";
-            let text = scenario(&program, &format!("{settings}&promise={promise}"));
+            let text =
+                scenario(&program, &format!("{settings}&timeout=60000000&promise={promise}"));
             let output = report(&text).output.expect("a program");
             assert_eq!(output.fault, None, "{file}");
             let kept = |pair: &&Pair| {

@@ -139,11 +139,11 @@ test('a file of answers replaces no answer and brings no marks, and other JSON i
 test('an algorithm of the library keeps its name until an edited program runs', async () => {
   const [tab, raft] = [tabWith(createStorage()), 'v=1&alg=raft&n=5&t=2&title=Raft'];
   const page = await visit(tab, raft);
-  assert.match(page.text(), /^# Raft/);
+  assert.match(page.text(), /^# Raft/m);
   await page.runProgram();
   assert.equal(page.state().scenario, raft);
   page.typeProgram(ONE);
-  assert.match((await visit(tab, 'v=1&alg=paxos&n=5')).text(), /^# Paxos/);
+  assert.match((await visit(tab, 'v=1&alg=paxos&n=5')).text(), /^# Paxos/m);
   assert.equal((await visit(tab, raft)).text(), ONE);
   await page.runProgram();
   assert.match(page.state().scenario, /^v=1&alg=program&n=5&t=2&adv=crash&py=def[^&]*$/);

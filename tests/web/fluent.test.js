@@ -169,10 +169,10 @@ test('a missing argument and an unknown id fail the test in which they occur', (
 
 test('what a translation lacks or has broken is shown in English', async (context) => {
   context.after(() => setLanguage('en'));
-  await setLanguage('fr', async () => 'gallery-title = {\ncard-raft-holds = Le\n  radeau\n');
+  await setLanguage('fr', async () => 'gallery-title = {\ncard-raft-requests = Le\n  radeau\n');
   assert.equal(scenarioTitle('Raft'), 'Le radeau');
   assert.equal(scenarioTitle('My own title'), 'My own title');
-  assert.match(t('card-raft-holds.text'), /^Five nodes/);
+  assert.match(t('card-raft-requests.text'), /^Five nodes/);
   assert.equal(t('gallery-title'), 'Scenarios');
   assert.equal(t('glossary-title'), 'Glossary');
 });

@@ -173,7 +173,7 @@ test('the heading of Ben-Or’s algorithm never goes back in time', () => {
 });
 
 test('the last sentence follows the defaults of an algorithm of the library', () => {
-  const { buffer, report } = compute('v=1&alg=pbft&n=4&inputs=a.b.a.b');
+  const { buffer, report } = compute('v=1&alg=reliable-broadcast&n=4&inputs=a.b.a.b');
   const trace = decode(buffer);
   assert.match(
     plainText(endingOf({ trace, index: indexTrace(trace), report })),

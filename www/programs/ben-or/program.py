@@ -5,6 +5,7 @@
 
 def start(me):
     me.heard = {}
+    me.decided = False
     send(me, 'report', me.value)
 
 def send(me, kind, value):
@@ -26,7 +27,8 @@ def finish_step(me, votes):
     else:
         # Adopt what an honest node has proposed, or toss a coin.
         me.value = best if votes.count(best) > me.f else me.toss()
-        if many:
+        if many and not me.decided:
+            me.decided = True
             me.decide(me.value)
         me.round += 1
         send(me, 'report', me.value)

@@ -1,4 +1,4 @@
-# bivouac: n=5 f=2 faults=crash timing=sync problem=consensus
+# bivouac: n=4 f=2 faults=crash timing=sync problem=consensus
 # FloodSet: Lynch, "Distributed Algorithms", 1996, section 6.2.
 # It tolerates f crashes in a synchronous network, with any number of nodes.
 # The set W of the book is me.known. A node sends it as one message for each value.

@@ -1,4 +1,4 @@
-# bivouac: n=4 f=2 faults=crash timing=sync problem=consensus
+# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus
 # Majority of neighbours. In each round a node sends its value to its neighbours, and takes the most
 # common one that it has received. After the last round it decides. In a complete graph, one round
 # without a crash is enough. In other graphs, or with a Byzantine node, no number of rounds is.

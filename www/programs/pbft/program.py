@@ -9,7 +9,8 @@ def start(me):
     me.quorum = (me.n + me.f) // 2 + 1
     me.view, me.phase = 0, 'pre-prepare'
     me.messages = {}
-    me.prepared = []
+    me.accepted, me.prepared = None, []
+    me.decided = False
     start_timer(me)
     if me.id == 0:
         me.broadcast(me.input, kind='pre-prepare', view=0)
@@ -19,8 +20,8 @@ def receive(me, message):
         # Only the first message of each kind, view and sender counts.
         by_sender = me.messages.setdefault((message.kind, message.view), {})
         by_sender.setdefault(message.sender, message)
-        if message.kind == 'commit' and certificate(me, 'commit', message.view):
-            me.decide(certificate(me, 'commit', message.view)[0].value)
+        if message.kind == 'commit':
+            decide_if_committed(me, message.view)
         follow_view_change(me)
         run_normal_case(me)
 
@@ -41,14 +42,23 @@ def certificate(me, kind, view):
 def run_normal_case(me):
     if me.phase == 'pre-prepare':
         # After a view change, the new-view message is the pre-prepare.
-        for proposal in received(me, 'new-view' if me.view > 0 else 'pre-prepare', me.view):
+        proposals = received(me, 'new-view' if me.view > 0 else 'pre-prepare', me.view)
+        if proposals:
+            me.accepted = (me.view, proposals[0].value)
             me.phase = 'prepare'
-            me.broadcast(proposal.value, kind='prepare', view=me.view)
+            me.broadcast(proposals[0].value, kind='prepare', view=me.view)
     if me.phase == 'prepare' and certificate(me, 'prepare', me.view):
         # No other value can be prepared in this view.
         me.prepared = certificate(me, 'prepare', me.view)
         me.phase = 'commit'
         me.broadcast(me.prepared[0].value, kind='commit', view=me.view)
+
+def decide_if_committed(me, view):
+    # So many replicas are prepared that every later view keeps this value.
+    commits = certificate(me, 'commit', view)
+    if commits and not me.decided:
+        me.decided = True
+        me.decide(commits[0].value)
 
 # View changes (sections 4.4 and 4.5.2). A replica that has decided goes on: others may need it.
 
@@ -109,4 +119,20 @@ def is_quorum(me, messages, kind, view):
 def show(me):
     prepared = (me.prepared[0].view, me.prepared[0].value) if me.prepared else None
     return {'role': 'primary' if me.id == me.view % me.n else 'backup', 'view': me.view,
-            'phase': me.phase, 'prepared': prepared}
+            'phase': me.phase, 'accepted': me.accepted, 'prepared': prepared}
+
+def invariant_committed_value_stays(nodes):
+    # A value is committed when each quorum has an honest replica that is prepared for it in one
+    # view. Then no honest replica accepts another value in a later view.
+    prepared = [(node.prepared[0].view, node.prepared[0].value) for node in nodes if node.prepared]
+    return all(node.accepted[0] <= view or node.accepted[1] == value
+               for view, value in set(prepared)
+               for node in nodes
+               if node.accepted and prepared.count((view, value)) > node.n - node.quorum)
+
+def invariant_honest_primary_is_followed(nodes):
+    # In the view of an honest primary, no honest replica accepts another value than the primary.
+    return all(node.accepted == primary.accepted
+               for primary in nodes if primary.accepted
+               if primary.id == primary.accepted[0] % primary.n
+               for node in nodes if node.accepted and node.accepted[0] == primary.accepted[0])

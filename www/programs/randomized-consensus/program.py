@@ -4,6 +4,7 @@
 
 def start(me):
     me.votes = {}
+    me.decided = False
     me.broadcast(me.value)
 
 def receive(me, message):
@@ -21,6 +22,7 @@ def end_round(me, round):
     else:
         # Adopt what an honest node has proposed, or toss a coin.
         me.value = best if votes.count(best) > me.f else me.toss()
-        if many:
+        if many and not me.decided:
+            me.decided = True
             me.decide(me.value)
         me.broadcast(me.value)

@@ -4,6 +4,9 @@
 # abort. No node commits while another one is uncertain. So if the coordinator crashes, the next
 # node can finish its work. This tolerates any number of crashes, but not lost messages.
 
+UNDECIDED = ('uncertain', 'committable')
+STATE_AFTER = {'precommit': 'committable', 'commit': 'committed', 'abort': 'aborted'}
+
 def start(me):
     me.state = 'uncertain'
     me.reports = {}
@@ -14,11 +17,10 @@ def receive(me, message):
         me.reports[message.sender] = message.value
     elif message.kind == 'state':
         me.reports[message.sender] = message.state
-    elif message.kind in ('commit', 'abort'):
-        me.state = 'committed' if message.kind == 'commit' else 'aborted'
-        me.decide(message.value)
-    elif message.kind == 'precommit' and me.state == 'uncertain':
-        me.state = 'committable'
+    elif me.state in UNDECIDED:
+        me.state = STATE_AFTER[message.kind]
+        if me.state not in UNDECIDED:
+            me.decide(message.value)
 
 def end_round(me, round):
     # Each coordinator has three rounds: reports, precommit or abort, and commit.
@@ -32,7 +34,7 @@ def end_round(me, round):
         elif step == 1 and may_commit(me):
             me.broadcast(commit, kind='commit')
     # The termination protocol: a node that has not decided reports to the next coordinator.
-    if step == 2 and me.state in ('uncertain', 'committable') and coordinator + 1 < me.n:
+    if step == 2 and me.state in UNDECIDED and coordinator + 1 < me.n:
         me.send(coordinator + 1, kind='state', state=me.state)
 
 def may_commit(me):
