@@ -112,7 +112,7 @@ function partsOfPage(
       mountWarning(byId('unsaved'), { documents, unsavedAnswers: lessons.unsavedAnswers }),
     keyboard: () => keys.listen(store, commands),
     header: () => header.mount(byId('header'), store, { commands, languageMenu, href, lessons }),
-    stage: () => stage.mount(byId('stage'), store, { defer: scheduler.paint }),
+    stage: () => stage.mount(byId('stage'), store, { commands, defer: scheduler.paint }),
     toolbar: () => stageToolbar.mount(byId('stage-toolbar'), store),
     placeholder: () => placeholder.mount(byId('placeholder'), store),
     narration: () =>

@@ -1,7 +1,7 @@
 // Turns real time into ticks while the state says "playing". The only place that moves the
 // playhead by itself; every picture then follows from the tick.
 
-import { playbackSpeedAt, startOf } from '../trace/playback-speed.js';
+import { playedFor, startOf } from '../trace/playback-speed.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Scheduler } from './animation-frame.js' */
@@ -33,17 +33,16 @@ export function startPlayer(store, scheduler, reducedMotion) {
     }
     if (last === 0 || Math.abs(exact - state.t) > 1) exact = state.t || startOf(run.trace);
     const passed = last === 0 ? 0 : now - last;
-    const rate = playbackSpeedAt(run.trace, exact) * state.speed;
     if (!reducedMotion()) {
       if (state.savePower && last > 0 && passed < SAVING_MS) return scheduler.update(update);
       last = now;
-      exact += Math.min(passed, GAP_MAX_MS) * rate;
+      exact = playedFor(run, exact, Math.min(passed, GAP_MAX_MS) * state.speed);
       store.dispatch({ type: 'tick', t: exact });
     } else if (last === 0) {
       last = now;
     } else if (passed >= STEP_MS) {
       last = now;
-      exact = run.index.nextTick(exact + STEP_MS * rate - 1) ?? state.ticks;
+      exact = run.index.nextTick(playedFor(run, exact, STEP_MS * state.speed) - 1) ?? state.ticks;
       store.dispatch({ type: 'tick', t: exact });
     }
     scheduler.update(update);

@@ -73,6 +73,22 @@ export function banner(pen, value) {
   else pen.shape('M 0 -82 Q 4 -76 2 -70 Q 0 -66 1 -62').paint('furled');
 }
 
+/** Adds a box with round corners to the path; without a radius, its ends are half circles.
+ * @param {Pen} pen @param {import('./pen.js').Box} box @param {number} [r] */
+export function roundedRect(pen, { x, y, width, height }, r = height / 2) {
+  const [right, bottom, c] = [x + width, y + height, 0.448 * r];
+  return pen
+    .move(x + r, y)
+    .line(right - r, y)
+    .curve(right - c, y, right, y + c, right, y + r)
+    .line(right, bottom - r)
+    .curve(right, bottom - c, right - c, bottom, right - r, bottom)
+    .line(x + r, bottom)
+    .curve(x + c, bottom, x, bottom - c, x, bottom - r)
+    .line(x, y + r)
+    .curve(x, y + c, x + c, y, x + r, y);
+}
+
 /** @param {Pen} pen */
 export function crown(pen) {
   pen.shape(CROWN).paint('crown');

@@ -80,6 +80,19 @@ export function removeFault({ run, scenario, t }, index) {
   return { text: withParams(scenario, { do: entries }), edit: { kind: 'remove', t } };
 }
 
+/** A command that no client has sent yet: x, y, z, a, b and so on, then x2.
+ * @param {RunMoment} now @returns {string} */
+export function nextCommand({ run: { index }, t }) {
+  const letters = 'xyzabcdefghijklmnopqrstuvw';
+  const sent = index.faults.all
+    .filter((fault) => fault.kind === 'request' && fault.t <= t)
+    .map(({ row }) => index.faults.detail(row)?.payload.slice(1, -1));
+  for (let i = 0; ; i++) {
+    const command = letters[i % 26] + (i < 26 ? '' : Math.floor(i / 26) + 1);
+    if (!sent.includes(command)) return command;
+  }
+}
+
 /** Whether a fault can still change a message.
  * @param {Run} run @param {number} message @param {number} t */
 export function isInTransit({ trace: { messages, header } }, message, t) {

@@ -21,6 +21,8 @@ import { groupBy } from './binary-search.js';
  * @property {(t: number) => [number, number][]} cutLinks  the cut links to draw
  * @property {(t: number) => boolean} partitioned  whether a partition or a cut is in force
  * @property {(t: number, one: number, two: number) => boolean} isCut
+ * @property {(t: number) => number[][]} groups  into which partitions divide the nodes, the largest
+ *   first
  * @property {(message: number) => boolean} isExtra  it is a duplicate or injected
  * @property {(message: number) => AppliedFault[]} to  what happened to a message
  */
@@ -99,7 +101,7 @@ export function faultsOf({ header, rows, messages }, kinds) {
  * @param {Trace['header']} header
  * @param {AppliedFault[]} all
  * @param {(row: number) => number[]} sideOf
- * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'cutLinks'>}
+ * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'groups' | 'cutLinks'>}
  */
 function cutsOf({ n, edges }, all, sideOf) {
   const heals = all.filter(({ kind }) => kind === 'heal');
@@ -121,12 +123,17 @@ function cutsOf({ n, edges }, all, sideOf) {
         }
       }
       const until = heals.find(({ row }) => row > cut.row)?.t ?? Infinity;
-      return { from: cut.t, until, separates, links: links.slice(0, LINKS_MAX) };
+      return { from: cut.t, until, side, separates, links: links.slice(0, LINKS_MAX) };
     });
   const at = (/** @type {number} */ t) => cuts.filter(({ from, until }) => from <= t && t < until);
   return {
     partitioned: (t) => at(t).length > 0,
     isCut: (t, one, two) => at(t).some(({ separates }) => separates(one, two)),
+    groups: (t) => {
+      const now = at(t);
+      const sidesOf = (/** @type {number} */ node) => now.map(({ side }) => side.has(node)).join();
+      return [...groupBy(Array(n).keys(), sidesOf).values()].sort((a, b) => b.length - a.length);
+    },
     cutLinks: (t) => at(t).flatMap(({ links }) => links),
   };
 }

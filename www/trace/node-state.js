@@ -1,6 +1,6 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
-import { groupItems, upperBound, upperBoundBy } from './binary-search.js';
+import { groupBy, groupItems, upperBoundBy } from './binary-search.js';
 import { absent, textAt } from './decode.js';
 import { dataText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
@@ -13,7 +13,8 @@ import { memoizeWeak } from './memoize.js';
  * @typedef {object} NodeState
  * @property {number | null} about the subject of its instance
  * @property {Map<string, Data>} fields
- * @property {{name: string, due: number}[]} timers those that are set, the next one first
+ * @property {{name: string, since: number, due: number}[]} timers those that are set, the next one
+ *   first
  */
 
 const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
@@ -22,6 +23,9 @@ const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
     ...groupItems(all, trace.changes.node, trace.header.n),
     names: all.map((at) => textAt(trace.change_names, trace.change_names_utf8, at)),
     values: all.map((at) => textAt(trace.change_values, trace.change_values_utf8, at)),
+    /** The last answer for each node: most frames ask for the same.
+     * @type {Map<number, {end: number, states: NodeState[]}>} */
+    last: new Map(),
   };
 });
 
@@ -39,12 +43,16 @@ export const hasStates = (trace, t) =>
  */
 export function statesAt(trace, t, node) {
   if (!hasStates(trace, t)) return [];
-  const [{ start, items }, { time, instance }] = [indexOf(trace), trace.changes];
+  const [{ start, items, last }, { time, instance }] = [indexOf(trace), trace.changes];
   const end = upperBoundBy(items, time, until(trace, t), start[node], start[node + 1]);
+  const known = last.get(node);
+  if (known?.end === end) return known.states;
   /** @type {Record<number, number[]>} */
   const byInstance = {};
   for (const at of items.subarray(start[node], end)) (byInstance[instance[at]] ??= []).push(at);
-  return Object.values(byInstance).map((changes) => stateAfter(trace, changes));
+  const states = Object.values(byInstance).map((changes) => stateAfter(trace, changes));
+  last.set(node, { end, states });
+  return states;
 }
 
 /** @param {Trace} trace @param {number[]} past changes of one node in one instance
@@ -53,15 +61,19 @@ function stateAfter(trace, past) {
   const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
   /** @type {Map<string, string>} */
   const fields = new Map();
-  /** The ticks for which each timer is set, ascending. @type {Map<string, number[]>} */
+  /** The timers of each name, the next one first. @type {Map<string, NodeState['timers']>} */
   const timers = new Map();
   for (const at of past) {
     const [kind, name, value] = [header.change_kinds[changes.kind[at]], names[at], values[at]];
     if (kind === 'field') fields.set(name, value);
     else if (kind === 'timer_set') {
-      const [ticks, due] = [timers.get(name) ?? [], Number(value)];
-      ticks.splice(upperBound(ticks, due), 0, due);
-      timers.set(name, ticks);
+      const [set, due] = [timers.get(name) ?? [], Number(value)];
+      set.splice(set.findLastIndex((one) => one.due <= due) + 1, 0, {
+        name,
+        since: changes.time[at],
+        due,
+      });
+      timers.set(name, set);
     } else timers.get(name)?.shift();
   }
   const about = changes.about[past[0]];
@@ -70,9 +82,7 @@ function stateAfter(trace, past) {
     fields: new Map(
       [...fields].filter(([, json]) => json).map(([name, json]) => [name, JSON.parse(json)]),
     ),
-    timers: [...timers]
-      .flatMap(([name, ticks]) => ticks.map((due) => ({ name, due })))
-      .sort((one, two) => one.due - two.due),
+    timers: [...timers.values()].flat().sort((one, two) => one.due - two.due),
   };
 }
 
@@ -94,17 +104,27 @@ export function changeCells(trace) {
   ];
 }
 
+/** All values that any node ever had in each field, as JSON, in the order of the run. */
+export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { names, values } = indexOf(trace);
+  const field = trace.header.change_kinds.indexOf('field');
+  const set = [...names.keys()].filter((at) => trace.changes.kind[at] === field && values[at]);
+  const byName = [...groupBy(set, (at) => names[at])];
+  return new Map(byName.map(([name, all]) => [name, all.map((at) => values[at])]));
+});
+
+/** @param {Data} data @returns {Data[]} the items of a list or a tuple, or else itself */
+export const itemsOf = (data) =>
+  Array.isArray(data) ? data : (/** @type {Tagged | null} */ (data)?.tuple ?? [data]);
+
 /** Whether any node ever has a field `log`. */
-export const hasLogs = memoizeWeak((/** @type {Trace} */ trace) =>
-  indexOf(trace).names.includes('log'),
-);
+export const hasLogs = (/** @type {Trace} */ trace) => fieldHistory(trace).has('log');
 
 /** The field `log` of a node. Its field `committed` says how many entries are committed.
  * @param {Trace} trace @param {number} t @param {number} node
  * @returns {{ entries: string[], committed: number }} */
 export function logOf(trace, t, node) {
   const fields = statesAt(trace, t, node)[0]?.fields;
-  const log = fields?.get('log') ?? [];
-  const entries = Array.isArray(log) ? log : (/** @type {Tagged} */ (log).tuple ?? [log]);
+  const entries = itemsOf(fields?.get('log') ?? []);
   return { entries: entries.map(dataText), committed: Number(fields?.get('committed')) || 0 };
 }

@@ -5,6 +5,7 @@
 import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
+/** @import { Run } from './run.js' */
 
 /**
  * `from` and `to` are ticks, `pace` is in ticks per millisecond at 1x.
@@ -22,6 +23,8 @@ const PART_MS = 50000;
 /** The length of the time before the first item, when peers only connect. */
 const PRELUDE_MS = 4000;
 const SAMPLE = 2000;
+/** The longest wait for the next event: if no message is on its way, and if only late ones are. */
+const [IDLE_MS, WAITING_MS] = [700, 2500];
 
 /**
  * @param {Trace} trace
@@ -56,6 +59,10 @@ function section(trace, from, to, most) {
 /** The sections of a run, from 0 to the end. */
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   const { ticks, network } = trace.header;
+  // Timers may go on for any time, and a fault may change that time. The speed must not change.
+  if (trace.header.capabilities.timers && !network) {
+    return [{ from: 0, to: ticks, pace: Number(trace.header.settings.delay) / TRANSIT_MS }];
+  }
   const second = network?.phase ?? null;
   const first = trace.items.length > 0 ? trace.items.tick[0] : 0;
   const main = second === null || second >= ticks ? ticks : second;
@@ -84,3 +91,18 @@ export function playbackSectionAt(trace, t) {
 
 /** @param {Trace} trace @param {number} t @returns {number} ticks per millisecond at 1x */
 export const playbackSpeedAt = (trace, t) => playbackSectionAt(trace, t).pace;
+
+/**
+ * Plays a run for some time. Where nodes only wait for their timers, it hurries to the next event.
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} ms at 1x
+ * @returns {number} the tick afterwards
+ */
+export function playedFor({ trace, index }, t, ms) {
+  const { capabilities, network, ticks } = trace.header;
+  const usual = t + ms * playbackSpeedAt(trace, t);
+  if (!capabilities.timers || network) return usual;
+  const now = Math.floor(t);
+  const [from, to] = [index.previousTick(now + 1) ?? 0, index.nextTick(now) ?? ticks];
+  const longest = index.inFlight(now).length === 0 ? IDLE_MS : WAITING_MS;
+  return Math.max(usual, Math.min(to, t + (ms * (to - from)) / longest));
+}

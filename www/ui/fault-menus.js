@@ -1,5 +1,5 @@
-// The menus that edit the fault schedule: one for a node, one for a message, and the list of the
-// run's faults. Every edit opens a branch of the run.
+// The menus that edit the fault schedule: the actions at a node on the stage, and in Details the
+// forms for a node and for a message, and the list of the run's faults. Every edit opens a branch of the run.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -9,6 +9,7 @@ import { capitalize, t } from '../i18n/index.js';
 import {
   addFault,
   isInTransit,
+  nextCommand,
   pendingMessages,
   removeFault,
   setLies,
@@ -16,6 +17,7 @@ import {
 } from '../store/fault-schedule.js';
 import { programKindOf } from '../trace/fields.js';
 import { messageTypeOf } from '../trace/message-types.js';
+import { hasStates, statesAt } from '../trace/node-state.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { nodeNamesOf } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
@@ -206,14 +208,56 @@ function messagesInTransit({ run, t: tick, name, dispatch }, node) {
     ${count > 0 ? note(t('fault-in-transit.more', { count })) : nothing}`;
 }
 
+/** Which actions a run has, and whether each has an effect on a node now.
+ * @param {Menu} menu @param {number} node @returns {[Fault, boolean][]} */
+function actionsOf(menu, node) {
+  const {
+    run: {
+      trace,
+      index: { faults },
+    },
+    t: tick,
+    isOver,
+  } = menu;
+  const { timers, payments, requests } = trace.header.capabilities;
+  const isUp = !faults.crashed(tick, node);
+  const hasTimer =
+    payments ||
+    !hasStates(trace, tick) ||
+    statesAt(trace, tick, node).some((state) => state.timers.length > 0);
+  const isAlone = faults.groups(tick).some((group) => group.length === 1 && group[0] === node);
+  /** @type {([Fault, boolean] | false)[]} */
+  const all = [
+    [{ kind: 'crash', node }, isUp && !isOver],
+    [{ kind: 'restart', node }, !isUp],
+    (timers || payments) && [{ kind: 'fire', node }, isUp && hasTimer && !isOver],
+    [{ kind: 'partition', node }, !isAlone && !isOver],
+    [{ kind: 'heal' }, faults.partitioned(tick)],
+    requests && [{ kind: 'request', node, value: nextCommand(menu) }, isUp],
+  ];
+  return all.filter((action) => action !== false);
+}
+
+/** The buttons at a node on the stage. One without an effect stays, so that it keeps the focus.
+ * @param {State} state @param {Store} store @param {Run} run @param {number} node
+ * @param {Commands} commands */
+export function nodeActions(state, store, run, node, commands) {
+  const menu = menuOf(state, store, run, commands);
+  if (!menu) return nothing;
+  const buttons = actionsOf(menu, node).map(
+    ([fault, isPossible]) => html`<button data-fault=${fault.kind} aria-disabled=${!isPossible}
+      title=${t(`fault-help.${fault.kind}`)}
+      @click=${() => isPossible && menu.openBranch(addFault(menu, fault))}
+      >${t(`fault-action.${fault.kind}`)}</button>`,
+  );
+  return html`<div role="group" aria-label=${t('fault-action', { node: menu.name(node) })}>${buttons}</div>`;
+}
+
 /** @param {Menu} menu @param {number} node */
-function nodeActions(menu, node) {
+function nodeForms(menu, node) {
   const faults = menu.run.index.faults;
-  const { commander, timers, payments } = menu.run.trace.header.capabilities;
-  if (faults.crashed(menu.t, node)) {
-    return html`<p class="small">${t('fault-crashed')}</p>
-      <div class="fault-row">${faultButton(menu, { kind: 'restart', node })}</div>`;
-  }
+  const { commander, payments } = menu.run.trace.header.capabilities;
+  if (faults.crashed(menu.t, node)) return html`<p class="small">${t('fault-crashed')}</p>`;
   if (menu.isOver) return [note(t('fault-over')), requestForm(menu, node)];
   const isFaulty = faults.traitor(menu.t, node);
   const [honest, faulty] = commander ? ['loyal', 'traitor'] : ['honest', 'faulty'];
@@ -222,23 +266,17 @@ function nodeActions(menu, node) {
     @click=${() => menu.openBranch(toggleFaulty(menu, node))}>${label}</button>`;
   const isClient = node >= menu.valid.n;
   return html`${note(t('fault-intro'))}
-    <div class="fault-row">
-      ${isClient || menu.hideTraitors ? nothing : toggle}
-      ${faultButton(menu, { kind: 'crash', node })}
-      ${timers || payments ? faultButton(menu, { kind: 'fire', node }) : nothing}
-      ${faultButton(menu, { kind: 'partition', node })}
-      ${faults.partitioned(menu.t) ? faultButton(menu, { kind: 'heal' }) : nothing}
-    </div>
+    ${isClient || menu.hideTraitors ? nothing : html`<div class="fault-row">${toggle}</div>`}
     ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
     ${isFaulty && !menu.hideTraitors && !payments ? lieForms(menu, node) : nothing}`;
 }
 
-/** The faults that a node can get at the playhead.
+/** The faults of a node that need more than one click, and whether it is faulty.
  * @param {State} state @param {Store} store @param {Run} run @param {number} node
  * @param {Commands} commands */
 export function nodeFaultMenu(state, store, run, node, commands) {
   const menu = menuOf(state, store, run, commands);
-  return menu ? section('node', t('fault-title'), nodeActions(menu, node)) : nothing;
+  return menu ? section('node', t('fault-title'), nodeForms(menu, node)) : nothing;
 }
 
 /** @param {Menu} menu @param {number} message */

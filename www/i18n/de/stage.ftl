@@ -74,6 +74,33 @@ stage-behind = andere Kette als die meisten
 stage-pie = wie viele Zahlungen er hat
 stage-height = Länge seiner Kette
 
+## Cards. $count of $n nodes are on one side of a partition.
+
+stage-card =
+    .holds = hält { $value }
+    .decided = entschieden: { $value }
+    .undecided = nicht entschieden
+stage-event =
+    .request = Anfrage { $command }
+    .fire_early = Timeout
+    .restart = neu gestartet
+stage-group = Partition: { $count } von { $n }
+    .named = Partition: { $nodes }
+stage-reaches =
+    { $count ->
+        [0] isoliert
+       *[other] in einer Partition mit { $nodes }
+    }
+stage-log =
+    { $count ->
+        [0] leeres Log
+       *[other] Log: { $entries }, { $committed } von { $count } festgeschrieben
+    }
+    .committed = festgeschrieben
+    .uncommitted = offen
+stage-timer = Restzeit
+stage-lost = verloren
+
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
 stage-lie-commander = plant { $held }, sagt { $value }

@@ -70,6 +70,33 @@ stage-behind = another chain than most
 stage-pie = how many payments it has
 stage-height = length of its chain
 
+## Cards. $count of $n nodes are on one side of a partition.
+
+stage-card =
+    .holds = holds { $value }
+    .decided = decided { $value }
+    .undecided = undecided
+stage-event =
+    .request = request { $command }
+    .fire_early = timed out
+    .restart = restarted
+stage-group = partition: { $count } of { $n }
+    .named = partition: { $nodes }
+stage-reaches =
+    { $count ->
+        [0] isolated
+       *[other] in a partition with { $nodes }
+    }
+stage-log =
+    { $count ->
+        [0] empty log
+       *[other] log: { $entries }, { $committed } of { $count } committed
+    }
+    .committed = committed
+    .uncommitted = not committed
+stage-timer = time left
+stage-lost = lost
+
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
 stage-lie-commander = plans { $held }, says { $value }

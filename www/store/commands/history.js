@@ -31,16 +31,17 @@ export function createHistoryCommands(store, client, openRun) {
     /** @param {number} id a step of the history */
     openStep: (id) => open(stepOf(store.state().history, id)),
     /** Opens the run with an edited fault schedule. If the core refuses it, for example because it
-     * has too many entries, the run on the page stays. @param {Branch} branch */
+     * has too many entries, the run on the page stays. A run that plays goes on playing.
+     * @param {Branch} branch */
     async openBranch({ text, edit }) {
-      const { history, opened, t } = store.state();
+      const { history, opened, t, playing } = store.state();
       const scenario = atTick(withoutStaleLabels(history, text), t);
       // If the worker is broken, the run says so.
       const preview = await client.parse(scenario, true).catch(() => null);
       if (store.state().opened !== opened) return;
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
       if (error) store.dispatch(showNotice(error.code, errorText(error)));
-      else await openRun(scenario, { from: 'faults', edit, confirmed: true });
+      else await openRun(scenario, { from: 'faults', edit, play: playing, confirmed: true });
     },
   };
 }

@@ -5,6 +5,8 @@ import { cross } from '../../draw/figures.js';
 import { t } from '../../i18n/index.js';
 import { nodeName } from '../../ui/names.js';
 import { camps } from './camps/skin.js';
+import { layOut as layOutCards } from './cards/layout.js';
+import { cards, describeCard } from './cards/skin.js';
 import { dots } from './dots/skin.js';
 import { drawLabels } from './labels.js';
 import { drawLegend } from './legend.js';
@@ -23,11 +25,12 @@ const REACH = { message: 9, node: 20 };
 const skinOf = (scene) => (scene.generals ? camps : dots);
 
 /** @param {Scene} scene @param {Size} size @returns {Layout} */
-export const layOut = (scene, size, top = 0) => skinOf(scene).layOut(scene, size, top);
+export const layOut = (scene, size, top = 0) =>
+  layOutCards(scene, size) ?? skinOf(scene).layOut(scene, size, top);
 
 /** @template {Layout} L @param {Scene} scene @param {L} layout @returns {Frame<L>} */
 export function frameOf(scene, layout) {
-  const skin = skinOf(scene);
+  const skin = 'card' in layout ? cards : skinOf(scene);
   return { ...scene, layout, skin, ...locateMessages(scene, layout, skin) };
 }
 
@@ -35,12 +38,12 @@ export function frameOf(scene, layout) {
 export function drawFrame(pen, frame) {
   const { skin, layout } = frame;
   skin.drawBackground(pen, frame);
-  if (!layout.nodesOnly) drawLinks(pen, frame);
+  if (!layout.nodesOnly) (skin.drawLinks ?? drawLinks)(pen, frame);
   drawAggregate(pen, frame);
   // Dots would hide small nodes, and large nodes would hide dots.
-  if (!skin.detailed) drawDots(pen, frame);
+  if (!skin.detailed) (skin.drawDots ?? drawDots)(pen, frame);
   skin.drawNodes(pen, frame);
-  drawCrashes(pen, frame);
+  if (!skin.showsFaults) drawCrashes(pen, frame);
   if (skin.detailed) drawDots(pen, frame);
   for (const message of frame.messages) {
     const { id, box, opacity } = message;
@@ -79,7 +82,11 @@ export function hitTest({ messages, layout: { nodes, outline } }, x, y) {
   });
   if (figure) return { kind: 'message', id: figure.id };
   const centers = nodes.map((at, id) => ({ id, x: at.x + outline.x, y: at.y + outline.y }));
-  const inside = nearest(centers, (at) => distance(at, outline.rx + 3, outline.ry + 3));
+  const inside = nearest(centers, (at) =>
+    outline.isBox
+      ? Math.max(Math.abs(at.x - x) / outline.rx, Math.abs(at.y - y) / outline.ry)
+      : distance(at, outline.rx + 3, outline.ry + 3),
+  );
   const message = !inside && nearest(messages, (at) => distance(at, REACH.message));
   if (message) return { kind: 'message', id: message.id };
   const node = inside ?? nearest(centers, (at) => distance(at, REACH.node));
@@ -115,6 +122,7 @@ export function describeNode(scene, id) {
     fault === 'byzantine' && t('stage-byzantine', { generals }),
     index.ledger?.shop === id && t('stage-merchant'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
+    ...describeCard(scene, id),
     decision !== null
       ? t('stage-node.decided', { value: words[decision] ?? '?' })
       : held !== null

@@ -10,7 +10,7 @@ import { LINKS_MAX } from './links.js';
 import { crossbar } from './route.js';
 import { sum } from './scene.js';
 
-/** @import { Pen } from '../../draw/pen.js' */
+/** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Frame } from './scene.js' */
 
@@ -30,6 +30,7 @@ export const LEGEND_HEIGHT = 30;
 export const MARGIN = 18;
 const GAP = 18;
 const SYMBOL = 20;
+const ROW = 19;
 
 /**
  * @param {string} text
@@ -52,12 +53,18 @@ export function drawLegend(pen, frame) {
   const beside = available - (caption ? 0.9 * textWidth(caption, 12) + 24 : 0);
   const all = [...own.entries, ...faultEntries(frame)].filter((one) => one !== false);
   const needed = all.filter(({ optional }) => !optional);
-  const entries =
-    [all, needed].find((some) => widthOf(some) <= beside) ?? shorten(needed, available);
-  const width = widthOf(entries);
-  const isBeside = size.width >= NARROW && width <= beside;
-  const left = size.width < NARROW ? (size.width - width) / 2 : size.width - MARGIN - width;
+  const rows =
+    rowsOf([all, needed], legend.rows ?? 1, beside) ?? shorten(needed, legend.rows ?? 1, available);
   const baseline = size.height - 10;
+  rows.forEach((row, i) => drawRow(pen, row, size, baseline - ROW * (rows.length - 1 - i)));
+  const isBeside = size.width >= NARROW && widthOf(rows[rows.length - 1]) <= beside;
+  if (caption) pen.text(caption, MARGIN, isBeside ? baseline : legend.captionY, 'caption');
+}
+
+/** @param {Pen} pen @param {Entry[]} entries @param {Size} size @param {number} baseline */
+function drawRow(pen, entries, size, baseline) {
+  const width = widthOf(entries);
+  const left = size.width < NARROW ? (size.width - width) / 2 : size.width - MARGIN - width;
   const box = { x: left - 4, y: baseline - 18, width: width + 2 * MARGIN, height: 28 };
   pen.cached(`legend ${entries.map(({ text }) => text).join(' ')}`, box, (pen) => {
     entries.forEach(({ text, draw, width = SYMBOL, isFault }, i) => {
@@ -66,18 +73,33 @@ export function drawLegend(pen, frame) {
       pen.text(text, x + width + 6, baseline, isFault ? 'legend-lie' : 'legend');
     });
   });
-  if (caption) pen.text(caption, MARGIN, isBeside ? baseline : legend.captionY, 'caption');
+}
+
+/** Breaks the first list that fits into rows.
+ * @param {Entry[][]} lists @param {number} most rows @param {number} width */
+function rowsOf(lists, most, width) {
+  const wrap = (/** @type {Entry[]} */ entries) => {
+    /** @type {Entry[][]} */
+    const rows = [[]];
+    for (const one of entries) {
+      if (widthOf([...rows[rows.length - 1], one]) > width) rows.push([]);
+      rows[rows.length - 1].push(one);
+    }
+    return rows;
+  };
+  return lists.map(wrap).find((rows) => rows.length <= most);
 }
 
 /**
  * Takes the short texts, and leaves out the widest entries until the rest fits. The first stays.
- * @param {Entry[]} entries @param {number} width @returns {Entry[]}
+ * @param {Entry[]} entries @param {number} most rows @param {number} width @returns {Entry[][]}
  */
-function shorten(entries, width) {
+function shorten(entries, most, width) {
   const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
   const widestFirst = short.slice(1).sort((a, b) => widthOf([b]) - widthOf([a]));
-  for (const one of widestFirst) if (widthOf(short) > width) short.splice(short.indexOf(one), 1);
-  return short;
+  for (const one of widestFirst)
+    if (!rowsOf([short], most, width)) short.splice(short.indexOf(one), 1);
+  return rowsOf([short], most, width) ?? [short];
 }
 
 /** @param {Frame} frame */
@@ -105,7 +127,7 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) =
 }));
 
 /** @param {Frame} frame @returns {(Entry | false)[]} */
-function faultEntries({ run, index, generals, hideTraitors, t: now }) {
+function faultEntries({ run, index, generals, hideTraitors, skin, t: now }) {
   const { crashes, lies, withheld, undelivered } = faultsIn(run);
   /** @param {string} id @param {Entry['draw']} draw */
   const fault = (id, draw, width = 26) => {
@@ -118,9 +140,11 @@ function faultEntries({ run, index, generals, hideTraitors, t: now }) {
     crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
   };
   return [
-    crashes && fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
+    crashes &&
+      !skin.showsFaults &&
+      fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     Boolean(index.network?.parted(now)) && fault('stage-partition', cut),
-    index.faults.partitioned(now) && fault('stage-cut', cut),
+    index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
     lies && !hideTraitors && fault('stage-lie', (pen) => line(pen).paint('lie')),
     withheld && !hideTraitors && fault('stage-missing', (pen) => line(pen).paint('silence')),
     undelivered && fault('stage-undelivered', (pen) => cross(pen, 4).paint('undelivered'), 10),

@@ -85,7 +85,7 @@ function drawSpread(pen, { followed, layout, trace, t: now }) {
  * Who contributed to the event that the reader asked about.
  * @param {Pen} pen @param {Frame} frame
  */
-function drawCausalPast(pen, { past, trace, layout, t }) {
+export function drawCausalPast(pen, { past, trace, layout, t }) {
   if (!past) return;
   const { from, to, departed } = trace.messages;
   const senders = from.filter(
@@ -99,7 +99,7 @@ function drawCausalPast(pen, { past, trace, layout, t }) {
 }
 
 /** Every hop of the highlighted message. @param {Pen} pen @param {Frame} frame */
-function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
+export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   const target = hover?.kind === 'message' ? hover : selection;
   if (target?.kind !== 'message' || target.id >= trace.messages.length) return;
   const stops = [...index.path(target.id), trace.messages.to[target.id]];

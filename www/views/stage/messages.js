@@ -12,7 +12,7 @@ import { highlightOf, sum } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */
-/** @import { Frame, Layout, Scene, Skin } from './scene.js' */
+/** @import { Frame, Layout, Scene } from './scene.js' */
 
 /**
  * @typedef {object} Message
@@ -58,13 +58,20 @@ export function formFor(count, { nodes, nodesOnly, figuresMax }) {
   return nodes.length <= RIBBON_NODES_MAX ? 'ribbons' : 'matrix';
 }
 
-/** @param {Scene} scene @param {Layout} layout @param {Skin} skin @returns {Messages} */
+/** @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @returns {Messages} */
 export function locateMessages(scene, layout, skin) {
   const inFlight = scene.index.inFlight(scene.t);
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
-  const messages = inFlight.map((id) => locate(scene, layout, id, progress(scene, id)));
+  const messages = inFlight.map((id) =>
+    locate(
+      scene,
+      layout,
+      id,
+      Math.min(progress(scene, id), skin.reachOf?.(scene, layout, id) ?? 1),
+    ),
+  );
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
   if (form === 'figures') assignBoxes(scene, layout, skin, prominent);
@@ -133,11 +140,12 @@ function valueOf({ trace, followed }, id) {
 
 /**
  * Gives a box to each message that has space for its figure.
- * @param {Scene} scene @param {Layout} layout @param {Skin} skin @param {Message[]} messages
+ * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @param {Message[]} messages
  */
 function assignBoxes(scene, layout, skin, messages) {
-  const half = 0.8 * layout.outline.rx;
-  const taken = layout.nodes.map((node) => boxAround(node, half, 0.8 * layout.outline.ry));
+  const { rx, ry, isBox } = layout.outline;
+  const share = isBox ? 1 : 0.8;
+  const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
   const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
   for (const message of order) {
     moveToLane(scene, message);

@@ -178,7 +178,7 @@ function towards(from, to, distance) {
  * @param {Point} to
  * @returns {Route['at']}
  */
-function measure(from, bend, to) {
+export function measure(from, bend, to) {
   /** @param {number} u @returns {Point} */
   const pointAt = (u) => ({
     x: (1 - u) * (1 - u) * from.x + 2 * u * (1 - u) * bend.x + u * u * to.x,

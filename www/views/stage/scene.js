@@ -1,6 +1,6 @@
 // What the stage draws: nodes, links and messages of a run at one moment. The scene decides what is
-// shown. A skin (camps/, dots/) decides where the nodes are, and what a node and a message look
-// like.
+// shown. A skin (camps/, cards/, dots/) decides where the nodes are, and what a node and a message
+// look like.
 
 import { causalPastOf } from '../../trace/causal-past.js';
 
@@ -17,18 +17,18 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @typedef {object} Layout
  * @property {Size} size
  * @property {Point[]} nodes by id
- * @property {Ellipse} outline of a node, relative to its position
+ * @property {Ellipse & {isBox?: boolean}} outline of a node, relative to its position
  * @property {(from: number, to: number) => Route} route
  * @property {boolean} nodesOnly there is no space for links and messages
  * @property {number} figuresMax more messages than this are drawn as dots
  * @property {Point & {side: number}} matrix a free square, by its centre
- * @property {{captionY: number} | null} legend null if there is no space for one. The caption moves
- *   to `captionY` if it does not fit beside the entries.
+ * @property {{captionY: number, rows?: number} | null} legend null if there is no space for one. The
+ *   caption moves to `captionY` if it does not fit beside the entries.
  */
 /**
  * All that one picture is drawn from.
  * @template {Layout} [L=Layout]
- * @typedef {Scene & Messages & {layout: L, skin: Skin<any>}} Frame
+ * @typedef {Scene & Messages & {layout: L, skin: Omit<Skin<any>, 'layOut'>}} Frame
  */
 /**
  * @template {Layout} [L=Layout]
@@ -42,6 +42,11 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
+ * @property {boolean} [showsFaults] it draws crashes and partitions itself
+ * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] replaces the usual links and routes
+ * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] replaces the usual dots
+ * @property {(scene: Scene, layout: L, id: number) => number} [reachOf] the share of its route at
+ *   which a message stops
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}}

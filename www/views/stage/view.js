@@ -4,21 +4,26 @@
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t } from '../../i18n/index.js';
+import { hasPart } from '../../store/state.js';
+import { nodeActions } from '../../ui/fault-menus.js';
 import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
+import { placeActions } from './actions.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
 import { sceneOf } from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Mount } from '../../ui/view.js' */
+/** @import { Host, Mount } from '../../ui/view.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
 /**
  * @typedef {object} Options
  * @property {(task: () => void) => void} [defer] postpones the first picture of a run
  * @property {string} [prefix] of the ids of the nodes, unique in the page
+ * @property {Commands} [commands] without them, a selected node has no actions
  */
 
 export const pictureSize = { width: 1200, height: 760 };
@@ -29,7 +34,7 @@ const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** @type {Mount<Options & {[service: string]: unknown}>} */
 export const mount = defineView((host, options) => {
-  const { defer, prefix = 'stage-node' } = options;
+  const { commands, defer, prefix = 'stage-node' } = options;
   const { el, store, query, signal } = host;
   const layoutOf = layoutCache();
   /** The picture on the canvas, and how much a projector enlarges it. @type {Frame | null} */
@@ -46,9 +51,10 @@ export const mount = defineView((host, options) => {
       const [width, height] = [canvas.clientWidth || 1, canvas.clientHeight || 1];
       frame = frameOf(scene, layoutOf(scene, { width: width / zoom, height: height / zoom }));
       paintCanvas(canvas, pictureOf(frame), zoom);
+      moveActions(query('.node-actions'), canvas, frame, zoom);
     } else canvas.width = 0;
     // Browser tests and benchmarks compare this with the trace.
-    Object.assign(el, { drawn: frame?.inFlight ?? [] });
+    Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
   }
 
   /** @param {MouseEvent} event */
@@ -59,10 +65,36 @@ export const mount = defineView((host, options) => {
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => listBox(store, prefix, targetAt),
+    render: () => [listBox(store, prefix, targetAt), commands && actions(store, commands, query)],
     updated: () => (defer && store.run() !== frame?.run ? defer(repaint) : repaint()),
   };
 });
+
+/** Lessons and frames without a panel do not let the reader change a run.
+ * @param {Store} store @param {Commands} commands @param {Host['query']} query */
+function actions(store, commands, query) {
+  const [state, run] = [store.state(), store.run()];
+  if (!run || state.selection?.kind !== 'node' || state.lesson || !hasPart(state, 'panel'))
+    return nothing;
+  const onKey = (/** @type {KeyboardEvent} */ { key }) =>
+    key === 'Escape' && query('canvas').focus();
+  return html`<div class="node-actions" @keydown=${onKey}>
+    ${nodeActions(state, store, run, state.selection.id, commands)}</div>`;
+}
+
+/** @param {HTMLElement | null} bar @param {HTMLElement} canvas @param {Frame} frame
+ * @param {number} zoom */
+function moveActions(bar, canvas, { layout, selection }, zoom) {
+  if (!bar || !selection || !layout.nodes[selection.id]) return;
+  const size = { width: bar.offsetWidth / zoom, height: bar.offsetHeight / zoom };
+  const { x, y, side, tip } = placeActions(layout, selection.id, size);
+  bar.dataset.side = side;
+  bar.style.setProperty(
+    'translate',
+    `${Math.round(x * zoom)}px ${Math.round(canvas.offsetTop + y * zoom)}px`,
+  );
+  bar.style.setProperty('--tip', `${Math.round(tip * zoom)}px`);
+}
 
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {

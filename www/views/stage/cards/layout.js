@@ -1,0 +1,164 @@
+// Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them be largest.
+// Ids go clockwise. A route bends round the cards between its ends.
+
+import { boxAround } from '../../../draw/text-layout.js';
+import { cacheRoutes, measure } from '../route.js';
+import { formatOf } from './content.js';
+
+/** @import { Box, Point, Size } from '../../../draw/pen.js' */
+/** @import { Route } from '../route.js' */
+/** @import { Frame, Scene } from '../scene.js' */
+
+/** @typedef {NonNullable<ReturnType<typeof layOut>>} CardLayout */
+/** @typedef {Frame<CardLayout>} CardFrame */
+
+/** The measures of a card at scale 1. The first lines stand beside its name and its timer. */
+export const CARD = { width: 184, padding: 9, line: 19, beside: 3, foot: 32 };
+const NODES_MAX = 9;
+const LINES = { least: 2, most: 5 };
+/** Lines are left out before cards get smaller than `good`. Below `least`, nodes are dots. */
+const SCALE = { least: 0.6, good: 0.74, most: 1.12 };
+/** The least space between two cards at scale 1, side by side and one above the other. */
+const GAP = { x: 76, y: 46 };
+/** A stage of this size has space for the actions above and below the cards. */
+const SPACIOUS = { width: 640, height: 520 };
+/** From low to high: how far the control point of a route may lie beside the straight line. */
+const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
+const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+const FIGURES_MAX = 150;
+
+/** @param {Box} box @param {Point} point */
+const contains = (box, { x, y }) =>
+  box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
+
+/** @param {number} n @returns {Point[]} */
+function onEllipse(n) {
+  const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * i) / n);
+  return angles.map((angle) => ({ x: Math.sin(angle), y: -Math.cos(angle) }));
+}
+
+/** An odd node stands above both columns. @param {number} n @returns {Point[]} */
+function inColumns(n) {
+  const right = Array.from({ length: n >> 1 }, (_, i) => ({ x: 1, y: i + 1 }));
+  const left = right.map(({ y }) => ({ x: -1, y })).reverse();
+  return n % 2 === 1
+    ? [{ x: 0, y: 0 }, ...right, ...left]
+    : [...left.splice(-1), ...right, ...left];
+}
+
+/** @param {number} n @returns {Point[]} */
+const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
+
+/** Stretches points so that their cards fill an area.
+ * @param {Point[]} points @param {Box} area @param {Size} card @returns {Point[]} */
+function stretch(points, area, card) {
+  const along = (/** @type {'x' | 'y'} */ axis, /** @type {'width' | 'height'} */ side) => {
+    const all = points.map((point) => point[axis]);
+    const [least, span] = [Math.min(...all), Math.max(...all) - Math.min(...all)];
+    const share = (/** @type {number} */ at) => (span < 1e-6 ? 0.5 : (at - least) / span);
+    return all.map((at) => area[axis] + card[side] / 2 + share(at) * (area[side] - card[side]));
+  };
+  const ys = along('y', 'height');
+  return along('x', 'width').map((x, i) => ({ x, y: ys[i] }));
+}
+
+/** The largest cards that fit. @param {number} n @param {Box} area @param {number} lines */
+function arrange(n, area, lines) {
+  const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + CARD.foot;
+  const shapes = [onEllipse(n), inColumns(n), inRows(n)];
+  for (let scale = SCALE.most; scale >= SCALE.least; scale -= 0.02) {
+    const card = { width: scale * CARD.width, height: scale * height };
+    if (card.width > area.width || card.height > area.height) continue;
+    const areApart = (/** @type {Point} */ a, /** @type {Point} */ b) =>
+      Math.abs(a.x - b.x) >= card.width + scale * GAP.x ||
+      Math.abs(a.y - b.y) >= card.height + scale * GAP.y;
+    const nodes = shapes
+      .map((points) => stretch(points, area, card))
+      .find((all) => all.every((a, i) => all.slice(0, i).every((b) => areApart(a, b))));
+    if (nodes) return { nodes, card, scale, lines };
+  }
+  return null;
+}
+
+/** @param {Point} from @param {Point} to @param {Point[]} nodes @param {Size} card
+ * @param {Size} size of the stage @returns {Route} */
+function routeBetween(from, to, nodes, card, size) {
+  const [rx, ry] = [card.width / 2 + 4, card.height / 2 + 4];
+  /** Where the line from the middle of a card to a point leaves the card.
+   * @param {Point} node @param {Point} point */
+  const edge = (node, { x, y }) => {
+    const share = Math.min(rx / Math.abs(x - node.x), ry / Math.abs(y - node.y));
+    return { x: node.x + share * (x - node.x), y: node.y + share * (y - node.y) };
+  };
+  const route = (/** @type {Point[]} */ [start, bend, end]) => ({
+    from: start,
+    bend,
+    to: end,
+    at: measure(start, bend, end),
+  });
+  if (from === to) {
+    const side = from.y < size.height / 2 ? 1 : -1;
+    return route(
+      [-1, 0, 1].map((i) => ({ x: from.x + 16 * i, y: from.y + side * (i ? ry : ry + 50) })),
+    );
+  }
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const [start, end] = [edge(from, to), edge(to, from)];
+  const routes = BOWS.map((bow) => {
+    const bend = {
+      x: (start.x + end.x) / 2 + (bow * (from.y - to.y)) / length,
+      y: (start.y + end.y) / 2 + (bow * (to.x - from.x)) / length,
+    };
+    return route([edge(from, bend), bend, edge(to, bend)]);
+  });
+  const others = nodes
+    .filter((one) => one !== from && one !== to)
+    .map((one) => boxAround(one, rx, ry));
+  const isFree = (/** @type {Point} */ point) =>
+    contains({ x: 0, y: 0, ...size }, point) && !others.some((box) => contains(box, point));
+  return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
+}
+
+/** The space for the cards. It leaves a margin for the border of a partition.
+ * @param {Size} size @param {number} legend its height @returns {Box} */
+function areaOf({ width, height }, legend) {
+  const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
+  const [top, bottom] = isSpacious ? [54, Math.max(60, legend + 16)] : [14, legend + 14];
+  const used = Math.min(width - (width < SPACIOUS.width ? 24 : 56), 2.9 * height);
+  return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
+}
+
+/**
+ * Null if the run is not one of a program, or if its cards do not fit. States would tell who is
+ * faulty, so there are no cards while that is hidden.
+ * @param {Scene} scene @param {Size} size
+ */
+export function layOut({ trace, generals, hideTraitors, isThumbnail }, size) {
+  const { n, network, capabilities } = trace.header;
+  if (!capabilities.editable || network || generals || hideTraitors || n > NODES_MAX) return null;
+  const rows = isThumbnail || size.height < 200 ? 0 : size.height < 340 ? 1 : 2;
+  const area = areaOf(size, rows && 4 + 20 * rows);
+  const { names, early, hasRole } = formatOf(trace);
+  // Fields that appear later, such as those of a leader, do not make all cards higher.
+  const beside = capabilities.timers ? CARD.beside : Math.min(CARD.beside, names.length + Number(hasRole));
+  const wanted = Math.max(early + Number(hasRole), beside);
+  let arranged = null;
+  for (let lines = Math.min(wanted, LINES.most); lines > LINES.least && !arranged; lines--) {
+    const tried = arrange(n, area, lines);
+    if (tried && tried.scale >= SCALE.good) arranged = tried;
+  }
+  arranged ??= arrange(n, area, LINES.least);
+  if (!arranged) return null;
+  const { nodes, card } = arranged;
+  return {
+    ...arranged,
+    size,
+    boxes: nodes.map((node) => boxAround(node, card.width / 2, card.height / 2)),
+    outline: { x: 0, y: 0, rx: card.width / 2, ry: card.height / 2, isBox: true },
+    route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
+    nodesOnly: false,
+    figuresMax: FIGURES_MAX,
+    matrix: { x: size.width / 2, y: area.y + area.height / 2, side: card.height },
+    legend: rows > 0 ? { captionY: 14, rows } : null,
+  };
+}

@@ -1,0 +1,156 @@
+// Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
+// Where a label has no space, only the symbol of the kind travels. A cross marks a loss.
+
+import { cross, glyph, roundedRect } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { messageLabel, valueStyle } from '../../../draw/values.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { nodeName } from '../../../ui/names.js';
+import { progress } from '../messages.js';
+import { along, arrowhead } from '../route.js';
+import { contentOf, formatOf } from './content.js';
+import { drawEntry } from './nodes.js';
+import { reachOf } from './partition.js';
+
+/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Shape } from '../../../draw/values.js' */
+/** @import { Trace } from '../../../trace/decode.js' */
+/** @import { Message } from '../messages.js' */
+/** @import { Scene } from '../scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
+
+/** Kinds take these in turn, filled and then hollow. @type {Shape[]} */
+const SHAPES = ['ring', 'square', 'diamond', 'plus', 'bar'];
+/** The measures of a label at scale 1. */
+const LABEL = { height: 22, size: 12, symbol: 20, answer: 14, entry: 29 };
+const ENTRIES_MAX = 2;
+/** With more messages in flight, arrows are faint. */
+const ARROWS_MAX = 12;
+/** How long a loss is marked after the message would have arrived, in ms at normal speed. */
+const LOSS_MS = 600;
+
+/** @type {(trace: Trace) => Map<number, ReturnType<typeof contentOf>>} */
+const contents = memoizeWeak(() => new Map());
+
+/** Reads the fields of a message only once. @param {Scene} scene @param {number} id */
+function cachedContent({ trace }, id) {
+  const content = contents(trace).get(id) ?? contentOf(trace, id);
+  contents(trace).set(id, content);
+  return content;
+}
+
+/** With logs, the colour already tells the epoch. @param {Scene} scene @param {number} id */
+function labelOf(scene, id) {
+  const { trace, index, names } = scene;
+  const content = cachedContent(scene, id);
+  const signers = index.signers(id).map((node) => nodeName(names, node));
+  const epoch = formatOf(trace).hasLog ? null : content.epoch;
+  const text = [messageLabel(trace, id), epoch !== null && `#${epoch}`, signers.join('·')]
+    .filter(Boolean)
+    .join(' ');
+  const entries = content.entries.slice(-ENTRIES_MAX);
+  const textEnd = LABEL.symbol + 0.96 * textWidth(text, LABEL.size, 700);
+  const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
+  return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
+}
+
+/** Labels shrink less than cards. @param {CardLayout} layout */
+const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
+
+/** @param {Scene} scene @param {CardLayout} layout @param {Message} message @returns {Box} */
+export function messageBox(scene, layout, { id, x, y }) {
+  const scale = labelScale(layout);
+  const half = (scale * labelOf(scene, id).width) / 2;
+  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y };
+  return boxAround(center, half, (scale * LABEL.height) / 2);
+}
+
+/** The symbol of a kind; without a kind, the shape of the value.
+ * @param {Pen} pen @param {number} kind @param {string} hue @param {number} r */
+export function drawSymbol(pen, kind, hue, r) {
+  const shape = kind < 0 ? valueStyle(hue).shape : SHAPES[kind % SHAPES.length];
+  glyph(pen, shape, 0, 0, r).paint(`${kind < SHAPES.length ? 'dot' : 'plate-outline'}.${hue}`);
+}
+
+/** @param {Pen} pen @param {boolean} isYes */
+export function drawAnswer(pen, isYes) {
+  if (isYes) pen.move(-4, 0).line(-1, 3.5).line(4.5, -4).paint('answer-yes');
+  else cross(pen, 3.5).paint('undelivered');
+}
+
+/** @param {Pen} pen @param {CardFrame} frame @param {Message} message @param {Box} box */
+export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
+  const { kind, hue, text, textEnd, answer, entries, width } = labelOf(frame, id);
+  pen.group({ x: box.x, y: box.y + box.height / 2, scale: labelScale(frame.layout) }, () => {
+    const outline = (by = 0) =>
+      roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
+    if (isHighlighted) outline(4).paint('halo');
+    outline().paint(isLie ? 'message-lie' : `message.${hue}`);
+    pen.group({ x: 11 }, () => drawSymbol(pen, kind, hue, 4.5));
+    pen.text(text, (LABEL.symbol + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
+    entries.forEach((entry, i) => {
+      const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
+      drawEntry(pen, cell, entry, false);
+    });
+    if (answer !== null) pen.group({ x: width - 13 }, () => drawAnswer(pen, answer));
+  });
+}
+
+/** @param {Pen} pen @param {CardFrame} frame */
+export function drawDots(pen, frame) {
+  for (const { id, x, y, box, opacity, isHighlighted, isLie } of frame.messages) {
+    if (box) continue;
+    const { kind, hue } = cachedContent(frame, id);
+    pen.group({ x, y, opacity, data: { message: id } }, () => {
+      pen.ellipse(0, 0, isHighlighted ? 12 : 9);
+      pen.paint(isHighlighted ? 'halo' : isLie ? 'message-lie' : 'paper');
+      drawSymbol(pen, kind, hue, 6);
+    });
+  }
+}
+
+/** An arrow ends where its message will stop. @param {Pen} pen @param {CardFrame} frame */
+export function drawArrows(pen, frame) {
+  const isCrowded = frame.messages.length > ARROWS_MAX;
+  for (const { id, route, isLie, isRelated, opacity } of frame.messages) {
+    const { hue } = cachedContent(frame, id);
+    const reach = reachOf(frame, frame.layout, id);
+    const style = isLie ? 'lie' : `message-route.${hue}`;
+    pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 * opacity : opacity }, () => {
+      if (reach === 1) {
+        along(pen, route).paint(style);
+        arrowhead(pen, route).paint(isLie ? 'arrow-lie' : `dot.${hue}`);
+        return;
+      }
+      along(pen, route).paint('route-lost');
+      pen.move(route.from.x, route.from.y);
+      for (let i = 1; i <= 12; i++) {
+        const { x, y } = route.at((reach * i) / 12);
+        pen.line(x, y);
+      }
+      pen.paint(style);
+    });
+  }
+}
+
+/** @param {Pen} pen */
+export function drawLoss(pen) {
+  pen.ellipse(0, 0, 7.5).paint('plate.t');
+  cross(pen, 3).paint('map-sign-light');
+}
+
+/** Marks the messages that were just lost, or that a crashed node has just missed.
+ * @param {Pen} pen @param {CardFrame} frame */
+export function drawLosses(pen, frame) {
+  const { trace, index, layout, t } = frame;
+  const { from, to, outcome } = trace.messages;
+  for (const id of index.inFlightDuring(t - LOSS_MS * playbackSpeedAt(trace, t), t)) {
+    if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
+    const reach = reachOf(frame, layout, id);
+    if (progress(frame, id) < reach) continue;
+    const { x, y } = layout.route(from[id], to[id]).at(reach);
+    pen.group({ x, y, data: { undelivered: id } }, () => drawLoss(pen));
+  }
+}
