@@ -75,7 +75,7 @@ async function crashNode(page, scenario) {
   await page.locator('#stage canvas').focus();
   await page.keyboard.press('ArrowRight');
   await page.locator('[data-fault=crash]').click();
-  await expect(page.locator('[data-fault=restart]')).toBeVisible();
+  await expect(page.locator('[data-fault=restart]')).toBeEnabled();
   await page.keyboard.press('Escape');
   await expectRun(page, command(`${scenario}&do=0-crash-0`).digest);
 }

@@ -131,7 +131,7 @@ export const countedValue = (value, count, label = valueStyle(value).letter) =>
   `${label} ${literalOf(value) ? '×' : ''}${count}`;
 
 /** The most characters of a kind in a picture. */
-const KIND_MAX = 20;
+export const KIND_MAX = 24;
 
 /**
  * @param {import('../trace/decode.js').Trace} trace @param {number} id a message

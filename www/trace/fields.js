@@ -52,6 +52,14 @@ export function dataText(data) {
   return record ? `(${fieldsText(record)})` : repr;
 }
 
+/** As in Python, but without quotes and spaces, and only the name of a member of an enum.
+ * @param {Data} data */
+export function shortText(data) {
+  if (typeof data === 'string') return data;
+  const text = dataText(data);
+  return /^<?\w+\.([A-Za-z_]\w*)(: .*>)?$/.exec(text)?.[1] ?? text.replace(/'|(?<=,) /g, '');
+}
+
 /** @param {string} text @param {number} most @returns {string} at most so many characters */
 export const clipped = (text, most) =>
   text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text;

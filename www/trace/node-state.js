@@ -104,13 +104,19 @@ export function changeCells(trace) {
   ];
 }
 
-/** All values that any node ever had in each field, as JSON, in the order of the run. */
+/** For each field, all values that any node got in it, in the order of the run. */
 export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   const { names, values } = indexOf(trace);
+  const { time, node, kind } = trace.changes;
   const field = trace.header.change_kinds.indexOf('field');
-  const set = [...names.keys()].filter((at) => trace.changes.kind[at] === field && values[at]);
+  const set = [...names.keys()].filter((at) => kind[at] === field && values[at]);
   const byName = [...groupBy(set, (at) => names[at])];
-  return new Map(byName.map(([name, all]) => [name, all.map((at) => values[at])]));
+  return new Map(
+    byName.map(([name, all]) => [
+      name,
+      all.map((at) => ({ t: time[at], node: node[at], json: values[at] })),
+    ]),
+  );
 });
 
 /** @param {Data} data @returns {Data[]} the items of a list or a tuple, or else itself */

@@ -278,3 +278,10 @@ ending-network =
     .merchant =
         Der Händler hat die Ware geliefert, aber die Kette enthält die andere Version der Zahlung.
         Der Händler verliert Ware im Wert von { $count }.
+
+## Changes in the state of a program. $role is a word of the program. $index counts from 1.
+
+narration-state =
+    .role = { CAPITALIZE($node) } ist jetzt „{ $role }“.
+    .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.
+    .replace = { CAPITALIZE($node) } ersetzt Eintrag { $index } seines Logs.

@@ -79,7 +79,6 @@ stage-height = Länge seiner Kette
 stage-card =
     .holds = hält { $value }
     .decided = entschieden: { $value }
-    .undecided = nicht entschieden
 stage-event =
     .request = Anfrage { $command }
     .fire_early = Timeout
@@ -96,6 +95,7 @@ stage-log =
         [0] leeres Log
        *[other] Log: { $entries }, { $committed } von { $count } festgeschrieben
     }
+    .entry = Eintrag: { $epoch }, Befehl
     .committed = festgeschrieben
     .uncommitted = offen
 stage-timer = Restzeit

@@ -283,3 +283,10 @@ ending-network =
     .merchant =
         The merchant delivered the goods, but the chain contains the other version of the payment.
         The merchant loses goods worth { $count }.
+
+## Changes in the state of a program. $role is a word of the program. $index counts from 1.
+
+narration-state =
+    .role = { CAPITALIZE($node) } is now { $role }.
+    .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.
+    .replace = { CAPITALIZE($node) } replaces entry { $index } of its log.

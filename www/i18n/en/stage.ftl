@@ -75,7 +75,6 @@ stage-height = length of its chain
 stage-card =
     .holds = holds { $value }
     .decided = decided { $value }
-    .undecided = undecided
 stage-event =
     .request = request { $command }
     .fire_early = timed out
@@ -92,6 +91,7 @@ stage-log =
         [0] empty log
        *[other] log: { $entries }, { $committed } of { $count } committed
     }
+    .entry = entry: { $epoch }, command
     .committed = committed
     .uncommitted = not committed
 stage-timer = time left

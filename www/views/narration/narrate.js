@@ -1,6 +1,6 @@
 // What to say about a run at a moment. The first of these that applies is told: a change by the
-// reader, the end, the introduction, the followed payment, the most important recent event, or a
-// summary of what the nodes hold.
+// reader, the end, the introduction, the followed payment, a change in a program's state, the most
+// important recent event, or a summary of what the nodes hold.
 
 import { libraryTitle } from '../../i18n/core.js';
 import { capitalize, t } from '../../i18n/index.js';
@@ -17,6 +17,7 @@ import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/
 import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
 import { chainsText, endingOf } from './ending.js';
+import { stateChangeText } from './states.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Item } from '../../trace/items.js' */
@@ -71,14 +72,18 @@ export function narrate(state, run, hint) {
   }
   const tick = narratedTick(state, run);
   const row = run.index.items?.item(state.followedItem ?? -1) ? null : rowToNarrate(run, tick);
+  const since =
+    tick - READING_MS * playbackSpeedAt(run.trace, tick) * (state.playing ? state.speed : 0.5);
+  const stateChange = hideTraitors ? null : stateChangeText(run.trace, since, tick);
   return {
     kicker: headingParts(run, run.index.votes || run.index.network ? tick : state.t, row)
       .filter(Boolean)
       .join(' · '),
     sentence:
-      row === null
+      stateChange ??
+      (row === null
         ? summary(state, run, tick)
-        : sentences(eventText(run, row), !hideTraitors && decidedText(run, tick, row)),
+        : sentences(eventText(run, row), !hideTraitors && decidedText(run, tick, row))),
   };
 }
 

@@ -64,14 +64,9 @@ export function locateMessages(scene, layout, skin) {
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
-  const messages = inFlight.map((id) =>
-    locate(
-      scene,
-      layout,
-      id,
-      Math.min(progress(scene, id), skin.reachOf?.(scene, layout, id) ?? 1),
-    ),
-  );
+  const shareOf = (/** @type {number} */ id) =>
+    skin.shareOf?.(scene, layout, id) ?? progress(scene, id);
+  const messages = inFlight.map((id) => locate(scene, layout, id, shareOf(id)));
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
   if (form === 'figures') assignBoxes(scene, layout, skin, prominent);

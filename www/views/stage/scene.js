@@ -45,8 +45,8 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {boolean} [showsFaults] it draws crashes and partitions itself
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] replaces the usual links and routes
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] replaces the usual dots
- * @property {(scene: Scene, layout: L, id: number) => number} [reachOf] the share of its route at
- *   which a message stops
+ * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far a message is on its
+ *   route, if not in proportion to the time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
  * @property {(frame: Frame<L>) => {entries: (Entry | false)[], captions: (string | false)[]}}

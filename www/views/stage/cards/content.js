@@ -2,7 +2,7 @@
 // algorithm, only the names of fields that docs/programs.md lists.
 
 import { groupBy } from '../../../trace/binary-search.js';
-import { dataText, fieldsOf, programKindOf } from '../../../trace/fields.js';
+import { fieldsOf, programKindOf, shortText } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fieldHistory, itemsOf, statesAt } from '../../../trace/node-state.js';
 import { valueName } from '../../../trace/votes.js';
@@ -27,19 +27,16 @@ const HUES = 'abcdeg';
 export const hueOf = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
 
-/** As in Python, but without quotes and spaces, and only the name of a member of an enum.
- * @param {Data} data */
-function shortText(data) {
-  if (typeof data === 'string') return data;
-  const text = dataText(data);
-  return /^<?\w+\.([A-Za-z_]\w*)(: .*>)?$/.exec(text)?.[1] ?? text.replace(/'|(?<=,) /g, '');
-}
-
 /** @param {Field[]} fields @returns {number | null} */
 const epochIn = (fields) =>
   /** @type {number | undefined} */ (
     fields.find(([name, data]) => EPOCHS.includes(name) && Number.isInteger(data))?.[1]
   ) ?? null;
+
+/** @param {Trace} trace @param {Data | undefined} data
+ * @returns {string | null} the data if it is the letter of a value */
+const letterIn = ({ header }, data) =>
+  typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
 /** An entry is a command, or a tuple or an object that ends in one and may begin with an epoch.
  * @param {Data} data */
@@ -60,13 +57,17 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const history = fieldHistory(trace);
   const others = [...history.keys()].filter((name) => !PLACED.includes(name));
   const first = statesAt(trace, 0, 0)[0]?.fields ?? new Map();
-  const starts = (history.get('role') ?? []).slice(0, trace.header.n);
+  const starts = (history.get('role') ?? []).slice(0, trace.header.n).map(({ json }) => json);
   const [usual = []] = [...groupBy(starts, String).values()].sort((a, b) => b.length - a.length);
-  const lastLog = history.get('log')?.reduce((a, b) => (b.length > a.length ? b : a));
-  const entries = itemsOf(JSON.parse(lastLog ?? '[]')).map(entryOf);
+  const longestLog = history
+    .get('log')
+    ?.map(({ json }) => json)
+    .reduce((a, b) => (b.length > a.length ? b : a));
+  const entries = itemsOf(JSON.parse(longestLog ?? '[]')).map(entryOf);
   return {
     /** The fields that get a line, the epoch first. */
     names: others.sort((a, b) => Number(EPOCHS.includes(b)) - Number(EPOCHS.includes(a))),
+    epochName: others.find((name) => EPOCHS.includes(name)),
     /** How many of them the nodes have from the start. */
     early: others.filter((name) => first.has(name)).length,
     hasRole: history.has('role'),
@@ -74,6 +75,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
     /** With logs, colours stand for epochs. Otherwise they stand for values. */
     hasLog: history.has('log'),
+    hasFoot: history.has('log') || history.has('value'),
     entryLength: entries.reduce((most, entry) => Math.max(most, entryText(entry).length), 0),
     kinds: trace.header.message_kinds
       .filter((kind) => kind.name && !kind.class)
@@ -97,6 +99,7 @@ export function cardOf({ trace, index, t }, id) {
     lines: names.map((name) => ({
       name,
       text: fields.has(name) ? shortText(fields.get(name)) : '',
+      value: hasLog ? null : letterIn(trace, fields.get(name)),
       isEpoch: EPOCHS.includes(name),
     })),
     value: decision !== null || fields.has('value') ? value : null,

@@ -1,8 +1,10 @@
 // Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them be largest.
 // Ids go clockwise. A route bends round the cards between its ends.
 
+import { textWidth } from '../../../draw/pen.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { cacheRoutes, measure } from '../route.js';
+import { sum } from '../scene.js';
 import { formatOf } from './content.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -13,11 +15,11 @@ import { formatOf } from './content.js';
 /** @typedef {Frame<CardLayout>} CardFrame */
 
 /** The measures of a card at scale 1. The first lines stand beside its name and its timer. */
-export const CARD = { width: 184, padding: 9, line: 19, beside: 3, foot: 32 };
+export const CARD = { width: 192, padding: 9, line: 19, beside: 3, foot: 32 };
 const NODES_MAX = 9;
 const LINES = { least: 2, most: 5 };
 /** Lines are left out before cards get smaller than `good`. Below `least`, nodes are dots. */
-const SCALE = { least: 0.6, good: 0.74, most: 1.12 };
+const SCALE = { least: 0.6, good: 0.74, most: 1.04 };
 /** The least space between two cards at scale 1, side by side and one above the other. */
 const GAP = { x: 76, y: 46 };
 /** A stage of this size has space for the actions above and below the cards. */
@@ -25,6 +27,8 @@ const SPACIOUS = { width: 640, height: 520 };
 /** From low to high: how far the control point of a route may lie beside the straight line. */
 const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
 const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+/** The least height of the stage for each row of the legend. */
+const LEGEND_FROM = [200, 260, 340];
 const FIGURES_MAX = 150;
 
 /** @param {Box} box @param {Point} point */
@@ -62,19 +66,27 @@ function stretch(points, area, card) {
   return along('x', 'width').map((x, i) => ({ x, y: ys[i] }));
 }
 
-/** The largest cards that fit. @param {number} n @param {Box} area @param {number} lines */
-function arrange(n, area, lines) {
-  const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + CARD.foot;
-  const shapes = [onEllipse(n), inColumns(n), inRows(n)];
+/** The largest cards that fit. A flat ellipse has little space in its middle, so it is first tried
+ * with larger gaps. @param {number} n @param {Box} area @param {number} lines @param {number} foot */
+function arrange(n, area, lines, foot) {
+  const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
+  const shapes = [onEllipse, inColumns, inRows, onEllipse];
   for (let scale = SCALE.most; scale >= SCALE.least; scale -= 0.02) {
     const card = { width: scale * CARD.width, height: scale * height };
     if (card.width > area.width || card.height > area.height) continue;
-    const areApart = (/** @type {Point} */ a, /** @type {Point} */ b) =>
-      Math.abs(a.x - b.x) >= card.width + scale * GAP.x ||
-      Math.abs(a.y - b.y) >= card.height + scale * GAP.y;
+    const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
+      all.every((a, i) =>
+        all
+          .slice(0, i)
+          .every(
+            (b) =>
+              Math.abs(a.x - b.x) >= card.width + gaps * GAP.x ||
+              Math.abs(a.y - b.y) >= card.height + gaps * GAP.y,
+          ),
+      );
     const nodes = shapes
-      .map((points) => stretch(points, area, card))
-      .find((all) => all.every((a, i) => all.slice(0, i).every((b) => areApart(a, b))));
+      .map((shape) => stretch(shape(n), area, card))
+      .find((all, i) => areApart(all, i === 0 ? 1.6 * scale : scale));
     if (nodes) return { nodes, card, scale, lines };
   }
   return null;
@@ -123,9 +135,20 @@ function routeBetween(from, to, nodes, card, size) {
  * @param {Size} size @param {number} legend its height @returns {Box} */
 function areaOf({ width, height }, legend) {
   const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
-  const [top, bottom] = isSpacious ? [54, Math.max(60, legend + 16)] : [14, legend + 14];
+  const [top, bottom] = isSpacious ? [54, legend + 52] : [14, legend + 14];
   const used = Math.min(width - (width < SPACIOUS.width ? 24 : 56), 2.9 * height);
   return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
+}
+
+/** As many rows as the legend probably needs, if the stage is high enough.
+ * @param {Scene['trace']} trace @param {Size} size */
+function legendRows(trace, { width, height }) {
+  const { kinds, hasLog } = formatOf(trace);
+  const needed = sum(kinds.map((kind) => textWidth(kind, 12) + 32)) + (hasLog ? 500 : 200);
+  return Math.min(
+    Math.ceil(needed / (width - 36)),
+    LEGEND_FROM.filter((least) => height >= least).length,
+  );
 }
 
 /**
@@ -136,18 +159,21 @@ function areaOf({ width, height }, legend) {
 export function layOut({ trace, generals, hideTraitors, isThumbnail }, size) {
   const { n, network, capabilities } = trace.header;
   if (!capabilities.editable || network || generals || hideTraitors || n > NODES_MAX) return null;
-  const rows = isThumbnail || size.height < 200 ? 0 : size.height < 340 ? 1 : 2;
-  const area = areaOf(size, rows && 4 + 20 * rows);
-  const { names, early, hasRole } = formatOf(trace);
+  const rows = isThumbnail ? 0 : legendRows(trace, size);
+  const area = areaOf(size, rows && 6 + 19 * rows);
+  const { names, early, hasRole, hasFoot } = formatOf(trace);
+  const foot = hasFoot ? CARD.foot : 4;
   // Fields that appear later, such as those of a leader, do not make all cards higher.
-  const beside = capabilities.timers ? CARD.beside : Math.min(CARD.beside, names.length + Number(hasRole));
+  const beside = capabilities.timers
+    ? CARD.beside
+    : Math.min(CARD.beside, names.length + Number(hasRole));
   const wanted = Math.max(early + Number(hasRole), beside);
   let arranged = null;
   for (let lines = Math.min(wanted, LINES.most); lines > LINES.least && !arranged; lines--) {
-    const tried = arrange(n, area, lines);
+    const tried = arrange(n, area, lines, foot);
     if (tried && tried.scale >= SCALE.good) arranged = tried;
   }
-  arranged ??= arrange(n, area, LINES.least);
+  arranged ??= arrange(n, area, LINES.least, foot);
   if (!arranged) return null;
   const { nodes, card } = arranged;
   return {

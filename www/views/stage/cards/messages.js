@@ -3,7 +3,7 @@
 
 import { cross, glyph, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../../draw/values.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
@@ -16,7 +16,6 @@ import { reachOf } from './partition.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Shape } from '../../../draw/values.js' */
-/** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Message } from '../messages.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
@@ -24,47 +23,68 @@ import { reachOf } from './partition.js';
 /** Kinds take these in turn, filled and then hollow. @type {Shape[]} */
 const SHAPES = ['ring', 'square', 'diamond', 'plus', 'bar'];
 /** The measures of a label at scale 1. */
-const LABEL = { height: 22, size: 12, symbol: 20, answer: 14, entry: 29 };
+const LABEL = { height: 22, size: 12, symbol: 17, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
+const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
+/** On a shorter share of its route a label would seem to stand still. */
+const SPAN_MIN = 0.2;
 /** With more messages in flight, arrows are faint. */
 const ARROWS_MAX = 12;
 /** How long a loss is marked after the message would have arrived, in ms at normal speed. */
 const LOSS_MS = 600;
 
-/** @type {(trace: Trace) => Map<number, ReturnType<typeof contentOf>>} */
-const contents = memoizeWeak(() => new Map());
-
-/** Reads the fields of a message only once. @param {Scene} scene @param {number} id */
-function cachedContent({ trace }, id) {
-  const content = contents(trace).get(id) ?? contentOf(trace, id);
-  contents(trace).set(id, content);
-  return content;
-}
-
-/** With logs, the colour already tells the epoch. @param {Scene} scene @param {number} id */
-function labelOf(scene, id) {
-  const { trace, index, names } = scene;
-  const content = cachedContent(scene, id);
+/** The parts of a label. With logs, the colour already tells the epoch.
+ * @param {Scene} scene @param {number} id */
+function createLabel({ trace, index, names }, id) {
+  const content = contentOf(trace, id);
   const signers = index.signers(id).map((node) => nodeName(names, node));
   const epoch = formatOf(trace).hasLog ? null : content.epoch;
-  const text = [messageLabel(trace, id), epoch !== null && `#${epoch}`, signers.join('·')]
+  const text = [messageLabel(trace, id), epoch !== null && `(${epoch})`, signers.join('·')]
     .filter(Boolean)
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
-  const textEnd = LABEL.symbol + 0.96 * textWidth(text, LABEL.size, 700);
+  const textEnd = LABEL.symbol + textWidth(text, LABEL.size, 700) + 4;
   const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
   return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
 }
 
+/** What is computed once for each message.
+ * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}} */
+const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
+
+/** @param {Scene} scene @param {CardLayout} layout @param {number} id */
+const labelOf = (scene, layout, id) => (cacheOf(layout).labels[id] ??= createLabel(scene, id));
+
 /** Labels shrink less than cards. @param {CardLayout} layout */
 const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
 
-/** @param {Scene} scene @param {CardLayout} layout @param {Message} message @returns {Box} */
+/** @param {Scene} scene @param {CardLayout} layout @param {Pick<Message, 'id' | 'x' | 'y'>} message
+ * @returns {Box} */
 export function messageBox(scene, layout, { id, x, y }) {
   const scale = labelScale(layout);
-  const half = (scale * labelOf(scene, id).width) / 2;
+  const half = (scale * labelOf(scene, layout, id).width) / 2;
   const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y };
   return boxAround(center, half, (scale * LABEL.height) / 2);
+}
+
+/** The part of its route on which a label covers no card, or else the whole route.
+ * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+function freeSpan(scene, layout, id) {
+  const { from, to } = scene.trace.messages;
+  const { at } = layout.route(from[id], to[id]);
+  const free = SHARES.filter((share) => {
+    const label = messageBox(scene, layout, { id, ...at(share) });
+    return !layout.boxes.some((box) => overlap(box, label));
+  });
+  const span = [free[0], free[free.length - 1]];
+  return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
+}
+
+/** A message crosses its free span at a constant speed, unless a partition stops it.
+ * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+export function shareOf(scene, layout, id) {
+  const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
+  return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, layout, id));
 }
 
 /** The symbol of a kind; without a kind, the shape of the value.
@@ -82,7 +102,7 @@ export function drawAnswer(pen, isYes) {
 
 /** @param {Pen} pen @param {CardFrame} frame @param {Message} message @param {Box} box */
 export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
-  const { kind, hue, text, textEnd, answer, entries, width } = labelOf(frame, id);
+  const { kind, hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
   pen.group({ x: box.x, y: box.y + box.height / 2, scale: labelScale(frame.layout) }, () => {
     const outline = (by = 0) =>
       roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
@@ -102,7 +122,7 @@ export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
 export function drawDots(pen, frame) {
   for (const { id, x, y, box, opacity, isHighlighted, isLie } of frame.messages) {
     if (box) continue;
-    const { kind, hue } = cachedContent(frame, id);
+    const { kind, hue } = labelOf(frame, frame.layout, id);
     pen.group({ x, y, opacity, data: { message: id } }, () => {
       pen.ellipse(0, 0, isHighlighted ? 12 : 9);
       pen.paint(isHighlighted ? 'halo' : isLie ? 'message-lie' : 'paper');
@@ -115,7 +135,7 @@ export function drawDots(pen, frame) {
 export function drawArrows(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
   for (const { id, route, isLie, isRelated, opacity } of frame.messages) {
-    const { hue } = cachedContent(frame, id);
+    const { hue } = labelOf(frame, frame.layout, id);
     const reach = reachOf(frame, frame.layout, id);
     const style = isLie ? 'lie' : `message-route.${hue}`;
     pen.group({ opacity: isCrowded && !isRelated && !isLie ? 0.3 * opacity : opacity }, () => {
@@ -149,7 +169,7 @@ export function drawLosses(pen, frame) {
   for (const id of index.inFlightDuring(t - LOSS_MS * playbackSpeedAt(trace, t), t)) {
     if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
     const reach = reachOf(frame, layout, id);
-    if (progress(frame, id) < reach) continue;
+    if (progress(frame, id) < 1 && shareOf(frame, layout, id) < reach) continue;
     const { x, y } = layout.route(from[id], to[id]).at(reach);
     pen.group({ x, y, data: { undelivered: id } }, () => drawLoss(pen));
   }

@@ -21,9 +21,9 @@ import { CARD } from './layout.js';
 
 const { width: WIDTH, padding: PADDING, line: LINE } = CARD;
 const INNER = WIDTH - 2 * PADDING;
-const DISC = { x: PADDING + 24, y: PADDING + 21, r: 19 };
+const DISC = { x: PADDING + 25, y: PADDING + 21, r: 19 };
 /** Where the lines beside the disc begin, and how many there are. */
-const BESIDE = { x: PADDING + 54, lines: CARD.beside };
+const BESIDE = { x: PADDING + 60, lines: CARD.beside };
 const FOOT = 26;
 /** How many straight lines approximate a circle. */
 const SEGMENTS = 48;
@@ -57,9 +57,14 @@ function drawCard(pen, frame, id) {
   pen.group({ opacity: crashed ? 0.5 : 1 }, () => {
     drawName(pen, frame, id, card);
     drawLines(pen, frame, card, crashed);
-    pen.group({ x: PADDING, y: height - PADDING - FOOT }, () =>
-      formatOf(frame.trace).hasLog ? drawLog(pen, frame, card) : drawValue(pen, card),
-    );
+    const { hasLog, hasFoot } = formatOf(frame.trace);
+    const foot = { x: PADDING, y: height - PADDING - FOOT };
+    if (hasFoot) pen.group(foot, () => (hasLog ? drawLog(pen, frame, card) : drawValue(pen, card)));
+    // Without a foot, a decision lies on the lower edge.
+    else
+      pen.group({ x: 0.1 * WIDTH + PADDING, y: height - 9, scale: 0.8 }, () =>
+        drawValue(pen, card),
+      );
   });
   if (crashed)
     pen.group({ data: { crashed: id } }, () => drawRole(pen, t('stage-crashed'), 'plate.t'));
@@ -91,7 +96,7 @@ function drawName(pen, { names, layout }, id, { timer }) {
     else pen.ellipse(0, 0, DISC.r).paint('timer-track', { width: 1.5 });
     pen.text(clipped(name, 6), 0, 0.36 * size, 'card-name', { size });
     if (timer && layout.lines >= BESIDE.lines)
-      pen.text(clipped(timer.name, 9), 0, DISC.r + 14, 'card-note');
+      pen.text(clipped(timer.name, 11), 0, DISC.r + 14, 'card-note');
   });
 }
 
@@ -107,7 +112,7 @@ function drawRole(pen, text, plate, ink = 'entry-text') {
 function drawRoleOf(pen, { role, isLeader, standsOut, hue }) {
   if (isLeader) {
     drawRole(pen, role, `plate.${hue}`);
-    pen.group({ x: DISC.x, y: DISC.y - DISC.r - 3, scale: 1.25 }, () => crown(pen));
+    pen.group({ x: DISC.x, y: DISC.y - DISC.r - 5, scale: 1.25 }, () => crown(pen));
   } else if (standsOut) drawRole(pen, role, `plate-outline.${hue}`, `card-strong.${hue}`);
   else drawRole(pen, role, 'ground', 'card-role');
 }
@@ -116,7 +121,7 @@ function drawRoleOf(pen, { role, isLeader, standsOut, hue }) {
  * @param {Pen} pen @param {CardFrame} frame @param {Card} card @param {boolean} crashed */
 function drawLines(pen, { trace, layout }, { lines, hue }, crashed) {
   const first = Number(formatOf(trace).hasRole || crashed);
-  lines.slice(0, layout.lines - first).forEach(({ name, text, isEpoch }, i) => {
+  lines.slice(0, layout.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
     if (text === '') return;
     const left = i + first < BESIDE.lines ? BESIDE.x : PADDING;
     const [right, y] = [WIDTH - PADDING, PADDING + (i + first) * LINE + 15];
@@ -125,9 +130,14 @@ function drawLines(pen, { trace, layout }, { lines, hue }, crashed) {
       return;
     }
     const space = right - left - 4;
-    const value = fitted(text, Math.max(space / 2, space - textWidth(name, 11)), 12, 700);
-    pen.text(fitted(name, space - textWidth(value, 12, 700), 11), left, y, 'note');
-    pen.text(value, right, y, 'card-field');
+    const shown = fitted(
+      value ? valueStyle(value).letter : text,
+      Math.max(space / 2, space - textWidth(name, 11)),
+      12,
+      700,
+    );
+    pen.text(fitted(name, space - textWidth(shown, 12, 700), 11), left, y, 'note');
+    pen.text(shown, right, y, `card-field.${value ?? 'u'}`);
   });
 }
 
@@ -167,10 +177,7 @@ function drawLog(pen, { trace }, { log, committed }) {
 /** @param {Pen} pen @param {Card} card */
 function drawValue(pen, { value, hasDecided }) {
   const box = { x: 0, y: 0, width: INNER, height: FOOT };
-  if (value === null) {
-    roundedRect(pen, box, 6).paint('ground');
-    return pen.text(t('stage-card.undecided'), INNER / 2, 17.5, 'card-role');
-  }
+  if (value === null) return;
   const { letter, shape } = valueStyle(value, 9);
   const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
   roundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);

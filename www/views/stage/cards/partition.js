@@ -110,7 +110,7 @@ export function drawBorders(pen, frame) {
   }
 }
 
-/** Each label lies on its border, below the lowest card.
+/** Each label lies on its border, on the side that faces the middle of the stage.
  * @param {Pen} pen @param {CardFrame} frame */
 export function drawBorderLabels(pen, frame) {
   const { layout, names } = frame;
@@ -121,11 +121,15 @@ export function drawBorderLabels(pen, frame) {
       n: nodes.length,
       nodes: group.map((id) => nodeName(names, id)).join(', '),
     });
-    const { x, y } = ids.map((id) => nodes[id]).reduce((a, b) => (b.y > a.y ? b : a));
+    const offCenter = (/** @type {Point} */ { y }) => Math.abs(y - size.height / 2);
+    const { x, y } = ids
+      .map((id) => nodes[id])
+      .reduce((a, b) => (offCenter(b) < offCenter(a) ? b : a));
+    const side = y < size.height / 2 ? 1 : -1;
     const half = textWidth(text, TEXT_SIZE * scale, 700) / 2 + 4;
     const center = {
       x: Math.max(half, Math.min(x, size.width - half)),
-      y: y + card.height / 2 + (MARGIN - 1) * scale,
+      y: y + side * (card.height / 2 + (MARGIN + 7) * scale),
     };
     roundedRect(pen, boxAround(center, half, 9.5 * scale)).paint('partition-label');
     pen.text(text, center.x, center.y + 4.2 * scale, 'card-fault', { size: TEXT_SIZE * scale });

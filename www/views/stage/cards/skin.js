@@ -3,6 +3,7 @@
 
 import { mask, roundedRect } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
+import { KIND_MAX } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clipped } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -20,9 +21,10 @@ import {
   drawMessage,
   drawSymbol,
   messageBox,
+  shareOf,
 } from './messages.js';
 import { drawCards, drawTimer } from './nodes.js';
-import { drawBorderLabels, drawBorders, reachOf } from './partition.js';
+import { drawBorderLabels, drawBorders } from './partition.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -37,17 +39,14 @@ export const cards = {
   detailed: false,
   showsFaults: true,
   obstacles: ({ boxes }) => boxes,
-  reachOf,
+  shareOf,
   messageBox,
   drawBackground: drawBorders,
   drawLinks,
   drawDots,
   drawNodes: drawCards,
   drawMessage,
-  drawForeground(pen, frame) {
-    drawLosses(pen, frame);
-    drawBorderLabels(pen, frame);
-  },
+  drawForeground: drawLosses,
   legend,
 };
 
@@ -72,6 +71,7 @@ function drawLinks(pen, frame) {
   drawRelayPath(pen, frame);
   drawArrows(pen, frame);
   for (const message of frame.withheld) along(pen, message.route).paint('silence');
+  drawBorderLabels(pen, frame);
 }
 
 const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
@@ -83,7 +83,7 @@ const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
 /** @param {CardFrame} frame */
 function legend(frame) {
   const { trace } = frame;
-  const { kinds, hasLog } = formatOf(trace);
+  const { kinds, hasLog, epochName } = formatOf(trace);
   const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
   /** @param {string} id @param {(pen: Pen) => void} draw */
   const symbol = (id, draw, more = {}) =>
@@ -94,10 +94,17 @@ function legend(frame) {
   const entries = [
     hasLog && symbol('stage-log.committed', square('plate.a')),
     hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
+    hasLog &&
+      epochName !== undefined &&
+      entry(
+        t('stage-log.entry', { epoch: epochName }),
+        (pen) => pen.text('2 x', 0, 4, 'card-strong.b'),
+        { optional: true },
+      ),
     trace.header.capabilities.timers &&
       symbol('stage-timer', (pen) => drawTimer(pen, 6.5, 0.7), { optional: true }),
     ...kinds.map((name, kind) =>
-      entry(clipped(name, 20), (pen) => drawSymbol(pen, kind, 'u', 5), { width: 8 }),
+      entry(clipped(name, KIND_MAX), (pen) => drawSymbol(pen, kind, 'u', 5), { width: 8 }),
     ),
     hasLosses(trace) && symbol('stage-lost', drawLoss, { isFault: true }),
     singleCuts(frame).length > 0 && symbol('stage-cut', cut, { isFault: true }),
