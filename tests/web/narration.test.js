@@ -208,9 +208,7 @@ test('the title and the introduction count a node that will crash', () => {
 
 test('a run without rounds is narrated by the kinds of its messages', () => {
   const { run, state } = open('v=1&alg=raft&n=3');
-  const { sentence } = narrationOf({ ...state, t: run.trace.messages.departed[0] }, run, null);
-  assert.ok(
-    sentence.includes(`“${run.trace.header.message_kinds[run.trace.messages.kind[0]].name}”`),
-    sentence,
-  );
+  const { kind, arrived } = run.trace.messages;
+  const { sentence } = narrationOf({ ...state, t: Math.max(...arrived.slice(0, 3)) }, run, null);
+  assert.ok(sentence.includes(`“${run.trace.header.message_kinds[kind[0]].name}`), sentence);
 });

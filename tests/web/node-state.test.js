@@ -142,8 +142,8 @@ test('a cancelled timer does not fire, and no round waits for it', () => {
     [40_000, 'timer_fired', 'late'],
   ]);
   assert.deepEqual(statesAt(trace, 10_000, 0)[0].timers, [
-    { name: 'beat', due: 30_000 },
-    { name: 'late', due: 40_000 },
+    { name: 'beat', since: 0, due: 30_000 },
+    { name: 'late', since: 10_000, due: 40_000 },
   ]);
   assert.match(card(program(TIMERS), 0.5), /Timer “late”<\/dt>\s*<dd>fires in 20 ms/);
 });

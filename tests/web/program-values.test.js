@@ -26,7 +26,7 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);
   drawn.draw(pen);
-  assert.match(serialize(tree), />2\.5</);
+  assert.match(serialize(tree), />\w+ 2\.5</);
   const { header } = run.trace;
   assert.equal(plainText(countsText(header, header.inputs)), '2.5 ×2 · (1, 2) ×1');
   assert.match([...csvOf(run.trace, 'messages')].join(''), /,"\(1, 2\)","\(1, 2\)",/);

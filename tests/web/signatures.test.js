@@ -37,10 +37,10 @@ test('every message names those who signed it, in the order of signing', () => {
   assert.match(eventText(run, row), /The message is signed by peer 0, then by peer 2\.$/);
 });
 
-test('the signatures stand beside the flag, and in words where a message is selected', () => {
+test('the signatures stand in the label, and in words where a message is selected', () => {
   const text = drawn(storeAt(SIGNED, 0.75));
   assert.deepEqual(
-    [1, 2, 3].map((id) => text.includes(`>0·${id}<`)),
+    [1, 2, 3].map((id) => text.includes(` 0·${id}<`)),
     [true, true, true],
   );
   assert.ok(text.includes('>signatures<'));

@@ -1,7 +1,7 @@
 // What a reader can do with a lesson: open it, go to a step, answer a question, change a setting.
 // This opens the run of each step, and asks the core for the answers.
 
-import { withoutMoment } from '../trace/scenario.js';
+import { paramsOf, withoutMoment } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { hasPart } from '../store/state.js';
 import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
@@ -148,9 +148,9 @@ export function createOpener(store, services) {
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
 
-/** @param {Store} store */
-function replay(store) {
-  store.dispatch({ type: 'seek', t: 0 });
+/** Plays from the tick at which a step begins. @param {Store} store @param {Step} step */
+function replay(store, { scenario }) {
+  store.dispatch({ type: 'seek', t: Number(paramsOf(scenario).at) || 0 });
   store.dispatch({ type: 'play', on: true });
 }
 
@@ -237,7 +237,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     // If the reader answers before the run is ready, it is opened again.
     const isOpen = found.scenario === scenario && store.state().phase === 'ready';
     if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
-    else if (isOpen && !hasSkipped(store.state(), t)) replay(store);
+    else if (isOpen && !hasSkipped(store.state(), t)) replay(store, step());
     if (hasMovedOn(asked)) return;
     update({ answer: found.answer });
     if (found.scenario === null) finishStep(store, opener, progress);
@@ -274,7 +274,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     progress,
     answer,
     change,
-    playAgain: () => replay(store),
+    playAgain: () => replay(store, step()),
     showSolution: () => solve(store, opener, progress, change),
     next: () => nextLesson(store.state(), names),
     close: () => close(store, commands, firstRun),

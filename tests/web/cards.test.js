@@ -1,0 +1,173 @@
+// The cards of programs. A small program of the test shows that they know no algorithm; what it
+// does at which tick is worked out by hand. The runs of the lessons must show what their texts say.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { overlap } from '../../www/draw/text-layout.js';
+import { parseLesson } from '../../www/lessons/parse.js';
+import { nextCommand } from '../../www/store/fault-schedule.js';
+import { playbackSpeedAt, playedFor } from '../../www/trace/playback-speed.js';
+import { placeActions } from '../../www/views/stage/actions.js';
+import { cardOf, entryText } from '../../www/views/stage/cards/content.js';
+import { layOut } from '../../www/views/stage/cards/layout.js';
+import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { parse } from './core.js';
+import { draw, sceneAt } from './stage.js';
+import { load, narrationAt } from './store.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+
+/** After 500 ms node 0 becomes primary. It copies each command, and commits it at the first answer. */
+const PROGRAM = `
+from enum import Enum
+class Role(Enum):
+    BACKUP = 1
+    PRIMARY = 2
+
+def start(me):
+    me.role, me.view, me.log, me.committed = Role.BACKUP, 1, [], 0
+    if me.id == 0:
+        me.wake_in(500, 'promote')
+
+def wake(me, name):
+    me.role = Role.PRIMARY
+
+def request(me, command):
+    me.log.append((me.view, command))
+    for other in me.neighbours:
+        me.send(other, kind='Copy', view=me.view, entries=me.log)
+
+def receive(me, message):
+    if message.kind == 'Copy':
+        me.log = message.entries
+        me.send(message.sender, kind='Ack', view=me.view, ok=True)
+    else:
+        me.committed = len(me.log)
+`;
+const scenario = (n = 3) =>
+  `v=1&alg=program&n=${n}&jitter_pm=0&py=${encodeURIComponent(PROGRAM)}` +
+  `&do=550000-partition-2.600000-request-0('x').700000-heal.710000-crash-1`;
+const RUN = load(scenario());
+const at = (/** @type {number} */ t, run = RUN) => sceneAt(run, { t });
+/** What the page leaves for the stage at 1440 x 900, 720 x 600 and 390 x 844 px, after a change. */
+const SIZES = [
+  { width: 920, height: 570 },
+  { width: 720, height: 218 },
+  { width: 390, height: 350 },
+];
+
+test('a card shows the role, the timer and the log at the playhead', () => {
+  assert.deepEqual(cardOf(at(125_000), 0).timer, { name: 'promote', left: 0.75 });
+  const [before, after] = [499_999, 500_000].map((t) => cardOf(at(t), 0));
+  assert.deepEqual([before.role, before.standsOut, before.isLeader], ['BACKUP', false, false]);
+  assert.deepEqual([after.role, after.isLeader, after.timer], ['PRIMARY', true, undefined]);
+  const entries = (/** @type {number} */ t) => draw(at(t)).text.match(/(?<=data-committed=")\w+/g);
+  assert.deepEqual([599_999, 600_000, 610_000, 620_000].map(entries), [
+    null,
+    ['false'],
+    ['false', 'false'],
+    ['true', 'false'],
+  ]);
+  assert.match(draw(at(710_000)).text, /data-crashed="1"/);
+});
+
+test('a message has its kind as a label, and stops at a partition', () => {
+  const { text, messages, layout } = draw(at(609_990));
+  assert.equal(text.match(/>Copy</g)?.length, 3, 'two messages, and the legend');
+  assert.match(text, /data-partition="2"/);
+  const lost = messages.find(({ id }) => RUN.trace.messages.to[id] === 2) ?? assert.fail();
+  assert.ok(Math.hypot(lost.x - lost.route.to.x, lost.y - lost.route.to.y) > 8);
+  assert.match(draw(at(610_000)).text, new RegExp(`data-undelivered="${lost.id}"`));
+  assert.doesNotMatch(draw(at(700_000)).text, /data-partition/);
+  const { x, y } = layout.nodes[1];
+  const corner = [x + layout.outline.rx - 2, y + layout.outline.ry - 2];
+  assert.deepEqual(hitTest(draw(at(0)), corner[0], corner[1]), { kind: 'node', id: 1 });
+});
+
+test('a screen reader and the narration tell what a card shows', () => {
+  assert.match(
+    describeNode(at(620_000), 0),
+    /^Peer 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
+  );
+  assert.match(describeNode(at(620_000), 2), /empty log, isolated/);
+  assert.equal(narrationAt(RUN, 500_000).sentence, 'Peer 0 is now PRIMARY.');
+  assert.equal(narrationAt(RUN, 620_000).sentence, 'Peer 0 commits its log up to entry 1.');
+});
+
+test('five cards fit on each screen, and the actions cover none of them', () => {
+  const scene = at(0, load(scenario(5)));
+  for (const size of SIZES) {
+    const layout = layOut(scene, size) ?? assert.fail(`dots at ${size.width}`);
+    const bar = { width: Math.min(450, size.width - 8), height: 38 };
+    layout.boxes.forEach((box, id) => {
+      assert.ok(box.x >= 0 && box.x + box.width <= size.width && box.y >= 0);
+      const actions = { ...placeActions(layout, id, bar), ...bar };
+      for (const other of layout.boxes) {
+        assert.ok(other === box || !overlap(box, other));
+        assert.ok(!overlap(actions, other), `${size.width}, node ${id}`);
+      }
+    });
+  }
+});
+
+test('many nodes are dots, and so are nodes whose faults are hidden', () => {
+  assert.equal(layOut(at(0, load(scenario(12))), SIZES[0]), null);
+  assert.equal(layOut(sceneAt(RUN, { hideTraitors: true }), SIZES[0]), null);
+});
+
+test('idle time passes quickly, and messages keep their speed', () => {
+  const frames = (/** @type {number} */ from, /** @type {number} */ to) => {
+    let count = 0;
+    for (let t = from; t < to; count++) t = playedFor(RUN, t, 20);
+    return count;
+  };
+  assert.ok(550_000 / playbackSpeedAt(RUN.trace, 0) > 60_000, 'else it would take a minute');
+  assert.ok(frames(0, 550_000) * 20 < 2000);
+  assert.ok(Math.abs(frames(600_000, 610_000) * 20 - 1200) <= 20);
+});
+
+test('each request has a new command', () => {
+  const now = { run: RUN, scenario: scenario(), valid: parse(scenario()).valid };
+  assert.deepEqual([0, 600_000].map((t) => nextCommand({ ...now, t })), ['x', 'y']);
+});
+
+/** A card in a few characters. A star marks a committed entry. @param {Run} run @param {number} id */
+function summary(run, id) {
+  const { role, lines, log, committed, value } = cardOf(at(run.trace.header.ticks, run), id);
+  const entries = log.map((entry, i) => entryText(entry).replace(' ', '') + (i < committed ? '*' : ''));
+  return [role[0], lines[0].text, ...entries, log.length === 0 && value].filter(Boolean).join(' ');
+}
+
+/** The cards at the end of each step, from the texts of the lessons and figure 8 of Raft's paper. */
+const ENDS = {
+  'raft-election': [
+    'f 1 1*, f 1 1*, l 1 1*, f 1 1*, f 1 1*',
+    'f 2 1* 2*, f 2 1* 2*, l 1 1*, f 2 1* 2*, l 2 1* 2*',
+    'c 1, f 1, c 1, f 1',
+    'f 2 2*, l 2 2*, f 2 2*, f 2 2*',
+  ],
+  'raft-log': [
+    'l 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*',
+    'l 1 1* 1x* 1y, f 1 1* 1x* 1y, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
+    'f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
+    'l 1 1, f 2 1, f 2, f 2, l 2 2',
+    'l 3 1 3, f 3 1 3, f 3 1, f 3, l 2 2',
+    'f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, l 4 2* 4*',
+    'l 3 1* 3*, f 5 1 3 5, l 5 1* 3* 5*, f 5 1 3 5, f 5 1 3 5',
+  ],
+  paxos: ['3 a, 0 a, 0 a', '3, 0 a, 8 a', '3, 0 b, 8 b', '21, 0, 20'],
+  pbft: ['p 0 a, b 0 a, b 0 a, b 0 a', ', p 1 b, b 1 b, b 1 b', 'b 1 b, p 1 b, b 1 b, b 1 b', 'p 0 a, p 1 a, b 1 a, b 1 a'],
+};
+
+for (const [name, ends] of Object.entries(ENDS)) {
+  test(`the runs of the lesson ${name} end as its text says, and each fault has an effect`, () => {
+    const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
+    parseLesson(readFileSync(file, 'utf8')).steps.forEach(({ scenario, heading }, step) => {
+      const run = load(scenario);
+      assert.deepEqual(run.report.interventions?.filter(({ missed }) => missed) ?? [], [], heading);
+      const cards = Array.from({ length: run.trace.header.n }, (_, id) => summary(run, id));
+      if (step < ends.length) assert.equal(cards.join(', '), ends[step], heading);
+    });
+  });
+}
