@@ -18,7 +18,9 @@ async function timeOfClick(button) {
   const [before, start] = [digest(), performance.now()];
   /** @type {HTMLElement} */ (button).click();
   await new Promise((resolve) => {
-    const observer = new MutationObserver(() => digest() !== before && resolve(observer.disconnect()));
+    const observer = new MutationObserver(
+      () => digest() !== before && resolve(observer.disconnect()),
+    );
     observer.observe(document.body, { subtree: true, attributeFilter: ['data-digest'] });
   });
   // The stage draws a new run one frame after the other views.

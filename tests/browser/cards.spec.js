@@ -23,7 +23,9 @@ const digest = (page) => page.locator('[data-digest]').first().getAttribute('dat
 /** @param {Page} page @returns {Reader} */
 const mouse = (page) => ({
   async select(node) {
-    const position = await page.locator('#stage').evaluate((el, id) => Reflect.get(el, 'nodes')[id], node);
+    const position = await page
+      .locator('#stage')
+      .evaluate((el, id) => Reflect.get(el, 'nodes')[id], node);
     await canvas(page).click({ position });
   },
   use: (name) => action(page, name).click(),
@@ -53,7 +55,9 @@ const keyboard = (page) => ({
 async function open(page, url) {
   await page.goto(url);
   await expect(page.locator('#stage [role=option]')).toHaveCount(5);
-  await expect.poll(() => page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes').length)).toBe(5);
+  await expect
+    .poll(() => page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes').length))
+    .toBe(5);
   await canvas(page).focus();
 }
 
@@ -81,7 +85,10 @@ async function playUntil(page, reader, pattern) {
 }
 
 for (const readerOf of [mouse, keyboard]) {
-  test(`by ${readerOf.name}: an isolated leader's entry is replaced, also from the link`, async ({ page, context }) => {
+  test(`by ${readerOf.name}: an isolated leader's entry is replaced, also from the link`, async ({
+    page,
+    context,
+  }) => {
     const reader = readerOf(page);
     await open(page, `./#${RAFT}`);
     await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
@@ -110,7 +117,8 @@ for (const readerOf of [mouse, keyboard]) {
     const other = await context.newPage();
     await open(other, page.url());
     expect(await digest(other)).toBe(await digest(page));
-    for (const node of NODES) expect(await read(other, readerOf(other), node)).toContain('log: 1; 2; 2 y');
+    for (const node of NODES)
+      expect(await read(other, readerOf(other), node)).toContain('log: 1; 2; 2 y');
   });
 }
 

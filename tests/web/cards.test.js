@@ -74,7 +74,7 @@ test('a card shows the role, the timer and the log at the playhead', () => {
 
 test('a message has its kind as a label, and stops at a partition', () => {
   const { text, messages, layout } = draw(at(609_990));
-  assert.equal(text.match(/>Copy</g)?.length, 3, 'two messages, and the legend');
+  assert.equal(text.match(/font-weight="700"[^>]*>Copy</g)?.length, 2);
   assert.match(text, /data-partition="2"/);
   const lost = messages.find(({ id }) => RUN.trace.messages.to[id] === 2) ?? assert.fail();
   assert.ok(Math.hypot(lost.x - lost.route.to.x, lost.y - lost.route.to.y) > 8);
@@ -129,13 +129,18 @@ test('idle time passes quickly, and messages keep their speed', () => {
 
 test('each request has a new command', () => {
   const now = { run: RUN, scenario: scenario(), valid: parse(scenario()).valid };
-  assert.deepEqual([0, 600_000].map((t) => nextCommand({ ...now, t })), ['x', 'y']);
+  assert.deepEqual(
+    [0, 600_000].map((t) => nextCommand({ ...now, t })),
+    ['x', 'y'],
+  );
 });
 
 /** A card in a few characters. A star marks a committed entry. @param {Run} run @param {number} id */
 function summary(run, id) {
   const { role, lines, log, committed, value } = cardOf(at(run.trace.header.ticks, run), id);
-  const entries = log.map((entry, i) => entryText(entry).replace(' ', '') + (i < committed ? '*' : ''));
+  const entries = log.map(
+    (entry, i) => entryText(entry).replace(' ', '') + (i < committed ? '*' : ''),
+  );
   return [role[0], lines[0].text, ...entries, log.length === 0 && value].filter(Boolean).join(' ');
 }
 
@@ -157,7 +162,12 @@ const ENDS = {
     'l 3 1* 3*, f 5 1 3 5, l 5 1* 3* 5*, f 5 1 3 5, f 5 1 3 5',
   ],
   paxos: ['3 a, 0 a, 0 a', '3, 0 a, 8 a', '3, 0 b, 8 b', '21, 0, 20'],
-  pbft: ['p 0 a, b 0 a, b 0 a, b 0 a', ', p 1 b, b 1 b, b 1 b', 'b 1 b, p 1 b, b 1 b, b 1 b', 'p 0 a, p 1 a, b 1 a, b 1 a'],
+  pbft: [
+    'p 0 a, b 0 a, b 0 a, b 0 a',
+    ', p 1 b, b 1 b, b 1 b',
+    'b 1 b, p 1 b, b 1 b, b 1 b',
+    'p 0 a, p 1 a, b 1 a, b 1 a',
+  ],
 };
 
 for (const [name, ends] of Object.entries(ENDS)) {

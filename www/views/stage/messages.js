@@ -46,7 +46,7 @@ export const FAINT_MAX = 600;
 /** The opacity of a message that is not among the causes the reader asked for. */
 const DIMMED = 0.16;
 /** How many messages travel side by side at most, and how far apart, in px. */
-const LANES = { count: 3, x: 24, y: 14 };
+const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 /** With more nodes, a cell of the matrix stands for a group of nodes. */
 const CELLS_MAX = 150;
 const SHADES = 5;
@@ -143,7 +143,7 @@ function assignBoxes(scene, layout, skin, messages) {
   const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
   const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
   for (const message of order) {
-    moveToLane(scene, message);
+    moveToLane(scene, message, isBox);
     const box = skin.messageBox(scene, layout, message);
     const mayCover = skin.detailed || message.isHighlighted;
     if (!mayCover && taken.some((other) => overlap(box, other))) continue;
@@ -154,14 +154,18 @@ function assignBoxes(scene, layout, skin, messages) {
 
 /**
  * Messages that leave for the same receiver at the same time travel side by side.
- * @param {Scene} scene @param {Message} message
+ * @param {Scene} scene @param {Message} message @param {boolean} [isWide] they are stacked instead
  */
-function moveToLane({ trace }, message) {
+function moveToLane({ trace }, message, isWide) {
   const { from, to, departed } = trace.messages;
   const { id, angle } = message;
   let before = 0;
   for (let i = id - 1; from[i] === from[id] && departed[i] === departed[id]; i--) {
     if (to[i] === to[id]) before++;
+  }
+  if (isWide) {
+    message.y += (before % LANES.count) * LANES.stacked;
+    return;
   }
   const [right, down] = [-Math.sin(angle), Math.cos(angle)];
   const offset = (before % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);

@@ -43,7 +43,7 @@ function createLabel({ trace, index, names }, id) {
     .filter(Boolean)
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
-  const textEnd = LABEL.symbol + textWidth(text, LABEL.size, 700) + 4;
+  const textEnd = LABEL.symbol + textWidth(text, LABEL.size, 700) + 8;
   const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
   return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
 }

@@ -54,9 +54,9 @@ function drawCard(pen, frame, id) {
   const highlight = highlightOf(frame, 'node', id);
   if (highlight) outline(5).paint(highlight);
   outline(0).paint(crashed ? 'card-crashed' : card.isLeader ? `card-leader.${card.hue}` : 'card');
-  pen.group({ opacity: crashed ? 0.5 : 1 }, () => {
+  pen.group({ opacity: crashed ? 0.7 : 1 }, () => {
     drawName(pen, frame, id, card);
-    drawLines(pen, frame, card, crashed);
+    drawLines(pen, frame, card);
     const { hasLog, hasFoot } = formatOf(frame.trace);
     const foot = { x: PADDING, y: height - PADDING - FOOT };
     if (hasFoot) pen.group(foot, () => (hasLog ? drawLog(pen, frame, card) : drawValue(pen, card)));
@@ -66,9 +66,11 @@ function drawCard(pen, frame, id) {
         drawValue(pen, card),
       );
   });
-  if (crashed)
-    pen.group({ data: { crashed: id } }, () => drawRole(pen, t('stage-crashed'), 'plate.t'));
-  else if (card.role) drawRoleOf(pen, card);
+  if (crashed) {
+    // Without a role, the first line belongs to a field.
+    const y = formatOf(frame.trace).hasRole ? 0 : -LINE;
+    pen.group({ y, data: { crashed: id } }, () => drawRole(pen, t('stage-crashed'), 'plate.t'));
+  } else if (card.role) drawRoleOf(pen, card);
   if (fault === 'byzantine') pen.group({ x: 6, y: 6 }, () => mask(pen));
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
   drawEvent(pen, frame, id);
@@ -117,10 +119,10 @@ function drawRoleOf(pen, { role, isLeader, standsOut, hue }) {
   else drawRole(pen, role, 'ground', 'card-role');
 }
 
-/** The role, or the word "crashed", takes the first line.
- * @param {Pen} pen @param {CardFrame} frame @param {Card} card @param {boolean} crashed */
-function drawLines(pen, { trace, layout }, { lines, hue }, crashed) {
-  const first = Number(formatOf(trace).hasRole || crashed);
+/** The role takes the first line.
+ * @param {Pen} pen @param {CardFrame} frame @param {Card} card */
+function drawLines(pen, { trace, layout }, { lines, hue }) {
+  const first = Number(formatOf(trace).hasRole);
   lines.slice(0, layout.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
     if (text === '') return;
     const left = i + first < BESIDE.lines ? BESIDE.x : PADDING;
@@ -130,14 +132,11 @@ function drawLines(pen, { trace, layout }, { lines, hue }, crashed) {
       return;
     }
     const space = right - left - 4;
-    const shown = fitted(
-      value ? valueStyle(value).letter : text,
-      Math.max(space / 2, space - textWidth(name, 11)),
-      12,
-      700,
-    );
-    pen.text(fitted(name, space - textWidth(shown, 12, 700), 11), left, y, 'note');
-    pen.text(shown, right, y, `card-field.${value ?? 'u'}`);
+    const size = textWidth(name, 11) + textWidth(text, 12, 700) <= space ? 12 : 10.5;
+    const forValue = Math.max(space / 2, space - textWidth(name, 11));
+    const shown = fitted(value ? valueStyle(value).letter : text, forValue, size, 700);
+    pen.text(fitted(name, space - textWidth(shown, size, 700), 11), left, y, 'note', { size: 11 });
+    pen.text(shown, right, y, `card-field.${value ?? 'u'}`, { size });
   });
 }
 
