@@ -9,7 +9,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { placeLabels } from '../../www/draw/text-layout.js';
 import { rowToNarrate } from '../../www/views/narration/narrate.js';
 import { eventOf } from '../../www/ui/events.js';
-import { playbackSpeedAt, playbackSections } from '../../www/trace/playback-speed.js';
+import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
@@ -130,7 +130,8 @@ test('a long run plays in a minute and a half, a short one slowly enough to watc
 test('each part of each shipped run plays neither too fast nor too slowly', () => {
   const runs = goldens().filter(({ digest }) => digest !== REFUSED);
   for (const { name, scenario } of runs) {
-    const { trace } = open(scenario).run;
+    const { run } = open(scenario);
+    const { trace } = run;
     const stretches = playbackSections(trace);
     assert.deepEqual(
       stretches.map(({ from }) => from),
@@ -139,7 +140,8 @@ test('each part of each shipped run plays neither too fast nor too slowly', () =
     );
     assert.equal(stretches.at(-1)?.to, trace.header.ticks, name);
     for (const { from, to, pace } of stretches) {
-      const ms = (to - from) / pace;
+      let ms = 0;
+      for (let t = from; playedFor(run, t, 20) <= to && t < to; ms += 20) t = playedFor(run, t, 20);
       assert.ok(ms >= 2_500 && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);
       assert.equal(playbackSpeedAt(trace, from), pace, name);
     }
@@ -207,8 +209,10 @@ test('the title and the introduction count a node that will crash', () => {
 });
 
 test('a run without rounds is narrated by the kinds of its messages', () => {
-  const { run, state } = open('v=1&alg=raft&n=3');
-  const { kind, arrived } = run.trace.messages;
-  const { sentence } = narrationOf({ ...state, t: Math.max(...arrived.slice(0, 3)) }, run, null);
-  assert.ok(sentence.includes(`“${run.trace.header.message_kinds[kind[0]].name}`), sentence);
+  const { run, state } = open('v=1&alg=paxos&n=3');
+  const { sentence } = narrationOf({ ...state, t: run.trace.messages.departed[0] }, run, null);
+  assert.ok(
+    sentence.includes(`“${run.trace.header.message_kinds[run.trace.messages.kind[0]].name}”`),
+    sentence,
+  );
 });

@@ -38,7 +38,8 @@ test('every message names those who signed it, in the order of signing', () => {
 });
 
 test('the signatures stand in the label, and in words where a message is selected', () => {
-  const text = drawn(storeAt(SIGNED, 0.75));
+  // Where two messages cross, only one has space for its label.
+  const text = [0.6, 0.75, 0.9].map((share) => drawn(storeAt(SIGNED, share))).join();
   assert.deepEqual(
     [1, 2, 3].map((id) => text.includes(` 0·${id}<`)),
     [true, true, true],

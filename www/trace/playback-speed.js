@@ -2,7 +2,9 @@
 // enough for a lesson. The time before the first item and the time after gossip have speeds of
 // their own, so that the reader neither waits long nor misses them.
 
+import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
+import { fieldHistory, hasStates } from './node-state.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Run } from './run.js' */
@@ -25,6 +27,9 @@ const PRELUDE_MS = 4000;
 const SAMPLE = 2000;
 /** The longest wait for the next event: if no message is on its way, and if only late ones are. */
 const [IDLE_MS, WAITING_MS] = [700, 2500];
+/** Messages that change no state, such as heartbeats, play `speed` times as fast. That begins and
+ * ends so many usual delays after and before a change. */
+const ROUTINE = { speed: 3, after: 5, before: 3 };
 
 /**
  * @param {Trace} trace
@@ -92,15 +97,32 @@ export function playbackSectionAt(trace, t) {
 /** @param {Trace} trace @param {number} t @returns {number} ticks per millisecond at 1x */
 export const playbackSpeedAt = (trace, t) => playbackSectionAt(trace, t).pace;
 
+/** When the state of a node changes or a fault happens, ascending. */
+const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
+  Float64Array.from(
+    [...fieldHistory(trace).values(), index.faults.all].flat(),
+    ({ t }) => t,
+  ).sort(),
+);
+
+/** @param {Pick<Run, 'trace' | 'index'>} run @param {number} t */
+function isRoutine(run, t) {
+  const [ticks, delay] = [changeTicks(run), Number(run.trace.header.settings.delay)];
+  const next = ticks[upperBound(ticks, t - ROUTINE.after * delay)] ?? Infinity;
+  return hasStates(run.trace, t) && next > t + ROUTINE.before * delay;
+}
+
 /**
  * Plays a run for some time. Where nodes only wait for their timers, it hurries to the next event.
- * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} ms at 1x
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} real in ms at 1x
  * @returns {number} the tick afterwards
  */
-export function playedFor({ trace, index }, t, ms) {
+export function playedFor(run, t, real) {
+  const { trace, index } = run;
   const { capabilities, network, ticks } = trace.header;
+  if (!capabilities.timers || network) return t + real * playbackSpeedAt(trace, t);
+  const ms = isRoutine(run, t) ? ROUTINE.speed * real : real;
   const usual = t + ms * playbackSpeedAt(trace, t);
-  if (!capabilities.timers || network) return usual;
   const now = Math.floor(t);
   const [from, to] = [index.previousTick(now + 1) ?? 0, index.nextTick(now) ?? ticks];
   const longest = index.inFlight(now).length === 0 ? IDLE_MS : WAITING_MS;

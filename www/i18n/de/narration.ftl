@@ -38,6 +38,7 @@ narration-heading =
     .during = Während des Laufs
     .end = Ende des Laufs
     .change = Dein Eingriff
+    .event = Was geschieht
     .round = Runde { $round } von { $rounds }
     .phase =
         { $phase ->

@@ -39,6 +39,7 @@ narration-heading =
     .during = During the run
     .end = End of the run
     .change = Your change
+    .event = What happens
     .round = Round { $round } of { $rounds }
     .phase =
         { $phase ->

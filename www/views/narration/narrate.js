@@ -65,7 +65,11 @@ export function narrate(state, run, hint) {
     return { kicker: t('narration-heading.end'), sentence };
   }
   const change = recentChange(state, run);
-  if (change) return { kicker: t('narration-heading.change'), sentence: change };
+  if (change)
+    return {
+      kicker: t(`narration-heading.${state.lesson ? 'event' : 'change'}`),
+      sentence: change,
+    };
   if (state.t === 0) {
     const sentence = (hideTraitors ? null : hint) ?? introduction(state, run);
     return { kicker: t('narration-heading.start'), sentence };

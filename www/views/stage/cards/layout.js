@@ -18,10 +18,11 @@ import { formatOf } from './content.js';
 export const CARD = { width: 192, padding: 9, line: 19, beside: 3, foot: 32 };
 const NODES_MAX = 9;
 const LINES = { least: 2, most: 5 };
-/** Lines are left out before cards get smaller than `good`. Below `least`, nodes are dots. */
-const SCALE = { least: 0.6, good: 0.74, most: 1.04 };
+/** Lines are left out before cards get smaller than `good`, and rows of the legend before they get
+ * smaller than `legible`. Below `least`, nodes are dots. */
+const SCALE = { least: 0.6, legible: 0.69, good: 0.74, most: 1.04 };
 /** The least space between two cards at scale 1, side by side and one above the other. */
-const GAP = { x: 76, y: 46 };
+const GAP = { x: 76, y: 42 };
 /** A stage of this size has space for the actions above and below the cards. */
 const SPACIOUS = { width: 640, height: 520 };
 /** From low to high: how far the control point of a route may lie beside the straight line. */
@@ -132,12 +133,31 @@ function routeBetween(from, to, nodes, card, size) {
 }
 
 /** The space for the cards. It leaves a margin for the border of a partition.
- * @param {Size} size @param {number} legend its height @returns {Box} */
-function areaOf({ width, height }, legend) {
+ * @param {Size} size @param {number} rows of the legend @returns {Box} */
+function areaOf({ width, height }, rows) {
+  const legend = rows && 6 + 19 * rows;
   const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
   const [top, bottom] = isSpacious ? [54, legend + 52] : [14, legend + 14];
   const used = Math.min(width - (width < SPACIOUS.width ? 24 : 56), 2.9 * height);
   return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
+}
+
+/** Cards with as many lines as fit. @param {Scene['trace']} trace @param {Box} area */
+function fit(trace, area) {
+  const { n, capabilities } = trace.header;
+  const { names, early, hasRole, hasFoot } = formatOf(trace);
+  const [foot, role] = [hasFoot ? CARD.foot : 4, Number(hasRole)];
+  // Fields that appear later, such as those of a leader, do not make all cards higher.
+  const beside = capabilities.timers ? CARD.beside : Math.min(CARD.beside, names.length + role);
+  for (
+    let lines = Math.min(Math.max(early + role, beside), LINES.most);
+    lines > LINES.least;
+    lines--
+  ) {
+    const arranged = arrange(n, area, lines, foot);
+    if (arranged && arranged.scale >= SCALE.good) return arranged;
+  }
+  return arrange(n, area, LINES.least, foot);
 }
 
 /** As many rows as the legend probably needs, if the stage is high enough.
@@ -159,21 +179,10 @@ function legendRows(trace, { width, height }) {
 export function layOut({ trace, generals, hideTraitors, isThumbnail }, size) {
   const { n, network, capabilities } = trace.header;
   if (!capabilities.editable || network || generals || hideTraitors || n > NODES_MAX) return null;
-  const rows = isThumbnail ? 0 : legendRows(trace, size);
-  const area = areaOf(size, rows && 6 + 19 * rows);
-  const { names, early, hasRole, hasFoot } = formatOf(trace);
-  const foot = hasFoot ? CARD.foot : 4;
-  // Fields that appear later, such as those of a leader, do not make all cards higher.
-  const beside = capabilities.timers
-    ? CARD.beside
-    : Math.min(CARD.beside, names.length + Number(hasRole));
-  const wanted = Math.max(early + Number(hasRole), beside);
-  let arranged = null;
-  for (let lines = Math.min(wanted, LINES.most); lines > LINES.least && !arranged; lines--) {
-    const tried = arrange(n, area, lines, foot);
-    if (tried && tried.scale >= SCALE.good) arranged = tried;
-  }
-  arranged ??= arrange(n, area, LINES.least, foot);
+  let rows = isThumbnail ? 0 : legendRows(trace, size);
+  let arranged = fit(trace, areaOf(size, rows));
+  while (rows > 0 && (arranged?.scale ?? 0) < SCALE.legible)
+    arranged = fit(trace, areaOf(size, --rows));
   if (!arranged) return null;
   const { nodes, card } = arranged;
   return {
@@ -184,7 +193,7 @@ export function layOut({ trace, generals, hideTraitors, isThumbnail }, size) {
     route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
     nodesOnly: false,
     figuresMax: FIGURES_MAX,
-    matrix: { x: size.width / 2, y: area.y + area.height / 2, side: card.height },
+    matrix: { x: size.width / 2, y: size.height / 2, side: card.height },
     legend: rows > 0 ? { captionY: 14, rows } : null,
   };
 }
