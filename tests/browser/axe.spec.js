@@ -130,6 +130,13 @@ const STATES = {
     await page.locator('.lie-forms summary').click();
     await page.locator('[data-branch]').first().waitFor();
   },
+  'with cards, and the actions of a node': async (page) => {
+    await page.goto('about:blank');
+    await page.goto('./#v=1&alg=raft&n=5&do=1000-fire-0&at=60000');
+    await page.locator('tr[data-node="0"] button').click();
+    await page.locator('[data-fault=partition]').click();
+    await page.locator('[data-branch]').first().waitFor();
+  },
   'with the chart of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);
     await openView(page, 'votes');
