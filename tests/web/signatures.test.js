@@ -37,10 +37,11 @@ test('every message names those who signed it, in the order of signing', () => {
   assert.match(eventText(run, row), /The message is signed by peer 0, then by peer 2\.$/);
 });
 
-test('the signatures stand beside the flag, and in words where a message is selected', () => {
-  const text = drawn(storeAt(SIGNED, 0.75));
+test('the signatures stand in the label, and in words where a message is selected', () => {
+  // Where two messages cross, only one has space for its label.
+  const text = [0.6, 0.75, 0.9].map((share) => drawn(storeAt(SIGNED, share))).join();
   assert.deepEqual(
-    [1, 2, 3].map((id) => text.includes(`>0·${id}<`)),
+    [1, 2, 3].map((id) => text.includes(` 0·${id}<`)),
     [true, true, true],
   );
   assert.ok(text.includes('>signatures<'));

@@ -183,9 +183,9 @@ export function createOpener(store, services) {
 
 /** @typedef {ReturnType<typeof createControl>} LessonControl */
 
-/** @param {Store} store */
-function replay(store) {
-  store.dispatch({ type: 'seek', t: 0 });
+/** Plays from the tick at which a step begins. @param {Store} store @param {Step} step */
+function replay(store, { scenario }) {
+  store.dispatch({ type: 'seek', t: Number(paramsOf(scenario).at) || 0 });
   store.dispatch({ type: 'play', on: true });
 }
 
@@ -289,7 +289,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const isComputed = state().runs.length === step().show.worlds.length;
     const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
     if (!isOpen && found.scenario !== null) await showRun(found.scenario, true);
-    else if (isOpen && !hasSkipped(store.state(), t)) replay(store);
+    else if (isOpen && !hasSkipped(store.state(), t)) replay(store, step());
     if (hasMovedOn(asked)) return;
     update({ answer: found.answer, runSets: found.runs });
     if (found.scenario === null) finishStep(store, opener, progress);
@@ -335,7 +335,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     change,
     /** Plays one of the runs behind an answer. @param {string} scenario */
     watch: (scenario) => showRun(scenario, true),
-    playAgain: () => replay(store),
+    playAgain: () => replay(store, step()),
     attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
     showSolution,
     next: () => nextLesson(store.state(), names),

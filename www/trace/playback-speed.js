@@ -2,9 +2,12 @@
 // enough for a lesson. The time before the first item and the time after gossip have speeds of
 // their own, so that the reader neither waits long nor misses them.
 
+import { upperBound } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
+import { fieldHistory, hasStates } from './node-state.js';
 
 /** @import { Trace } from './decode.js' */
+/** @import { Run } from './run.js' */
 
 /**
  * `from` and `to` are ticks, `pace` is in ticks per millisecond at 1x.
@@ -22,6 +25,11 @@ const PART_MS = 50000;
 /** The length of the time before the first item, when peers only connect. */
 const PRELUDE_MS = 4000;
 const SAMPLE = 2000;
+/** The longest wait for the next event: if no message is on its way, and if only late ones are. */
+const [IDLE_MS, WAITING_MS] = [700, 2500];
+/** Messages that change no state, such as heartbeats, play `speed` times as fast. That begins and
+ * ends so many usual delays after and before a change. */
+const ROUTINE = { speed: 3, after: 5, before: 3 };
 
 /**
  * @param {Trace} trace
@@ -56,6 +64,10 @@ function section(trace, from, to, most) {
 /** The sections of a run, from 0 to the end. */
 export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
   const { ticks, network } = trace.header;
+  // Timers may go on for any time, and a fault may change that time. The speed must not change.
+  if (trace.header.capabilities.timers && !network) {
+    return [{ from: 0, to: ticks, pace: Number(trace.header.settings.delay) / TRANSIT_MS }];
+  }
   const second = network?.phase ?? null;
   const first = trace.items.length > 0 ? trace.items.tick[0] : 0;
   const main = second === null || second >= ticks ? ticks : second;
@@ -84,3 +96,35 @@ export function playbackSectionAt(trace, t) {
 
 /** @param {Trace} trace @param {number} t @returns {number} ticks per millisecond at 1x */
 export const playbackSpeedAt = (trace, t) => playbackSectionAt(trace, t).pace;
+
+/** When the state of a node changes or a fault happens, ascending. */
+const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
+  Float64Array.from(
+    [...fieldHistory(trace).values(), index.faults.all].flat(),
+    ({ t }) => t,
+  ).sort(),
+);
+
+/** @param {Pick<Run, 'trace' | 'index'>} run @param {number} t */
+function isRoutine(run, t) {
+  const [ticks, delay] = [changeTicks(run), Number(run.trace.header.settings.delay)];
+  const next = ticks[upperBound(ticks, t - ROUTINE.after * delay)] ?? Infinity;
+  return hasStates(run.trace, t) && next > t + ROUTINE.before * delay;
+}
+
+/**
+ * Plays a run for some time. Where nodes only wait for their timers, it hurries to the next event.
+ * @param {Pick<Run, 'trace' | 'index'>} run @param {number} t @param {number} real in ms at 1x
+ * @returns {number} the tick afterwards
+ */
+export function playedFor(run, t, real) {
+  const { trace, index } = run;
+  const { capabilities, network, ticks } = trace.header;
+  if (!capabilities.timers || network) return t + real * playbackSpeedAt(trace, t);
+  const ms = isRoutine(run, t) ? ROUTINE.speed * real : real;
+  const usual = t + ms * playbackSpeedAt(trace, t);
+  const now = Math.floor(t);
+  const [from, to] = [index.previousTick(now + 1) ?? 0, index.nextTick(now) ?? ticks];
+  const longest = index.inFlight(now).length === 0 ? IDLE_MS : WAITING_MS;
+  return Math.max(usual, Math.min(to, t + (ms * (to - from)) / longest));
+}

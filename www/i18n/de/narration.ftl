@@ -38,6 +38,7 @@ narration-heading =
     .during = Während des Laufs
     .end = Ende des Laufs
     .change = Dein Eingriff
+    .event = Was geschieht
     .round = Runde { $round } von { $rounds }
     .phase =
         { $phase ->
@@ -287,3 +288,10 @@ ending-network =
             [0] Der Händler verliert die Ware.
            *[other] Der Händler verliert Ware im Wert von { $count }.
         }
+
+## Changes in the state of a program. $role is a word of the program. $index counts from 1.
+
+narration-state =
+    .role = { CAPITALIZE($node) } ist jetzt „{ $role }“.
+    .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.
+    .replace = { CAPITALIZE($node) } ersetzt Eintrag { $index } seines Logs.

@@ -39,6 +39,7 @@ narration-heading =
     .during = During the run
     .end = End of the run
     .change = Your change
+    .event = What happens
     .round = Round { $round } of { $rounds }
     .phase =
         { $phase ->
@@ -289,3 +290,10 @@ ending-network =
             [0] The merchant loses the goods.
            *[other] The merchant loses goods worth { $count }.
         }
+
+## Changes in the state of a program. $role is a word of the program. $index counts from 1.
+
+narration-state =
+    .role = { CAPITALIZE($node) } is now { $role }.
+    .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.
+    .replace = { CAPITALIZE($node) } replaces entry { $index } of its log.

@@ -1,6 +1,6 @@
 // What to say about a run at a moment. The first of these that applies is told: a change by the
-// reader, the end, the introduction, the followed payment, the most important recent event, or a
-// summary of what the nodes hold.
+// reader, the end, the introduction, the followed payment, a change in a program's state, the most
+// important recent event, or a summary of what the nodes hold.
 
 import { libraryTitle } from '../../i18n/core.js';
 import { capitalize, t } from '../../i18n/index.js';
@@ -19,6 +19,7 @@ import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
 import { isFiltered } from '../stage/scene.js';
 import { chainsText, endingOf } from './ending.js';
+import { stateChangeText } from './states.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Item } from '../../trace/items.js' */
@@ -66,7 +67,11 @@ export function narrate(state, run, hint) {
     return { kicker: t('narration-heading.end'), sentence };
   }
   const change = recentChange(state, run);
-  if (change) return { kicker: t('narration-heading.change'), sentence: change };
+  if (change)
+    return {
+      kicker: t(`narration-heading.${state.lesson ? 'event' : 'change'}`),
+      sentence: change,
+    };
   if (state.t === 0) {
     const sentence = (hideTraitors ? null : hint) ?? introduction(state, run);
     return { kicker: t('narration-heading.start'), sentence };
@@ -80,14 +85,18 @@ export function narrate(state, run, hint) {
     return { kicker, sentence: t('narration-followed', { node, count, all }) };
   }
   const row = run.index.items?.item(state.followedItem ?? -1) ? null : rowToNarrate(run, tick);
+  const since =
+    tick - READING_MS * playbackSpeedAt(run.trace, tick) * (state.playing ? state.speed : 0.5);
+  const stateChange = hideTraitors ? null : stateChangeText(run.trace, since, tick);
   return {
     kicker: headingParts(run, run.index.votes || run.index.network ? tick : state.t, row)
       .filter(Boolean)
       .join(' · '),
     sentence:
-      row === null
+      stateChange ??
+      (row === null
         ? summary(state, run, tick)
-        : sentences(eventText(run, row), !hideTraitors && decidedText(run, tick, row)),
+        : sentences(eventText(run, row), !hideTraitors && decidedText(run, tick, row))),
   };
 }
 

@@ -12,7 +12,7 @@ import { highlightOf, isFiltered, isMessageShown, sum } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */
-/** @import { Frame, Layout, Scene, Skin } from './scene.js' */
+/** @import { Frame, Layout, Scene } from './scene.js' */
 
 /**
  * @typedef {object} Message
@@ -46,7 +46,7 @@ export const FAINT_MAX = 600;
 /** The opacity of a message that is not among the causes the reader asked for. */
 const DIMMED = 0.16;
 /** How many messages travel side by side at most, and how far apart, in px. */
-const LANES = { count: 3, x: 24, y: 14 };
+const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 /** With more nodes, a cell of the matrix stands for a group of nodes. */
 const CELLS_MAX = 150;
 const SHADES = 5;
@@ -58,7 +58,7 @@ export function formFor(count, { nodes, nodesOnly, figuresMax }) {
   return nodes.length <= RIBBON_NODES_MAX ? 'ribbons' : 'matrix';
 }
 
-/** @param {Scene} scene @param {Layout} layout @param {Skin} skin @returns {Messages} */
+/** @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @returns {Messages} */
 export function locateMessages(scene, layout, skin) {
   const isShown = (/** @type {number} */ id) => isMessageShown(scene, id);
   const all = scene.index.inFlight(scene.t);
@@ -66,7 +66,9 @@ export function locateMessages(scene, layout, skin) {
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
   }
-  const messages = inFlight.map((id) => locate(scene, layout, id, progress(scene, id)));
+  const shareOf = (/** @type {number} */ id) =>
+    skin.shareOf?.(scene, layout, id) ?? progress(scene, id);
+  const messages = inFlight.map((id) => locate(scene, layout, id, shareOf(id)));
   const prominent = messages.filter(({ content }) => content !== 'other');
   const form = formFor(prominent.length, layout);
   if (form === 'figures') assignBoxes(scene, layout, skin, prominent);
@@ -137,14 +139,15 @@ function valueOf({ trace, followed }, id) {
 
 /**
  * Gives a box to each message that has space for its figure.
- * @param {Scene} scene @param {Layout} layout @param {Skin} skin @param {Message[]} messages
+ * @param {Scene} scene @param {Layout} layout @param {Frame['skin']} skin @param {Message[]} messages
  */
 function assignBoxes(scene, layout, skin, messages) {
-  const half = 0.8 * layout.outline.rx;
-  const taken = layout.nodes.map((node) => boxAround(node, half, 0.8 * layout.outline.ry));
+  const { rx, ry, isBox } = layout.outline;
+  const share = isBox ? 1 : 0.8;
+  const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
   const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
   for (const message of order) {
-    moveToLane(scene, message);
+    moveToLane(scene, message, isBox);
     const box = skin.messageBox(scene, layout, message);
     const mayCover = skin.detailed || message.isHighlighted;
     if (!mayCover && taken.some((other) => overlap(box, other))) continue;
@@ -155,14 +158,18 @@ function assignBoxes(scene, layout, skin, messages) {
 
 /**
  * Messages that leave for the same receiver at the same time travel side by side.
- * @param {Scene} scene @param {Message} message
+ * @param {Scene} scene @param {Message} message @param {boolean} [isWide] they are stacked instead
  */
-function moveToLane({ trace }, message) {
+function moveToLane({ trace }, message, isWide) {
   const { from, to, departed } = trace.messages;
   const { id, angle } = message;
   let before = 0;
   for (let i = id - 1; from[i] === from[id] && departed[i] === departed[id]; i--) {
     if (to[i] === to[id]) before++;
+  }
+  if (isWide) {
+    message.y += (before % LANES.count) * LANES.stacked;
+    return;
   }
   const [right, down] = [-Math.sin(angle), Math.cos(angle)];
   const offset = (before % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);
