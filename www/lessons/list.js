@@ -14,27 +14,16 @@ const FILES = /** @type {Record<string, () => Promise<string>>} */ (
   import.meta.glob('./*/*.md', { query: '?raw', import: 'default' })
 );
 
-/** The names of their files, in the recommended order. */
-export const LESSONS = [
-  'three-generals',
-  'two-generals',
-  'count-sources',
-  'three-m-plus-one',
-  'own-plans',
-  'signatures',
-  'crash-or-lie',
-  'chance',
-  'raft-election',
-  'raft-log',
-  'paxos',
-  'pbft',
-  'neighbours',
-  'gossip',
-  'longest-chain',
-  'selfish-miner',
-  'own-rule',
-  'incidents',
-];
+/** The names of their files by course, in the recommended order. */
+const COURSES = {
+  generals: ['three-generals', 'two-generals', 'count-sources', 'three-m-plus-one', 'own-plans'],
+  models: ['signatures', 'crash-or-lie', 'chance'],
+  networks: ['neighbours', 'gossip', 'longest-chain', 'selfish-miner'],
+  replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],
+  practice: ['own-rule', 'incidents'],
+};
+
+export const LESSONS = Object.values(COURSES).flat();
 
 /** In the reader's language, or else in English. @param {string} name @returns {Promise<Lesson>} */
 export const loadLesson = async (name) =>
@@ -44,22 +33,28 @@ export const loadLesson = async (name) =>
  * @param {{ open: (name: string) => void, openText: (text: string) => void }} actions */
 export async function lessonList(progress, { open, openText }) {
   const all = await Promise.all(LESSONS.map(loadLesson));
+  /** @param {string} name */
+  const card = (name) => {
+    const index = LESSONS.indexOf(name);
+    const { title, hook, steps } = all[index];
+    const { step, finished } = progress.of(name);
+    const state = finished
+      ? t('lesson-finished')
+      : step > 0
+        ? t('lesson-step', { step: step + 1, steps: steps.length })
+        : '';
+    return html`<li><button class="lesson-card" data-lesson=${name}
+      @click=${() => open(name)}>
+      <span class="lesson-number">${finished ? icons.verdict.held : index + 1}</span>
+      <span class="gallery-text"><span class="gallery-title">${title}</span>
+        <span class="gallery-sentence">${hook}</span>
+        ${state ? html`<span class="lesson-state">${state}</span>` : null}</span></button></li>`;
+  };
   return html`<p class="dialog-intro">${t('lesson-intro')}</p>
-    <ol class="lesson-list">${all.map(({ title, hook, steps }, index) => {
-      const name = LESSONS[index];
-      const { step, finished } = progress.of(name);
-      const state = finished
-        ? t('lesson-finished')
-        : step > 0
-          ? t('lesson-step', { step: step + 1, steps: steps.length })
-          : '';
-      return html`<li><button class="lesson-card" data-lesson=${name}
-        @click=${() => open(name)}>
-        <span class="lesson-number">${finished ? icons.verdict.held : index + 1}</span>
-        <span class="gallery-text"><span class="gallery-title">${title}</span>
-          <span class="gallery-sentence">${hook}</span>
-          ${state ? html`<span class="lesson-state">${state}</span>` : null}</span></button></li>`;
-    })}</ol>
+    ${Object.entries(COURSES).map(
+      ([course, names]) => html`<h3 class="gallery-heading">${t(`lesson-course.${course}`)}</h3>
+        <ol class="lesson-list">${names.map(card)}</ol>`,
+    )}
     <p class="lesson-games"><button data-action="find-traitor"
         @click=${() => openText(accuseText(randomNumber(crypto)))}>${t('game-accuse')}</button>
       <button data-action="be-traitor"

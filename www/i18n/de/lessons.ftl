@@ -2,6 +2,12 @@
 
 lesson-title = Lektionen
 lesson-intro = In jeder Lektion rätst du zuerst. Dann siehst du, was geschieht und warum.
+lesson-course =
+    .generals = Die byzantinischen Generäle
+    .models = Signaturen, Abstürze und Zufall
+    .networks = Netze und Blockchains
+    .replication = Raft, Paxos und PBFT
+    .practice = In der Praxis
 lesson-numbered = Lektion { $lesson }
 lesson-step = Schritt { $step } von { $steps }
 lesson-finished = Abgeschlossen

@@ -2,6 +2,12 @@
 
 lesson-title = Lessons
 lesson-intro = Each lesson lets you guess first. Then you see what happens, and why.
+lesson-course =
+    .generals = The Byzantine generals
+    .models = Signatures, crashes and randomness
+    .networks = Networks and blockchains
+    .replication = Raft, Paxos and PBFT
+    .practice = In practice
 lesson-numbered = Lesson { $lesson }
 lesson-step = Step { $step } of { $steps }
 lesson-finished = Finished

@@ -132,6 +132,12 @@ function drawLines(pen, { trace, layout }, { lines, hue }) {
       return;
     }
     const space = right - left - 4;
+    // A word that fits only without its name, such as a phase, is clearer whole.
+    const isCrowded = textWidth(name, 11) + textWidth(text, 10.5, 700) > space;
+    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && textWidth(text, 12, 700) <= space) {
+      pen.text(text, right, y, 'card-field.u', { size: 12 });
+      return;
+    }
     const size = textWidth(name, 11) + textWidth(text, 12, 700) <= space ? 12 : 10.5;
     const forValue = Math.max(space / 2, space - textWidth(name, 11));
     const shown = fitted(value ? valueStyle(value).letter : text, forValue, size, 700);
