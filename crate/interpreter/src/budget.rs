@@ -49,6 +49,7 @@ impl Budget {
     }
 
     /// Checks that there is room for this many more bytes.
+    #[inline]
     pub(crate) fn fits(&self, bytes: u64) -> Result<(), Problem> {
         if self.0.bytes.get() + bytes > u64::from(MEGABYTES) * 1_000_000 {
             return Err(Problem::RunMemory { megabytes: MEGABYTES });

@@ -467,6 +467,7 @@ pub(crate) type Result<T, E = Box<Error>> = std::result::Result<T, E>;
 
 impl From<Problem> for Box<Error> {
     /// An error whose location is not known yet.
+    #[cold]
     fn from(problem: Problem) -> Self {
         Box::new(Error::new(Location::default(), problem))
     }
@@ -480,6 +481,7 @@ pub(crate) trait At {
 }
 
 impl<T> At for Result<T> {
+    #[inline]
     fn at(mut self, location: Location) -> Self {
         if let Err(error) = &mut self
             && error.line == 0

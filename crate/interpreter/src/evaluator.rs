@@ -87,13 +87,17 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Counts steps, and checks the memory of the run.
+    #[inline]
     pub(crate) fn spend(&mut self, steps: usize) -> Result<()> {
-        let left = self.steps.checked_sub(steps as u64);
-        self.steps = left.ok_or(Problem::TooManySteps)?;
+        let Some(left) = self.steps.checked_sub(steps as u64) else {
+            return Err(Problem::TooManySteps.into());
+        };
+        self.steps = left;
         Ok(self.budget.fits(self.heap.bytes() - self.counted)?)
     }
 
     /// Does something nested, unless it is nested too deeply.
+    #[inline]
     pub(crate) fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         if self.depth >= DEPTH_MAX {
             return Err(Problem::TooDeep.into());

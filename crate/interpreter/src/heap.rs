@@ -38,6 +38,12 @@ impl Handle {
 /// Attributes in the order of their first assignment.
 pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
 
+/// Whether two names are equal. Names are short, so this is faster than a call of `memcmp`.
+#[inline]
+pub(crate) fn same_name(one: &str, other: &str) -> bool {
+    one.len() == other.len() && one.bytes().zip(other.bytes()).all(|(one, other)| one == other)
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct Class {
     pub(crate) name: Arc<str>,
@@ -172,6 +178,7 @@ impl Heap {
         self.objects
     }
 
+    #[inline]
     pub(crate) fn add(&mut self, mut object: Object) -> Handle {
         shrink(&mut object);
         self.allocated += size(&object);
@@ -183,6 +190,7 @@ impl Heap {
         Handle::new(self.module, self.objects.len() - 1)
     }
 
+    #[inline]
     pub(crate) fn get(&self, handle: Handle) -> &Object {
         let objects =
             if self.is_frozen(handle) { &handle.module().frozen().0 } else { &self.objects };
@@ -252,6 +260,7 @@ fn shrink(object: &mut Object) {
 }
 
 /// About how many bytes an object takes.
+#[inline]
 fn size(object: &Object) -> usize {
     OBJECT_BYTES
         + match object {

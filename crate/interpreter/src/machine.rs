@@ -5,7 +5,7 @@ use crate::budget::Budget;
 use crate::data::Data;
 use crate::error::{At, Error, Location, Problem, Result, unsupported};
 use crate::evaluator::Evaluator;
-use crate::heap::{Handle, Heap, Object};
+use crate::heap::{Handle, Heap, Object, same_name};
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -102,11 +102,13 @@ impl Arguments {
 
 /// An argument of a function of the program.
 #[derive(Clone, Debug)]
-pub enum Argument {
+pub enum Argument<'a> {
     /// The node.
     Me,
     /// A value.
     Data(Data),
+    /// The type and the fields of a [`Data::Record`], which need not be copied for the call.
+    Record(&'static str, Vec<(&'a str, &'a Data)>),
 }
 
 /// A running program: its variables, and those of its node.
@@ -242,6 +244,7 @@ impl Machine {
         let arguments = arguments.into_iter().map(|argument| match argument {
             Argument::Me => Ok(Value::Object(me)),
             Argument::Data(data) => evaluator.import_data(&data),
+            Argument::Record(kind, fields) => evaluator.import_record(kind, fields),
         });
         let arguments: Result<_> = arguments.collect();
         let result =
@@ -254,7 +257,7 @@ impl Machine {
     }
 
     fn global(&self, name: &str) -> Result<Value> {
-        let slot = self.program.globals().iter().position(|known| **known == *name);
+        let slot = self.program.globals().iter().position(|known| same_name(known, name));
         let value = match self.heap.get(self.globals) {
             Object::Frame(slots, _) => slot.and_then(|slot| slots[slot]),
             _ => None,
@@ -356,7 +359,7 @@ impl Machine {
     /// A field of the node.
     pub fn field(&mut self, name: &str) -> Option<Data> {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return None };
-        let value = fields.iter().find(|(known, _)| **known == *name).map(|(_, value)| *value)?;
+        let value = fields.iter().find(|(known, _)| same_name(known, name))?.1;
         let program = self.program.clone();
         let mut no_host = ();
         self.evaluator(&program, &mut no_host).export(value).ok()

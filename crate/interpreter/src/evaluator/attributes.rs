@@ -3,7 +3,7 @@
 
 use super::Evaluator;
 use crate::error::{Problem, Result, raise, unsupported};
-use crate::heap::{Attributes, FIELD_BYTES, Handle, Object};
+use crate::heap::{Attributes, FIELD_BYTES, Handle, Object, same_name};
 use crate::library::{self, Module};
 use crate::resolver::nearest;
 use crate::value::{Builtin, Value};
@@ -61,8 +61,9 @@ impl Evaluator<'_> {
         }
     }
 
+    #[inline]
     pub(super) fn own_attribute(&self, of: Value, name: &str) -> Option<Value> {
-        self.own_attributes(of).iter().find(|(known, _)| **known == *name).map(|(_, value)| *value)
+        self.own_attributes(of).iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| *value)
     }
 
     fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {
@@ -111,6 +112,11 @@ impl Evaluator<'_> {
 
     /// `of.name`.
     pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Value> {
+        if let Some(Object::Record(..)) = self.object(of)
+            && let Some(value) = self.own_attribute(of, name)
+        {
+            return Ok(value);
+        }
         self.find_attribute(of, name)?.map_or_else(|| self.attribute_error(of, name), Ok)
     }
 
@@ -259,7 +265,7 @@ impl Evaluator<'_> {
     /// Stores an attribute without any check.
     pub(super) fn set_field(&mut self, of: Handle, name: &str, value: Value) {
         let attributes = self.attributes_mut(of);
-        if let Some((_, old)) = attributes.iter_mut().find(|(known, _)| **known == *name) {
+        if let Some((_, old)) = attributes.iter_mut().find(|(known, _)| same_name(known, name)) {
             *old = value;
         } else {
             attributes.push((name.into(), value));

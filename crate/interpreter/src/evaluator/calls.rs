@@ -3,7 +3,7 @@
 use super::{Evaluator, Flow};
 use crate::ast::{Call, ExpressionKind, Function, ParameterKind};
 use crate::error::{Problem, Result, raise};
-use crate::heap::{Handle, Object};
+use crate::heap::{Handle, Object, same_name};
 use crate::library::{self, Module};
 use crate::machine::Arguments;
 use crate::value::Value;
@@ -22,7 +22,7 @@ impl Evaluator<'_> {
             _ => None,
         };
         let function = match method {
-            Some((of, name)) if self.methods(of).contains(&&**name) => None,
+            Some((of, name)) if self.methods(of).iter().any(|it| same_name(it, name)) => None,
             Some((of, name)) => Some(self.attribute(of, name)?),
             None => Some(self.eval(&call.function, frame)?),
         };
@@ -86,8 +86,11 @@ impl Evaluator<'_> {
                 keywords.push((self.identifier("**", name)?, value));
             }
         }
+        if !unpacked {
+            return Ok(keywords);
+        }
         let mut seen = BTreeSet::new();
-        if unpacked && let Some((name, _)) = keywords.iter().find(|(name, _)| !seen.insert(name)) {
+        if let Some((name, _)) = keywords.iter().find(|(name, _)| !seen.insert(name)) {
             return raise(
                 "TypeError",
                 &format!("got multiple values for keyword argument '{name}'"),
@@ -226,7 +229,7 @@ impl Evaluator<'_> {
         let values = arguments.into_iter().map(|value| self.export(value));
         let values = values.collect::<Result<Vec<_>>>()?;
         let keywords = keywords.into_iter();
-        let keywords = keywords.map(|(name, value)| Ok((name.to_string(), self.export(value)?)));
+        let keywords = keywords.map(|(name, value)| Ok((String::from(&*name), self.export(value)?)));
         let keywords = keywords.collect::<Result<Vec<_>>>()?;
         let answer = self.host.call(name, Arguments { values, named: keywords })?;
         self.import_data(&answer)

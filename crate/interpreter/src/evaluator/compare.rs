@@ -102,6 +102,9 @@ impl Evaluator<'_> {
     /// Whether two values are the same or equal, as collections compare their items.
     pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
         self.spend(1)?;
+        if let (Value::Int(one), Value::Int(other)) = (left, right) {
+            return Ok(one == other);
+        }
         if self.has_instance(left, right) {
             return Ok(left == right || self.instances_equal(left, right)?);
         }

@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 impl Evaluator<'_> {
     /// The value of an expression, whose variables are in `frame`.
+    #[inline]
     pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
         match &expression.kind {
             ExpressionKind::Value(value) => Ok(*value),
@@ -21,11 +22,24 @@ impl Evaluator<'_> {
             ExpressionKind::Name(name, binding) => {
                 self.load(name, *binding, frame).at(expression.location)
             }
-            _ => {
-                self.spend(1).at(expression.location)?;
-                self.nested(|inner| inner.compound(&expression.kind, frame)).at(expression.location)
+            // It has its own function, because the frame of `compound` is large.
+            ExpressionKind::Attribute(of, name) => {
+                self.eval_attribute(of, name, frame).at(expression.location)
             }
+            kind => self.eval_compound(kind, frame).at(expression.location),
         }
+    }
+
+    #[inline(never)]
+    fn eval_attribute(&mut self, of: &Expression, name: &Arc<str>, frame: Handle) -> Result<Value> {
+        self.spend(1)?;
+        self.nested(|inner| inner.eval(of, frame).and_then(|of| inner.attribute(of, name)))
+    }
+
+    #[inline(never)]
+    fn eval_compound(&mut self, kind: &ExpressionKind, frame: Handle) -> Result<Value> {
+        self.spend(1)?;
+        self.nested(|inner| inner.compound(kind, frame))
     }
 
     fn load(&self, name: &Arc<str>, binding: Binding, frame: Handle) -> Result<Value> {
@@ -46,9 +60,10 @@ impl Evaluator<'_> {
 
     fn compound(&mut self, kind: &ExpressionKind, frame: Handle) -> Result<Value> {
         Ok(match kind {
-            ExpressionKind::Value(_) | ExpressionKind::Constant(_) | ExpressionKind::Name(..) => {
-                unreachable!("these have no parts")
-            }
+            ExpressionKind::Value(_)
+            | ExpressionKind::Constant(_)
+            | ExpressionKind::Name(..)
+            | ExpressionKind::Attribute(..) => unreachable!("`eval` evaluates these"),
             ExpressionKind::Tuple(parts) => {
                 let parts = self.eval_all(parts, frame)?;
                 self.add(Object::Tuple(parts))
@@ -95,10 +110,6 @@ impl Evaluator<'_> {
             }
             ExpressionKind::Compare(operands, signs) => {
                 Value::Bool(self.chain(operands, signs, frame)?)
-            }
-            ExpressionKind::Attribute(of, name) => {
-                let of = self.eval(of, frame)?;
-                self.attribute(of, name)?
             }
             ExpressionKind::Subscript(two) => {
                 let (of, index) = (self.eval(&two[0], frame)?, self.eval(&two[1], frame)?);

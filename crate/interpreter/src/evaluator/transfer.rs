@@ -29,7 +29,7 @@ impl Evaluator<'_> {
         };
         match self.heap.get(handle) {
             Object::Str(text) => {
-                let text = text.to_string();
+                let text = String::from(&**text);
                 self.spend(text.len() / 16)?;
                 Ok(Data::Text(text))
             }
@@ -82,9 +82,9 @@ impl Evaluator<'_> {
     }
 
     fn export_attributes(&mut self, attributes: Attributes) -> Result<Vec<(String, Data)>> {
-        let (names, values): (Vec<_>, _) = attributes.into_iter().unzip();
-        self.spend(names.iter().map(|name| name.len() / 16).sum())?;
-        Ok(names.iter().map(ToString::to_string).zip(self.export_all(values)?).collect())
+        self.spend(attributes.iter().map(|(name, _)| name.len() / 16).sum())?;
+        let values = self.export_all(attributes.iter().map(|&(_, value)| value).collect())?;
+        Ok(attributes.iter().map(|(name, _)| String::from(&**name)).zip(values).collect())
     }
 
     fn export_class(&mut self, class: Value) -> Result<String> {
@@ -192,6 +192,19 @@ impl Evaluator<'_> {
             }
         };
         Ok(self.add(object))
+    }
+
+    /// A record from its type and its fields.
+    pub(crate) fn import_record(
+        &mut self,
+        kind: &'static str,
+        fields: Vec<(&str, &Data)>,
+    ) -> Result<Value> {
+        let mut attributes = Vec::with_capacity(fields.len());
+        for (name, data) in fields {
+            attributes.push((name.into(), self.import_data(data)?));
+        }
+        Ok(self.add(Object::Record(kind, attributes)))
     }
 
     /// Sets a field of `me`.

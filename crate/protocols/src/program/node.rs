@@ -342,12 +342,11 @@ impl Node for ProgramNode {
             ("phase", Data::from(u32::from(phase))),
             ("signers", names_of(&signers)),
         ];
-        let own = own
-            .into_iter()
-            .filter(|(name, _)| fields.named.iter().all(|(other, _)| other != name))
-            .map(|(name, data)| (name.to_owned(), data));
-        let fields = own.chain(fields.named.iter().cloned()).collect();
-        self.call("receive", vec![Argument::Data(Data::Record("message", fields))], cx);
+        let mut all = Vec::with_capacity(own.len() + fields.named.len());
+        let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
+        all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
+        all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
+        self.call("receive", vec![Argument::Record("message", all)], cx);
     }
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
