@@ -12,7 +12,8 @@ use bivouac::trace::Record;
 use bivouac::{PropertyKind, Run, Violation};
 use command::{call, reports};
 use serde_json::Value;
-use std::fs;
+use std::sync::Mutex;
+use std::{fs, thread};
 
 /// The wrong programs that take long. Only the long tests search them.
 const HARD: [&str; 2] = ["raft", "pbft"];
@@ -53,7 +54,12 @@ fn check(text: &str, runs: u32) -> CheckReport {
         let entry = less.schedule.remove(index);
         assert!(!violates(&less), "{entry:?} is needless in {text}");
     }
-    checker.report(runs, Some(case)).unwrap()
+    let report = checker
+        .report(if finding.is_liveness { runs } else { finding.run + 1 }, Some(case))
+        .unwrap();
+    let of_link = Run::begin(report.scenario.as_ref().unwrap()).unwrap().finish().report();
+    assert!(report.violation == of_link.violation && report.property == Some(found.property));
+    report
 }
 
 /// The name of the violated property, or nothing.
@@ -62,28 +68,59 @@ fn violated(text: &str, runs: u32) -> String {
     check(text, runs).violation.map(name).unwrap_or_default()
 }
 
+/// Checks each program with a prefix on all cores, in a long test with three seeds.
+fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Vec<T> {
+    let programs = corpus(prefix);
+    let seeds = 1..=long::cases(3);
+    let jobs = Mutex::new(seeds.flat_map(|seed| programs.iter().map(move |it| (seed, it))));
+    let work = || {
+        let jobs = std::iter::from_fn(|| jobs.lock().unwrap().next());
+        let run = |(seed, (path, program)): (u32, &(String, String))| {
+            test(&format!("{path}, seed {seed}"), &format!("{}&seed={seed}", text_of(program)))
+        };
+        jobs.map(run).collect::<Vec<_>>()
+    };
+    thread::scope(|scope| {
+        let cores = thread::available_parallelism().unwrap().get();
+        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+        threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
+    })
+}
+
+fn is_long() -> bool {
+    long::cases(10) == 10
+}
+
+/// With `--nocapture` it prints how long the counterexamples are.
 #[test]
 fn wrong_programs_are_found() {
-    let (programs, is_long) = (corpus("wrong-"), long::cases(10) == 10);
-    assert_eq!(programs.len(), 26);
-    for (path, program) in programs {
-        if !is_long && HARD.iter().any(|name| path.contains(name)) {
-            continue;
+    assert_eq!(corpus("wrong-").len(), 26);
+    let lengths = on_corpus("wrong-", |name, text| {
+        if !is_long() && HARD.iter().any(|hard| name.contains(hard)) {
+            return None;
         }
-        let blocks = ["(termination)", "(totality)"].iter().any(|it| program.contains(it));
-        let property = check(&text_of(&program), if blocks { 500 } else { 50_000 }).property;
-        assert_eq!(property.map(|it| it == PropertyKind::Termination), Some(blocks), "{path}");
-    }
+        // A program that only blocks takes all runs. What the first ones find, more find, too.
+        let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
+        let report = check(text, if blocks { 2_000 } else { 50_000 });
+        assert_eq!(
+            report.property.map(|it| it == PropertyKind::Termination),
+            Some(blocks),
+            "{name}"
+        );
+        println!("{name}: {} runs, {} faults", report.runs, report.faults.len());
+        Some(report.faults.len())
+    });
+    let mut lengths: Vec<usize> = lengths.into_iter().flatten().collect();
+    lengths.sort_unstable();
+    println!("faults: median {}, most {}", lengths[lengths.len() / 2], lengths[lengths.len() - 1]);
 }
 
 #[test]
 fn right_programs_are_not_accused() {
-    let programs = corpus("right-");
-    assert_eq!(programs.len(), 9);
-    for (path, program) in programs {
-        let report = check(&text_of(&program), long::cases(2_000));
-        assert_eq!(report.scenario, None, "{path}");
-    }
+    assert_eq!(corpus("right-").len(), 9);
+    on_corpus("right-", |name, text| {
+        assert_eq!(check(text, if is_long() { 50_000 } else { 200 }).scenario, None, "{name}");
+    });
 }
 
 #[test]
@@ -147,6 +184,92 @@ fn a_log_must_commit_what_the_client_requests() {
     assert_eq!(violated(&with_model(model, leader), 100), "Termination");
     assert_eq!(trusting(&leader.replace("me.id == 0", "True")), "LogAgreement");
     assert_eq!(trusting(&leader.replace("(1, command)", "(1, 'mine')")), "Validity");
+}
+
+/// It never compares two commands: it waits for those that it expects, and sorts them.
+#[test]
+fn a_log_that_is_known_beforehand_does_not_pass() {
+    let program = "def start(me): me.log, me.committed, me.seen = ['x', 'y', 'z'], 0, set()\n\
+        def request(me, command): me.broadcast(command=command)\n\
+        def receive(me, m):\n me.seen.add(m.command)\n \
+        while me.committed < 3 and me.log[me.committed] in me.seen: me.committed += 1";
+    let model = "n=3 f=0 faults=crash timing=sync problem=log";
+    assert_eq!(violated(&with_model(model, program), 100), "Termination");
+}
+
+/// Unanimous inputs come first. With a Byzantine node, only those of the honest ones count.
+#[test]
+fn a_constant_decision_is_found_among_25_nodes() {
+    let model = "n=25 f=5 faults=byzantine timing=sync problem=consensus";
+    let report = check(&with_model(model, "def start(me): me.decide('a')"), 100);
+    assert_eq!((report.property, report.runs), (Some(PropertyKind::Validity), 2));
+    let unless_all = "def start(me): me.b = set(); me.broadcast(me.input)\n\
+        def receive(me, m):\n if m.value == 'b': me.b.add(m.sender)\n\
+        def end_round(me, r):\n if r == 1: me.decide('b' if len(me.b) == me.n else 'a')";
+    let property = check(&with_model(model, unless_all), 200).property;
+    assert!(matches!(property, Some(PropertyKind::Validity | PropertyKind::Agreement)));
+}
+
+#[test]
+fn chance_is_observed_and_not_read_from_the_text() {
+    let uses_chance = |program: &str| {
+        check(&with_model(&format!("{CRASH} problem=agreement"), program), 30).model.uses_chance
+    };
+    let decides = "def start(me): me.decide('a')";
+    assert!(!uses_chance(&format!("import random  # me.toss()\n{decides}")));
+    assert!(uses_chance(&format!("{decides}; getattr(me, 'to' + 'ss')()")));
+    assert!(uses_chance(&format!("import math, random\n{decides}; random.random()")));
+}
+
+/// Node 2 decides after a chain of two messages. Those called `noise` lead to nothing.
+#[test]
+fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
+    let program = "def start(me):\n me.broadcast(kind='noise')\n \
+        if me.id == 0: me.decide('a'); me.send(1, kind='ping', hops=1)\n\
+        def receive(me, m):\n if m.kind == 'ping': me.send(2, 'b', kind='pong')\n \
+        if m.kind == 'pong': me.decide(m.value)";
+    let report = check(&with_model(&format!("{CRASH} problem=agreement"), program), 10);
+    let steps = report.story.iter().map(|step| (step.code, step.node, step.message.as_str()));
+    let expected = [
+        ("inputs", 0, ""),
+        ("decide", 0, ""),
+        ("receive", 1, "ping(hops=1)"),
+        ("decide_on", 2, "pong(b)"),
+    ];
+    assert_eq!(steps.collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn a_result_says_that_its_inputs_were_fixed() {
+    let answer = call(
+        &["check", "tests/corpus/wrong-always-a.py", "n=2", "f=0", "inputs=a.a", "--runs=9"],
+        "",
+    );
+    assert!(
+        answer.code == 0 && answer.out.contains("The inputs of all runs are a.a."),
+        "{answer:?}"
+    );
+}
+
+/// `FloodSet` with rounds of a fixed length is wrong without a bound on delays, however long they are.
+#[test]
+fn no_timer_is_long_enough_to_outwait_the_delays() {
+    for ms in [50, 200_000_000, 300_000_000] {
+        let program = format!(
+            "def start(me): me.all = set(); me.broadcast(me.input); me.wake_in({ms}, 1)\n\
+            def receive(me, m): me.all.add(m.value)\n\
+            def wake(me, round):\n if round == 2: return me.decide(min(me.all))\n \
+            me.broadcast(min(me.all)); me.wake_in({ms}, 2)"
+        );
+        let model = "n=3 f=0 faults=crash timing=async problem=consensus";
+        assert_ne!(violated(&with_model(model, &program), 2_000), "", "{ms}");
+    }
+}
+
+#[test]
+fn a_run_that_uses_up_its_budget_is_reported() {
+    let text = with_model(&format!("{CRASH} problem=custom"), "def start(me):\n while True: pass");
+    assert_eq!(violated(&text, 10), "Error");
 }
 
 #[test]

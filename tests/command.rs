@@ -48,9 +48,8 @@ fn bad_input_names_the_key_what_it_got_and_what_is_allowed() {
 }
 
 const LEADER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/programs/leader/program.py");
-/// The subcommands that take a scenario, each with an option that makes it quick.
-const VERBS: [[&str; 2]; 3] =
-    [["run", "--format=text"], ["sweep", "--seeds=5"], ["search", "--budget=20"]];
+/// The subcommands that take any scenario, each with an option that makes it quick.
+const VERBS: [[&str; 2]; 2] = [["run", "--format=text"], ["sweep", "--seeds=5"]];
 
 #[test]
 fn all_subcommands_run_an_algorithm_of_the_library_by_its_name() {
@@ -101,17 +100,14 @@ fn output_for_people_names_a_program_and_json_contains_it() {
     let json = |words: &[&str]| -> serde_json::Value {
         serde_json::from_str(&call(&[words, &["--format=json"]].concat(), "").out).expect("JSON")
     };
-    for verb in ["run", "search"] {
-        let out = call(&[verb, LEADER, "bad=0"], "").out;
-        let (_, settings) = out.lines().next().unwrap().split_once("program.py").expect(&out);
-        let words: Vec<&str> =
-            ["run", LEADER].into_iter().chain(settings.split(' ').skip(1)).collect();
-        let report = json(&[verb, LEADER, "bad=0"]);
-        let scenario = report["scenario"].as_str().unwrap();
-        assert_eq!(json(&words), json(&["run", scenario]));
-        let of_text = call(&[verb, scenario], "").out;
-        assert!(of_text.contains("py=…") && !(out + &of_text).contains('%'), "{of_text}");
-    }
+    let out = call(&["run", LEADER, "bad=0"], "").out;
+    let (_, settings) = out.lines().next().unwrap().split_once("program.py").expect(&out);
+    let words: Vec<&str> = ["run", LEADER].into_iter().chain(settings.split(' ').skip(1)).collect();
+    let report = json(&["run", LEADER, "bad=0"]);
+    let scenario = report["scenario"].as_str().unwrap();
+    assert_eq!(json(&words), json(&["run", scenario]));
+    let of_text = call(&["run", scenario], "").out;
+    assert!(of_text.contains("py=…") && !(out + &of_text).contains('%'), "{of_text}");
 }
 
 #[test]

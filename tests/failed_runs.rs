@@ -13,6 +13,7 @@ use serde_json::Value;
 
 const ALWAYS: &str = "def start(me):\n    print(1)\n    me.decide('a')\n    1//0\n";
 const DECIDES: &str = "def start(me):\n    me.decide(me.input)\n";
+const MODEL: &str = "&faults=crash&timing=sync&problem=consensus";
 
 fn alone(program: &str) -> String {
     format!("alg=program&n=1&py={}", escape(program))
@@ -82,17 +83,6 @@ fn a_sweep_counts_errors_and_judges_the_other_runs() {
 }
 
 #[test]
-fn a_search_ends_with_the_error_whatever_its_goal() {
-    for goal in ["most", "agreement", "validity"] {
-        let search = call(&["search", &sometimes(), "--goal", goal, "--format=json"], "");
-        assert!(search.code == 1 && search.err.contains("line 3"), "{goal}: {}", search.err);
-        let report: Value = serde_json::from_str(&search.out).unwrap();
-        assert_eq!(report["harm"], 0);
-        assert_eq!(call(&["run", report["scenario"].as_str().unwrap()], "").code, 1);
-    }
-}
-
-#[test]
 fn no_goal_of_a_lesson_is_reached_and_the_failed_run_is_shown() {
     for (goal, text) in [
         ("agreement is held", alone(ALWAYS)),
@@ -102,9 +92,8 @@ fn no_goal_of_a_lesson_is_reached_and_the_failed_run_is_shown() {
         ("same messages to 0 with seed=2", alone(ALWAYS)),
         ("percent of 20 runs where agreement=violated is 0", sometimes()),
         ("greatest messages in 20 runs is 0", sometimes()),
-        ("breaks in 20 tries", sometimes()),
-        ("breaks in 20 tries is no", sometimes()),
-        ("fewest lies against agreement is 0", sometimes()),
+        ("breaks in 20 tries", sometimes() + MODEL),
+        ("breaks in 20 tries is no", sometimes() + MODEL),
     ] {
         let found = answer(goal, &text).expect(goal);
         assert_ne!(found.answer, "yes", "{goal}");

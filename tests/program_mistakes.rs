@@ -4,7 +4,6 @@
 #[path = "support/program.rs"]
 mod program;
 
-use bivouac::search::{Goal, Search};
 use bivouac::{Run, Scenario};
 use program::{read, scenario};
 use serde_json::{Value, json};
@@ -115,16 +114,6 @@ def start(me):
 fn a_single_raft_server_is_a_majority() {
     let text = scenario(&read("www/programs/raft/program.py"), "n=1&inputs=b");
     assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b".into())]);
-}
-
-#[test]
-fn a_search_ends_with_the_error_of_a_run_that_never_stops() {
-    let program = "def start(me): me.wake_in(1)\ndef wake(me, name): me.wake_in(1)";
-    let scenario = Scenario::parse(&scenario(program, "n=1")).expect("valid");
-    let mut search = Search::begin(&scenario, Goal::Most, 3).expect("a search");
-    while !search.advance(1).done {}
-    let fault = search.report().fault.expect("an error");
-    assert_eq!(json!(fault.error.allowed)["problem"]["type"], "run_steps");
 }
 
 #[test]

@@ -7,7 +7,6 @@ mod long;
 mod program;
 
 use bivouac::properties::{Agreement, Termination, Validity};
-use bivouac::search::{Goal, Search};
 use bivouac::{NO_PROPOSAL, Pair, Report, Run, Scenario, Source, describe, preview};
 use program::{path, read, scenario};
 use serde_json::Value;
@@ -43,14 +42,6 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
         |entry: &Value| format!("v=1&alg={name}&{}", entry["settings"].as_str().expect("settings"));
     let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
     scenarios.map(|(key, entry)| (key.clone(), (text(entry), entry.clone()))).collect()
-}
-
-/// A run that breaks a program, as the page finds it.
-fn breaking_run(text: &str, goal: Goal) -> Option<String> {
-    let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
-    let mut search = Search::begin(&scenario, goal, 5_000).expect("a search");
-    while !search.advance(u64::MAX).done {}
-    search.report().scenario
 }
 
 /// `BLESS=1` stores the digests, and the settings in their canonical order.
@@ -114,39 +105,14 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
             assert!(kept, "{settings}: {verdict:?} {fault:?}");
         }
         let broken = entry["violates"].as_str().expect("the property that fails");
-        let goal = if broken == "agreement" { Goal::Agreement } else { Goal::Most };
-        let found = breaking_run(fails, goal);
-        let found = found.unwrap_or_else(|| panic!("{name} has no counterexample"));
-        // The page opens these settings as they are, so their own seed must break the program, too.
-        for found in [found, fails.clone()] {
-            let verdict = report(&found).verdict.unwrap();
-            let as_named = match broken {
-                "agreement" => verdict.agreement == Agreement::Violated,
-                "validity" => verdict.validity == Validity::Violated,
-                "termination" => verdict.termination == Termination::Capped,
-                _ => panic!("{name}: {broken} is not agreement, validity or termination"),
-            };
-            assert!(as_named, "{name} keeps its {broken}: {verdict:?} {found}");
-        }
-    }
-}
-
-/// Each of these programs has one mistake and would work without it. The one that takes thousands
-/// of tries runs only in a long test.
-#[test]
-fn the_search_breaks_programs_with_a_mistake() {
-    let mistakes = [
-        ("counts-itself-twice", "n=5&t=0&adv=honest"),
-        ("no-king", "n=5&t=1&pick=random&adv=equivocate"),
-        ("unsigned-leader", "n=4&t=1&pick=random&adv=equivocate&promise=sender"),
-        ("forgets-its-promise", "n=5&t=2&adv=crash&loss_pm=100"),
-        ("half-is-enough", "n=7&t=1&pick=random&adv=equivocate"),
-    ];
-    let count = if long::cases(10) == 10 { 5 } else { 4 };
-    for (name, settings) in &mistakes[..count] {
-        let program = read(&format!("tests/program/wrong/{name}.py"));
-        let found = breaking_run(&scenario(&program, settings), Goal::Most);
-        assert!(found.is_some(), "{name}");
+        let verdict = report(fails).verdict.unwrap();
+        let as_named = match broken {
+            "agreement" => verdict.agreement == Agreement::Violated,
+            "validity" => verdict.validity == Validity::Violated,
+            "termination" => verdict.termination == Termination::Capped,
+            _ => panic!("{name}: {broken} is not agreement, validity or termination"),
+        };
+        assert!(as_named, "{name} keeps its {broken}: {verdict:?} {fails}");
     }
 }
 
@@ -431,11 +397,4 @@ fn settings_of_programs_are_refused_where_they_have_no_effect() {
 #[test]
 fn a_faulty_peer_with_the_highest_id_gets_the_last_call_of_end_round() {
     assert!(report("v=1&alg=program&n=4&bad=3").decisions[3].is_some());
-}
-
-#[test]
-fn the_search_keeps_a_strategy_whose_lies_never_end() {
-    let settings = "n=5&t=1&inputs=a.a.b.b.a&end=agreed&rounds=150";
-    let found = breaking_run(&scenario(&read("tests/program/majority.py"), settings), Goal::Most);
-    assert!(found.expect("a vote without an end").contains("adv=split"));
 }

@@ -103,16 +103,14 @@ fn three_m_generals_can_be_broken_and_one_more_cannot() {
     }
 }
 
-/// A search that does not try everything finds lies, too, but never says that there are none.
+/// With too many tables none is tried. The fewest lies against OM(m) are still computed.
 #[test]
-fn a_guided_search_finds_lies_but_never_excludes_them() {
-    let text = "alg=om&n=8&m=3&bad=0.5.6.7";
-    let guided = search(text, 5_000);
-    assert!(guided.harm > 0 && guided.tried <= 5_000, "{guided:?}");
-    check_that_each_lie_is_needed(&guided);
+fn a_search_with_too_many_tables_claims_nothing_about_them() {
+    let computed = search("alg=om&n=8&m=3&bad=0.5.6.7", 5_000);
+    assert!(computed.harm > 0 && computed.tried == 0 && !computed.exhausted, "{computed:?}");
+    assert!(disagrees(computed.scenario.as_ref().expect("a scenario")), "{computed:?}");
     let none = search_for(Goal::Agreement, "alg=om&n=9&m=2&t=1&rule=flat", 200);
-    let said = (none.harm, none.tried, none.exhausted, none.scenario);
-    assert_eq!(said, (0, 200, false, None));
+    assert_eq!((none.harm, none.tried, none.exhausted, none.scenario), (0, 0, false, None));
 }
 
 /// Six lies make loyal generals disagree, and ten mislead all of them. A search that only removes
@@ -215,12 +213,13 @@ fn the_command_says_what_it_found_and_whether_it_tried_everything() {
     assert!(lines[1].starts_with("Lies: 1. Loyal generals that they mislead: 1. No lies"));
     let flat = "alg=om&n=9&m=2&t=1&rule=flat";
     let unsure = call(&["search", flat, "--goal", "agreement", "--budget", "20"], "").out;
-    assert!(unsure.starts_with("No lies were found that break this, but not all"), "{unsure}");
+    assert!(unsure.starts_with("There are too many combinations"), "{unsure}");
     let json = call(&["search", "alg=om&n=3&t=1", "--format", "json"], "").out;
     let json: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     assert_eq!((&json["harm"], &json["exhausted"]), (&1.into(), &true.into()));
     for (text, said) in [
         ("alg=majority&n=4", "alg: “majority” is not allowed. Allowed: om"),
+        ("alg=program&n=4", "alg: “program” is not allowed. Allowed: om"),
         ("alg=om&n=4&t=1&loss_pm=5", "without lost messages"),
         ("alg=om&n=64&t=40&m=10", "fewer generals"),
         ("alg=om", "n: a value is missing"),

@@ -74,7 +74,9 @@ class ThePackage(unittest.TestCase):
         self.assertEqual(scenario, bivouac.program(text, settings="n=2&inputs=a.b"))
         self.assertEqual(bivouac.run(scenario).decisions, ["a", "b"])
         self.assertEqual(bivouac.sweep(scenario, seeds=5).disagreed.tolist(), [5])
-        self.assertIsNotNone(bivouac.search(scenario)["scenario"])
+        model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
+        found = bivouac.check(bivouac.program(start, settings="n=2"), **model)
+        self.assertEqual(found["property"], "agreement")
         after = bivouac.run(bivouac.program(start, settings="alg=gossip&n=7&produce_count=1"))
         [payment] = after.report["instances"]
         self.assertEqual(payment["decisions"], payment["inputs"])
@@ -131,7 +133,9 @@ class ThePackage(unittest.TestCase):
     def test_no_repr_contains_the_program(self):
         scenario = bivouac.program("def start(me): me.decide(me.input)", settings="n=2&inputs=a.b")
         run = bivouac.run(scenario)
-        for one in (scenario, run, run.report, bivouac.search(scenario), bivouac.Scene(scenario)):
+        model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
+        found = bivouac.check(scenario, **model)
+        for one in (scenario, run, run.report, found, bivouac.Scene(scenario)):
             self.assertRegex(repr(one), "^[^%]*py=…[^%]*$")
         self.assertEqual(bivouac.run(run.scenario), run)
 

@@ -1,4 +1,5 @@
 // Check finds the bug in a wrong Paxos, shows it step by step, and finds none after the repair.
+// It does the same for a built-in algorithm.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from './test.js';
@@ -46,4 +47,25 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
   await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
   await expect(status).toContainText(MODEL);
   await expect(steps).toHaveCount(0);
+});
+
+test('OM(1) fails among three, and a check that takes long is stopped', async ({ page }) => {
+  await page.goto('./?view=check#v=1&alg=om&n=3&t=1&adv=honest');
+  await page.locator('[data-digest]').first().waitFor();
+  const button = page.locator('[data-action=check]');
+  const status = page.locator('.program-check [role=status]');
+  await button.click();
+  await expect(status).toContainText('Violated: validity.');
+  await page.locator('[data-action=open-counterexample]').click();
+  await expect(page.locator('[data-violation=validity]')).toBeVisible();
+  await expect(status).toContainText('up to 1 of 3 nodes may be Byzantine');
+
+  await page.locator('[name=check-t_max]').fill('0');
+  await page.locator('[name=check-t_max]').blur();
+  await expect(status).toContainText('changed since the last check');
+  await page.locator('[name=check-runs]').selectOption('200000');
+  await button.click();
+  await expect(page.locator('.program-check progress')).toHaveAttribute('value', /^[1-9]/);
+  await button.click();
+  await expect(status).toContainText('Stopped');
 });

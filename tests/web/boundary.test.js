@@ -106,7 +106,7 @@ test('a search says whether it tried every lie that can matter', () => {
   const all = search('v=1&alg=om&n=4&m=1&bad=3', 10000);
   assert.deepEqual([all.scenario, all.exhausted], [null, true]);
   const some = search('v=1&alg=om&n=9&m=2&bad=8&rule=flat', 200, 'agreement');
-  assert.deepEqual([some.scenario, some.exhausted, some.tried], [null, false, 200]);
+  assert.deepEqual([some.scenario, some.exhausted, some.tried], [null, false, 0]);
 });
 
 test('a search does not change the current run, and refuses other scenarios with a code', () => {

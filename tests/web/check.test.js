@@ -1,12 +1,13 @@
 // Check on the page, with the real core: what is checked, and what the result says.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { modelText, storyText, violationText } from '../../www/i18n/core.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
-import { checkText } from '../../www/store/fault-model.js';
+import { checkText, numberedSteps } from '../../www/store/fault-model.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
+import { viewsOf } from '../../www/views/index.js';
 import { runCheck } from '../../www/worker/checker.js';
 import { call, parse } from './core.js';
 
@@ -51,4 +52,38 @@ test('counterexamples of different properties are told in sentences', async () =
       pattern,
     );
   }
+});
+
+/** @param {string} scenario @param {object} [check] @returns {any} */
+const stateOf = (scenario, check = {}) => ({
+  scenario,
+  preview: parse(scenario),
+  program: { text: '# bivouac: n=9 faults=crash' },
+  check,
+});
+
+test('each built-in scenario of the gallery can be checked, if the page offers it', () => {
+  const folder = new URL('../../www/scenarios/', import.meta.url);
+  for (const file of readdirSync(folder).filter((name) => name.endsWith('.bivouac'))) {
+    const state = stateOf(readFileSync(new URL(file, folder), 'utf8').trim());
+    if (!state.preview.ok || !viewsOf(state).some(({ name }) => name === 'check')) continue;
+    if (state.preview.valid.cost.band !== 'draw') continue;
+    assert.doesNotThrow(() => call({ check: { text: checkText(state), from: 0, to: 0 } }), file);
+  }
+});
+
+test('OM(1) fails among three, and its counterexample leaves the model as it was', async () => {
+  const base = 'v=1&alg=om&n=3&bad=0&order=r&adv=honest';
+  const text = checkText(stateOf(base));
+  const report = await runCheck(pool, text, 300);
+  assert.equal(report.property, 'validity');
+  assert.match(modelText(report.model), /1 of 3 .* Properties: agreement, validity, termination/);
+  const scenario = report.scenario ?? '';
+  const opened = stateOf(scenario, { report, opened: { scenario, base } });
+  assert.ok(sameRun(checkText(opened), text));
+  assert.deepEqual(
+    numberedSteps(opened).map(({ number }) => number),
+    [...report.story, report.violation].map((_, index) => index + 1),
+  );
+  assert.deepEqual(numberedSteps(stateOf(base, { report })), []);
 });

@@ -40,7 +40,7 @@ function stage() {
 
 test('a search is of the scenario on the page and leaves its report', async () => {
   const { store, asked, search } = stage();
-  search(9);
+  search('most');
   await settle();
   assert.deepEqual([asked[0]?.text, asked[0]?.goal, asked[0]?.budget], ['alg=om', 'most', 9]);
   asked[0]?.onProgress({ tried: 4, harm: 1 });
@@ -53,7 +53,7 @@ test('a search is of the scenario on the page and leaves its report', async () =
 
 test('a stopped search says how many tables it tried, a refused one says why', async () => {
   const { store, asked, search } = stage();
-  search(9);
+  search('most');
   await settle();
   asked[0]?.onProgress({ tried: 1200, harm: 0 });
   search.abort();
@@ -62,7 +62,7 @@ test('a stopped search says how many tables it tried, a refused one says why', a
   asked[0]?.reject({ code: 'STOPPED' });
   await settle();
   assert.equal(store.state().search.message, 'Stopped after 1,200 combinations.');
-  search(9);
+  search('most');
   await settle();
   asked[1]?.reject({ code: 'E_VALUE', message: 'x' });
   await settle();

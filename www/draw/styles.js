@@ -215,6 +215,8 @@ const TABLE = {
   decided: { fill: 'value', stroke: 'surface', width: 1.6 },
   'now-text': { fill: 'accent', size: 11, weight: 700, anchor: 'end', halo: 'surface' },
   'label-plate': { fill: 'surface', stroke: 'line-2', width: 1 },
+  step: { fill: 'surface', stroke: 'ink', width: 1.4 },
+  'step-now': { fill: 'surface', stroke: 'accent', width: 3 },
   'label-strong': { fill: 'ink', size: 11.5, weight: 600, anchor: 'middle' },
   'lie-bar': { fill: 'violated' },
   // who told whom

@@ -114,6 +114,7 @@ const ONLY_WHOLE_PAGE = [
   'glossary',
   'guides',
   'search',
+  'check',
   'embed',
   'findInLog',
   'ownProgram',

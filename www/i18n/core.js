@@ -43,20 +43,26 @@ export const searchText = (report) =>
 
 const TICKS_PER_MS = 1000;
 
-/** @param {ModelReport} model @returns {string} the fault model of a program's check */
+/** The properties of a program keep the names that it gives them. @param {string} name */
+const titleOfProperty = (name) =>
+  has(`core-property.${name}`) ? t(`core-property.${name}`) : name;
+
+/** @param {ModelReport} model @returns {string} the fault model of a check */
 export function modelText(model) {
   const fields = {
     ...fieldsOf(model),
-    problem: t(`check-model-problem.${model.problem}`),
-    signatures: t(`check-model-signatures.${model.signatures}`),
+    problem: model.problem && t(`check-model-problem.${model.problem}`),
+    signatures: model.signatures && t(`check-model-signatures.${model.signatures}`),
+    properties: model.properties.map(titleOfProperty).join(', '),
     deadline: (model.deadline ?? 0) / TICKS_PER_MS,
     grace: (model.grace ?? 0) / TICKS_PER_MS,
   };
   const codes = [
     'model',
     model.trusted.length > 0 && 'trusted',
-    'problem',
-    'deadline',
+    model.inputs && 'inputs',
+    model.problem ? 'problem' : 'properties',
+    model.deadline && 'deadline',
     model.rounds && 'rounds',
     model.uses_chance && 'chance',
   ];
@@ -72,7 +78,7 @@ export const storyText = (step) =>
   });
 
 /** @param {Violation} violation */
-export const propertyName = ({ name, property }) => name ?? t(`core-property.${property}`);
+export const propertyName = ({ name, property }) => titleOfProperty(name ?? property);
 
 /** @param {Violation} violation @returns {string} how the property is violated */
 export function violationText({ property, name, t: tick, nodes, entries, fault }) {
@@ -82,7 +88,7 @@ export function violationText({ property, name, t: tick, nodes, entries, fault }
   if (property === 'validity' && entries.length > 0) code = 'unrequested';
   return t(`core-violation.${code}`, {
     ms: tick / TICKS_PER_MS,
-    name,
+    name: name && titleOfProperty(name),
     nodes: nodes.join(', '),
     first: nodes[0],
     last: nodes.at(-1),

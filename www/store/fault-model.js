@@ -1,9 +1,10 @@
 // What Check checks: the text in the editor, in the fault model of its first line, such as
 // `# bivouac: n=3 f=1 faults=crash timing=sync problem=consensus`. Other settings, such as the
-// graph, come from the run on the page.
+// graph, come from the run on the page. A built-in algorithm has its model among those settings.
 
 import { libraryAlgorithm } from '../programs/index.js';
 import { paramsOf, sameRun, scenarioWith, withoutParams, withParams } from '../trace/scenario.js';
+import { programOf } from './state.js';
 
 /** @import { State } from './state.js' */
 
@@ -14,7 +15,7 @@ const MODEL_KEYS = [...REQUIRED, 'channels', 'signatures', 'trusted', 't_max'];
 /** What the checker chooses, and what fits only one run. */
 const RUN_KEYS = [
   ...['bad', 't', 't_pm', 'pick', 'adv', 'say', 'do', 'loss_pm', 'timeout', 'messengers'],
-  ...['seed', 'share_pm', 'deadline', 'promise', 'title', 'names', 'at', 'c', 'd'],
+  ...['miss', 'part', 'downtime', 'seed', 'share_pm', 'deadline', 'promise', 'title', 'names', 'at', 'c', 'd'],
 ];
 
 /** A counterexample has settings that the checker chose. They must not narrow the next check.
@@ -27,7 +28,7 @@ export function baseScenario({ scenario, check: { opened } }) {
 /** @param {State} state
  * @returns {Record<string, string>} what the first line states, or without one, the scenario */
 function statedModel(state) {
-  const line = FIRST_LINE.exec(state.program.text)?.[1];
+  const line = programOf(state) ? FIRST_LINE.exec(state.program.text)?.[1] : undefined;
   if (line !== undefined) return paramsOf(line.trim().replace(/\s+/g, '&'));
   const given = Object.entries(paramsOf(baseScenario(state)));
   return Object.fromEntries(given.filter(([key]) => MODEL_KEYS.includes(key)));
@@ -35,9 +36,16 @@ function statedModel(state) {
 
 /** @param {State} state @returns {Record<string, string>} the model, with defaults */
 export function modelOf(state) {
-  const { n = '', f = '' } = state.preview?.valid?.values ?? {};
-  return { n, f, channels: 'reliable', signatures: 'off', ...statedModel(state) };
+  const { values = {}, default_model: defaults, bad = [] } = state.preview?.valid ?? {};
+  const { n = '', f = '', m = '0', t_max = String(bad.length || f || m) } = values;
+  const own = programOf(state) ? { n, f, signatures: 'off' } : { ...defaults, t_max };
+  return { ...own, channels: 'reliable', ...statedModel(state) };
 }
+
+/** The scenario of a built-in algorithm with a value in its model.
+ * @param {State} state @param {string} key @param {string} value */
+export const withModel = (state, key, value) =>
+  withParams(baseScenario(state), { ...modelOf(state), [key]: value });
 
 /** The edit of the program that states a value in its first line.
  * @param {State} state @param {string} key @param {string} value empty to remove the key */
@@ -51,17 +59,31 @@ export function firstLineEdit(state, key, value) {
 /** @param {State} state @returns {string} the scenario for the checker */
 export function checkText(state) {
   const given = paramsOf(baseScenario(state));
-  const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, alg: 'program' });
+  const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
+  const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
   const { inputs = '', domain, topo, seed, topo_seed = topo && seed } = paramsOf(base);
   const { t, ...model } = modelOf(state);
   // Without a domain, only the inputs say which numbers or texts the program works with.
   const choosesInputs = domain || /^[a-h.]*$/.test(inputs);
   const chosen =
     model.problem === 'election' ? ['inputs', 'domain'] : choosesInputs ? ['inputs'] : [];
+  if (state.preview?.valid?.capabilities.commander) chosen.push('order');
   const settings = withoutParams(base, [...RUN_KEYS, ...MODEL_KEYS, ...chosen]);
-  return withParams(settings, { topo_seed, t_max: t, ...model, py: state.program.text });
+  return withParams(settings, { topo_seed, t_max: t, ...model });
 }
 
 /** @param {State} state @returns {boolean} whether the run on the page is the one that was found */
 export const showsCounterexample = ({ scenario, check: { report } }) =>
   !!report?.scenario && sameRun(report.scenario, scenario);
+
+/** Where and when the steps of the counterexample happen, if it is the run on the page.
+ * @param {State} state @returns {{ number: number, node: number, t: number }[]} */
+export function numberedSteps(state) {
+  const { story = [], violation } = state.check.report ?? {};
+  if (!violation || !showsCounterexample(state)) return [];
+  // The inputs are those of all nodes, and an invariant is about all of them.
+  const steps = story.map(({ code, node, t }) => ({ node: code === 'inputs' ? undefined : node, t }));
+  return [...steps, { node: violation.nodes.at(-1), t: violation.t }].flatMap(({ node, t }, index) =>
+    node === undefined ? [] : [{ number: index + 1, node, t }],
+  );
+}

@@ -68,7 +68,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {{ node: number, item: number } | null} cell that is selected
  */
 /**
- * The check of a program: its progress and its result.
+ * The check of an algorithm: its progress and its result.
  * @typedef {object} Check
  * @property {'idle' | 'running'} phase
  * @property {string} text the scenario that is checked
@@ -84,7 +84,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {object} Search
  * @property {'idle' | 'running'} phase
  * @property {string} text the scenario whose traitors are searched
- * @property {number} budget how many tables are tried at most
  * @property {number} tried @property {number} harm so far
  * @property {SearchReport | null} report @property {string} message
  */
@@ -258,14 +257,10 @@ const NO_CHECK = Object.freeze({
   opened: null,
 });
 
-/** A table takes some microseconds, so a search ends within a few seconds unless it is extended. */
-export const SEARCH_BUDGET = 500000;
-export const SEARCH_BUDGET_MAX = 64 * SEARCH_BUDGET;
 /** @type {Search} */
 const NO_SEARCH = Object.freeze({
   phase: 'idle',
   text: '',
-  budget: SEARCH_BUDGET,
   tried: 0,
   harm: 0,
   report: null,

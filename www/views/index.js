@@ -94,6 +94,12 @@ export const VIEWS = [
     ({ editable }) => editable,
   ),
   view('algorithm', 'code', () => import('./algorithm/view.js')),
+  view(
+    'check',
+    'code',
+    () => import('./check.js'),
+    ({ editable }, { then = 'none' }) => !editable && then === 'none',
+  ),
   view('log', 'events', () => import('./log/view.js')),
   view('map', 'runs', () => import('./map/view.js')),
   view('sweep', 'runs', () => import('./sweep.js')),

@@ -1,14 +1,13 @@
 // Runs the checker in a pool of workers. The result does not depend on their number, and is the
 // same as that of `bivouac check`.
 
-import { paramsOf } from '../trace/scenario.js';
 import { WORKERS_MAX } from './pool.js';
 
 /** @import { CheckFinding, CheckReport } from '../pkg/types.js' */
 /** @import { Pool } from './pool.js' */
 
-/** A task has fewer runs the more links there are between nodes. */
-const LINKS_TIMES_RUNS = 200;
+/** Tasks grow until one takes this long. Shorter ones waste time on messages to the workers. */
+const TASK_MS = 100;
 
 /**
  * @param {Pick<Pool, 'run'>} pool @param {string} text a scenario with a fault model
@@ -18,17 +17,19 @@ const LINKS_TIMES_RUNS = 200;
  * @returns {Promise<CheckReport>}
  */
 export async function runCheck(pool, text, runs, { signal, onProgress } = {}) {
-  const chunk = Math.ceil(LINKS_TIMES_RUNS / (Number(paramsOf(text).n) || 1) ** 2);
   /** @type {CheckFinding[]} */
   const findings = [];
   let [next, end, tried] = [0, runs, 0];
 
   /** Runs are taken in order, so all runs before a finding are finished. */
   async function work() {
+    let chunk = 1;
     while (next < end) {
       const [from, to] = [next, Math.min(next + chunk, end)];
       next = to;
+      const began = performance.now();
       const [finding] = await pool.run([{ check: { text, from, to } }], { signal });
+      chunk = performance.now() - began < TASK_MS ? 2 * chunk : Math.ceil(chunk / 2);
       if (finding) findings.push(finding);
       if (finding && !finding.is_liveness) end = Math.min(end, finding.run + 1);
       tried += to - from;

@@ -10,11 +10,14 @@ mod lies;
 mod report;
 mod setup;
 mod shrink;
+mod story;
 mod swarm;
 
-pub use report::{CheckReport, CheckResult, ModelReport, StoryStep};
+pub use report::{CheckReport, CheckResult, ModelReport};
 pub use setup::complete;
+pub(crate) use setup::of_run;
 pub use shrink::Shrinker;
+pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
 use bivouac_protocols::protocol::scenario::scenario;
@@ -88,6 +91,25 @@ impl Checker {
         blocked
     }
 
+    /// The result of a search in `runs` runs that has this finding, with its counterexample shrunk.
+    ///
+    /// # Errors
+    /// Those of [`Self::report`].
+    ///
+    /// # Panics
+    /// If the run of the finding violates nothing.
+    pub fn conclude(
+        &self,
+        runs: u32,
+        finding: Option<Finding>,
+    ) -> Result<CheckReport, Vec<InputError>> {
+        let Some(finding) = finding else { return self.report(runs, None) };
+        let shrinker = Shrinker::new(self, self.case(finding.run).0);
+        let mut shrinker = shrinker.expect("a run follows from its schedule");
+        while !shrinker.advance(self, u32::MAX) {}
+        self.report(if finding.is_liveness { runs } else { finding.run + 1 }, Some(shrinker.case()))
+    }
+
     /// The run with this number, with its faults written down, and what it violates.
     pub fn case(&self, run: u32) -> (Case, Option<Violation>) {
         let (case, source) = swarm::draw(self, run);
@@ -150,6 +172,17 @@ impl Checker {
         case: &Case,
         source: Option<SourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
+        let (mut run, scenario) = self.start(case, source);
+        while !run.advance(u32::MAX) {}
+        let violation = run.violation(&scenario);
+        (run, violation)
+    }
+
+    fn start(
+        &self,
+        case: &Case,
+        source: Option<SourceFactory>,
+    ) -> (Box<dyn ProtocolRun>, Scenario) {
         // A program is parsed once, and its monitor needs no trace.
         let (mut scenario, record) = if self.is_program() {
             let mut scenario = self.base.clone();
@@ -162,9 +195,6 @@ impl Checker {
         };
         scenario.schedule.clone_from(&case.schedule);
         scenario.fault_source = source;
-        let mut run = scenario.protocol.start(&scenario, record);
-        while !run.advance(u32::MAX) {}
-        let violation = run.violation(&scenario);
-        (run, violation)
+        (scenario.protocol.start(&scenario, record), scenario)
     }
 }

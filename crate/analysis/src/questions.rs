@@ -11,8 +11,8 @@
 //!                                      of 100 runs with different seeds, how many have this answer
 //!          | "greatest " number " in " n " runs" | "mean " number " in " n " runs"
 //!          | "unbreakable"             yes if no lie breaks agreement or validity, whoever lies
-//!          | "breaks in " n " tries"    yes if a search with `n` tries finds a run that breaks
-//!                                      the promise; no proves nothing
+//!          | "breaks in " n " tries"    yes if the checker finds a counterexample in `n` runs,
+//!                                      with as many faulty nodes; no proves nothing
 //!          | "fewest lies against " verdict
 //!                                      how few lies of the traitors break agreement or validity
 //!          | "same messages to " node  yes if the node hears the same with the changes as without
@@ -27,12 +27,14 @@
 
 mod facts;
 
+use crate::check::{self, Checker};
 use crate::map::{self, Finding, Ground};
 use crate::search::Search;
 use bivouac_protocols::protocol::Scenario;
-use bivouac_protocols::protocol::analyses::{Goal, SearchReport};
+use bivouac_protocols::protocol::analyses::Goal;
 use bivouac_protocols::protocol::report::Report;
 use bivouac_protocols::protocol::run::Run;
+use bivouac_protocols::protocol::violation::PropertyKind;
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::Outcome;
@@ -244,17 +246,18 @@ fn unbreakable(scenario: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     Ok(QuestionAnswer { answer: "no".into(), scenario })
 }
 
-/// Whether a search finds a run that breaks the promise: `500 tries`. If so, the run is shown.
+/// Whether the checker finds a counterexample: `500 tries`. If so, that run is shown.
 fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
-    let budget = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
-    let budget =
-        budget.filter(|budget| (1..=TRIES).contains(budget)).ok_or_else(|| no_question(tries))?;
-    let mut search =
-        Search::begin(&Scenario::parse(text)?, Goal::Most, budget).map_err(|error| vec![error])?;
-    while !search.advance(budget).done {}
-    let SearchReport { scenario: found, fault, .. } = search.report();
-    let answer = fault.map_or(yes_or_no(found.is_some()), |_| ERROR).into();
-    Ok(QuestionAnswer { answer, scenario: found.or_else(|| Some(text.into())) })
+    let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
+    let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
+    let runs = runs.ok_or_else(|| no_question(tries))?;
+    let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
+    let report = checker.conclude(runs, checker.search(0..runs))?;
+    let answer = match report.property {
+        Some(PropertyKind::Error) => ERROR,
+        property => yes_or_no(property.is_some()),
+    };
+    Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
 /// How few lies of the scenario's traitors break a verdict, with a scenario that has them.
@@ -269,7 +272,6 @@ fn fewest_lies(verdict: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     while !search.advance(STEPS).done {}
     let report = search.report();
     let answer = report.scenario.as_ref().map_or("none".into(), |_| report.lies.to_string());
-    let answer = report.fault.map_or(answer, |_| ERROR.into());
     Ok(QuestionAnswer { answer, scenario: report.scenario })
 }
 
@@ -339,9 +341,10 @@ mod tests {
     }
 
     #[test]
-    fn a_search_breaks_what_the_theorem_says_can_be_broken() {
+    fn the_checker_breaks_what_the_theorem_says_can_be_broken() {
         assert_eq!(ask("breaks in 100 tries", THREE), "yes");
         assert_eq!(ask("breaks in 100 tries with n=4", THREE), "no");
+        assert_eq!(ask("breaks in 100 tries with bad=0", THREE), "no");
         let shown = answer("breaks in 100 tries", THREE).expect("generals").scenario;
         assert_eq!(ask("validity", &shown.expect("a run")), "violated");
     }

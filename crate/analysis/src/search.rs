@@ -1,5 +1,5 @@
 //! The search for the worst lie: what the faulty would have to send so that the loyal disagree or
-//! disobey, and how few lies are enough. Each protocol that offers it searches in its own way.
+//! disobey, and how few lies are enough. It is exact, and only OM(m) offers it.
 
 use bivouac_protocols::protocol::Scenario;
 use bivouac_protocols::protocol::analyses::SearchSteps;

@@ -3,7 +3,7 @@
 use crate::input::{self, Input};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED, invalid_input};
 use crate::sentences::{self, filled, milliseconds, visible};
-use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, Shrinker, StoryStep};
+use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
 use bivouac::{Scenario, Source};
 use clap::{ValueEnum, value_parser};
 use indicatif::{ProgressBar, ProgressStyle};
@@ -91,16 +91,8 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&text).and_then(|checker| {
-        let Some(finding) = search(&checker, arguments) else {
-            return checker.report(arguments.runs, None);
-        };
-        let shrinker = Shrinker::new(&checker, checker.case(finding.run).0);
-        let mut shrinker = shrinker.expect("a run follows from its schedule");
-        while !shrinker.advance(&checker, u32::MAX) {}
-        let runs = if finding.is_liveness { arguments.runs } else { finding.run + 1 };
-        checker.report(runs, Some(shrinker.case()))
-    });
+    let report = Checker::new(&text)
+        .and_then(|checker| checker.conclude(arguments.runs, search(&checker, arguments)));
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
 }
 
@@ -153,6 +145,7 @@ fn model(model: &ModelReport) -> String {
     let codes = [
         ("model", true),
         ("trusted", !model.trusted.is_empty()),
+        ("inputs", model.inputs.is_some()),
         ("problem", model.problem.is_some()),
         ("properties", model.problem.is_none()),
         ("deadline", model.deadline.is_some()),

@@ -46,7 +46,7 @@ enum Command {
     Sweep(sweep::Arguments),
     /// Put the shards of a sweep together.
     Merge(shard::Arguments),
-    /// Find the lies of a scenario's traitors that do the most harm, in as few lies as possible.
+    /// Find the lies of the traitors that do the most harm to OM(m), exactly.
     Search(search::Arguments),
     /// Print the parameters, the measures and the columns of tables as JSON.
     Describe,

@@ -1,7 +1,7 @@
-//! `bivouac search`: finds the lies that do the most harm, and prints them as a scenario.
+//! `bivouac search`: finds the lies that do the most harm to OM(m), and prints them as a scenario.
 
 use crate::input::{self, Input};
-use crate::output::{EXIT_INPUT, EXIT_PROGRAM};
+use crate::output::EXIT_INPUT;
 use crate::sentences::{self, filled};
 use bivouac::search::{self, BUDGET, Search, SearchReport};
 use bivouac::{InputError, Scenario, Source, preview};
@@ -16,7 +16,7 @@ pub(crate) struct Arguments {
     /// What the lies must achieve.
     #[arg(long, value_enum, default_value_t = Goal::Most)]
     goal: Goal,
-    /// How many tables of lies are tried at most.
+    /// The most tables of lies. If there are more, none is tried.
     #[arg(long, default_value_t = BUDGET, allow_negative_numbers = true)]
     budget: u64,
     /// What to print: sentences for people, or one JSON object.
@@ -72,9 +72,7 @@ pub(crate) fn search(arguments: &Arguments) -> io::Result<u8> {
                 Format::Json => serde_json::to_string(&report).expect("a report is plain data"),
             };
             writeln!(io::stdout(), "{text}")?;
-            let Some(fault) = &report.fault else { return Ok(0) };
-            eprintln!("bivouac: {}", sentences::fault(fault));
-            Ok(EXIT_PROGRAM)
+            Ok(0)
         }
         Err(errors) => Ok(print_errors(&errors)),
     }

@@ -385,7 +385,9 @@ impl Program {
     /// The number of the first function of this name whose `def` is not indented.
     pub(crate) fn top_level(&self, name: &str) -> Option<usize> {
         self.functions[0].body.iter().find_map(|statement| match statement.kind {
-            StatementKind::FunctionDef(_, number) if crate::heap::same_name(&self.functions[number].name, name) => {
+            StatementKind::FunctionDef(_, number)
+                if crate::heap::same_name(&self.functions[number].name, name) =>
+            {
                 Some(number)
             }
             _ => None,

@@ -13,7 +13,6 @@ mod payment_votes;
 mod properties;
 mod ring;
 mod run;
-mod search;
 mod show;
 mod signatures;
 mod watch;
@@ -89,7 +88,7 @@ const ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
-    analyses: Analyses { search: Some(search::begin), ..CALLS },
+    analyses: CALLS,
 };
 
 /// What a program did at a moment, and when a line ran. The program may follow gossip.

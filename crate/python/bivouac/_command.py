@@ -24,7 +24,7 @@ class BivouacError(ValueError):
 class ProgramError(BivouacError):
     """The program of a scenario failed.
 
-    `report` is that of the run or the search: its `scenario` repeats the run.
+    `report` is that of the run: its `scenario` repeats the run.
     """
 
     report: dict
@@ -179,7 +179,7 @@ def check(scenario, runs=20_000, **settings):
 
 
 def search(scenario, budget=10_000_000):
-    """Looks for the worst that the traitors can say, and returns what was found as a dict."""
+    """Finds the lies that do the most harm to OM(m), and returns the result as a dict."""
     return _report(_call("search", scenario, "--budget", str(budget), "--format", "json"))
 
 

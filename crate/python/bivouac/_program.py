@@ -9,7 +9,7 @@ from ._command import ScenarioText
 
 
 def program(*parts, settings=None):
-    """The scenario in which every peer runs a program, for `run`, `sweep`, `search` and `Scene`.
+    """The scenario in which every peer runs a program, for `run`, `sweep`, `check` and `Scene`.
 
     Each part is a text, or a function such as `start` or `receive`. Only the source of a function
     is used: what it calls must be a part, too. If `settings` name an algorithm, the program runs

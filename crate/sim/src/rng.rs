@@ -50,7 +50,7 @@ impl Purpose {
     pub const TIMER: Self = Self(21);
     /// The seed of one instance among several.
     pub const INSTANCE: Self = Self(25);
-    /// The guesses of a search for the worst lie.
+    /// The choices of the checker, and the order in which a search removes lies.
     pub const SEARCH: Self = Self(100);
 }
 
@@ -123,7 +123,7 @@ impl TryRng for Draws {
 }
 
 /// A generator of one purpose. It gives the same numbers on every machine.
-pub fn generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
+fn generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
     let mut key = [0; 32];
     for (index, chunk) in key.chunks_exact_mut(8).enumerate() {
         chunk.copy_from_slice(&draw(seed, purpose, &[index as u64]).to_le_bytes());

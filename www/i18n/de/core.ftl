@@ -539,7 +539,6 @@ core-sweep =
 
 # What is known of the lies that were searched for.
 core-search =
-    .fault = Die Suche wurde beendet, weil das Programm in diesem Lauf mit einem Fehler abbricht.
     .most = Lügen: { $lies }. Loyale Generäle, die sie irreführen: { $harm }.
     .agreement = Lügen: { $lies }. Zwei loyale Generäle entscheiden verschieden.
     .validity = Lügen: { $lies }. Ein loyaler General gehorcht dem Befehlshaber nicht.
@@ -549,8 +548,8 @@ core-search =
     .worst = Keine Lügen führen mehr irre.
     .perhaps_worse = Andere Lügen führen vielleicht mehr irre.
     .none = Keine Lügen verletzen das.
-    .none_found = Es wurden keine Lügen gefunden, die das verletzen, aber nicht alle wurden
-        versucht.
+    .too_many_tables = Es gibt zu viele Kombinationen von Lügen, um alle zu versuchen. „Prüfen“
+        versucht zufällige.
     .few_loyal = Nichts kann verletzt werden: Es gibt zu wenige loyale Generäle.
     .nobody_obeys = Nichts kann verletzt werden: Der Befehlshaber ist ein Verräter, also muss
         niemand gehorchen.
@@ -574,6 +573,7 @@ core-check =
            *[reliable] zuverlässig
         }.
     .trusted = Knoten, die nie fehlerhaft sind: { $trusted }.
+    .inputs = Die Eingaben aller Läufe sind { $inputs }.
     .problem = Problem: { $problem }. Signaturen: { $signatures }.
     .properties = Eigenschaften: { $properties }.
     .deadline = Frist: { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
@@ -589,6 +589,10 @@ core-property =
     .termination = Terminierung
     .log_agreement = Übereinstimmung der Logs
     .error = Fehlerfreiheit
+    .convergence = Konvergenz
+    .delivery = Zustellung
+    .finality = Endgültigkeit bestätigter Zahlungen
+    .no_double_spend = Ausschluss doppelter Ausgaben
 
 core-story =
     .input = Knoten { $node } beginnt mit { $value }.
@@ -609,6 +613,8 @@ core-story =
         ms verzögert.
     .drop = Bei { $ms } ms geht { $message } von Knoten { $node } an Knoten { $peer } verloren.
     .withhold = Bei { $ms } ms hält Knoten { $node } { $message } an Knoten { $peer } zurück.
+    .receive = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer }.
+    .request = Bei { $ms } ms fordert ein Client { $value } bei Knoten { $node } an.
     .decide = Bei { $ms } ms entscheidet sich Knoten { $node } für { $value }.
     .decide_on = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer } und
         entscheidet sich für { $value }.

@@ -141,7 +141,6 @@ inspector-search = Die schlimmsten Lügen
     .most = Die schlimmsten Lügen suchen
     .agreement = Wenigste Lügen gegen Übereinstimmung
     .validity = Wenigste Lügen gegen Gültigkeit
-    .further = Länger suchen
     .stop = Anhalten
     .open = Diesen Lauf zeigen
     .opened = Das ist der gezeigte Lauf.

@@ -24,6 +24,7 @@ view-sweep = Fälle vergleichen
 view-map = Karte
 view-log = Ereignisse
 view-algorithm = So geht es
+view-check = Prüfen
 
 ## Around the views.
 

@@ -503,7 +503,6 @@ core-sweep =
 
 # What is known of the lies that were searched for.
 core-search =
-    .fault = The search stopped, because the program fails in this run.
     .most = Lies: { $lies }. Loyal generals that they mislead: { $harm }.
     .agreement = Lies: { $lies }. Two loyal generals decide differently.
     .validity = Lies: { $lies }. A loyal general disobeys the commander.
@@ -513,7 +512,8 @@ core-search =
     .worst = No lies mislead more.
     .perhaps_worse = Other lies may mislead more.
     .none = No lies break this.
-    .none_found = No lies were found that break this, but not all were tried.
+    .too_many_tables = There are too many combinations of lies to try them all. Check tries random
+        ones.
     .few_loyal = Nothing can be broken: there are too few loyal generals.
     .nobody_obeys = Nothing can be broken: the commander is a traitor, so nobody has to obey.
     .loyal_commander = This holds for the traitors { $traitors } and a loyal commander.
@@ -536,6 +536,7 @@ core-check =
            *[reliable] reliable
         }.
     .trusted = Nodes that are never faulty: { $trusted }.
+    .inputs = The inputs of all runs are { $inputs }.
     .problem = Problem: { $problem }. Signatures: { $signatures }.
     .properties = Properties: { $properties }.
     .deadline = Deadline: { $deadline } ms plus four times the stabilisation time. A run goes on for
@@ -551,6 +552,10 @@ core-property =
     .termination = termination
     .log_agreement = log agreement
     .error = absence of errors
+    .convergence = convergence
+    .delivery = delivery
+    .finality = finality of confirmed payments
+    .no_double_spend = absence of double spends
 
 # The steps of a counterexample.
 core-story =
@@ -570,6 +575,8 @@ core-story =
         { $late } ms.
     .drop = At { $ms } ms, { $message } from node { $node } to node { $peer } is lost.
     .withhold = At { $ms } ms, node { $node } withholds { $message } from node { $peer }.
+    .receive = At { $ms } ms, node { $node } receives { $message } from node { $peer }.
+    .request = At { $ms } ms, a client requests { $value } at node { $node }.
     .decide = At { $ms } ms, node { $node } decides { $value }.
     .decide_on = At { $ms } ms, node { $node } receives { $message } from node { $peer } and decides
         { $value }.

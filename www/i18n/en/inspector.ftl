@@ -148,7 +148,6 @@ inspector-search = The worst lies
     .most = Find the worst lies
     .agreement = Fewest lies against agreement
     .validity = Fewest lies against validity
-    .further = Search longer
     .stop = Stop
     .open = Show this run
     .opened = This is the run shown.

@@ -24,6 +24,7 @@ view-sweep = Compare cases
 view-map = Map
 view-log = Events
 view-algorithm = How it works
+view-check = Check
 
 ## Around the views.
 

@@ -1,20 +1,22 @@
-// Checks the program in the editor, and shows the steps of its counterexample.
+// Checks the algorithm on the page or the program in the editor, and shows the steps of its counterexample.
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { runCheck } from '../../worker/checker.js';
 import { baseScenario, checkText, showsCounterexample } from '../fault-model.js';
+import { programOf } from '../state.js';
 import { createTask } from './task.js';
 
 /** @import { InputError } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Check } from '../state.js' */
 /** @import { Store } from '../store.js' */
+/** @import { OpenRun } from './open-run.js' */
 /** @import { Failure, TaskContext } from './task.js' */
 
-/** @param {Store} store @param {Pool} pool
+/** @param {Store} store @param {Pool} pool @param {OpenRun} openRun
  * @param {(scenario: string) => Promise<void>} runProgram */
-export function createCheck(store, pool, runProgram) {
+export function createCheck(store, pool, openRun, runProgram) {
   const { dispatch } = store;
 
   /** @param {TaskContext<Check>} context */
@@ -44,7 +46,7 @@ export function createCheck(store, pool, runProgram) {
     if (!scenario || !violation) return;
     if (!showsCounterexample(state) || state.phase !== 'ready') {
       dispatch({ type: 'check', change: { opened: { scenario, base: baseScenario(state) } } });
-      await runProgram(scenario);
+      await (programOf(state) ? runProgram(scenario) : openRun(scenario, { from: 'settings' }));
       if (!showsCounterexample(store.state())) return;
     }
     const id = story.at(step)?.node ?? violation.nodes.at(-1);

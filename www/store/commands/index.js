@@ -58,7 +58,7 @@ export function createCommands(parts) {
     ...program,
     ...comparison,
     search,
-    ...createCheck(store, pool, program.runProgram),
+    ...createCheck(store, pool, openRun, program.runProgram),
     sweep: createSweep(store, client, pool),
     ...createDrawMap(store, pool),
     randomSeed: () => client.randomSeed(),

@@ -9,6 +9,9 @@ import { createTask } from './task.js';
 /** @import { Store } from '../store.js' */
 /** @import { Failure, TaskContext } from './task.js' */
 
+/** With more tables of lies, none is tried. A table takes some microseconds. */
+const TABLES_MAX = 10_000_000;
+
 /** @param {Failure} failure @param {number} tried */
 function failureText({ code = '', message }, tried) {
   if (code === 'STOPPED') return t('notice-search.stopped', { tried });
@@ -17,12 +20,11 @@ function failureText({ code = '', message }, tried) {
 
 /** @param {Store} store @param {Client} client */
 export function createSearch(store, client) {
-  /** @param {TaskContext<Search>} context @param {number} budget how many tables are tried at most
-   * @param {Goal} [goal] */
-  async function search({ signal, update }, budget, goal = 'most') {
+  /** @param {TaskContext<Search>} context @param {Goal} goal */
+  async function search({ signal, update }, goal) {
     const { scenario: text } = store.state();
-    update({ report: null, tried: 0, harm: 0, text, budget });
-    const report = await client.search(text, goal, budget, {
+    update({ report: null, tried: 0, harm: 0, text });
+    const report = await client.search(text, goal, TABLES_MAX, {
       signal,
       onProgress: ({ tried, harm }) => update({ tried, harm }),
     });

@@ -9,9 +9,10 @@ import {
   modelOf,
   REQUIRED,
   showsCounterexample,
+  withModel,
 } from '../../store/fault-model.js';
 import { CHECK_RUNS, clampTick, programOf } from '../../store/state.js';
-import { paramsOf, sameRun } from '../../trace/scenario.js';
+import { sameRun } from '../../trace/scenario.js';
 import { options } from '../../ui/fields.js';
 import { inputValue } from '../../ui/view.js';
 
@@ -21,12 +22,14 @@ import { inputValue } from '../../ui/view.js';
 /** @import { Store } from '../../store/store.js' */
 /** @import { Editor } from './editor.js' */
 
-/** The fields show and change the first line of the program.
- * @param {Store} store @param {Editor} editor */
-function modelFields(store, editor) {
+/** The fields show and change the first line of the program, or else the scenario.
+ * @param {Store} store @param {Commands} commands @param {Editor | null} editor */
+function modelFields(store, { openRun }, editor) {
   const model = modelOf(store.state());
   const set = (/** @type {string} */ key) => (/** @type {Event} */ event) =>
-    editor.change(firstLineEdit(store.state(), key, inputValue(event)));
+    editor
+      ? editor.change(firstLineEdit(store.state(), key, inputValue(event)))
+      : openRun(withModel(store.state(), key, inputValue(event)), { from: 'settings' });
   /** @param {string} key @param {number} min */
   const number = (key, min) => html`<label>${t(`check-model-${key}`)}
     <input class="field" type="number" name="check-${key}" required min=${min}
@@ -41,11 +44,13 @@ function modelFields(store, editor) {
         <option value="" disabled .selected=${!selected}>${t('check-choose')}</option>
         ${options(values, selected, nameOf)}</select></label>`;
   }
+  if (!editor) return [number('t_max', 0), ['faults', 'timing', 'channels'].map(choice)];
   return [number('n', 1), number('f', 0), [...REQUIRED, 'channels', 'signatures'].map(choice)];
 }
 
-/** @param {Store} store @param {Commands} commands @param {Editor} editor */
-function form(store, { check }, editor) {
+/** @param {Store} store @param {Commands} commands @param {Editor | null} editor */
+function form(store, commands, editor) {
+  const { check } = commands;
   const { phase, runs, tried } = store.state().check;
   const isBusy = phase === 'running';
   /** One button starts and stops, so that it keeps the focus. @param {Event} event */
@@ -57,7 +62,7 @@ function form(store, { check }, editor) {
   const setRuns = (/** @type {Event} */ event) =>
     store.dispatch({ type: 'check', change: { runs: Number(inputValue(event)) } });
   return html`<form><fieldset ?disabled=${isBusy} aria-label=${t('check-model')}>
-      ${modelFields(store, editor)}
+      ${modelFields(store, commands, editor)}
       <label>${t('check-runs')}<select class="field" name="check-runs" @change=${setRuns}>
         ${options(CHECK_RUNS.map(String), String(runs), (value) => formatNumber(Number(value)))}
       </select></label></fieldset>
@@ -72,16 +77,15 @@ function form(store, { check }, editor) {
 }
 
 /** @param {Check} check @param {boolean} isCurrent whether it is of this program and model */
-function status({ phase, isShrinking, text, report, message }, isCurrent) {
+function status({ phase, isShrinking, report, message }, isCurrent) {
   if (phase === 'running') return t(isShrinking ? 'check-shrinking' : 'check-searching');
   if (!isCurrent) return report ? t('check-outdated') : nothing;
   if (!report) return message;
   const { violation, runs, model } = report;
   const property = violation && propertyName(violation);
-  const { inputs } = paramsOf(text);
   return html`<b class=${violation ? 'broken' : ''}>
       ${t(`core-check.${report.result}`, { property, runs })}</b>
-    <p class="small">${modelText(model)} ${inputs ? t('check-inputs', { inputs }) : nothing}</p>`;
+    <p class="small">${modelText(model)}</p>`;
 }
 
 /** @param {CheckReport} report @param {State} state @param {Commands} commands */
@@ -105,14 +109,14 @@ function counterexample({ story, violation }, state, { showCounterexample }) {
       @click=${() => showCounterexample(story.length)}>${t('check-open')}</button></p>`;
 }
 
-/** @param {Store} store @param {Commands} commands @param {Editor} editor */
+/** @param {Store} store @param {Commands} commands @param {Editor | null} editor */
 export function checkSection(store, commands, editor) {
   const state = store.state();
   const { text, report } = state.check;
   const isCurrent = text !== '' && sameRun(text, checkText(state));
   // The steps stay while the reader repairs the program.
   const hasSteps = report && (isCurrent || showsCounterexample(state));
-  const isRun = state.program.text === programOf(state);
+  const isRun = !editor || state.program.text === programOf(state);
   const violation = isRun ? store.run()?.report.violation : null;
   return html`<section class="program-check" aria-label=${t('check-start')}>
     ${form(store, commands, editor)}

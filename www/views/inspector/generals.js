@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { searchText } from '../../i18n/core.js';
 import { formatNumber, t } from '../../i18n/index.js';
-import { hasPart, SEARCH_BUDGET, SEARCH_BUDGET_MAX } from '../../store/state.js';
+import { hasPart } from '../../store/state.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { sameRun, withParams } from '../../trace/scenario.js';
 import { COMMANDER, nodeNamesOf } from '../../ui/names.js';
@@ -130,12 +130,10 @@ function worstLies({ state, commands }) {
   /** @param {string} name @param {() => void} onClick */
   const button = (name, onClick) => html`<button class=${name === 'open' ? 'primary' : ''}
     data-action="search-${name}" @click=${onClick}>${t(`inspector-search.${name}`)}</button>`;
-  const canContinue = report && !report.exhausted && !isOpened && search.budget < SEARCH_BUDGET_MAX;
   const buttons = [
     report?.scenario && !isOpened ? button('open', open) : null,
-    canContinue ? button('further', () => commands.search(search.budget * 8, report.goal)) : null,
     GOALS.filter((goal) => goal !== report?.goal).map((goal) =>
-      button(goal, () => commands.search(SEARCH_BUDGET, goal)),
+      button(goal, () => commands.search(goal)),
     ),
   ];
   const isBusy = search.phase !== 'idle';

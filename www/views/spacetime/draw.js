@@ -25,6 +25,7 @@ import { drawDensity } from './density.js';
  * @property {Target | null} hover
  * @property {boolean} hideTraitors
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
+ * @property {{ number: number, node: number, t: number }[]} [steps] of a counterexample
  * @property {boolean} [many]     arrows are so close together that they must be thin
  */
 
@@ -34,6 +35,8 @@ const ARROWS_MAX = 700;
 const LANE_MIN = 3;
 const BANDS_MAX = 400;
 const MANY = 150;
+/** The height of a step's number. */
+const STEP_SIZE = 20;
 
 /**
  * @param {Pen} pen
@@ -54,6 +57,7 @@ export function drawSpacetime(pen, scene, layout) {
   }
   drawPlayhead(pen, scene, layout);
   drawLabels(pen, scene, layout, shown);
+  drawSteps(pen, scene, layout);
   drawHead(pen, scene, layout);
   drawFoot(pen, scene, layout, ids);
 }
@@ -168,6 +172,28 @@ function drawMark(pen, kind, value, r) {
   }
   glyph(pen, valueStyle(value).shape, 0, 0, r);
   pen.paint(`dot.${value}`);
+}
+
+/** Writes the numbers of a counterexample's steps beside the lifelines. Steps that would overlap
+ * share a label. @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawSteps(pen, { steps = [], trace: { header }, t: tick }, layout) {
+  /** @type {{ node: number, y: number, t: number, numbers: number[] }[]} */
+  const labels = [];
+  for (const { number, node, t: moment } of steps) {
+    const t = Math.min(moment, header.ticks);
+    const y = layout.y(t);
+    const near = labels.find((label) => label.node === node && Math.abs(label.y - y) < STEP_SIZE);
+    if (near) near.numbers.push(number);
+    else labels.push({ node, y, t, numbers: [number] });
+  }
+  for (const { node, y, t, numbers } of labels) {
+    if (y < layout.head - STEP_SIZE || y > layout.size.height) continue;
+    const text = numbers.join(', ');
+    const width = Math.max(textWidth(text, 11.5, 600) + 10, STEP_SIZE);
+    const left = Math.max(layout.x(node) - 12 - width, 2);
+    pen.rect(left, y - STEP_SIZE / 2, width, STEP_SIZE).paint(t === tick ? 'step-now' : 'step');
+    pen.text(text, left + width / 2, y + 4, 'label-strong');
+  }
 }
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */

@@ -3,6 +3,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { numberedSteps } from '../../store/fault-model.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import * as icons from '../../ui/icons.js';
@@ -35,6 +36,7 @@ function sceneOf(store, run) {
     hover,
     hideTraitors,
     past: causalPastOf(run, why),
+    steps: hideTraitors ? [] : numberedSteps(store.state()),
   };
 }
 

@@ -18,6 +18,8 @@ const FAULT_KEYS: [&str; 10] =
     ["do", "say", "bad", "t_pm", "pick", "loss_pm", "miss", "timeout", "part", "downtime"];
 /// How many runs without faults are measured.
 const SAMPLES: u32 = 9;
+/// The latest deadline that the checker sets. Its delays can last as long, so no program outwaits them.
+const DEADLINE_MAX: Tick = TICKS_MAX / 2;
 
 type Errors = Vec<InputError>;
 
@@ -28,8 +30,7 @@ pub(super) struct Scale {
     pub(super) usual: Tick,
     /// The longest time until termination, also if a node is crashed from the start. It shows a
     /// time-out that is counted in many short timers.
-    pub(super) patience: Tick,
-    pub(super) uses_chance: bool,
+    pub(super) slowest: Tick,
     pub(super) has_rounds: bool,
 }
 
@@ -141,7 +142,7 @@ impl Checker {
         }
         checker.scale = checker.measure(first.engine().announces_rounds());
         if sets_deadline {
-            checker.set_deadline((100 * checker.scale.usual).max(10 * checker.scale.patience))?;
+            checker.set_deadline((100 * checker.scale.usual).max(10 * checker.scale.slowest))?;
         }
         Ok(checker)
     }
@@ -149,32 +150,47 @@ impl Checker {
     /// Rounds it up to a second.
     fn set_deadline(&mut self, ticks: Tick) -> Result<(), Errors> {
         let mut settings = self.base.settings.clone();
-        settings.put("deadline", ParamValue::Int(ticks.next_multiple_of(1_000_000).min(TICKS_MAX)));
+        settings
+            .put("deadline", ParamValue::Int(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
         self.base = valid(settings)?;
         Ok(())
     }
 
-    /// A run without faults, or with a node that never starts.
+    /// A run without faults, or with a node that never starts. That of a program is stopped at
+    /// termination: timers that go on growing would lengthen the deadline, and with it each other.
     fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
         let schedule = Vec::from_iter(crashed.map(|it| ScheduleEntry::At(0, Action::Crash(it))));
-        self.execute(&Case { schedule, ..swarm::without_faults(self, run) }, None).0
+        let mut run = self.start(&Case { schedule, ..swarm::without_faults(self, run) }, None).0;
+        while !(run.advance(1) || (self.is_program() && run.terminated().is_some())) {}
+        run
     }
 
     fn measure(&self, has_rounds: bool) -> Scale {
-        let text = if self.is_program() { &self.base.config::<ProgramConfig>().text } else { "" };
-        let mut uses_chance =
-            ["toss(", "import random", "from random"].iter().any(|it| text.contains(it));
         let mut times = Vec::new();
         for run in (0..SAMPLES).map(|run| self.sample(run, None)) {
             let engine = run.engine();
-            uses_chance |= engine.trace().tally().tosses.iter().any(|&count| count > 0);
             let at_rest = engine.is_open().then(|| engine.now());
             times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer()));
         }
         times.sort_unstable();
         let usual = times[times.len() / 2].max(2 * self.base.network.delay);
         let crashed = [0, self.base.n - 1].map(|node| self.sample(0, Some(node)).terminated());
-        let patience = crashed.into_iter().flatten().chain(times).fold(usual, Tick::max);
-        Scale { usual, patience, uses_chance, has_rounds }
+        let slowest = crashed.into_iter().flatten().chain(times).fold(usual, Tick::max);
+        Scale { usual, slowest, has_rounds }
     }
+}
+
+/// The text that checks the algorithm of a run, with as many faulty nodes as that run has. If it
+/// names them, all others are trusted.
+pub(crate) fn of_run(run: &Scenario) -> String {
+    let mut settings = run.settings.clone();
+    if settings.has("bad") {
+        let honest = (0..run.n).filter(|&node| run.is_honest(node));
+        settings.put("trusted", ParamValue::Ids(honest.collect()));
+    }
+    settings.put("t_max", ParamValue::Int(run.faulty.len() as u64));
+    for key in FAULT_KEYS.into_iter().chain(["t", "adv", "title"]) {
+        settings.forget(key);
+    }
+    settings.canonical()
 }

@@ -214,7 +214,7 @@ impl Swarm {
         let (model, n) = (checker.model(), checker.base.n);
         let unreliable = model.asynchronous || model.lossy;
         let mut strengths = Strengths::new(model, &mut random);
-        let unit = if random.chance(10) { checker.scale.patience } else { checker.scale.usual };
+        let unit = if random.chance(10) { checker.scale.slowest } else { checker.scale.usual };
         let unit = unit.min(TICKS_MAX / 200);
         let mut stable = unit * random.one_of(&[2, 5, 12]);
         let mut longest = random.one_of(&[unit.div_ceil(3), 2 * unit, 9 * unit]);

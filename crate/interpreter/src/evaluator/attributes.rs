@@ -63,7 +63,10 @@ impl Evaluator<'_> {
 
     #[inline]
     pub(super) fn own_attribute(&self, of: Value, name: &str) -> Option<Value> {
-        self.own_attributes(of).iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| *value)
+        self.own_attributes(of)
+            .iter()
+            .find(|(known, _)| same_name(known, name))
+            .map(|(_, value)| *value)
     }
 
     fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {

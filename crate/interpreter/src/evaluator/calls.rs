@@ -229,7 +229,8 @@ impl Evaluator<'_> {
         let values = arguments.into_iter().map(|value| self.export(value));
         let values = values.collect::<Result<Vec<_>>>()?;
         let keywords = keywords.into_iter();
-        let keywords = keywords.map(|(name, value)| Ok((String::from(&*name), self.export(value)?)));
+        let keywords =
+            keywords.map(|(name, value)| Ok((String::from(&*name), self.export(value)?)));
         let keywords = keywords.collect::<Result<Vec<_>>>()?;
         let answer = self.host.call(name, Arguments { values, named: keywords })?;
         self.import_data(&answer)

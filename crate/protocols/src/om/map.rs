@@ -7,10 +7,10 @@
 //! condition are written as a scenario.
 
 use super::params::{OmConfig, Rule};
-use super::search::{Property, Search};
+use super::search::{self, Property, Search};
 use super::{evaluation, report};
 use crate::protocol::Scenario;
-use crate::protocol::analyses::{Finding, Ground, SearchSteps, WorstCase};
+use crate::protocol::analyses::{Finding, Goal, Ground, SearchReport, SearchSteps, WorstCase};
 use crate::protocol::properties::{self, Agreement, Validity, conditions_hold};
 use crate::protocol::run_result::RunResult;
 use bivouac_scenario::{ATTACK, RETREAT};
@@ -40,7 +40,7 @@ pub(super) fn check_cell(scenario: &Scenario, tries: u64) -> WorstCase {
     }
 }
 
-/// The result of a run of which only the verdict is applies for.
+/// The result of a run of which only the verdict is needed.
 pub(super) fn verdict(scenario: &Scenario) -> Option<RunResult> {
     let decisions = decisions(scenario)?;
     Some(report::result_of_decisions(scenario, &decisions))
@@ -126,7 +126,13 @@ impl Cell<'_> {
         }
         let mut all = true;
         for scenario in &scenarios {
-            let found = SearchOutcome::of(scenario, Property::Agreement, self.tries);
+            let mut found = SearchOutcome::of(scenario, Property::Agreement, self.tries);
+            if found.is_too_large
+                && let Some(report) = search::known(scenario, Goal::Agreement)
+                && report.harm > 0
+            {
+                found = report.into();
+            }
             tried += found.tried;
             all &= found.exhausted;
             if found.is_violated {
@@ -146,10 +152,25 @@ fn decisions(scenario: &Scenario) -> Option<Vec<Option<Value>>> {
 #[derive(Default)]
 struct SearchOutcome {
     is_violated: bool,
+    /// Whether there are too many tables to try them.
+    is_too_large: bool,
     tried: u64,
     exhausted: bool,
     lies: usize,
     scenario: Option<String>,
+}
+
+impl From<SearchReport> for SearchOutcome {
+    fn from(report: SearchReport) -> Self {
+        Self {
+            is_violated: report.harm > 0,
+            is_too_large: false,
+            tried: report.tried,
+            exhausted: report.exhausted,
+            lies: report.lies,
+            scenario: report.scenario.filter(|text| text.len() <= TEXT_MAX),
+        }
+    }
 }
 
 impl SearchOutcome {
@@ -163,14 +184,7 @@ impl SearchOutcome {
                 break;
             }
         }
-        let report = search.report();
-        Self {
-            is_violated: report.harm > 0,
-            tried: report.tried,
-            exhausted: report.exhausted,
-            lies: report.lies,
-            scenario: report.scenario.filter(|text| text.len() <= TEXT_MAX),
-        }
+        Self { is_too_large: search.is_too_large, ..search.report().into() }
     }
 
     /// The finding that a cell is broken: by the lies that were found, or by the plain strategy if

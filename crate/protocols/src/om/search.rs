@@ -3,10 +3,9 @@
 //! Where OM(m) decides, the fewest lies that break agreement or validity are computed, see
 //! [`exact`], and Theorem 1 says where there are none. All else is searched with tables.
 //!
-//! A table says what every traitor sends to whom. Few tables can matter, see [`tables`]. If the
-//! budget allows it, all of them are tried; only then the search may say that no lie breaks the
-//! scenario. Else a local search tries some. Then needless lies are removed from the worst table,
-//! and the rest is written as a scenario.
+//! A table says what every traitor sends to whom. Few tables can matter, see [`tables`]. All of them
+//! are tried, or none if they exceed the budget: random lies are the checker's task. Then needless
+//! lies are removed from the worst table, and the rest is written as a scenario.
 
 mod exact;
 mod tables;
@@ -23,10 +22,8 @@ use bivouac_scenario::{ATTACK, Allowed, InputError, Lie, RETREAT, script_text};
 use bivouac_sim::Value;
 use bivouac_sim::rng::{Purpose, Stream};
 use exact::ExactSearch;
-use tables::{Enumeration, Layout, LocalSearch, Table, TableLies};
+use tables::{Enumeration, Layout, Table, TableLies};
 
-/// How many tables are tried before the local search moves to the worst of them.
-const BATCH: u64 = 64;
 /// The most paths of one evaluation.
 const PATHS_MAX: u128 = 1 << 16;
 
@@ -49,9 +46,11 @@ impl From<Goal> for Property {
 pub(super) struct Search {
     objective: Objective,
     layout: Layout,
-    budget: u64,
     tried: u64,
-    method: Method,
+    /// The tables that are left to try.
+    tables: Option<Enumeration>,
+    /// Whether the tables exceed the budget.
+    pub(super) is_too_large: bool,
     /// The most harm so far, with the table that does it.
     worst: (u32, Table),
     shrinker: Option<Shrinker>,
@@ -63,16 +62,6 @@ pub(super) struct Search {
 
 /// How often a reader's search removes needless lies.
 const ATTEMPTS: u32 = 30;
-
-/// How the next tables are chosen.
-enum Method {
-    /// One after another, until all are tried.
-    All(Enumeration),
-    /// At random, and near the worst so far.
-    Local(Box<LocalSearch>),
-    /// No table is left to try.
-    Done { exhausted: bool },
-}
 
 impl Search {
     /// Begins a search for lies that violate `property`, in at most `budget` tables.
@@ -90,22 +79,16 @@ impl Search {
             Objective::of(scenario, property).ok_or_else(|| refused(Allowed::NoLosses))?;
         let layout = Layout::of(&objective)
             .ok_or_else(|| refused(Allowed::Lies { max: tables::VARIABLES_MAX }))?;
-        let tables = layout.tables();
-        let method = match tables {
-            Some(count) if count <= u128::from(budget) => Method::All(Enumeration::new(&layout)),
-            _ => Method::Local(Box::new(LocalSearch::new(&layout, scenario.seed))),
-        };
-        let worst = (0, Vec::new());
-        let goal = Goal::Most;
+        let is_too_large = layout.tables().is_none_or(|count| count > u128::from(budget));
         Ok(Self {
             objective,
-            layout,
-            budget,
             tried: 0,
-            method,
-            worst,
+            tables: (!is_too_large).then(|| Enumeration::new(&layout)),
+            is_too_large,
+            layout,
+            worst: (0, Vec::new()),
             shrinker: None,
-            goal,
+            goal: Goal::Most,
             attempts: 0,
         })
     }
@@ -115,53 +98,39 @@ impl Search {
         self.shrinker.as_ref().map(|shrinker| shrinker.lies.len())
     }
 
-    /// Tries the next tables and returns how many they were. A batch is full whatever the slice, so
-    /// that the tables do not depend on the slices.
-    fn try_batch(&mut self) -> u64 {
-        let (start, center) = (self.tried, self.worst.1.clone());
-        while self.tried < self.budget.min(start + BATCH) {
-            let table = match &mut self.method {
-                Method::All(tables) if !tables.done => tables.next(&self.layout),
-                Method::Local(search) => search.next(&self.layout, &center),
-                _ => break,
-            };
-            let harm = self.objective.harm(&TableLies::new(&self.layout, &table));
-            if harm > self.worst.0 || self.worst.1.is_empty() {
-                self.worst = (harm, table);
-            }
-            self.tried += 1;
+    /// Tries the next table. After the last one, or the worst possible, lies are removed.
+    fn try_next(&mut self) {
+        let Some(tables) = &mut self.tables else { return };
+        let table = tables.next(&self.layout);
+        let harm = self.objective.harm(&TableLies::new(&self.layout, &table));
+        if harm > self.worst.0 {
+            self.worst = (harm, table);
         }
-        let worst_possible = self.worst.0 == self.objective.harm_max();
-        let all = matches!(&self.method, Method::All(tables) if tables.done);
-        if worst_possible || all {
-            self.method = Method::Done { exhausted: true };
-        } else if self.tried >= self.budget {
-            self.method = Method::Done { exhausted: false };
+        self.tried += 1;
+        if !tables.done && self.worst.0 < self.objective.harm_max() {
+            return;
         }
-        (self.tried - start).max(1)
+        self.tables = None;
+        if self.worst.0 > 0 {
+            // One misled lieutenant is enough, unless as many as possible were asked for.
+            let harm = if self.goal == Goal::Most { self.worst.0 } else { 1 };
+            let lies = self.layout.lies(&self.worst.1);
+            self.shrinker = Some(Shrinker::new(lies, harm, self.attempts));
+        }
     }
 
     fn done(&self) -> bool {
-        let tried = matches!(self.method, Method::Done { .. });
-        tried && (self.worst.0 == 0 || self.shrinker.as_ref().is_some_and(|shrinker| shrinker.done))
+        self.tables.is_none() && self.shrinker.as_ref().is_none_or(|shrinker| shrinker.done)
     }
 }
 
 impl SearchSteps for Search {
     fn advance(&mut self, steps: u64) -> SearchProgress {
-        let mut left = steps.max(1);
-        while left > 0 && !self.done() {
-            if let Some(shrinker) = &mut self.shrinker {
-                shrinker.step(&mut self.objective);
-                left -= 1;
-                continue;
-            }
-            left = left.saturating_sub(self.try_batch());
-            if matches!(self.method, Method::Done { .. }) && self.worst.0 > 0 {
-                let lies = self.layout.lies(&self.worst.1);
-                // One misled lieutenant is enough, unless as many as possible were asked for.
-                let harm = if self.goal == Goal::Most { self.worst.0 } else { 1 };
-                self.shrinker = Some(Shrinker::new(lies, harm, self.attempts));
+        for _ in 0..steps.max(1) {
+            match &mut self.shrinker {
+                Some(shrinker) if !shrinker.done => shrinker.step(&mut self.objective),
+                None if self.tables.is_some() => self.try_next(),
+                _ => break,
             }
         }
         SearchProgress { done: self.done(), tried: self.tried, harm: self.worst.0 }
@@ -175,7 +144,7 @@ impl SearchSteps for Search {
             lies: shrunk.map_or(0, |shrinker| shrinker.shortest.len()),
             harm: shrunk.map_or(self.worst.0, |shrinker| shrinker.harm),
             tried: self.tried,
-            exhausted: matches!(self.method, Method::Done { exhausted: true }),
+            exhausted: self.tables.is_none() && !self.is_too_large,
             ..empty_report(&self.objective.scenario, self.goal)
         }
     }
@@ -192,7 +161,6 @@ fn empty_report(scenario: &Scenario, goal: Goal) -> SearchReport {
         traitors: scenario.faulty.clone(),
         loyal_lieutenants: loyal,
         scenario: None,
-        fault: None,
         lies: 0,
         fewest: false,
         harm: 0,
@@ -222,16 +190,18 @@ pub(super) fn begin(
     budget: u64,
 ) -> Result<Box<dyn SearchSteps>, InputError> {
     let plain = scenario.schedule.is_empty() && scenario.network.loss_pm == 0;
-    if plain && let Some(report) = known(scenario, goal) {
-        return Ok(Box::new(Known(report)));
-    }
-    let mut search = Search::begin(scenario, goal.into(), budget)?;
-    (search.goal, search.attempts) = (goal, ATTEMPTS);
-    Ok(Box::new(search))
+    let search = Search::begin(scenario, goal.into(), budget);
+    // Only tables show how many lieutenants can be misled.
+    let has_tables = goal == Goal::Most && search.as_ref().is_ok_and(|it| !it.is_too_large);
+    let known = plain.then(|| known(scenario, goal)).flatten();
+    Ok(match known.filter(|report| report.harm == 0 || !has_tables) {
+        Some(report) => Box::new(Known(report)),
+        None => Box::new(Search { goal, attempts: ATTEMPTS, ..search? }),
+    })
 }
 
-/// What is known without a search; `None` if it has to be searched.
-fn known(scenario: &Scenario, goal: Goal) -> Option<SearchReport> {
+/// What is known without tables; `None` if they are needed.
+pub(super) fn known(scenario: &Scenario, goal: Goal) -> Option<SearchReport> {
     let none = empty_report(scenario, goal);
     let loyal_commander = scenario.is_honest(COMMANDER);
     let nothing_to_break = none.has_too_few_loyal() || (goal == Goal::Validity && !loyal_commander);
@@ -246,11 +216,10 @@ fn known(scenario: &Scenario, goal: Goal) -> Option<SearchReport> {
         _ => (2, exact.against_agreement()),
     };
     let Some((count, decisions)) = found else { return Some(none) };
-    if goal == Goal::Most {
-        return None;
-    }
     let lies = if count <= LIES_MAX { exact.lies(lieutenants, decisions) } else { Vec::new() };
-    let report = SearchReport { fewest: true, harm: 1, ..none };
+    // More lies may mislead more lieutenants.
+    let is_certain = goal != Goal::Most;
+    let report = SearchReport { fewest: is_certain, exhausted: is_certain, harm: 1, ..none };
     Some(if lies.is_empty() { report } else { with_lies(scenario, &lies, report) })
 }
 

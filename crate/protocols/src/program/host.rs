@@ -261,6 +261,7 @@ impl Host for NodeHost<'_> {
     }
 
     fn random(&mut self) -> Result<u64, Problem> {
+        self.shared.borrow_mut().uses_chance = true;
         self.outbox.draws += 1;
         Ok(self.cx.draw(purposes::PROGRAM, &[self.outbox.me.into(), self.outbox.draws]))
     }
@@ -423,6 +424,7 @@ impl NodeHost<'_> {
 
     /// The first toss of a round is that of Ben-Or's algorithm.
     fn toss(&mut self) -> Data {
+        self.shared.borrow_mut().uses_chance = true;
         let round = self.outbox.round;
         let before = if self.outbox.tosses.0 == round { self.outbox.tosses.1 } else { 0 };
         self.outbox.tosses = (round, before + 1);

@@ -71,8 +71,23 @@ struct Client {
     draws: Draws,
     /// The least time between two requests.
     interval: Tick,
-    /// How many of the commands it has begun to request.
+    /// Their order and number differ between runs, so that no program can know its log beforehand.
+    commands: Vec<&'static str>,
+    /// How many of them it has begun to request.
     begun: usize,
+}
+
+impl Client {
+    fn new(scenario: &Scenario) -> Self {
+        let mut choice = Draws::new(scenario.seed, purposes::CLIENT, &[0]);
+        let mut commands = COMMANDS.to_vec();
+        commands.sort_by_cached_key(|_| choice.next_u64());
+        if below(8, choice.next_u64()) == 0 {
+            commands.pop();
+        }
+        let draws = Draws::new(scenario.seed, purposes::CLIENT, &[]);
+        Self { draws, interval: scenario.network.delay, commands, begun: 0 }
+    }
 }
 
 /// The monitor of a program.
@@ -129,14 +144,13 @@ impl Properties {
     /// `None` if the scenario has no model.
     pub(super) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Option<Self> {
         let model = scenario.model.clone()?;
-        let draws = Draws::new(scenario.seed, purposes::CLIENT, &[]);
         Some(Self {
             problem: model.problem?,
             model,
             shared: shared.clone(),
             inputs: scenario.inputs.clone(),
             values: scenario.values,
-            client: Client { draws, interval: scenario.network.delay, begun: 0 },
+            client: Client::new(scenario),
             decided: vec![false; scenario.n as usize],
             first_decision: None,
             sender_failed: false,
@@ -178,7 +192,7 @@ impl Properties {
         self.correct(engine).filter(|&node| match self.problem {
             ProblemKind::Custom => false,
             ProblemKind::Generals if node == SENDER => false,
-            ProblemKind::Log => !COMMANDS.iter().all(|command| self.has_committed(node, command)),
+            ProblemKind::Log => !self.client.commands.iter().all(|it| self.has_committed(node, it)),
             _ => !self.decided[node as usize],
         })
     }
@@ -191,12 +205,13 @@ impl Properties {
 
     fn request(&mut self, engine: &mut Engine) {
         let is_open =
-            |command: &&&str| self.correct(engine).any(|node| !self.has_committed(node, command));
-        let mut open: Vec<&&str> = COMMANDS[..self.client.begun].iter().filter(is_open).collect();
-        let Client { draws, interval, begun } = &mut self.client;
+            |command: &&str| self.correct(engine).any(|node| !self.has_committed(node, command));
+        let begun = self.client.commands[..self.client.begun].iter();
+        let mut open: Vec<&str> = begun.copied().filter(is_open).collect();
+        let Client { draws, interval, commands, begun } = &mut self.client;
         let mut random = |limit: u64| below(limit, draws.next_u64());
-        if *begun < COMMANDS.len() && (open.is_empty() || random(4) == 0) {
-            open = vec![&COMMANDS[*begun]];
+        if *begun < commands.len() && (open.is_empty() || random(4) == 0) {
+            open = vec![commands[*begun]];
             *begun += 1;
         }
         let Some(command) = open.get(random(open.len() as u64) as usize) else { return };
@@ -262,7 +277,7 @@ impl Properties {
     }
 
     fn check_log(&mut self, now: Tick, node: NodeId) -> Result<(), Violation> {
-        let requested = &COMMANDS[..self.client.begun];
+        let requested = &self.client.commands[..self.client.begun];
         let is_valid = |entry| match command_of(entry) {
             Data::Text(command) => requested.contains(&command.as_str()),
             other => *other == Data::None,

@@ -39,6 +39,8 @@ pub(super) struct Shared {
     pub(super) budget: Budget,
     /// How many timers all nodes have set so far.
     pub(super) timers_set: u64,
+    /// Whether a node has tossed a coin or drawn a random number.
+    pub(super) uses_chance: bool,
     pub(super) recorder: Recorder,
     pub(super) model: Option<Arc<Model>>,
     /// What properties read of each node; empty without a model.
@@ -60,6 +62,7 @@ impl Shared {
             output: Output::default(),
             budget: Budget::default(),
             timers_set: 0,
+            uses_chance: false,
             recorder: Recorder::new(config.watched),
             config,
             values,
@@ -197,6 +200,10 @@ impl ProtocolRun for ProgramRun {
 
     fn terminated(&self) -> Option<Tick> {
         self.engine().monitor::<Properties>()?.terminated
+    }
+
+    fn uses_chance(&self) -> bool {
+        self.engine().first_node::<ProgramNode>().is_some_and(|it| it.shared.borrow().uses_chance)
     }
 
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {

@@ -2,7 +2,7 @@
 
 use super::Scenario;
 use super::properties::{Agreement, Validity};
-use super::report::{Answer, Named, RunFault};
+use super::report::{Answer, Named};
 use super::run_result::RunResult;
 use bivouac_scenario::InputError;
 use bivouac_sim::trace::Trace;
@@ -182,10 +182,6 @@ pub struct SearchReport {
     pub loyal_lieutenants: u32,
     /// The scenario with the lies that break it; `None` if none were found, or too many to write.
     pub scenario: Option<String>,
-    /// The error that ended the search, if the program failed. Then `scenario` is that run.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "types", ts(optional))]
-    pub fault: Option<RunFault>,
     /// How many lies it has. Each of them is necessary.
     pub lies: usize,
     /// Whether fewer lies never do as much. Else they are the fewest that were found.
@@ -211,7 +207,6 @@ impl SearchReport {
         let fewest = if self.fewest { "fewest" } else { "fewest_found" };
         let worst = if self.exhausted { "worst" } else { "perhaps_worse" };
         let mut sentences = match (self.scenario.is_some(), self.goal) {
-            _ if self.fault.is_some() => vec!["fault"],
             (true, Goal::Most) => vec!["most", worst, fewest],
             (true, Goal::Agreement) => vec!["agreement", fewest],
             (true, Goal::Validity) => vec!["validity", fewest],
@@ -219,7 +214,7 @@ impl SearchReport {
             (false, Goal::Validity) if commander_lies => vec!["nobody_obeys"],
             (false, _) if self.has_too_few_loyal() => vec!["few_loyal"],
             (false, _) if self.exhausted => vec!["none"],
-            (false, _) => vec!["none_found"],
+            (false, _) => vec!["too_many_tables"],
         };
         if !self.traitors.is_empty() {
             let holds = if commander_lies { "traitor_commander" } else { "loyal_commander" };

@@ -44,6 +44,9 @@ pub struct Valid {
     pub algorithm: &'static str,
     /// What kind of run it makes.
     pub capabilities: Capabilities,
+    /// The keys of the fault model that a check assumes unless the scenario gives them.
+    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, String>"))]
+    pub default_model: BTreeMap<&'static str, &'static str>,
     /// How many participants.
     pub n: u32,
     /// How many clients beside them.
@@ -151,6 +154,7 @@ fn valid(scenario: &Scenario) -> Valid {
         given: scenario.given(),
         algorithm: scenario.algorithm_name(),
         capabilities: scenario.capabilities(),
+        default_model: scenario.protocol.default_model(scenario).iter().copied().collect(),
         n: scenario.n,
         clients: scenario.clients,
         m: command.map(|command| command.depth),

@@ -213,6 +213,10 @@ pub trait ProtocolRun {
     fn terminated(&self) -> Option<Tick> {
         Some(self.engine().now())
     }
+    /// Whether a node has tossed a coin or drawn a random number so far.
+    fn uses_chance(&self) -> bool {
+        self.engine().trace().tally().tosses.iter().any(|&count| count > 0)
+    }
     /// The verdicts along the run, with the same `scenario`.
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
         monitor::verdicts(scenario, self.engine().trace())

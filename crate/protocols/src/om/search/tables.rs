@@ -15,10 +15,7 @@ use crate::om::lies::{Lies, ReceiverMasks, extended, lie};
 use crate::om::params::Rule;
 use bivouac_scenario::{ATTACK, Lie, RETREAT};
 use bivouac_sim::message_key::Path;
-use bivouac_sim::rng::{Purpose, generator};
 use bivouac_sim::{NodeId, Value};
-use rand::RngExt;
-use rand_chacha::ChaCha8Rng;
 use std::collections::BTreeMap;
 
 /// The most messages of traitors that a table may have.
@@ -91,18 +88,6 @@ impl Layout {
     /// How many choices a table has in all.
     fn size(&self) -> usize {
         self.lists * self.length
-    }
-
-    /// For each choice, its receiver and its index among the lies to it.
-    fn positions(&self) -> Vec<(usize, usize)> {
-        if self.lists > 1 {
-            return (0..self.size()).map(|it| (it / self.length, it % self.length)).collect();
-        }
-        let mut positions = vec![(0, 0); self.size()];
-        for &(_, to, choice) in &self.messages {
-            positions[choice] = (to as usize, choice);
-        }
-        positions
     }
 
     /// How many different lists of lies there are; `None` beyond 64 bits.
@@ -220,53 +205,6 @@ impl Enumeration {
             self.done = true;
         }
         table
-    }
-}
-
-/// Random tables, for scenarios with too many to try them all. Some split the loyal lieutenants
-/// into two groups, some change the worst table so far a little.
-pub(super) struct LocalSearch {
-    random: ChaCha8Rng,
-    drawn: u64,
-    /// See [`Layout::positions`].
-    positions: Vec<(usize, usize)>,
-}
-
-impl LocalSearch {
-    pub(super) fn new(layout: &Layout, seed: u64) -> Self {
-        Self { random: generator(seed, Purpose::SEARCH), drawn: 0, positions: layout.positions() }
-    }
-
-    /// The next table.
-    pub(super) fn next(&mut self, layout: &Layout, worst: &[Option<Value>]) -> Table {
-        self.drawn += 1;
-        match self.drawn % 4 {
-            0 => self.two_groups(false),
-            1 => self.two_groups(true),
-            2 if !worst.is_empty() => self.variation(layout, worst),
-            _ => (0..layout.size()).map(|_| self.any(layout)).collect(),
-        }
-    }
-
-    /// Each receiver belongs to a random group and gets the value of this group. With `exceptions`,
-    /// random positions of the lists have the opposite value for every receiver.
-    fn two_groups(&mut self, exceptions: bool) -> Table {
-        let receivers = self.positions.iter().map(|position| position.0 + 1).max().unwrap_or(0);
-        let length = self.positions.iter().map(|position| position.1 + 1).max().unwrap_or(0);
-        let groups: Vec<bool> = (0..receivers).map(|_| self.random.random()).collect();
-        let opposite: Vec<bool> = (0..length).map(|_| exceptions && self.random.random()).collect();
-        let says = |&(receiver, index): &(usize, usize)| groups[receiver] != opposite[index];
-        self.positions.iter().map(|position| value(says(position).into())).collect()
-    }
-
-    /// The worst table so far, with about one choice in eight drawn again.
-    fn variation(&mut self, layout: &Layout, worst: &[Option<Value>]) -> Table {
-        let mut again = |old| if self.random.random_ratio(1, 8) { self.any(layout) } else { old };
-        worst.iter().map(|&old| again(old)).collect()
-    }
-
-    fn any(&mut self, layout: &Layout) -> Option<Value> {
-        value(self.random.random_range(0..layout.values))
     }
 }
 
