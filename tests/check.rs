@@ -156,6 +156,12 @@ fn each_property_is_judged() {
         ("problem=agreement", "def end_round(me, r): me.decide(me.values[r % 2])", "Integrity"),
         ("problem=agreement", "def end_round(me, r): me.decide('A')", "Validity"),
         ("problem=agreement", "def end_round(me, r): me.all[2]; me.decide('a')", "Error"),
+        (
+            "problem=agreement",
+            "def end_round(me, r): me.log, me.committed = [0] * (2 - r), 1; me.decide('a')",
+            "LogAgreement",
+        ),
+        ("problem=log", "", "Termination"),
         ("problem=election t=0", "def end_round(me, r): me.decide(max(me.all))", ""),
         ("problem=election t=0", "def end_round(me, r): me.decide(min(me.all))", "Validity"),
         ("problem=custom", "def invariant_few(nodes): return len(nodes[0].all) != 2", "few"),
@@ -232,6 +238,7 @@ fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
     let steps = report.story.iter().map(|step| (step.code, step.node, step.message.as_str()));
     let expected = [
         ("inputs", 0, ""),
+        ("no_faults", 0, ""),
         ("decide", 0, ""),
         ("receive", 1, "ping(hops=1)"),
         ("decide_on", 2, "pong(b)"),
@@ -264,6 +271,19 @@ fn no_timer_is_long_enough_to_outwait_the_delays() {
         let model = "n=3 f=0 faults=crash timing=async problem=consensus";
         assert_ne!(violated(&with_model(model, &program), 2_000), "", "{ms}");
     }
+}
+
+#[test]
+fn a_run_waits_for_the_longest_timer() {
+    let model = format!("{CRASH} problem=agreement");
+    let changes =
+        "def start(me): me.decide('a'); me.wake_in(5000)\ndef wake(me, name): me.decide('b')";
+    assert_eq!(violated(&with_model(&model, changes), 10), "Integrity");
+    // The long timer is set only if node 1 has crashed.
+    let slow = "def start(me):\n me.heard = False; me.wake_in(20, 0)\n if me.id == 1: me.broadcast()\n\
+        def receive(me, m): me.heard = True; me.decide('a')\n\
+        def wake(me, last):\n if last: me.decide('a')\n elif not me.heard: me.wake_in(5000, 1)";
+    assert_eq!(violated(&with_model(&model, slow), 300), "");
 }
 
 #[test]

@@ -37,7 +37,7 @@ test('no lie breaks four generals', async ({ page }) => {
 });
 
 test('a long search shows the number of its tries and can be stopped', async ({ page }) => {
-  await page.goto('./#v=1&alg=om&n=12&m=3&t=2&rule=flat');
+  await page.goto('./#v=1&alg=om&n=22&m=2&t=1&rule=flat');
   await page.locator('[data-action=search-agreement]').click();
   await expect(page.locator('[data-search-progress]')).toContainText(
     /[1-9][\d,]* combinations of lies tried/,

@@ -86,6 +86,7 @@ export function violationText({ property, name, t: tick, nodes, entries, fault }
   let code = property;
   if (property === 'termination' && name) code = 'eventually';
   if (property === 'validity' && entries.length > 0) code = 'unrequested';
+  if (property === 'log_agreement' && entries.length === 1) code = 'removed';
   return t(`core-violation.${code}`, {
     ms: tick / TICKS_PER_MS,
     name: name && titleOfProperty(name),

@@ -15,7 +15,20 @@ const MODEL_KEYS = [...REQUIRED, 'channels', 'signatures', 'trusted', 't_max'];
 /** What the checker chooses, and what fits only one run. */
 const RUN_KEYS = [
   ...['bad', 't', 't_pm', 'pick', 'adv', 'say', 'do', 'loss_pm', 'timeout', 'messengers'],
-  ...['miss', 'part', 'downtime', 'seed', 'share_pm', 'deadline', 'promise', 'title', 'names', 'at', 'c', 'd'],
+  ...[
+    'miss',
+    'part',
+    'downtime',
+    'seed',
+    'share_pm',
+    'deadline',
+    'promise',
+    'title',
+    'names',
+    'at',
+    'c',
+    'd',
+  ],
 ];
 
 /** A counterexample has settings that the checker chose. They must not narrow the next check.
@@ -81,9 +94,12 @@ export const showsCounterexample = ({ scenario, check: { report } }) =>
 export function numberedSteps(state) {
   const { story = [], violation } = state.check.report ?? {};
   if (!violation || !showsCounterexample(state)) return [];
-  // The inputs are those of all nodes, and an invariant is about all of them.
-  const steps = story.map(({ code, node, t }) => ({ node: code === 'inputs' ? undefined : node, t }));
-  return [...steps, { node: violation.nodes.at(-1), t: violation.t }].flatMap(({ node, t }, index) =>
-    node === undefined ? [] : [{ number: index + 1, node, t }],
+  // Some steps, and the violation of an invariant, are about all nodes.
+  const steps = story.map(({ code, node, t }) => ({
+    node: ['inputs', 'no_faults'].includes(code) ? undefined : node,
+    t,
+  }));
+  return [...steps, { node: violation.nodes.at(-1), t: violation.t }].flatMap(
+    ({ node, t }, index) => (node === undefined ? [] : [{ number: index + 1, node, t }]),
   );
 }

@@ -4,7 +4,7 @@ use crate::input::{self, Input};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED, invalid_input};
 use crate::sentences::{self, filled, milliseconds, visible};
 use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
-use bivouac::{Scenario, Source};
+use bivouac::{Notice, Source, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
@@ -86,7 +86,13 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
 
 fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
-    let mut notices = Scenario::read(&check::complete(&text), Source::File).notices;
+    let mut notices = preview(&check::complete(&text), Source::File).notices;
+    // Nodes that cannot reach each other explain a violation without faults.
+    for notice in
+        notices.iter().filter(|it| matches!(it, Notice::Groups { .. } | Notice::Apart { .. }))
+    {
+        eprintln!("bivouac: {}", sentences::notice(notice));
+    }
     notices.retain(input::is_error);
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());

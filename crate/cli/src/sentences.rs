@@ -46,6 +46,7 @@ pub(crate) fn violation(violation: &Violation) -> String {
     let code = match property.as_str().expect("a property is a word") {
         "termination" if name.is_some() => "eventually",
         "validity" if !entries.is_empty() => "unrequested",
+        "log_agreement" if entries.len() == 1 => "removed",
         code => code,
     };
     let given = json!({

@@ -597,6 +597,7 @@ core-property =
 core-story =
     .input = Knoten { $node } beginnt mit { $value }.
     .inputs = Die Knoten beginnen mit { $value }.
+    .no_faults = Es braucht keinen Fehler.
     .byzantine = Knoten { $node } ist byzantinisch.
     .strategy = Knoten { $node } ist byzantinisch, mit der Strategie { $value }.
     .crash = Bei { $ms } ms stürzt Knoten { $node } ab.
@@ -630,5 +631,7 @@ core-violation =
     .eventually = Der Lauf endet bei { $ms } ms, und „{ $name }“ gilt nicht.
     .log_agreement = Bei { $ms } ms schreibt Knoten { $last } { $entry } an der Stelle fest, an der
         Knoten { $first } { $earlier } festgeschrieben hat.
+    .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $entry } aus
+        seinem Log.
     .invariant = Bei { $ms } ms gilt „{ $name }“ nicht.
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }

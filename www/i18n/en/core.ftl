@@ -561,6 +561,7 @@ core-property =
 core-story =
     .input = Node { $node } starts with { $value }.
     .inputs = The nodes start with { $value }.
+    .no_faults = No fault is needed.
     .byzantine = Node { $node } is Byzantine.
     .strategy = Node { $node } is Byzantine, with the strategy { $value }.
     .crash = At { $ms } ms, node { $node } crashes.
@@ -591,5 +592,6 @@ core-violation =
     .eventually = The run ends at { $ms } ms, and “{ $name }” does not hold.
     .log_agreement = At { $ms } ms, node { $last } commits { $entry } at the index where node
         { $first } committed { $earlier }.
+    .removed = At { $ms } ms, node { $first } removes the committed entry { $entry } from its log.
     .invariant = At { $ms } ms, “{ $name }” does not hold.
     .error = At { $ms } ms, the program fails in node { $first }. { $error }

@@ -5,7 +5,7 @@ use super::{Case, Checker, swarm};
 use bivouac_interpreter::Problem;
 use bivouac_protocols::protocol::run::Run;
 use bivouac_protocols::protocol::violation::{PropertyKind, Violation};
-use bivouac_scenario::{Allowed, InputError};
+use bivouac_scenario::{Allowed, InputError, ParamValue};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -124,7 +124,10 @@ impl Checker {
         let (base, model, is_program) = (&self.base, self.model(), self.is_program());
         let own = base.protocol.properties(base).iter().filter(|_| !is_program);
         let inputs = base.settings.get("inputs").filter(|_| base.settings.has("inputs"));
-        let inputs = inputs.map(|value| value.text());
+        let inputs = inputs.map(|value| match value {
+            ParamValue::Text(literals) => literals,
+            letters => letters.text(),
+        });
         ModelReport {
             n: base.n,
             t: model.t,

@@ -18,6 +18,8 @@ const FAULT_KEYS: [&str; 10] =
     ["do", "say", "bad", "t_pm", "pick", "loss_pm", "miss", "timeout", "part", "downtime"];
 /// How many runs without faults are measured.
 const SAMPLES: u32 = 9;
+/// So many of the first nodes, and the last one, are each crashed in a further run.
+const CRASHED_MAX: NodeId = 4;
 /// The latest deadline that the checker sets. Its delays can last as long, so no program outwaits them.
 const DEADLINE_MAX: Tick = TICKS_MAX / 2;
 
@@ -166,16 +168,20 @@ impl Checker {
     }
 
     fn measure(&self, has_rounds: bool) -> Scale {
-        let mut times = Vec::new();
+        let (mut times, mut terminates) = (Vec::new(), false);
         for run in (0..SAMPLES).map(|run| self.sample(run, None)) {
             let engine = run.engine();
             let at_rest = engine.is_open().then(|| engine.now());
-            times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer()));
+            terminates |= run.terminated().is_some();
+            // One tick more lets the longest timer fire after termination, too.
+            times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1));
         }
         times.sort_unstable();
         let usual = times[times.len() / 2].max(2 * self.base.network.delay);
-        let crashed = [0, self.base.n - 1].map(|node| self.sample(0, Some(node)).terminated());
-        let slowest = crashed.into_iter().flatten().chain(times).fold(usual, Tick::max);
+        let n = self.base.n;
+        let crashed = (0..n).filter(|&node| terminates && (node < CRASHED_MAX || node == n - 1));
+        let crashed = crashed.filter_map(|node| self.sample(0, Some(node)).terminated());
+        let slowest = crashed.chain(times).fold(usual, Tick::max);
         Scale { usual, slowest, has_rounds }
     }
 }

@@ -52,6 +52,9 @@ pub(super) fn story(run: &Run, case: &Case, violation: &Violation) -> Vec<StoryS
     }
     let code = if case.strategy == "honest" { "byzantine" } else { "strategy" };
     steps.extend(case.byzantine.iter().map(|&node| step(code, node, case.strategy.into())));
+    if case.byzantine.is_empty() && case.schedule.is_empty() {
+        steps.push(step("no_faults", 0, String::new()));
+    }
     let applied = run.faults().outcomes().filter_map(|(entry, it)| Some((entry, it.ok()?.0)));
     steps.extend(applied.filter_map(|(entry, row)| of_fault(run, entry, row)));
     steps.extend(evidence(run, violation));

@@ -37,20 +37,23 @@ pub(super) fn has_own(program: &Program) -> bool {
 pub(super) struct NodeState {
     /// `me.log[:me.committed]`.
     committed: Vec<Data>,
+    /// Whether `me.log` is shorter than `me.committed`.
+    is_short: bool,
     /// All fields of `me`, if the program has properties of its own.
     fields: Option<Data>,
 }
 
 impl NodeState {
     pub(super) fn of(machine: &mut Machine, with_fields: bool) -> Self {
-        let mut committed = Vec::new();
+        let (mut committed, mut is_short) = (Vec::new(), false);
         if let Some(Data::Int(count @ 1..)) = machine.field("committed")
             && let Some(Data::List(log) | Data::Tuple(log)) = machine.field("log")
         {
-            committed = log;
-            committed.truncate(usize::try_from(count).unwrap_or(usize::MAX));
+            let count = usize::try_from(count).unwrap_or(usize::MAX);
+            (is_short, committed) = (log.len() < count, log);
+            committed.truncate(count);
         }
-        Self { committed, fields: with_fields.then(|| machine.snapshot()) }
+        Self { committed, is_short, fields: with_fields.then(|| machine.snapshot()) }
     }
 }
 
@@ -75,6 +78,8 @@ struct Client {
     commands: Vec<&'static str>,
     /// How many of them it has begun to request.
     begun: usize,
+    /// The tick of its last request. One that no node takes does not advance the time of the run.
+    last: Tick,
 }
 
 impl Client {
@@ -86,7 +91,7 @@ impl Client {
             commands.pop();
         }
         let draws = Draws::new(scenario.seed, purposes::CLIENT, &[]);
-        Self { draws, interval: scenario.network.delay, commands, begun: 0 }
+        Self { draws, interval: scenario.network.delay, commands, begun: 0, last: 0 }
     }
 }
 
@@ -106,6 +111,8 @@ pub(super) struct Properties {
     sender_failed: bool,
     /// Each entry that was ever committed, and who did so first.
     log: Vec<(NodeId, Data)>,
+    /// How many entries each node had committed after its last handler.
+    lengths: Vec<usize>,
     /// Since when all correct nodes are done.
     pub(super) terminated: Option<Tick>,
     violation: Option<Violation>,
@@ -155,6 +162,7 @@ impl Properties {
             first_decision: None,
             sender_failed: false,
             log: Vec::new(),
+            lengths: vec![0; scenario.n as usize],
             terminated: None,
             violation: None,
         })
@@ -208,14 +216,16 @@ impl Properties {
             |command: &&str| self.correct(engine).any(|node| !self.has_committed(node, command));
         let begun = self.client.commands[..self.client.begun].iter();
         let mut open: Vec<&str> = begun.copied().filter(is_open).collect();
-        let Client { draws, interval, commands, begun } = &mut self.client;
+        let Client { draws, interval, commands, begun, last } = &mut self.client;
         let mut random = |limit: u64| below(limit, draws.next_u64());
         if *begun < commands.len() && (open.is_empty() || random(4) == 0) {
             open = vec![commands[*begun]];
             *begun += 1;
         }
         let Some(command) = open.get(random(open.len() as u64) as usize) else { return };
-        let tick = engine.now() + 1 + random(8 * *interval + engine.now() / 32);
+        let now = engine.now().max(*last);
+        let tick = now + 1 + random(8 * *interval + now / 32);
+        *last = tick;
         let node = random(self.decided.len() as u64) as NodeId;
         engine.schedule(ScheduleEntry::At(tick, Action::Request(node, format!("'{command}'"))));
     }
@@ -287,7 +297,13 @@ impl Properties {
             ..Violation::new(property, now, nodes)
         };
         let shared = self.shared.borrow();
-        for (index, entry) in shared.states[node as usize].committed.iter().enumerate() {
+        let NodeState { committed, is_short, .. } = &shared.states[node as usize];
+        let before = std::mem::replace(&mut self.lengths[node as usize], committed.len());
+        if *is_short && committed.len() < before {
+            let (_, removed) = &self.log[committed.len()];
+            return Err(violation(PropertyKind::LogAgreement, vec![node], &[removed]));
+        }
+        for (index, entry) in committed.iter().enumerate() {
             match self.log.get(index) {
                 Some((_, known)) if known == entry => {}
                 Some((first, known)) => {
