@@ -2,6 +2,7 @@
 // It does the same for a built-in algorithm.
 
 import { readFileSync } from 'node:fs';
+import { openView } from './panel.js';
 import { expect, test } from './test.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
 
@@ -32,6 +33,11 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
   await expect(done).toContainText('True');
   await steps.first().click();
   await expect(done).toContainText('False');
+
+  await openView(page, 'spacetime');
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(page.locator('.check-caption')).toContainText(/^\s*2\.\s+At /);
+  await openView(page, 'editor');
 
   await page.getByRole('textbox', { name: 'Program in Python' }).press('ControlOrMeta+a');
   await page.keyboard.insertText(py.replace('(me.input,', '(max(old)[1] if old else me.input,'));

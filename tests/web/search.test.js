@@ -42,7 +42,10 @@ test('a search is of the scenario on the page and leaves its report', async () =
   const { store, asked, search } = stage();
   search('most');
   await settle();
-  assert.deepEqual([asked[0]?.text, asked[0]?.goal, asked[0]?.budget], ['alg=om', 'most', 9]);
+  assert.deepEqual(
+    [asked[0]?.text, asked[0]?.goal, asked[0]?.budget],
+    ['alg=om', 'most', 10_000_000],
+  );
   asked[0]?.onProgress({ tried: 4, harm: 1 });
   assert.deepEqual([store.state().search.tried, store.state().search.harm], [4, 1]);
   asked[0]?.resolve({ tried: 9 });

@@ -89,17 +89,17 @@ export function checkText(state) {
 export const showsCounterexample = ({ scenario, check: { report } }) =>
   !!report?.scenario && sameRun(report.scenario, scenario);
 
-/** Where and when the steps of the counterexample happen, if it is the run on the page.
- * @param {State} state @returns {{ number: number, node: number, t: number }[]} */
+/** @typedef {{ number: number, node: number, t: number, row: number | null }} NumberedStep */
+
+/** Where and when the steps of the counterexample happen, if it is the run on the page. Those about
+ * all nodes are left out. @param {State} state @returns {NumberedStep[]} */
 export function numberedSteps(state) {
   const { story = [], violation } = state.check.report ?? {};
   if (!violation || !showsCounterexample(state)) return [];
-  // Some steps, and the violation of an invariant, are about all nodes.
-  const steps = story.map(({ code, node, t }) => ({
-    node: ['inputs', 'no_faults'].includes(code) ? undefined : node,
-    t,
-  }));
-  return [...steps, { node: violation.nodes.at(-1), t: violation.t }].flatMap(
-    ({ node, t }, index) => (node === undefined ? [] : [{ number: index + 1, node, t }]),
+  const last = { code: 'violation', node: violation.nodes.at(-1), t: violation.t, row: null };
+  return [...story, last].flatMap(({ code, node, t, row }, index) =>
+    node === undefined || ['inputs', 'no_faults'].includes(code)
+      ? []
+      : [{ number: index + 1, node, t, row }],
   );
 }

@@ -88,17 +88,41 @@ function status({ phase, isShrinking, report, message }, isCurrent) {
     <p class="small">${modelText(model)}</p>`;
 }
 
+/** @param {State} state
+ * @returns {number | null} the step at the playhead, if the counterexample is on the page */
+function currentStep(state) {
+  const { report, step } = state.check;
+  if (!report?.violation || !showsCounterexample(state)) return null;
+  const ticks = [...report.story, report.violation].map(({ t: tick }) => clampTick(state, tick));
+  // Several steps may have the same tick.
+  if (step !== null && ticks[step] === state.t) return step;
+  return Math.max(
+    ticks.findLastIndex((tick) => tick <= state.t),
+    0,
+  );
+}
+
+/** The sentence of the current step, for a view that shows the steps' numbers.
+ * @param {State} state @param {Commands} commands */
+export function stepCaption(state, { showCounterexample }) {
+  const current = currentStep(state);
+  const { story = [], violation } = state.check.report ?? {};
+  if (current === null || !violation) return nothing;
+  /** @param {string} label @param {number} step @param {string} arrow */
+  const button = (label, step, arrow) => html`<button class="icon-only" aria-label=${label}
+    title=${label} ?disabled=${step < 0 || step > story.length}
+    @click=${() => showCounterexample(step)}>${arrow}</button>`;
+  return html`<div class="check-caption">
+    <p role="status"><b>${current + 1}.</b>
+      ${current < story.length ? storyText(story[current]) : violationText(violation)}</p>
+    ${button(t('check-previous'), current - 1, '↑')}${button(t('check-next'), current + 1, '↓')}
+  </div>`;
+}
+
 /** @param {CheckReport} report @param {State} state @param {Commands} commands */
 function counterexample({ story, violation }, state, { showCounterexample }) {
   if (!violation) return nothing;
-  const ticks = [...story, violation].map((step) => clampTick(state, step.t));
-  const { step } = state.check;
-  // Several steps may have the same tick.
-  const reached =
-    step !== null && ticks[step] === state.t
-      ? step
-      : ticks.findLastIndex((tick) => tick <= state.t);
-  const current = showsCounterexample(state) ? reached : null;
+  const current = currentStep(state);
   /** @param {string} sentence @param {number} index */
   const item = (sentence, index) => html`<li><button @click=${() => showCounterexample(index)}
     aria-current=${index === current ? 'step' : nothing}><b>${index + 1}</b>

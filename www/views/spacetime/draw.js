@@ -10,6 +10,7 @@ import { valueName } from '../../trace/votes.js';
 import { drawDensity } from './density.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
+/** @import { NumberedStep } from '../../store/fault-model.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -25,7 +26,8 @@ import { drawDensity } from './density.js';
  * @property {Target | null} hover
  * @property {boolean} hideTraitors
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
- * @property {{ number: number, node: number, t: number }[]} [steps] of a counterexample
+ * @property {NumberedStep[]} [steps] of a counterexample
+ * @property {Set<number>} [told] the messages in its sentences
  * @property {boolean} [many]     arrows are so close together that they must be thin
  */
 
@@ -338,6 +340,8 @@ const hasFocus = ({ selection, hover }) => selection !== null || hover !== null;
 /** @param {SpacetimeScene} scene @param {number} id @returns {number} */
 function opacityOf(scene, id) {
   if (scene.past && !scene.past.messages[id]) return ASIDE;
+  if (scene.told?.size && !scene.past)
+    return scene.told.has(id) || isSelected(scene, id) ? 1 : LATER;
   if (scene.trace.messages.departed[id] > scene.t) return LATER;
   return hasFocus(scene) && !scene.past && !isNear(scene, id) ? 0.4 : 1;
 }
@@ -437,14 +441,17 @@ function drawWithheld(pen, scene, layout) {
   }
 }
 
-/** Writes the value beside the selected messages. @param {Pen} pen @param {SpacetimeScene} scene
+/** Writes the value beside the selected messages, or those of a counterexample. @param {Pen} pen @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {
-  if (!hasFocus(scene)) return;
+  const { told } = scene;
+  if (!hasFocus(scene) && !told?.size) return;
   const near = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter(
     (id) =>
-      isNear(scene, id) && !isSelected(scene, id) && !(scene.past && !scene.past.messages[id]),
+      (told?.size ? told.has(id) : isNear(scene, id)) &&
+      !isSelected(scene, id) &&
+      !(scene.past && !scene.past.messages[id]),
   );
   /** @type {{x: number, y: number, width: number}[]} */
   const taken = [];

@@ -8,6 +8,7 @@ import { causalPastOf } from '../../trace/causal-past.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import * as icons from '../../ui/icons.js';
 import { defineView, isHovered, paint, trackHover } from '../../ui/view.js';
+import { stepCaption } from '../editor/check.js';
 import { drawSpacetime, lineOf, messagesIn } from './draw.js';
 import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js';
 
@@ -16,6 +17,8 @@ import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js'
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Picture } from '../../ui/picture.js' */
+/** @import { Mount } from '../../ui/view.js' */
+/** @import { ViewServices } from '../index.js' */
 /** @import { Line, SpacetimeScene } from './draw.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
 
@@ -27,7 +30,12 @@ const SCROLL_HEIGHT_MAX = 8_000_000;
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 function sceneOf(store, run) {
   const { t: tick, selection, hover, hideTraitors, why } = store.state();
-
+  const steps = hideTraitors ? [] : numberedSteps(store.state());
+  const { rows, messages } = run.trace;
+  // The row of a decision has no message, but its cause may have one.
+  const messageOf = (/** @type {number} */ row) =>
+    rows.message[row] < messages.length ? rows.message[row] : rows.message[rows.cause[row]];
+  const told = steps.flatMap(({ row }) => (row === null ? [] : [messageOf(row)]));
   return {
     trace: run.trace,
     index: run.index,
@@ -36,7 +44,8 @@ function sceneOf(store, run) {
     hover,
     hideTraitors,
     past: causalPastOf(run, why),
-    steps: hideTraitors ? [] : numberedSteps(store.state()),
+    steps,
+    told: new Set(told.filter((id) => id < messages.length)),
   };
 }
 
@@ -144,7 +153,8 @@ function follow(box, run, state, previous, painted) {
   }
 }
 
-export const mount = defineView((host) => {
+/** @type {Mount<ViewServices>} */
+export const mount = defineView((host, { commands }) => {
   const { store, query, update } = host;
   /** @type {SpacetimeLayout | null} */
   let painted = null;
@@ -168,8 +178,9 @@ export const mount = defineView((host) => {
   trackHover(host, targetAt);
   return {
     responsive: true,
-    render: () => html`<div class="spacetime">
-      <div class="canvas-tools">${tools(store, painted?.size ?? pictureSize)}</div>
+    render: (state) => html`<div class="spacetime">
+      <div class="canvas-tools">${tools(store, painted?.size ?? pictureSize)}
+        ${state.hideTraitors ? null : stepCaption(state, commands)}</div>
       <div class="canvas-scroll" tabindex="-1" @scroll=${update}><div class="canvas-tall">
         <canvas class="canvas-view" role="img" tabindex="0" @click=${onClick}
           @keydown=${(/** @type {KeyboardEvent} */ event) => onKey(event, store, box())}
