@@ -4,7 +4,7 @@
 #[path = "support/program.rs"]
 mod program;
 
-use bivouac::{Run, Scenario};
+use bivouac::Run;
 use program::{read, scenario};
 use serde_json::{Value, json};
 
