@@ -123,6 +123,13 @@ fn right_programs_are_not_accused() {
     });
 }
 
+/// Ben-Or's algorithm never stops. A node that was cut off catches up in a single handler.
+#[test]
+fn no_partition_lasts_much_longer_than_the_deadline() {
+    let checker = Checker::new(&text_of(&corpus("right-benor")[0].1)).unwrap();
+    assert_eq!(checker.search(35_547..35_548), None);
+}
+
 #[test]
 fn every_random_run_is_legal_and_follows_from_its_text() {
     for (path, program) in corpus("wrong-") {

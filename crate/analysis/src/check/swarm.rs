@@ -231,7 +231,9 @@ impl Swarm {
         // Some runs start with a partition, and a few with one that outlasts most time-outs.
         let mut isolated = (Vec::new(), 0);
         if unreliable && random.chance(5) {
-            stable = if random.chance(10) { 100 * unit } else { stable };
+            // That is the deadline. Much later, a node that catches up would use up its steps.
+            let deadline = (100 * checker.scale.usual.min(unit)).max(10 * unit);
+            stable = if random.chance(10) { deadline } else { stable };
             isolated = ((0..n).filter(|_| random.chance(50)).collect(), stable);
         }
         Self {
