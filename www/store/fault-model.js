@@ -51,6 +51,7 @@ function statedModel(state) {
 export function modelOf(state) {
   const { values = {}, default_model: defaults, bad = [] } = state.preview?.valid ?? {};
   const { n = '', f = '', m = '0', t_max = String(bad.length || f || m) } = values;
+  /** @type {Record<string, string>} */
   const own = programOf(state) ? { n, f, signatures: 'off' } : { ...defaults, t_max };
   return { ...own, channels: 'reliable', ...statedModel(state) };
 }

@@ -84,7 +84,7 @@ impl Evaluator<'_> {
     fn export_attributes(&mut self, attributes: Attributes) -> Result<Vec<(String, Data)>> {
         self.spend(attributes.iter().map(|(name, _)| name.len() / 16).sum())?;
         let values = self.export_all(attributes.iter().map(|&(_, value)| value).collect())?;
-        Ok(attributes.iter().map(|(name, _)| String::from(&**name)).zip(values).collect())
+        Ok(attributes.into_iter().map(|(name, _)| String::from(&*name)).zip(values).collect())
     }
 
     fn export_class(&mut self, class: Value) -> Result<String> {
