@@ -3,8 +3,8 @@
 use crate::input::{self, Input};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED, invalid_input};
 use crate::sentences::{self, filled, milliseconds, visible};
-use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, Shrinker, StoryStep};
-use bivouac::{Scenario, Source};
+use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
+use bivouac::{Notice, Source, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
@@ -86,21 +86,19 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
 
 fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
-    let mut notices = Scenario::read(&check::complete(&text), Source::File).notices;
+    let mut notices = preview(&check::complete(&text), Source::File).notices;
+    // Nodes that cannot reach each other explain a violation without faults.
+    for notice in
+        notices.iter().filter(|it| matches!(it, Notice::Groups { .. } | Notice::Apart { .. }))
+    {
+        eprintln!("bivouac: {}", sentences::notice(notice));
+    }
     notices.retain(input::is_error);
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&text).and_then(|checker| {
-        let Some(finding) = search(&checker, arguments) else {
-            return checker.report(arguments.runs, None);
-        };
-        let shrinker = Shrinker::new(&checker, checker.case(finding.run).0);
-        let mut shrinker = shrinker.expect("a run follows from its schedule");
-        while !shrinker.advance(&checker, u32::MAX) {}
-        let runs = if finding.is_liveness { arguments.runs } else { finding.run + 1 };
-        checker.report(runs, Some(shrinker.case()))
-    });
+    let report = Checker::new(&text)
+        .and_then(|checker| checker.conclude(arguments.runs, search(&checker, arguments)));
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
 }
 
@@ -153,6 +151,7 @@ fn model(model: &ModelReport) -> String {
     let codes = [
         ("model", true),
         ("trusted", !model.trusted.is_empty()),
+        ("inputs", model.inputs.is_some()),
         ("problem", model.problem.is_some()),
         ("properties", model.problem.is_none()),
         ("deadline", model.deadline.is_some()),

@@ -14,7 +14,6 @@ mod properties;
 mod reachable;
 mod ring;
 mod run;
-mod search;
 mod show;
 mod signatures;
 mod watch;
@@ -91,7 +90,7 @@ const ALGORITHM: Algorithm = Algorithm {
     tolerance: Some("f"),
     speed: Speed::Medium,
     steps: STEPS,
-    analyses: Analyses { search: Some(search::begin), ..CALLS },
+    analyses: CALLS,
 };
 
 /// What a program did at a moment, and when a line ran. The program may follow gossip.

@@ -539,7 +539,6 @@ core-sweep =
 
 # What is known of the lies that were searched for.
 core-search =
-    .fault = Die Suche wurde beendet, weil das Programm in diesem Lauf mit einem Fehler abbricht.
     .most = Lügen: { $lies }. Loyale Generäle, die sie irreführen: { $harm }.
     .agreement = Lügen: { $lies }. Zwei loyale Generäle entscheiden verschieden.
     .validity = Lügen: { $lies }. Ein loyaler General gehorcht dem Befehlshaber nicht.
@@ -549,8 +548,8 @@ core-search =
     .worst = Keine Lügen führen mehr irre.
     .perhaps_worse = Andere Lügen führen vielleicht mehr irre.
     .none = Keine Lügen verletzen das.
-    .none_found = Es wurden keine Lügen gefunden, die das verletzen, aber nicht alle wurden
-        versucht.
+    .too_many_tables = Es gibt zu viele Kombinationen von Lügen, um alle zu versuchen. „Prüfen“
+        versucht zufällige.
     .few_loyal = Nichts kann verletzt werden: Es gibt zu wenige loyale Generäle.
     .nobody_obeys = Nichts kann verletzt werden: Der Befehlshaber ist ein Verräter, also muss
         niemand gehorchen.
@@ -574,6 +573,7 @@ core-check =
            *[reliable] zuverlässig
         }.
     .trusted = Knoten, die nie fehlerhaft sind: { $trusted }.
+    .inputs = Die Eingaben aller Läufe sind { $inputs }.
     .problem = Problem: { $problem }. Signaturen: { $signatures }.
     .properties = Eigenschaften: { $properties }.
     .deadline = Frist: { $deadline } ms plus die vierfache Stabilisierungszeit. Nach der
@@ -589,10 +589,15 @@ core-property =
     .termination = Terminierung
     .log_agreement = Übereinstimmung der Logs
     .error = Fehlerfreiheit
+    .convergence = Konvergenz
+    .delivery = Zustellung
+    .finality = Endgültigkeit bestätigter Zahlungen
+    .no_double_spend = Ausschluss doppelter Ausgaben
 
 core-story =
     .input = Knoten { $node } beginnt mit { $value }.
     .inputs = Die Knoten beginnen mit { $value }.
+    .no_faults = Es braucht keinen Fehler.
     .byzantine = Knoten { $node } ist byzantinisch.
     .strategy = Knoten { $node } ist byzantinisch, mit der Strategie { $value }.
     .crash = Bei { $ms } ms stürzt Knoten { $node } ab.
@@ -609,6 +614,8 @@ core-story =
         ms verzögert.
     .drop = Bei { $ms } ms geht { $message } von Knoten { $node } an Knoten { $peer } verloren.
     .withhold = Bei { $ms } ms hält Knoten { $node } { $message } an Knoten { $peer } zurück.
+    .receive = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer }.
+    .request = Bei { $ms } ms fordert ein Client { $value } bei Knoten { $node } an.
     .decide = Bei { $ms } ms entscheidet sich Knoten { $node } für { $value }.
     .decide_on = Bei { $ms } ms empfängt Knoten { $node } { $message } von Knoten { $peer } und
         entscheidet sich für { $value }.
@@ -624,5 +631,7 @@ core-violation =
     .eventually = Der Lauf endet bei { $ms } ms, und „{ $name }“ gilt nicht.
     .log_agreement = Bei { $ms } ms schreibt Knoten { $last } { $entry } an der Stelle fest, an der
         Knoten { $first } { $earlier } festgeschrieben hat.
+    .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $entry } aus
+        seinem Log.
     .invariant = Bei { $ms } ms gilt „{ $name }“ nicht.
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }

@@ -10,6 +10,7 @@ import { valueName } from '../../trace/votes.js';
 import { drawDensity } from './density.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
+/** @import { NumberedStep } from '../../store/fault-model.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { CausalPast } from '../../trace/causal-past.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -25,6 +26,8 @@ import { drawDensity } from './density.js';
  * @property {Target | null} hover
  * @property {boolean} hideTraitors
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
+ * @property {NumberedStep[]} [steps] of a counterexample
+ * @property {Set<number>} [told] the messages in its sentences
  * @property {boolean} [many]     arrows are so close together that they must be thin
  */
 
@@ -34,6 +37,8 @@ const ARROWS_MAX = 700;
 const LANE_MIN = 3;
 const BANDS_MAX = 400;
 const MANY = 150;
+/** The height of a step's number. */
+const STEP_SIZE = 20;
 
 /**
  * @param {Pen} pen
@@ -54,6 +59,7 @@ export function drawSpacetime(pen, scene, layout) {
   }
   drawPlayhead(pen, scene, layout);
   drawLabels(pen, scene, layout, shown);
+  drawSteps(pen, scene, layout);
   drawHead(pen, scene, layout);
   drawFoot(pen, scene, layout, ids);
 }
@@ -168,6 +174,28 @@ function drawMark(pen, kind, value, r) {
   }
   glyph(pen, valueStyle(value).shape, 0, 0, r);
   pen.paint(`dot.${value}`);
+}
+
+/** Writes the numbers of a counterexample's steps beside the lifelines. Steps that would overlap
+ * share a label. @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
+function drawSteps(pen, { steps = [], trace: { header }, t: tick }, layout) {
+  /** @type {{ node: number, y: number, t: number, numbers: number[] }[]} */
+  const labels = [];
+  for (const { number, node, t: moment } of steps) {
+    const t = Math.min(moment, header.ticks);
+    const y = layout.y(t);
+    const near = labels.find((label) => label.node === node && Math.abs(label.y - y) < STEP_SIZE);
+    if (near) near.numbers.push(number);
+    else labels.push({ node, y, t, numbers: [number] });
+  }
+  for (const { node, y, t, numbers } of labels) {
+    if (y < layout.head - STEP_SIZE || y > layout.size.height) continue;
+    const text = numbers.join(', ');
+    const width = Math.max(textWidth(text, 11.5, 600) + 10, STEP_SIZE);
+    const left = Math.max(layout.x(node) - 12 - width, 2);
+    pen.rect(left, y - STEP_SIZE / 2, width, STEP_SIZE).paint(t === tick ? 'step-now' : 'step');
+    pen.text(text, left + width / 2, y + 4, 'label-strong');
+  }
 }
 
 /** @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout */
@@ -312,6 +340,8 @@ const hasFocus = ({ selection, hover }) => selection !== null || hover !== null;
 /** @param {SpacetimeScene} scene @param {number} id @returns {number} */
 function opacityOf(scene, id) {
   if (scene.past && !scene.past.messages[id]) return ASIDE;
+  if (scene.told?.size && !scene.past)
+    return scene.told.has(id) || isSelected(scene, id) ? 1 : LATER;
   if (scene.trace.messages.departed[id] > scene.t) return LATER;
   return hasFocus(scene) && !scene.past && !isNear(scene, id) ? 0.4 : 1;
 }
@@ -411,14 +441,17 @@ function drawWithheld(pen, scene, layout) {
   }
 }
 
-/** Writes the value beside the selected messages. @param {Pen} pen @param {SpacetimeScene} scene
+/** Writes the value beside the selected messages, or those of a counterexample. @param {Pen} pen @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {
-  if (!hasFocus(scene)) return;
+  const { told } = scene;
+  if (!hasFocus(scene) && !told?.size) return;
   const near = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter(
     (id) =>
-      isNear(scene, id) && !isSelected(scene, id) && !(scene.past && !scene.past.messages[id]),
+      (told?.size ? told.has(id) : isNear(scene, id)) &&
+      !isSelected(scene, id) &&
+      !(scene.past && !scene.past.messages[id]),
   );
   /** @type {{x: number, y: number, width: number}[]} */
   const taken = [];

@@ -214,7 +214,7 @@ impl Swarm {
         let (model, n) = (checker.model(), checker.base.n);
         let unreliable = model.asynchronous || model.lossy;
         let mut strengths = Strengths::new(model, &mut random);
-        let unit = if random.chance(10) { checker.scale.patience } else { checker.scale.usual };
+        let unit = if random.chance(10) { checker.scale.slowest } else { checker.scale.usual };
         let unit = unit.min(TICKS_MAX / 200);
         let mut stable = unit * random.one_of(&[2, 5, 12]);
         let mut longest = random.one_of(&[unit.div_ceil(3), 2 * unit, 9 * unit]);
@@ -231,7 +231,9 @@ impl Swarm {
         // Some runs start with a partition, and a few with one that outlasts most time-outs.
         let mut isolated = (Vec::new(), 0);
         if unreliable && random.chance(5) {
-            stable = if random.chance(10) { 100 * unit } else { stable };
+            // That is the deadline. Much later, a node that catches up would use up its steps.
+            let deadline = (100 * checker.scale.usual.min(unit)).max(10 * unit);
+            stable = if random.chance(10) { deadline } else { stable };
             isolated = ((0..n).filter(|_| random.chance(50)).collect(), stable);
         }
         Self {

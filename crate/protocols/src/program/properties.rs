@@ -37,22 +37,24 @@ pub(super) fn has_own(program: &Program) -> bool {
 pub(super) struct NodeState {
     /// `me.log[:me.committed]`.
     committed: Vec<Data>,
-    /// The fields of `me` that the program's own properties can read, if it has any.
+    /// Whether `me.log` is shorter than `me.committed`.
+    is_short: bool,
+    /// The fields of `me` that properties in Python can read, if there are any.
+    pub(super) fields: Option<Data>,
     fields: Option<Data>,
 }
 
 impl NodeState {
-    pub(super) fn of(machine: &mut Machine, with_fields: bool, config: &ProgramConfig) -> Self {
-        let mut committed = Vec::new();
+    pub(super) fn of(machine: &mut Machine, fields: Option<Data>) -> Self {
+        let (mut committed, mut is_short) = (Vec::new(), false);
         if let Some(Data::Int(count @ 1..)) = machine.field("committed")
             && let Some(Data::List(log) | Data::Tuple(log)) = machine.field("log")
         {
-            committed = log;
-            committed.truncate(usize::try_from(count).unwrap_or(usize::MAX));
+            let count = usize::try_from(count).unwrap_or(usize::MAX);
+            (is_short, committed) = (log.len() < count, log);
+            committed.truncate(count);
         }
-        let is_read =
-            |name: &str| config.property_words.as_ref().is_none_or(|it| it.contains(name));
-        Self { committed, fields: with_fields.then(|| machine.snapshot(is_read)) }
+        Self { committed, is_short, fields }
     }
 }
 
@@ -73,8 +75,25 @@ struct Client {
     draws: Draws,
     /// The least time between two requests.
     interval: Tick,
-    /// How many of the commands it has begun to request.
+    /// Their order and number differ between runs, so that no program can know its log beforehand.
+    commands: Vec<&'static str>,
+    /// How many of them it has begun to request.
     begun: usize,
+    /// The tick of its last request. One that no node takes does not advance the time of the run.
+    last: Tick,
+}
+
+impl Client {
+    fn new(scenario: &Scenario) -> Self {
+        let mut choice = Draws::new(scenario.seed, purposes::CLIENT, &[0]);
+        let mut commands = COMMANDS.to_vec();
+        commands.sort_by_cached_key(|_| choice.next_u64());
+        if below(8, choice.next_u64()) == 0 {
+            commands.pop();
+        }
+        let draws = Draws::new(scenario.seed, purposes::CLIENT, &[]);
+        Self { draws, interval: scenario.network.delay, commands, begun: 0, last: 0 }
+    }
 }
 
 /// The monitor of a program.
@@ -93,6 +112,8 @@ pub(super) struct Properties {
     sender_failed: bool,
     /// Each entry that was ever committed, and who did so first.
     log: Vec<(NodeId, Data)>,
+    /// How many entries each node had committed after its last handler.
+    lengths: Vec<usize>,
     /// Since when all correct nodes are done.
     pub(super) terminated: Option<Tick>,
     violation: Option<Violation>,
@@ -131,18 +152,18 @@ impl Properties {
     /// `None` if the scenario has no model.
     pub(super) fn new(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Option<Self> {
         let model = scenario.model.clone()?;
-        let draws = Draws::new(scenario.seed, purposes::CLIENT, &[]);
         Some(Self {
             problem: model.problem?,
             model,
             shared: shared.clone(),
             inputs: scenario.inputs.clone(),
             values: scenario.values,
-            client: Client { draws, interval: scenario.network.delay, begun: 0 },
+            client: Client::new(scenario),
             decided: vec![false; scenario.n as usize],
             first_decision: None,
             sender_failed: false,
             log: Vec::new(),
+            lengths: vec![0; scenario.n as usize],
             terminated: None,
             violation: None,
         })
@@ -180,7 +201,7 @@ impl Properties {
         self.correct(engine).filter(|&node| match self.problem {
             ProblemKind::Custom => false,
             ProblemKind::Generals if node == SENDER => false,
-            ProblemKind::Log => !COMMANDS.iter().all(|command| self.has_committed(node, command)),
+            ProblemKind::Log => !self.client.commands.iter().all(|it| self.has_committed(node, it)),
             _ => !self.decided[node as usize],
         })
     }
@@ -193,16 +214,19 @@ impl Properties {
 
     fn request(&mut self, engine: &mut Engine) {
         let is_open =
-            |command: &&&str| self.correct(engine).any(|node| !self.has_committed(node, command));
-        let mut open: Vec<&&str> = COMMANDS[..self.client.begun].iter().filter(is_open).collect();
-        let Client { draws, interval, begun } = &mut self.client;
+            |command: &&str| self.correct(engine).any(|node| !self.has_committed(node, command));
+        let begun = self.client.commands[..self.client.begun].iter();
+        let mut open: Vec<&str> = begun.copied().filter(is_open).collect();
+        let Client { draws, interval, commands, begun, last } = &mut self.client;
         let mut random = |limit: u64| below(limit, draws.next_u64());
-        if *begun < COMMANDS.len() && (open.is_empty() || random(4) == 0) {
-            open = vec![&COMMANDS[*begun]];
+        if *begun < commands.len() && (open.is_empty() || random(4) == 0) {
+            open = vec![commands[*begun]];
             *begun += 1;
         }
         let Some(command) = open.get(random(open.len() as u64) as usize) else { return };
-        let tick = engine.now() + 1 + random(8 * *interval + engine.now() / 32);
+        let now = engine.now().max(*last);
+        let tick = now + 1 + random(8 * *interval + now / 32);
+        *last = tick;
         let node = random(self.decided.len() as u64) as NodeId;
         engine.schedule(ScheduleEntry::At(tick, Action::Request(node, format!("'{command}'"))));
     }
@@ -267,7 +291,7 @@ impl Properties {
     }
 
     fn check_log(&mut self, now: Tick, node: NodeId) -> Result<(), Violation> {
-        let requested = &COMMANDS[..self.client.begun];
+        let requested = &self.client.commands[..self.client.begun];
         let is_valid = |entry| match command_of(entry) {
             Data::Text(command) => requested.contains(&command.as_str()),
             other => *other == Data::None,
@@ -277,7 +301,13 @@ impl Properties {
             ..Violation::new(property, now, nodes)
         };
         let shared = self.shared.borrow();
-        for (index, entry) in shared.states[node as usize].committed.iter().enumerate() {
+        let NodeState { committed, is_short, .. } = &shared.states[node as usize];
+        let before = std::mem::replace(&mut self.lengths[node as usize], committed.len());
+        if *is_short && committed.len() < before {
+            let (_, removed) = &self.log[committed.len()];
+            return Err(violation(PropertyKind::LogAgreement, vec![node], &[removed]));
+        }
+        for (index, entry) in committed.iter().enumerate() {
             match self.log.get(index) {
                 Some((_, known)) if known == entry => {}
                 Some((first, known)) => {
