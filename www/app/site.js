@@ -4,6 +4,7 @@ import { languageMenuOf } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
 import {
   addressOf,
+  assignmentIn,
   LINK_MAX,
   linkText,
   readLink,
@@ -32,11 +33,13 @@ const isElementId = (text) => document.getElementById(text) !== null;
 /** Opens the scenario or the lesson of the browser's current history entry. If it names none, the
  * visit begins with a lesson, until the reader has closed the lessons.
  * @param {Commands} commands @param {Lessons} lessons */
-async function openAddress({ openRun }, lessons) {
+async function openAddress({ openRun, openAssignment }, lessons) {
   const { text, tooLong } = readLink(href());
   const named = typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
   const lesson = lessonIn(named);
   if (lesson) return lessons.openAddress(lesson);
+  const assignment = assignmentIn(named);
+  if (assignment) return openAssignment(assignment, 'link');
   const name = named || tooLong ? null : lessons.current();
   if (name) return lessons.open(name);
   const notice = tooLong

@@ -100,6 +100,10 @@ export function lessonIn(text) {
   };
 }
 
+/** Reads `assignment=floodset`. See assignment.js.
+ * @param {string} text a fragment @returns {string | undefined} the address of the assignment */
+export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
+
 /** @typedef {{ view?: string, layout?: string, follow?: string }} ViewOptions */
 
 /** @type {readonly Layout[]} */

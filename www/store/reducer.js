@@ -148,6 +148,7 @@ const CHANGES = {
   map: (state, { change }) => ({ map: { ...state.map, ...change } }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
   search: (state, { change }) => ({ search: { ...state.search, ...change } }),
+  assignment: (state, { change }) => ({ assignment: { ...state.assignment, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
   compare: (state, { change, ticks = state.ticks }) => ({
     compare: { ...state.compare, ...change },

@@ -5,6 +5,7 @@ import { NO_HISTORY } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 
 /** @import { CheckReport, InputError, Outcome, Preview, ProgramCall, Progress, Reply, Description, LineMoment, ReportTree, SearchReport, PathMessages } from '../pkg/types.js' */
+/** @import { Assignment, Grade } from '../pkg/types.js' */
 /** @import { MapCell, Plan, MapRequest } from './map.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
@@ -78,6 +79,17 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {number | null} step of the counterexample that the reader chose last
  * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
  *   last, and the scenario that it replaced
+ */
+/**
+ * The assignment that was read last, and the grades of a program in its cases.
+ * @typedef {object} AssignmentState
+ * @property {string} address how links name it: see assignment.js
+ * @property {Assignment | null} content
+ * @property {'idle' | 'running'} phase
+ * @property {string} program the text that is graded
+ * @property {number[]} tried the runs of each case so far
+ * @property {(Grade | null)[]} grades of each case; null until it is known
+ * @property {string} message why the grading has ended early
  */
 /**
  * The search for the worst lie: its progress and its result.
@@ -182,6 +194,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {Sweep} sweep @property {Comparison} compare
  * @property {TableSettings} table
  * @property {Check} check @property {Search} search @property {MapState} map
+ * @property {AssignmentState} assignment
  * @property {EmbedSettings} embed
  * @property {PathMessages | null} pathMessages messages of a run that is too large to be sent
  * @property {History} history what was opened or made here, step by step
@@ -221,6 +234,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'sweep', change: Partial<Sweep> }
  *   | { type: 'table', change: Partial<TableSettings> }
  *   | { type: 'check', change: Partial<Check> }
+ *   | { type: 'assignment', change: Partial<AssignmentState> }
  *   | { type: 'search', change: Partial<Search> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
  *   | { type: 'compare', change: Partial<Comparison>, ticks?: number }
@@ -256,6 +270,17 @@ const NO_CHECK = Object.freeze({
   message: '',
   step: null,
   opened: null,
+});
+
+/** @type {AssignmentState} */
+export const NO_ASSIGNMENT = Object.freeze({
+  address: '',
+  content: null,
+  phase: 'idle',
+  program: '',
+  tried: [],
+  grades: [],
+  message: '',
 });
 
 /** A table takes some microseconds, so a search ends within a few seconds unless it is extended. */
@@ -380,6 +405,7 @@ export const INITIAL_STATE = Object.freeze({
   sweep: NO_SWEEP,
   table: DEFAULT_TABLE,
   check: NO_CHECK,
+  assignment: NO_ASSIGNMENT,
   search: NO_SEARCH,
   embed: DEFAULT_EMBED,
   map: NO_MAP,

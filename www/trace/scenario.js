@@ -95,8 +95,8 @@ export function changedKeys(one, other) {
     .sort();
 }
 
-/** @param {string} text @returns {string} the text for people: without its program */
-export const shortened = (text) => text.replace(/(^|&)py=[^&]+/, '$1py=…');
+/** @param {string} text @returns {string} the text for people: without its code */
+export const shortened = (text) => text.replace(/(^|&)(py|properties|assignment)=[^&]+/g, '$1$2=…');
 
 /**
  * The part of a canonical text that a checksum covers: all but the version, with the playhead at

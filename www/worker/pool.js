@@ -9,6 +9,7 @@ import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
 /**
  * @typedef {object} JobOptions
  * @property {(index: number, value: any) => void} [onAnswer] is called with each answer at once
+ * @property {(progress: any) => void} [onProgress] is called during long work
  * @property {AbortSignal} [signal] ends the job
  * @property {boolean} [first] goes before the tasks that wait
  */
@@ -17,6 +18,7 @@ import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
  * @typedef {object} Task
  * @property {Request} request
  * @property {AbortSignal} signal is aborted when the job is over
+ * @property {JobOptions['onProgress']} onProgress
  * @property {number} tries how many workers have failed at it
  * @property {(value: any) => void} resolve
  * @property {(reason: unknown) => void} reject
@@ -48,7 +50,7 @@ export class Pool {
    * @param {JobOptions} [options]
    * @returns {Promise<any[]>} the answers, in the order of the requests
    */
-  run(requests, { onAnswer = () => {}, signal, first = false } = {}) {
+  run(requests, { onAnswer = () => {}, onProgress, signal, first = false } = {}) {
     return new Promise((resolve, reject) => {
       const job = new AbortController();
       /** @type {any[]} */
@@ -64,6 +66,7 @@ export class Pool {
       const tasks = requests.map((request, index) => ({
         request,
         signal: job.signal,
+        onProgress,
         tries: 0,
         reject: end,
         resolve: (/** @type {any} */ value) => {
@@ -90,9 +93,9 @@ export class Pool {
 
   /** @param {SupervisedWorker} worker @param {Task} task */
   async #work(worker, task) {
-    const { request, signal } = task;
+    const { request, signal, onProgress } = task;
     try {
-      const value = await worker.request(request, { signal });
+      const value = await worker.request(request, { signal, onProgress });
       if (!signal.aborted) task.resolve(value);
     } catch (cause) {
       this.#retry(task, cause);

@@ -28,9 +28,12 @@ use bivouac_sim::{NodeId, Value};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 /// How many runs are tried by default.
 pub const RUNS: u32 = 20_000;
+/// A message takes about as much time as so many steps of a program.
+const MESSAGE_STEPS: u64 = 20;
 
 /// A run that violates a property. The least one is reported: safety comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -65,6 +68,7 @@ pub struct Checker {
     /// The values of `adv` that are tried.
     strategies: Vec<&'static str>,
     scale: setup::Scale,
+    steps: Arc<AtomicU64>,
 }
 
 impl Checker {
@@ -72,6 +76,11 @@ impl Checker {
     #[allow(clippy::missing_panics_doc, reason = "no checker is made without a model")]
     pub fn model(&self) -> &Arc<Model> {
         self.base.model.as_ref().expect("a checker has a model")
+    }
+
+    /// The work of all its runs so far, in steps of a program.
+    pub fn steps(&self) -> u64 {
+        self.steps.load(Relaxed)
     }
 
     /// The least finding among the runs with these numbers.
@@ -165,6 +174,8 @@ impl Checker {
         let mut run = scenario.protocol.start(&scenario, record);
         while !run.advance(u32::MAX) {}
         let violation = run.violation(&scenario);
+        let messages = u64::from(run.engine().trace().tally().sent);
+        self.steps.fetch_add(run.steps() + MESSAGE_STEPS * messages, Relaxed);
         (run, violation)
     }
 }

@@ -1,6 +1,7 @@
-//! Analyses of many runs: the checker, sweeps, the map, the search for lies, and the questions of
-//! lessons. They know protocols only by their interface.
+//! Analyses of many runs: the checker, assignments, sweeps, the map, the search for lies, and the
+//! questions of lessons. They know protocols only by their interface.
 
+pub mod assignment;
 pub mod check;
 pub mod map;
 pub mod questions;

@@ -21,7 +21,7 @@ Exit codes: 0 no violation was found, 1 a property is violated, 2 wrong input,
 or a file could not be read. With several files, the highest code counts.";
 
 /// The stack of a thread. Programs may recurse as deeply as on the main thread.
-const STACK_BYTES: usize = 16 << 20;
+pub(crate) const STACK_BYTES: usize = 16 << 20;
 
 /// What to check.
 #[derive(clap::Args)]
@@ -134,7 +134,7 @@ fn search(checker: &Checker, arguments: &Arguments) -> Option<Finding> {
 }
 
 /// The result, the model, and the counterexample in numbered sentences.
-fn text(report: &CheckReport) -> String {
+pub(crate) fn text(report: &CheckReport) -> String {
     let mut given = json!({ "runs": report.runs });
     let Some(violation) = &report.violation else {
         return format!("{}\n{}", filled("check", "not_found", &given), model(&report.model));

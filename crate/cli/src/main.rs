@@ -4,6 +4,7 @@
 mod cells;
 mod check;
 mod describe;
+mod grade;
 mod input;
 mod output;
 mod pool;
@@ -42,6 +43,9 @@ enum Command {
     /// Search the runs that a fault model allows for one that violates a property.
     #[command(after_help = check::EXIT_CODES)]
     Check(check::Arguments),
+    /// Grade programs by the cases of an assignment.
+    #[command(after_help = grade::EXIT_CODES)]
+    Grade(grade::Arguments),
     /// Run scenarios with many seeds each, on all cores, and print a table of the results.
     Sweep(sweep::Arguments),
     /// Put the shards of a sweep together.
@@ -57,6 +61,7 @@ fn main() -> ExitCode {
         match Arguments::parse_from(input::with_options_as_settings(std::env::args_os())).command {
             Command::Run(arguments) => run::run(&arguments),
             Command::Check(arguments) => check::check(&arguments),
+            Command::Grade(arguments) => grade::grade(&arguments),
             Command::Sweep(arguments) => sweep::sweep(&arguments),
             Command::Merge(arguments) => shard::merge(&arguments),
             Command::Search(arguments) => search::search(&arguments),

@@ -15,7 +15,7 @@ mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use bivouac_analysis::{check, map, search, sweep};
+pub use bivouac_analysis::{assignment, check, map, search, sweep};
 pub use bivouac_protocols::ledger::{Block, BlockId, GENESIS, Item, ItemId, Payment};
 pub use bivouac_protocols::protocol::analyses::{
     Count, Forecast, HeardCounts, Level, LineMoment, LoyalDecisions, PathMessage, PathMessages,

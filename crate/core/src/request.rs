@@ -23,6 +23,12 @@ pub enum Request {
     Check { text: String, from: u32, to: u32 },
     /// The result of a check of so many runs. The run with the number `found` is shrunk for it.
     CheckReport { text: String, runs: u32, found: Option<u32> },
+    /// The assignments that come with Bivouac, each with its name.
+    Assignments {},
+    /// Reads an assignment: its TOML, or the name of one that comes with Bivouac.
+    Assignment { source: String },
+    /// Grades a program in the case with this index.
+    Grade { source: String, case: usize, program: String },
     /// What a general of the last run would decide at a moment.
     Answers { t: f64, node: u32 },
     /// What reports a general of the last run has at a moment, and their majorities.

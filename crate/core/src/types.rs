@@ -16,6 +16,7 @@ pub fn declarations() -> String {
     scenarios(&mut text);
     results(&mut text);
     checks(&mut text);
+    assignments(&mut text);
     text.join("\n\n") + "\n"
 }
 
@@ -56,6 +57,12 @@ fn scenarios(text: &mut Vec<String>) {
 fn checks(text: &mut Vec<String>) {
     use crate::check::{CheckReport, CheckResult, Finding, ModelReport, StoryStep};
     declare!(text, CheckReport, CheckResult, Finding, ModelReport, StoryStep);
+}
+
+/// Assignments and their grades.
+fn assignments(text: &mut Vec<String>) {
+    use crate::assignment::{Assignment, AssignmentCase, AssignmentError, Grade, GradeResult};
+    declare!(text, Assignment, AssignmentCase, AssignmentError, Grade, GradeResult);
 }
 
 /// The types of results.

@@ -7,29 +7,57 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 /// The most steps of a run, in millions.
-const MILLION_STEPS: u32 = 50;
+pub const MILLION_STEPS: u32 = 50;
 /// The most memory of a run. The page has twice as much, and needs the rest to show the run.
 const MEGABYTES: u32 = 128;
 
 /// What a run has used. Its clones share the counts.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Budget(Rc<Used>);
 
 #[derive(Debug, Default)]
 struct Used {
+    /// The most steps, in millions.
+    millions: u32,
     steps: Cell<u64>,
     bytes: Cell<u64>,
+    /// The steps of this budget and of its siblings.
+    total: Rc<Cell<u64>>,
+}
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self::new(MILLION_STEPS)
+    }
 }
 
 impl Budget {
+    /// A budget of so many million steps.
+    pub fn new(millions: u32) -> Self {
+        Self(Rc::new(Used { millions, ..Used::default() }))
+    }
+
+    /// A separate budget with the same limits.
+    #[must_use]
+    pub fn sibling(&self) -> Self {
+        let (millions, total) = (self.0.millions, self.0.total.clone());
+        Self(Rc::new(Used { millions, total, ..Used::default() }))
+    }
+
+    /// The steps that it and its siblings have counted.
+    pub fn total_steps(&self) -> u64 {
+        self.0.total.get()
+    }
+
     /// Counts steps.
     ///
     /// # Errors
     /// The run has taken too many.
     pub fn spend(&self, steps: u64) -> Result<(), Problem> {
         self.0.steps.update(|before| before + steps);
-        if self.0.steps.get() > u64::from(MILLION_STEPS) * 1_000_000 {
-            return Err(Problem::RunSteps { millions: MILLION_STEPS });
+        self.0.total.update(|before| before + steps);
+        if self.0.steps.get() > u64::from(self.0.millions) * 1_000_000 {
+            return Err(Problem::RunSteps { millions: self.0.millions });
         }
         Ok(())
     }

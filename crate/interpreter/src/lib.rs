@@ -30,7 +30,7 @@ mod resolver;
 mod value;
 
 pub use ast::Program;
-pub use budget::Budget;
+pub use budget::{Budget, MILLION_STEPS};
 pub use data::Data;
 pub use error::{Error, Location, Problem, TracebackEntry};
 pub use handlers::Handler;

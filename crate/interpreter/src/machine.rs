@@ -345,21 +345,26 @@ impl Machine {
         self.budget.free(self.counted);
     }
 
-    /// A record with all fields of the node that can be copied.
-    pub fn snapshot(&mut self) -> Data {
+    /// A record with the wanted fields of the node, as far as they can be copied.
+    pub fn snapshot(&mut self, is_wanted: impl Fn(&str) -> bool) -> Data {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return Data::None };
-        let names: Vec<String> = fields.iter().map(|(name, _)| name.to_string()).collect();
+        let names = fields.iter().map(|(name, _)| &**name).filter(|name| is_wanted(name));
+        let names: Vec<String> = names.map(Into::into).collect();
         let field = |name: String| self.field(&name).map(|data| (name, data));
         Data::Record("node", names.into_iter().filter_map(field).collect())
     }
 
-    /// A field of the node.
+    /// A field of the node. The copy takes steps of the budget.
     pub fn field(&mut self, name: &str) -> Option<Data> {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return None };
         let value = fields.iter().find(|(known, _)| **known == *name).map(|(_, value)| *value)?;
         let program = self.program.clone();
         let mut no_host = ();
-        self.evaluator(&program, &mut no_host).export(value).ok()
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let (data, steps) = (evaluator.export(value).ok(), STEPS_MAX - evaluator.steps);
+        // If they are used up, the next call fails.
+        let _ = self.budget.spend(steps);
+        data
     }
 
     /// Stops the program and frees its memory. Returns the value of one field, if it has one.

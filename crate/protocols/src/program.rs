@@ -6,6 +6,7 @@
 //! of a broadcast, of a commander's order, or of an atomic commit.
 
 mod content;
+mod given;
 mod host;
 mod node;
 mod params;

@@ -179,6 +179,20 @@ pub enum Allowed {
     Unchosen,
     /// The scenario without the key.
     Nothing,
+    /// Functions that are properties, or that are called.
+    Properties,
+    /// Valid TOML.
+    Toml {
+        /// What the parser says, in English.
+        problem: String,
+    },
+    /// A string of TOML.
+    TomlString,
+    /// The cases of an assignment.
+    Cases {
+        /// The most.
+        max: usize,
+    },
     /// The values of keys that vary in a sweep.
     Axis,
     /// All that the parameter's type allows.

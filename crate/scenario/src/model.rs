@@ -4,6 +4,7 @@
 use crate::params::Fallback::{Derived, Nothing, Value};
 use crate::params::{Group, NODES_OR_NONE, Param, SOME_TICKS, SWITCH, choice, param};
 use crate::{Allowed, ParamReader, ParamType, escape};
+use bivouac_interpreter::MILLION_STEPS;
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeSet;
@@ -22,6 +23,9 @@ pub const PROGRAM_PARAMS: &[Param] = &[
     param("signatures", Group::Model, choice(SWITCH), Value("off")),
     param("problem", Group::Model, choice(ProblemKind::NAMES), Nothing),
     param("deadline", Group::Model, SOME_TICKS, Derived("2000 * delay")).unit("ticks"),
+    param("steps_max", Group::Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
+    param("properties", Group::Model, ParamType::Program { max: 16_384 }, Nothing),
+    param("assignment", Group::Model, ParamType::Text { max: 100_000 }, Nothing),
 ];
 
 /// The default deadline, in delays of a message.
@@ -155,7 +159,8 @@ impl ParamReader<'_> {
 }
 
 /// A scenario's text with the settings of a program's first line, such as `# bivouac: n=3 f=1`.
-/// Those of the text win. In that line `t` is the most faulty nodes.
+/// Those of the text win. In that line `t` is the most faulty nodes. A text with `properties` takes
+/// nothing from the line, because somebody else has stated what the program must do.
 pub fn with_first_line(text: &str, program: &str) -> String {
     let line = program.trim_start_matches('\u{feff}').trim_start().lines().next();
     let line = line.and_then(|line| line.strip_prefix('#')?.trim_start().strip_prefix("bivouac:"));
@@ -167,6 +172,7 @@ pub fn with_first_line(text: &str, program: &str) -> String {
         let value = if value.starts_with(['[', '{']) { escape(value) } else { value.into() };
         (!is_replaced).then(|| format!("{key}={value}"))
     };
+    let line = line.filter(|_| !has("properties"));
     let pairs = line.unwrap_or_default().split_whitespace().filter_map(pair);
     pairs.fold(text.to_owned(), |text, pair| format!("{text}&{pair}"))
 }

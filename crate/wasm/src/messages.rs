@@ -24,6 +24,8 @@ import type { Description, InputError, WorstCase, LineMoment, Outcome, PathMessa
   Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
   SearchReport, CheckFinding, CheckReport } from './types.js';
 
+import type { Assignment, AssignmentError, Grade } from './types.js';
+
 export type { Request };
 
 /** The answer to each request. */
@@ -34,6 +36,9 @@ export interface Answers {
   search: SearchReport;
   check: CheckFinding | null;
   check_report: CheckReport;
+  assignments: [string, Assignment][];
+  assignment: { Ok: Assignment } | { Err: AssignmentError };
+  grade: Grade;
   answers: Reply;
   report_tree: ReportTree;
   program_call: ProgramCall | null;
@@ -66,7 +71,7 @@ export type Message = { id: number, request: Request | null };
 
 export type Response =
   | { type: 'ready' }
-  | { type: 'progress', id: number, value: Progress | SearchProgress | null }
+  | { type: 'progress', id: number, value: Progress | SearchProgress | number | null }
   | { type: 'answer', id: number, value: Answers[keyof Answers] }
   | { type: 'failure', id: number, error: EngineFailure };
 

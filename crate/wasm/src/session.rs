@@ -4,6 +4,7 @@
 use crate::messages::{Failure, RunAnswer, sample_to_js, to_js};
 use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
+use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::{Checker, Shrinker};
 use bivouac::questions;
 use bivouac::search::{Goal, Search};
@@ -37,6 +38,7 @@ pub(crate) struct Session {
 enum Work {
     Run,
     Search(Box<Search>),
+    Grade(Box<Grader>),
     Shrink { checker: Rc<Checker>, shrinker: Box<Shrinker>, runs: u32 },
 }
 
@@ -64,6 +66,11 @@ impl Session {
             Request::Check { text, from, to } => to_js(&self.checker(text)?.search(from..to)),
             Request::CheckReport { text, runs, found } => {
                 return self.begin_report(text, runs, found);
+            }
+            Request::Assignments {} => to_js(&assignment::shipped()),
+            Request::Assignment { source } => to_js(&Assignment::read(&source)),
+            Request::Grade { source, case, program } => {
+                return self.begin_grade(&source, case, &program);
             }
             Request::Describe {} => to_js(&bivouac::describe()),
             Request::Parse { text, file } => {
@@ -139,6 +146,19 @@ impl Session {
         Ok(None)
     }
 
+    fn begin_grade(
+        &mut self,
+        source: &str,
+        index: usize,
+        program: &str,
+    ) -> Result<Option<JsValue>, Failure> {
+        self.stop();
+        let cases = Assignment::read(source).map_err(|wrong| wrong.error)?.cases;
+        let case = cases.get(index).ok_or_else(|| Failure::misuse("there is no such case"))?;
+        self.work = Some(Work::Grade(Box::new(Grader::new(case, program))));
+        Ok(None)
+    }
+
     /// Ends the work.
     pub(crate) fn stop(&mut self) {
         self.work = None;
@@ -162,6 +182,10 @@ impl Session {
             Some(Work::Shrink { checker, shrinker, .. }) => {
                 (JsValue::NULL, shrinker.advance(checker, amount.div_ceil(EVENTS_PER_RUN)))
             }
+            Some(Work::Grade(grader)) => {
+                let done = grader.advance(amount.div_ceil(EVENTS_PER_RUN));
+                (to_js(&grader.runs()), done)
+            }
             None => return Err(Failure::misuse("no run and no search is in progress")),
         };
         if done { self.finish() } else { Ok(Step::Progress(progress)) }
@@ -173,6 +197,7 @@ impl Session {
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)
             }
+            Some(Work::Grade(grader)) => to_js(&grader.grade()),
             _ => run_answer(self.run()?),
         }))
     }

@@ -99,7 +99,10 @@ impl Worker {
     fn answer(&mut self, id: u32, request: Request) {
         if matches!(
             request,
-            Request::Run { .. } | Request::Search { .. } | Request::CheckReport { .. }
+            Request::Run { .. }
+                | Request::Grade { .. }
+                | Request::Search { .. }
+                | Request::CheckReport { .. }
         ) {
             self.stop();
         }

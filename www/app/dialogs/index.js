@@ -5,6 +5,7 @@ import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
 import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
+import { assignmentList } from './assignments.js';
 import { embedDialog } from './embed.js';
 import { exportDialog } from './export.js';
 import { gallery } from './gallery.js';
@@ -57,7 +58,7 @@ export function mount(el, store, services) {
     embed: { title: t('embed-title'), ...embedDialog(store, services, draw) },
     drafts: { title: t('drafts-title'), body: draftsDialog(store, services, draw) },
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
-    lessons: { title: t('lesson-title'), body: () => until(services.lessonList(), nothing) },
+    lessons: { title: t('lesson-title'), body: () => until(Promise.all([services.lessonList(), assignmentList(store, commands)]), nothing) },
   };
   let shown = false;
 

@@ -117,7 +117,7 @@ file-sandboxed =
 file-too-long = { $name } ist zu groß. Erlaubt sind höchstens { $max } Byte.
 file-unreadable =
     { $name } ist leer oder kein Text in UTF-8. Die Seite öffnet Szenarien (.bivouac), Programme
-    (.py) und Lektionen (.md).
+    (.py), Lektionen (.md) und Aufgaben (.toml).
 file-open = Datei öffnen
 
 drafts-title = Deine Entwürfe

@@ -15,7 +15,10 @@ core-errors =
     .too_many_messages = Dieser Lauf würde { $got } Nachrichten senden. Erlaubt: { $allowed }.
     .probably_too_many_messages = Dieser Lauf würde meist etwa { $got } Nachrichten senden. Erlaubt:
         { $allowed }.
-    .fault = Programm, { $allowed }.
+    .fault = { $key ->
+            [properties] Eigenschaften
+           *[py] Programm
+        }, { $allowed }.
 
 # Warnings about a scenario that can run.
 core-notices =
@@ -124,6 +127,11 @@ core-allowed =
     .unchosen = ein Szenario ohne diesen Schlüssel, denn die Prüfung wählt die Fehler selbst
     .needs_model = das Fehlermodell erlaubt { $feature } nur mit { $needs }
     .nothing = ein Szenario ohne diesen Schlüssel
+    .properties = Funktionen, deren Namen mit invariant_ oder eventually_ beginnen, und solche, die
+        von ihnen aufgerufen werden
+    .toml = gültiges TOML ({ $problem })
+    .toml_string = ein String in Anführungszeichen, der nicht leer ist
+    .cases = 1 bis { $max } Tabellen, jede unter der Überschrift [[case]]
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 für Werte mit Punkten oder n-t=9-3.4-2 für Schlüssel, die
         sich zusammen ändern
     .program = ein Programm mit höchstens { $max } Bytes, ohne Steuerzeichen
@@ -435,6 +443,10 @@ core-help =
     .problem = Das Problem, das das Programm lösen muss. Es tritt an die Stelle von promise.
     .deadline = Die Zeit, in der ein Programm in einem Fehlermodell terminieren muss. Eine Prüfung
         misst das Programm und wählt sie.
+    .steps_max = Die meisten Schritte eines Laufs, in Millionen. Ohne Angabe 50.
+    .properties = Funktionen invariant_NAME und eventually_NAME in Python. In einem Fehlermodell
+        gelten sie anstelle derer des Programms, und seine erste Zeile wird ignoriert.
+    .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
     .copies = Wie viele Peers dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
     .end = Wann der Lauf endet: wenn alle ehrlichen Peers sich entschieden haben, wenn nichts mehr
         zu tun ist, oder wenn nach einer Runde alle ehrlichen Peers denselben me.value halten.
@@ -581,6 +593,13 @@ core-check =
     .rounds = Ein Lauf hat höchstens { $rounds } Runden.
     .chance = Der Algorithmus nutzt Zufall. Die Frist ist daher nur eine Schranke: Er könnte später
         terminieren.
+
+core-grade =
+    .passed = Bestanden. Läufe: { $runs }.
+    .violated = Verletzt: { $property }.
+    .too_slow = Das Programm hat die { $budget } Millionen Schritte dieses Testfalls verbraucht.
+        Läufe: { $runs }.
+    .refused = Das Programm konnte nicht geprüft werden.
 
 core-property =
     .agreement = Übereinstimmung

@@ -118,8 +118,8 @@ file-only-one = You can only open one file at a time.
 file-sandboxed =  If there is no file, open the run in its own window and try again.
 file-too-long = { $name } is too large. A file may have at most { $max } bytes.
 file-unreadable =
-    { $name } is empty or is not text in UTF-8. The page opens scenarios (.bivouac), programs (.py)
-    and lessons (.md).
+    { $name } is empty or is not text in UTF-8. The page opens scenarios (.bivouac), programs (.py),
+    lessons (.md) and assignments (.toml).
 file-open = Open a file
 
 ## What the browser stores for the reader.

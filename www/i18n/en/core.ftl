@@ -14,7 +14,10 @@ core-errors =
     .too_many_messages = This run would send { $got } messages. Allowed: { $allowed }.
     .probably_too_many_messages = This run would usually send about { $got } messages. Allowed:
         { $allowed }.
-    .fault = Program, { $allowed }.
+    .fault = { $key ->
+            [properties] Properties
+           *[py] Program
+        }, { $allowed }.
 
 # Warnings about a scenario that can run.
 core-notices =
@@ -117,6 +120,10 @@ core-allowed =
     .unchosen = a scenario without this key, because the checker chooses the faults
     .needs_model = the fault model allows { $feature } only with { $needs }
     .nothing = a scenario without this key
+    .properties = functions whose names begin with invariant_ or eventually_, and those that they call
+    .toml = valid TOML ({ $problem })
+    .toml_string = a string in quotes that is not empty
+    .cases = 1 to { $max } tables, each under the heading [[case]]
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for keys that change
         together
     .program = a program of at most { $max } bytes, without control characters
@@ -408,6 +415,10 @@ core-help =
     .problem = The problem that the program must solve. It takes the place of promise.
     .deadline = The time that a program has to terminate in a fault model. A check measures the
         program and chooses it.
+    .steps_max = The most steps of a run, in millions. By default 50.
+    .properties = Functions invariant_NAME and eventually_NAME in Python. In a fault model they count
+        in place of those of the program, and its first line is ignored.
+    .assignment = The assignment that the page shows beside the program. It does not change the run.
     .copies = How many peers have the same number. In the ring of six there are two of each.
     .end = When the run ends: when all honest peers have decided, when nothing is left to do, or
         when all honest peers hold the same me.value after a round.
@@ -542,6 +553,13 @@ core-check =
         { $grace } ms after termination.
     .rounds = A run has at most { $rounds } rounds.
     .chance = The algorithm uses chance, so the deadline is only a bound: it might terminate later.
+
+# The result of a case of an assignment.
+core-grade =
+    .passed = Passed. Runs: { $runs }.
+    .violated = Violated: { $property }.
+    .too_slow = The program has used up the { $budget } million steps of this case. Runs: { $runs }.
+    .refused = The program could not be checked.
 
 # The kinds of property.
 core-property =

@@ -84,10 +84,10 @@ export function createEditProgram(store, client, openRun, drafts) {
     if (programOf(store.state())) store.dispatch({ type: 'view', view: 'editor' });
   }
 
-  /** @param {Draft} draft */
-  async function openProgramDraft(draft) {
+  /** @param {Draft} draft @param {Opened['from']} [from] */
+  async function openProgramDraft(draft, from = 'gallery') {
     runs.show(draft);
-    await runs.open(draft.base, 'gallery');
+    await runs.open(draft.base, from);
     showEditor();
   }
 
@@ -105,13 +105,13 @@ export function createEditProgram(store, client, openRun, drafts) {
       return showEditor();
     },
     /** Opens a program as a new document, and runs it unless it has an error.
-     * @param {string} text */
-    async openProgramText(text, scenario = runs.scenario()) {
+     * @param {string} text @param {string} [scenario] @param {Opened['from']} [from] */
+    async openProgramText(text, scenario = runs.scenario(), from = 'gallery') {
       const withProgram = withProgramText(scenario, text);
       const error = await errorIn(withProgram);
       runs.show(null, text);
       update({ error });
-      await runs.open(error ? scenario : withProgram, 'gallery');
+      await runs.open(error ? scenario : withProgram, from);
     },
     showEditor,
     /** Shows the program of the run in place of the draft, which stays stored. */

@@ -1,6 +1,7 @@
 // The commands of the page: asynchronous work, mostly of the worker. A command dispatches its
 // results to the store.
 
+import { createAssignments } from './assignment.js';
 import { createCheck } from './check.js';
 import { createCompare } from './compare.js';
 import { createEditDraft } from './edit-draft.js';
@@ -18,7 +19,7 @@ import { sleep } from '../../platform/browser.js';
 /** @import { Store } from '../store.js' */
 /** @import { DraftEditor } from '../../platform/documents.js' */
 
-/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers', name: string,
+/** @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'answers' | 'assignment', name: string,
  *   text: string }} OpenedFile */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 
@@ -41,6 +42,7 @@ export function createCommands(parts) {
     search.abort();
   });
   const program = createEditProgram(store, client, openRun, programDrafts);
+  const assignments = createAssignments(store, { client, pool, openRun, programDrafts, program });
   return {
     openRun,
     /** @param {OpenedFile} file */
@@ -49,6 +51,7 @@ export function createCommands(parts) {
         scenario: () => openRun(file.text, { from: 'file' }),
         python: () => program.openProgramText(file.text).then(program.showEditor),
         lesson: () => openLesson(file.text),
+        assignment: () => assignments.openAssignmentFile(file),
         answers: () => openAnswers(file),
       })[file.kind](),
     stopRun,
@@ -56,6 +59,7 @@ export function createCommands(parts) {
     ...createHistoryCommands(store, client, openRun),
     ...createQueries(store, client, sleep),
     ...program,
+    ...assignments,
     ...comparison,
     search,
     ...createCheck(store, pool, program.runProgram),

@@ -85,7 +85,7 @@ function status({ phase, isShrinking, text, report, message }, isCurrent) {
 }
 
 /** @param {CheckReport} report @param {State} state @param {Commands} commands */
-function counterexample({ story, violation }, state, { showCounterexample }) {
+export function counterexample({ story, violation }, state, { showCounterexample }) {
   if (!violation) return nothing;
   const ticks = [...story, violation].map((step) => clampTick(state, step.t));
   const { step } = state.check;

@@ -9,6 +9,7 @@ import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { assignmentCases, assignmentTask } from './assignment.js';
 import { checkSection } from './check.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
@@ -109,7 +110,7 @@ export function tools(store, commands, { editor, run, isRun }) {
   const other = afterGossip ? withParams(PROGRAM, { n, t: bad.length }) : PROGRAM_AFTER_GOSSIP;
   const { isRestored, error } = store.state().program;
   return {
-    above: html`<p class="program-tools"><button class="primary" data-action="run-program"
+    above: html`${assignmentTask(store, commands)}<p class="program-tools"><button class="primary" data-action="run-program"
       @click=${() => run()}>${t('editor-run')}</button>${library(store, commands, afterGossip)}
       ${draftsButton(store)}<span class="quiet">${t('editor-keys')}</span></p>
       ${
@@ -124,7 +125,7 @@ export function tools(store, commands, { editor, run, isRun }) {
       ${
         afterGossip
           ? html`<p class="small">${t('editor-payments')}</p>`
-          : [checkSection(store, commands, editor), ring(store.state(), shown, commands)]
+          : (assignmentCases(store, commands) ?? [checkSection(store, commands, editor), ring(store.state(), shown, commands)])
       }
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
         afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')

@@ -12,6 +12,7 @@ use bivouac_sim::network::topology::Graph;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
+use std::sync::Arc;
 
 /// The keys that set faults.
 const FAULT_KEYS: [&str; 10] =
@@ -129,7 +130,7 @@ impl Checker {
         if let Some(error) = refusal(&base, Record::Everything) {
             return Err(vec![error]);
         }
-        let mut checker = Self { base, strategies, scale: Scale::default() };
+        let mut checker = Self { base, strategies, scale: Scale::default(), steps: Arc::default() };
         let first = checker.sample(0, None);
         if checker.model().asynchronous && first.engine().announces_rounds() {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);

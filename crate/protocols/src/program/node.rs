@@ -304,13 +304,14 @@ impl Node for ProgramNode {
         outbox.input = if outbox.generals && role != super::SENDER { NO_PROPOSAL } else { input };
         outbox.progress =
             Rc::new(RefCell::new(Progress { undecided: Vec::new(), ended: 0, goes_on: true }));
+        let budget = self.shared.borrow().budget.sibling();
         Some(Self {
             machine: None,
             role,
             disk: self.disk.clone(),
             config: self.config.clone(),
             has_run: Cell::new(false),
-            shared: Shared::with(self.config.clone(), outbox.table.clone()),
+            shared: Shared::with(self.config.clone(), outbox.table.clone(), budget),
             outbox,
             ..*self
         })

@@ -1,8 +1,9 @@
 //! The parameters of an algorithm that a reader writes, and its text.
 
+use super::given::GivenProperties;
 use crate::neighbours::ROUNDS_OF_VOTES;
 use crate::protocol::{Config, Participants};
-use bivouac_interpreter::{Arguments, Data, Handler, Program};
+use bivouac_interpreter::{Arguments, Data, Handler, MILLION_STEPS, Program};
 use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Group::{Algorithm, Generals, Network};
@@ -45,6 +46,10 @@ pub struct ProgramConfig {
     pub copies: u32,
     /// What nodes have on their disks at the start, by id.
     pub(super) disks: BTreeMap<NodeId, Data>,
+    /// The properties that count in place of the program's own.
+    pub(super) properties: Option<Arc<GivenProperties>>,
+    /// The most steps of a run, in millions.
+    pub(super) steps_max: u32,
     /// Which calls of the program are recorded. This does not change the run.
     pub(super) watched: Option<super::watch::Watched>,
 }
@@ -58,7 +63,8 @@ impl PartialEq for ProgramConfig {
     fn eq(&self, other: &Self) -> bool {
         let key =
             |config: &Self| (config.f, config.rounds, config.promise, config.end, config.copies);
-        self.text == other.text && self.disks == other.disks && key(self) == key(other)
+        (&self.text, &self.disks, key(self)) == (&other.text, &other.disks, key(other))
+            && (&self.properties, self.steps_max) == (&other.properties, other.steps_max)
     }
 }
 
@@ -162,6 +168,8 @@ pub(super) fn configure(
         end,
         copies,
         disks: disks(reader, participants.n),
+        properties: GivenProperties::read(reader),
+        steps_max: reader.optional_int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
         ..basic(reader, participants, text, "f", "rounds")
     };
     if reader.states_model() {
@@ -229,6 +237,8 @@ pub(super) fn basic(
         end: End::Decided,
         copies: 1,
         disks: BTreeMap::new(),
+        properties: None,
+        steps_max: MILLION_STEPS,
     }
 }
 

@@ -3,6 +3,7 @@
 //! A run ends at its first violation. So a node counts as correct until it fails: the run so far is
 //! also the beginning of one in which it never does.
 
+use super::given::GivenMonitor;
 use super::params::KEY;
 use super::run::Shared;
 use super::{COMMIT, SENDER};
@@ -20,8 +21,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-const INVARIANT: &str = "invariant_";
-const EVENTUALLY: &str = "eventually_";
+pub(super) const INVARIANT: &str = "invariant_";
+pub(super) const EVENTUALLY: &str = "eventually_";
 /// How many rounds a run goes on after termination.
 const GRACE_ROUNDS: Round = 2;
 /// The commands of the client of a replicated log.
@@ -37,12 +38,12 @@ pub(super) fn has_own(program: &Program) -> bool {
 pub(super) struct NodeState {
     /// `me.log[:me.committed]`.
     committed: Vec<Data>,
-    /// All fields of `me`, if the program has properties of its own.
-    fields: Option<Data>,
+    /// The fields of `me`, if there are properties in Python.
+    pub(super) fields: Option<Data>,
 }
 
 impl NodeState {
-    pub(super) fn of(machine: &mut Machine, with_fields: bool) -> Self {
+    pub(super) fn of(machine: &mut Machine, fields: Option<Data>) -> Self {
         let mut committed = Vec::new();
         if let Some(Data::Int(count @ 1..)) = machine.field("committed")
             && let Some(Data::List(log) | Data::Tuple(log)) = machine.field("log")
@@ -50,7 +51,7 @@ impl NodeState {
             committed = log;
             committed.truncate(usize::try_from(count).unwrap_or(usize::MAX));
         }
-        Self { committed, fields: with_fields.then(|| machine.snapshot()) }
+        Self { committed, fields }
     }
 }
 
@@ -94,6 +95,7 @@ pub(super) struct Properties {
     /// Since when all correct nodes are done.
     pub(super) terminated: Option<Tick>,
     violation: Option<Violation>,
+    given: Option<GivenMonitor>,
 }
 
 impl Monitor for Properties {
@@ -103,17 +105,22 @@ impl Monitor for Properties {
         }
         self.sender_failed |= engine.faults().crashed(SENDER) || engine.faults().lies(SENDER);
         self.violation = self.check_safety(engine, node).err();
+        if let (None, Some(given)) = (&self.violation, &mut self.given) {
+            self.violation = given.observe(engine).err();
+        }
         if self.violation.is_some() || !engine.is_open() {
             return engine.halt();
         }
         if self.problem == ProblemKind::Log && !engine.faults().awaits_request() {
             self.request(engine);
         }
-        let is_done = self.problem != ProblemKind::Custom
+        let is_eventual = self.given.as_ref().and_then(GivenMonitor::eventually_holds);
+        let is_done = is_eventual.unwrap_or(self.problem != ProblemKind::Custom)
             && self.waiting(engine).next().is_none()
             && !engine.faults().awaits_recovery();
         self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
-        if let Some(tick) = self.terminated.filter(|_| self.functions(EVENTUALLY).is_empty()) {
+        let may_end = || is_eventual.is_none() && self.functions(EVENTUALLY).is_empty();
+        if let Some(tick) = self.terminated.filter(|_| may_end()) {
             engine.set_timeout(tick + self.model.grace());
             engine.limit_rounds(GRACE_ROUNDS);
         } else {
@@ -143,6 +150,7 @@ impl Properties {
             log: Vec::new(),
             terminated: None,
             violation: None,
+            given: GivenMonitor::new(shared),
         })
     }
 
@@ -155,6 +163,9 @@ impl Properties {
         let is_excused = self.may_stay_undecided() && self.first_decision.is_none();
         if !waiting.is_empty() && !is_excused {
             return Some(Violation::new(PropertyKind::Termination, engine.now(), waiting));
+        }
+        if let Some(given) = &self.given {
+            return given.at_deadline(engine.now());
         }
         self.check_own(engine, EVENTUALLY, PropertyKind::Termination, self.correct(engine)).err()
     }
@@ -336,7 +347,7 @@ impl Properties {
     }
 }
 
-fn of_fault(fault: RunFault) -> Violation {
+pub(super) fn of_fault(fault: RunFault) -> Violation {
     let property = match fault.error.allowed {
         Allowed::Fault { problem: Problem::Decided { .. }, .. } => PropertyKind::Integrity,
         _ => PropertyKind::Error,

@@ -49,16 +49,18 @@ pub(super) struct Shared {
 
 impl Shared {
     fn new(config: &ProgramConfig, values: ValueTable) -> Rc<RefCell<Self>> {
-        Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)))
+        let budget = Budget::new(config.steps_max);
+        Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget)
     }
 
     pub(super) fn with(
         config: Rc<ProgramConfig>,
         values: Rc<RefCell<ValueTable>>,
+        budget: Budget,
     ) -> Rc<RefCell<Self>> {
         Rc::new(RefCell::new(Self {
             output: Output::default(),
-            budget: Budget::default(),
+            budget,
             timers_set: 0,
             recorder: Recorder::new(config.watched),
             config,
@@ -73,6 +75,7 @@ impl Shared {
     pub(super) fn booted(&mut self, node: NodeId, machine: &mut Machine) {
         if self.model.is_some()
             && self.pristine.is_none()
+            && self.config.properties.is_none()
             && properties::has_own(&self.config.program)
         {
             self.pristine = Some(machine.copy(Budget::default()));
@@ -83,7 +86,11 @@ impl Shared {
     /// Copies what properties read of a node.
     pub(super) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
         if let Some(state) = self.states.get_mut(node as usize) {
-            *state = NodeState::of(machine, self.pristine.is_some());
+            let fields = match &self.config.properties {
+                Some(given) => Some(machine.snapshot(|name| given.mentions(name))),
+                None => self.pristine.as_ref().map(|_| machine.snapshot(|_| true)),
+            };
+            *state = NodeState::of(machine, fields);
         }
     }
 
@@ -197,6 +204,11 @@ impl ProtocolRun for ProgramRun {
 
     fn terminated(&self) -> Option<Tick> {
         self.engine().monitor::<Properties>()?.terminated
+    }
+
+    fn steps(&self) -> u64 {
+        let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
+        node.shared.borrow().budget.total_steps()
     }
 
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {

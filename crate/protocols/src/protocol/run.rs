@@ -213,6 +213,10 @@ pub trait ProtocolRun {
     fn terminated(&self) -> Option<Tick> {
         Some(self.engine().now())
     }
+    /// How many steps its programs have taken.
+    fn steps(&self) -> u64 {
+        0
+    }
     /// The verdicts along the run, with the same `scenario`.
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
         monitor::verdicts(scenario, self.engine().trace())

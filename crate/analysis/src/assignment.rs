@@ -1,0 +1,205 @@
+//! An assignment: a task, starting code, and cases that earn points. Each case is a check in a fault
+//! model that the program cannot change. `docs/assignments.md` describes the file.
+
+mod grader;
+mod table;
+
+pub use grader::{Grade, GradeResult, Grader};
+
+use crate::check::Checker;
+use bivouac_protocols::protocol::Scenario;
+use bivouac_scenario::model::with_first_line;
+use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source, escape};
+use serde::Serialize;
+use std::collections::BTreeMap;
+use table::{Entry, Table};
+
+macro_rules! sources {
+    ($($name:literal)+) => {
+        [$(($name, include_str!(concat!("../../../www/assignments/", $name, ".toml")))),+]
+    };
+}
+
+/// The assignments that come with Bivouac: the name and the text of each.
+pub const SHIPPED: [(&str, &str); 3] = sources!("floodset" "double-spend" "raft-election");
+
+/// The most bytes of a file.
+pub const SOURCE_MAX: usize = 65_536;
+const CASES_MAX: usize = 50;
+const RUNS: u32 = 2_000;
+/// In millions of steps.
+const BUDGET: u32 = 100;
+/// One run may take this part of the budget.
+const RUNS_IN_BUDGET: u32 = 20;
+
+const KEYS: &[&str] = &["title", "task", "start", "model", "properties", "runs", "budget", "case"];
+const CASE_KEYS: &[&str] = &["name", "points", "model", "properties", "runs", "budget"];
+/// The keys of a scenario that the error about an unknown one lists.
+const MODEL_KEYS: &[&str] =
+    &["n", "f", "t", "trusted", "faults", "timing", "channels", "signatures", "problem", "seed"];
+/// The keys of a scenario that a model cannot have.
+const RESERVED: [&str; 6] = ["v", "z", "alg", "py", "properties", "assignment"];
+
+/// An assignment that can be graded. Its texts are by language, such as `en`; a text that names no
+/// language is under `en`.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Assignment {
+    /// Its TOML.
+    pub source: String,
+    /// At most 80 characters.
+    pub title: BTreeMap<String, String>,
+    /// What students must do.
+    pub task: BTreeMap<String, String>,
+    /// The program with which they begin.
+    pub start: String,
+    /// At least one.
+    pub cases: Vec<AssignmentCase>,
+}
+
+/// A check that earns all of its points or none.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct AssignmentCase {
+    /// By language.
+    pub name: BTreeMap<String, String>,
+    /// What it earns.
+    pub points: u32,
+    /// Its settings for people, such as `n=4 f=1`.
+    pub model: String,
+    /// The functions in Python that must hold; perhaps none.
+    pub properties: String,
+    /// How many runs must pass.
+    pub runs: u32,
+    /// How many million steps they may take together.
+    pub budget: u32,
+    /// Its scenario without a program.
+    pub scenario: String,
+}
+
+/// The first mistake in a file.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct AssignmentError {
+    /// Its line, from 1.
+    pub line: usize,
+    /// What is wrong, and what is allowed.
+    pub error: InputError,
+}
+
+type Result<T> = std::result::Result<T, AssignmentError>;
+
+/// The assignments that come with Bivouac, each with its name.
+#[allow(clippy::missing_panics_doc, reason = "the tests read all of them")]
+pub fn shipped() -> Vec<(&'static str, Assignment)> {
+    SHIPPED.map(|(name, _)| (name, Assignment::read(name).expect("it is valid"))).into()
+}
+
+impl Assignment {
+    /// Reads its TOML, or finds it by its name in [`SHIPPED`].
+    ///
+    /// # Errors
+    /// The file is no TOML, has a wrong key or value, or has a case that cannot be checked.
+    pub fn read(source: &str) -> Result<Self> {
+        let source = SHIPPED.iter().find(|(name, _)| *name == source).map_or(source, |it| it.1);
+        let source = bivouac_interpreter::source_text(source);
+        if source.len() > SOURCE_MAX {
+            let error = InputError::too_long("assignment", source.len(), SOURCE_MAX);
+            return Err(AssignmentError { line: 1, error });
+        }
+        let file = Table::parse(&source, KEYS)?;
+        let title = file.get("title").translated(Entry::label)?;
+        let task = file.get("task").translated(Entry::string)?;
+        let start = file.get("start").string()?;
+        let read = Scenario::parse(&format!("alg=program&n=1&py={}", escape(&start)));
+        read.map_err(|errors| file.get("start").refuse_code(errors[0].clone(), 0))?;
+        let tables = file.get("case").tables(CASE_KEYS, CASES_MAX)?;
+        let cases = tables.iter().map(|case| AssignmentCase::read(&file, case));
+        let cases = cases.collect::<Result<_>>()?;
+        Ok(Self { source: source.clone(), title, task, start, cases })
+    }
+}
+
+impl AssignmentCase {
+    /// The settings of a case win over those of the file, and its properties come after them.
+    fn read(file: &Table, case: &Table) -> Result<Self> {
+        let both = |key| Ok([file.get(key).string_or_empty()?, case.get(key).string_or_empty()?]);
+        let number = |key, min, max, default| {
+            let given = [case.get(key), file.get(key)].into_iter().find(Entry::is_given);
+            given.map_or(Ok(default), |entry| entry.int(min, max))
+        };
+        let ([common, own], properties) = (both("model")?, both("properties")?);
+        let key = |word: &str| word.split('=').next().unwrap_or_default().to_owned();
+        let is_own = |wanted: &str| own.split_whitespace().any(|word| key(word) == wanted);
+        let inherited = common.split_whitespace().filter(|word| !is_own(&key(word)));
+        let words: Vec<&str> = own.split_whitespace().chain(inherited).collect();
+        let budget = number("budget", RUNS_IN_BUDGET, 1_000, BUDGET)?;
+        let mut read = Self {
+            name: case.get("name").translated(Entry::label)?,
+            points: case.get("points").int(0, 1_000)?,
+            model: words.join(" "),
+            properties: properties.join(if properties[0].is_empty() { "" } else { "\n" }),
+            runs: number("runs", 1, 1_000_000, RUNS)?,
+            budget,
+            scenario: String::new(),
+        };
+        let reserved = words.iter().find(|word| RESERVED.contains(&&*key(word)));
+        let scenario = match reserved {
+            Some(word) => Err(InputError::value("model", word, Allowed::Nothing)),
+            None => read.checked_scenario(),
+        };
+        read.scenario = scenario.map_err(|error| {
+            if error.key == "properties" {
+                return locate_in_properties(file, case, &properties[0], error);
+            }
+            let is_it = |word: &str| key(word) == error.key && !is_own(&error.key);
+            let table = if common.split_whitespace().any(is_it) { file } else { case };
+            table.get("model").refuse(error)
+        })?;
+        Ok(read)
+    }
+
+    /// The scenario of its model, which is tried with a program that does nothing.
+    fn checked_scenario(&self) -> std::result::Result<String, InputError> {
+        let model = with_first_line("v=1&alg=program", &format!("# bivouac: {}", self.model));
+        let limit = format!("# bivouac: steps_max={}", self.budget / RUNS_IN_BUDGET);
+        // Even without a function, this key shuts out the program's properties and its first line.
+        let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
+        let text = format!("{}&properties={}", with_first_line(&model, &limit), escape(properties));
+        let idle = format!("{text}&py=pass");
+        let reading = Scenario::read(&idle, Source::File);
+        for notice in reading.notices {
+            if let Notice::Unknown { key, nearest } = notice {
+                let allowed = Allowed::Nearest { values: MODEL_KEYS, nearest };
+                return Err(InputError::value("model", &key, allowed));
+            }
+        }
+        let Err(mut errors) = Checker::new(&idle) else { return Ok(text) };
+        let mut error = errors.swap_remove(0);
+        if error.allowed == Allowed::Model {
+            let mut params = reading.scenario.iter().flat_map(|it| it.settings.params());
+            let kind: Option<ParamType> = params.find(|it| it.key == error.key).map(|it| it.kind);
+            error.allowed = kind.map_or(Allowed::Model, Allowed::Type);
+        }
+        Err(error)
+    }
+}
+
+/// An error in the properties of the file, which come first, or in those of the case.
+fn locate_in_properties(
+    file: &Table,
+    case: &Table,
+    common: &str,
+    error: InputError,
+) -> AssignmentError {
+    let lines = if common.is_empty() { 0 } else { common.split('\n').count() };
+    let is_common = match error.allowed {
+        Allowed::Fault { line, .. } => line as usize <= lines,
+        _ => common.contains(&error.got),
+    };
+    if is_common {
+        file.get("properties").refuse_code(error, 0)
+    } else {
+        case.get("properties").refuse_code(error, lines)
+    }
+}

@@ -1,0 +1,228 @@
+//! `bivouac grade`: grades submissions by the cases of an assignment, on all cores.
+
+mod formats;
+
+use crate::check::{self, STACK_BYTES};
+use crate::output::{EXIT_VIOLATED, Output, invalid_input};
+use crate::sentences::{self, filled, visible};
+use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
+use clap::{ValueEnum, value_parser};
+use indicatif::{ProgressBar, ProgressStyle};
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::num::NonZero;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::{fs, io, panic, thread};
+
+/// The meaning of the exit codes, for the help.
+pub(crate) const EXIT_CODES: &str = "\
+Exit codes: 0 all cases have passed, 1 a case has failed, or the output could not
+be written, 2 the assignment or an option is wrong.";
+
+/// A larger file is not read.
+const FILE_MAX: u64 = 1 << 20;
+
+/// What to grade.
+#[derive(clap::Args)]
+pub(crate) struct Arguments {
+    /// A TOML file, or one of floodset, double-spend and raft-election.
+    assignment: String,
+    /// The programs in Python.
+    #[arg(required = true)]
+    submissions: Vec<PathBuf>,
+    /// Grade only the case with this number, from 1.
+    #[arg(long)]
+    case: Option<usize>,
+    /// What to print.
+    #[arg(long, value_enum, default_value_t = Format::Table)]
+    format: Format,
+    /// Write to this file.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// How many threads; by default one for each core. The grades do not depend on it.
+    #[arg(long, value_parser = value_parser!(u16).range(1..=1024))]
+    threads: Option<u16>,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Format {
+    /// The counterexamples, then a table of points.
+    Table,
+    /// One row for each submission.
+    Csv,
+    /// One line for each submission.
+    Json,
+    /// XML with one test suite for each submission.
+    Junit,
+    /// The file results.json, for one submission.
+    Gradescope,
+}
+
+/// A case with its number, from 1.
+type Case<'a> = (usize, &'a AssignmentCase);
+
+/// A submission with its results.
+struct Submission<'a> {
+    file: String,
+    cases: Vec<GradedCase<'a>>,
+}
+
+struct GradedCase<'a> {
+    number: usize,
+    case: &'a AssignmentCase,
+    grade: Grade,
+    /// The result in sentences, with the counterexample.
+    feedback: String,
+}
+
+/// Grades all submissions. Returns the exit code.
+pub(crate) fn grade(arguments: &Arguments) -> io::Result<u8> {
+    let assignment = read_assignment(&arguments.assignment)?;
+    let all = (1..).zip(&assignment.cases);
+    let cases: Vec<Case> =
+        all.filter(|(number, _)| arguments.case.is_none_or(|it| it == *number)).collect();
+    if let (Some(number), []) = (arguments.case, &cases[..]) {
+        let count = assignment.cases.len();
+        return Err(invalid_input(format!("--case {number}: the cases are 1 to {count}.")));
+    }
+    if let (Format::Gradescope, count @ 2..) = (arguments.format, arguments.submissions.len()) {
+        let error = format!("--format gradescope takes one submission, not {count}.");
+        return Err(invalid_input(error));
+    }
+    let mut out = Output::open(arguments.out.as_deref())?;
+    let submissions = grade_all(arguments, &cases);
+    let write = match arguments.format {
+        Format::Table => formats::table,
+        Format::Csv => formats::csv,
+        Format::Json => formats::json,
+        Format::Junit => formats::junit,
+        Format::Gradescope => formats::gradescope,
+    };
+    write(&submissions, &mut out)?;
+    out.finish()?;
+    Ok(if submissions.iter().any(|it| it.failed().next().is_some()) { EXIT_VIOLATED } else { 0 })
+}
+
+fn read_assignment(name: &str) -> io::Result<Assignment> {
+    let names = SHIPPED.map(|(name, _)| name);
+    let source = if names.contains(&name) { Ok(name.into()) } else { fs::read_to_string(name) };
+    let source = source.map_err(|error| {
+        invalid_input(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
+    })?;
+    Assignment::read(&source).map_err(|wrong| {
+        let sentence = visible(&sentences::error(&wrong.error));
+        invalid_input(format!("{name}:{}: {sentence}", wrong.line))
+    })
+}
+
+/// A symbolic link could name another student's program, or a device that never ends.
+fn read_submission(path: &Path) -> io::Result<String> {
+    let found = fs::symlink_metadata(path)?;
+    if !found.is_file() {
+        return Err(io::Error::other("it is a link, a folder or a device, not a regular file"));
+    }
+    if found.len() > FILE_MAX {
+        return Err(io::Error::other(format!("it has {} bytes, which is too long", found.len())));
+    }
+    fs::read_to_string(path)
+}
+
+/// Each thread takes the next pair of a submission and a case.
+fn grade_all<'a>(arguments: &Arguments, cases: &[Case<'a>]) -> Vec<Submission<'a>> {
+    let paths = &arguments.submissions;
+    let results: Vec<_> = (0..paths.len() * cases.len()).map(|_| OnceLock::new()).collect();
+    let style = ProgressStyle::with_template("{wide_bar} {pos} of {len} cases, {eta} left");
+    let bar = ProgressBar::new(results.len() as u64).with_style(style.expect("a valid template"));
+    let next = AtomicUsize::new(0);
+    let work = || {
+        let indices = std::iter::repeat_with(|| next.fetch_add(1, Relaxed));
+        for index in indices.take_while(|&index| index < results.len()) {
+            let (path, case) = (&paths[index / cases.len()], cases[index % cases.len()]);
+            results[index].get_or_init(|| grade_one(path, case));
+            bar.inc(1);
+        }
+    };
+    let cores = || thread::available_parallelism().map_or(1, NonZero::get);
+    thread::scope(|scope| {
+        for _ in 0..arguments.threads.map_or_else(cores, usize::from).min(results.len()) {
+            let builder = thread::Builder::new().stack_size(STACK_BYTES);
+            builder.spawn_scoped(scope, work).expect("a thread starts");
+        }
+    });
+    bar.finish_and_clear();
+    let mut results = results.into_iter().filter_map(OnceLock::into_inner);
+    let submission = |path: &PathBuf| Submission {
+        file: one_line(&path.to_string_lossy()),
+        cases: results.by_ref().take(cases.len()).collect(),
+    };
+    paths.iter().map(submission).collect()
+}
+
+/// Even a bug of Bivouac that a submission triggers costs only this case.
+fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
+    let graded = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
+    let graded = graded.and_then(|program| {
+        let attempt = panic::catch_unwind(|| {
+            let mut grader = Grader::new(case, &program);
+            while !grader.advance(u32::MAX) {}
+            let grade = grader.grade();
+            (feedback(case, &grade), grade)
+        });
+        attempt.map_err(|_| "Bivouac failed on this program. Please report this.".to_owned())
+    });
+    let (feedback, grade) = graded.unwrap_or_else(|reason| (reason, Grade::refused(Vec::new())));
+    GradedCase { number, case, grade, feedback }
+}
+
+fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
+    if let Some(report) = &grade.report {
+        return visible(&check::text(report));
+    }
+    let given = json!({ "runs": grade.runs, "budget": case.budget });
+    let head = filled("grade", json!(grade.result).as_str().expect("a word"), &given);
+    grade.errors.iter().fold(head, |all, error| all + " " + &one_line(&sentences::error(error)))
+}
+
+fn one_line(text: &str) -> String {
+    visible(text).replace(['\n', '\t'], " ")
+}
+
+/// The English text, or else the first one.
+fn english(texts: &BTreeMap<String, String>) -> &str {
+    texts.get("en").or(texts.values().next()).map_or("", String::as_str)
+}
+
+impl Submission<'_> {
+    fn points(&self) -> u32 {
+        self.cases.iter().map(|it| it.grade.points).sum()
+    }
+
+    fn max_points(&self) -> u32 {
+        self.cases.iter().map(|it| it.case.points).sum()
+    }
+
+    fn failed(&self) -> impl Iterator<Item = &GradedCase<'_>> {
+        self.cases.iter().filter(|it| !it.has_passed())
+    }
+}
+
+impl GradedCase<'_> {
+    fn has_passed(&self) -> bool {
+        self.grade.result == GradeResult::Passed
+    }
+
+    /// Its number and its name.
+    fn title(&self) -> String {
+        format!("{}. {}", self.number, english(&self.case.name))
+    }
+
+    /// The feedback, and the command that replays the counterexample.
+    fn with_replay(&self) -> String {
+        let scenario = self.grade.report.as_ref().and_then(|report| report.scenario.as_ref());
+        let Some(scenario) = scenario else { return self.feedback.clone() };
+        let pairs: Vec<_> = scenario.split('&').filter(|pair| !pair.starts_with("py=")).collect();
+        format!("{}\nTo replay it: bivouac run PROGRAM.py '{}'", self.feedback, pairs.join("&"))
+    }
+}

@@ -1,0 +1,121 @@
+//! Writes grades: for people, for spreadsheets, and for the systems that courses use. There is at
+//! least one submission, and all have the same cases.
+
+use super::{GradedCase, Submission, english};
+use bivouac::sweep::quoted;
+use serde_json::{Value, json};
+use std::io::{Result, Write};
+
+/// The table comes last, so that it stays in sight in a terminal.
+pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+    for submission in submissions {
+        for case in submission.failed() {
+            writeln!(out, "{}, case {}", submission.file, case.title())?;
+            // The bar keeps a submission's words from passing for ours, or for a command to a CI.
+            case.feedback.lines().try_for_each(|line| writeln!(out, "| {line}"))?;
+            writeln!(out)?;
+        }
+    }
+    let cases = &submissions[0].cases;
+    for case in cases {
+        writeln!(out, "Case {} (points: {})", case.title(), case.case.points)?;
+    }
+    let width = submissions.iter().map(|it| it.file.chars().count()).fold(4, usize::max);
+    let mut row = |file: &str, cells: Vec<String>, points: &str| {
+        write!(out, "{file:width$}")?;
+        cells.iter().try_for_each(|cell| write!(out, " {cell:>4}"))?;
+        writeln!(out, " {points:>9}")
+    };
+    row("file", cases.iter().map(|it| it.number.to_string()).collect(), "points")?;
+    for submission in submissions {
+        let cell = |it: &GradedCase| if it.has_passed() { "ok" } else { "FAIL" }.to_owned();
+        let points = format!("{}/{}", submission.points(), submission.max_points());
+        row(&submission.file, submission.cases.iter().map(cell).collect(), &points)?;
+    }
+    Ok(())
+}
+
+pub(super) fn csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+    let titles: Vec<_> = submissions[0].cases.iter().map(|it| quoted(&it.title())).collect();
+    writeln!(out, "file,points,max_points,{},feedback", titles.join(","))?;
+    for it in submissions {
+        write!(out, "{},{},{}", quoted(&it.file), it.points(), it.max_points())?;
+        it.cases.iter().try_for_each(|case| write!(out, ",{}", case.grade.points))?;
+        let failed = it.failed().map(|case| format!("Case {}\n{}", case.title(), case.feedback));
+        writeln!(out, ",{}", quoted(&failed.collect::<Vec<_>>().join("\n\n")))?;
+    }
+    Ok(())
+}
+
+pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+    let case = |it: &GradedCase| {
+        let report = it.grade.report.as_ref();
+        json!({
+            "number": it.number,
+            "name": english(&it.case.name),
+            "result": it.grade.result,
+            "points": it.grade.points,
+            "max_points": it.case.points,
+            "runs": it.grade.runs,
+            "steps": it.grade.steps,
+            "property": report.map(|report| report.property),
+            "scenario": report.map(|report| &report.scenario),
+            "text": it.feedback,
+        })
+    };
+    for it in submissions {
+        let cases: Vec<Value> = it.cases.iter().map(case).collect();
+        let (file, points, max) = (&it.file, it.points(), it.max_points());
+        let line = json!({ "file": file, "points": points, "max_points": max, "cases": cases });
+        writeln!(out, "{line}")?;
+    }
+    Ok(())
+}
+
+pub(super) fn junit(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+    writeln!(out, r#"<?xml version="1.0" encoding="UTF-8"?>"#)?;
+    writeln!(out, "<testsuites>")?;
+    for it in submissions {
+        let (file, tests, failures) = (xml(&it.file), it.cases.len(), it.failed().count());
+        writeln!(out, r#"  <testsuite name="{file}" tests="{tests}" failures="{failures}">"#)?;
+        writeln!(out, "    <properties>")?;
+        for (name, value) in [("points", it.points()), ("max_points", it.max_points())] {
+            writeln!(out, r#"      <property name="{name}" value="{value}"/>"#)?;
+        }
+        writeln!(out, "    </properties>")?;
+        for case in &it.cases {
+            write!(out, r#"    <testcase classname="{file}" name="{}">"#, xml(&case.title()))?;
+            if !case.has_passed() {
+                let message = xml(case.feedback.lines().next().unwrap_or_default());
+                let text = xml(&case.with_replay());
+                write!(out, r#"<failure message="{message}">{text}</failure>"#)?;
+            }
+            writeln!(out, "</testcase>")?;
+        }
+        writeln!(out, "  </testsuite>")?;
+    }
+    writeln!(out, "</testsuites>")
+}
+
+/// Escapes a text without control characters. XML has no way to write U+FFFE and U+FFFF.
+fn xml(text: &str) -> String {
+    let entities = [('&', "&amp;"), ('<', "&lt;"), ('>', "&gt;"), ('"', "&quot;")];
+    let text = text.replace(['\u{fffe}', '\u{ffff}'], "\u{fffd}");
+    entities.iter().fold(text, |text, (sign, entity)| text.replace(*sign, entity))
+}
+
+pub(super) fn gradescope(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+    let test = |it: &GradedCase| {
+        json!({
+            "number": it.number.to_string(),
+            "name": english(&it.case.name),
+            "score": it.grade.points,
+            "max_score": it.case.points,
+            "status": if it.has_passed() { "passed" } else { "failed" },
+            "output": it.with_replay(),
+            "output_format": "text",
+        })
+    };
+    let tests: Vec<Value> = submissions[0].cases.iter().map(test).collect();
+    writeln!(out, "{:#}", json!({ "score": submissions[0].points(), "tests": tests }))
+}

@@ -1,0 +1,2 @@
+def start(me):
+    me.decide('a')

@@ -1,0 +1,4 @@
+def start(me):
+    me.text = 'x'
+    while True:
+        me.text += me.text

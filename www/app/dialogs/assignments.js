@@ -1,0 +1,23 @@
+// The list of the assignments that come with Bivouac, below the lessons.
+
+import { html } from 'lit';
+import { t } from '../../i18n/index.js';
+import { translated } from '../../store/assignment.js';
+import { hasPart } from '../../store/state.js';
+import { scrollToPanel } from '../panel.js';
+
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Store } from '../../store/store.js' */
+
+/** @param {Store} store @param {Commands} commands */
+export async function assignmentList(store, { shippedAssignments, openAssignment }) {
+  if (!hasPart(store.state(), 'ownProgram')) return null;
+  // If the worker is broken, the lessons are listed all the same.
+  const all = await shippedAssignments().catch(() => []);
+  return html`<h3 class="gallery-heading">${t('assignment-list')}</h3>
+    <p class="dialog-intro">${t('assignment-list.intro')}</p>
+    <p class="lesson-games">${all.map(
+      ([name, { title }]) => html`<button data-assignment=${name}
+        @click=${() => openAssignment(name).then(scrollToPanel)}>${translated(title)}</button>`,
+    )}</p>`;
+}

@@ -1,0 +1,21 @@
+# Assignments, in the Code tab. The result of a case is in core.ftl.
+
+assignment-list = Aufgaben
+    .intro = Schreibe einen Algorithmus in Python und sieh, welche Testfälle er besteht.
+assignment-link = Link für Studierende kopieren
+    .copied = Der Link ist kopiert. Er öffnet die Aufgabe ohne deinen Code.
+    .refused = Kopiere diesen Link. Er öffnet die Aufgabe ohne deinen Code: { $link }
+assignment-save = Aufgabe speichern
+assignment-restart = Startcode öffnen
+assignment-cases = Testfälle
+assignment-grade = Alle Testfälle prüfen
+assignment-submission = Programm als Datei speichern
+assignment-running = Die Testfälle werden geprüft.
+assignment-stopped = Angehalten, bevor alle Testfälle geprüft waren.
+assignment-outdated = Das Programm hat sich seit diesen Ergebnissen geändert.
+assignment-points = Punkte: { $points } von { $max }.
+    .failed = Öffne einen nicht bestandenen Testfall, um sein Gegenbeispiel zu sehen.
+assignment-properties = Die Eigenschaften in Python
+assignment-wrong = Die Aufgabe hat einen Fehler in Zeile { $line }. { $error }
+assignment-damaged = Dieser Link zu einer Aufgabe ist unvollständig oder beschädigt. Bitte um einen
+    neuen. Diese Aufgaben gehören zu Bivouac: { $names }.

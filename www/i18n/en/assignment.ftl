@@ -1,0 +1,21 @@
+# Assignments, in the Code tab. The result of a case is in core.ftl.
+
+assignment-list = Assignments
+    .intro = Write an algorithm in Python, and see which cases it passes.
+assignment-link = Copy link for students
+    .copied = The link is copied. It opens the assignment without your code.
+    .refused = Copy this link. It opens the assignment without your code: { $link }
+assignment-save = Save assignment
+assignment-restart = Open starting code
+assignment-cases = Cases
+assignment-grade = Check all cases
+assignment-submission = Save program as a file
+assignment-running = Checking the cases.
+assignment-stopped = Stopped before all cases were checked.
+assignment-outdated = The program has changed since these results.
+assignment-points = Points: { $points } of { $max }.
+    .failed = Open a failed case to see its counterexample.
+assignment-properties = The properties in Python
+assignment-wrong = The assignment has a mistake in line { $line }. { $error }
+assignment-damaged = This link to an assignment is incomplete or damaged. Ask for it again. These
+    assignments come with Bivouac: { $names }.
