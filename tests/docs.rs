@@ -79,3 +79,14 @@ fn the_guide_to_the_checker_prints_its_counterexample() {
     assert_eq!(printed(&folder, commands[0].1), blocks(guide, &["text"])[0].1);
     assert!(printed(&folder, commands[1].1).contains("no proof"));
 }
+
+#[test]
+fn the_guide_to_assignments_grades_its_starting_code() {
+    let (guide, folder) = (include_str!("../docs/assignments.md"), Folder::new("assignments"));
+    let source = blocks(guide, &["toml"])[0].1;
+    let start = bivouac::assignment::Assignment::read(source).expect("a valid example").start;
+    fs::write(folder.file("minimum.toml"), source).expect("a folder");
+    fs::create_dir(folder.file("submissions")).expect("a folder");
+    fs::write(folder.file("submissions/start.py"), start).expect("a folder");
+    assert_eq!(printed(&folder, blocks(guide, &["sh"])[0].1), blocks(guide, &["text"])[0].1);
+}

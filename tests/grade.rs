@@ -145,6 +145,17 @@ fn typical_mistakes_fail_the_case_that_is_about_them() {
 }
 
 #[test]
+fn a_leader_also_crashes_when_all_nodes_are_quiet() {
+    let quiet = program("solutions/raft-election").replace(
+        "def wake(me, name):\n",
+        "def wake(me, name):\n    if me.now > 600 and me.leader is not None:\n        return\n",
+    );
+    let folder = Folder::new("quiet");
+    let answer = grade("raft-election", &write(&folder, &[quiet]), &["--case=2"]);
+    assert!(answer.out.contains("Violated: all_follow_a_live_leader"), "{}", answer.out);
+}
+
+#[test]
 fn the_first_line_and_the_properties_of_a_submission_change_nothing() {
     let solution = program("solutions/floodset");
     let programs = [
@@ -283,4 +294,22 @@ fn a_mistake_in_an_assignment_is_named_with_its_line() {
         assert!(answer.err.contains(&format!("a.toml:{expected}")), "{wrong}: {}", answer.err);
         assert_eq!((answer.code, &*answer.out), (2, ""));
     }
+}
+
+/// tests/web/assignment.test.js compares the page with the same file. `BLESS=1` writes it.
+#[test]
+fn the_starting_code_gets_the_stored_grades() {
+    let (folder, mut grades) = (Folder::new("start"), String::new());
+    for (name, assignment) in bivouac::assignment::shipped() {
+        let files = write(&folder, &[assignment.start]);
+        for case in cases(&lines(&grade(name, &files, &["--format=json"]))[0]) {
+            let fields = ["number", "result", "runs", "steps"].map(|key| case[key].to_string());
+            grades += &format!("{name} {}\n", fields.join(" ").replace('"', ""));
+        }
+    }
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/assignments/grades.txt");
+    if std::env::var_os("BLESS").is_some() {
+        fs::write(path, &grades).expect("a writable file");
+    }
+    assert_eq!(grades, fs::read_to_string(path).expect("stored grades"));
 }

@@ -17,9 +17,14 @@ const {
   await runnerImport('@actions/workflow-parser', bundled)
 );
 
-for (const name of readdirSync(FOLDER)) {
+const read = (/** @type {string} */ path) => readFileSync(new URL(path, FOLDER), 'utf8');
+const WORKFLOWS = [
+  ...readdirSync(FOLDER).map((name) => [name, read(name)]),
+  ['classroom.yml', read('../../docs/assignments.md').split(/```(?:yaml)?\n/).find((block) => block.startsWith('name:')) ?? ''],
+];
+
+for (const [name, content] of WORKFLOWS) {
   test(`${name} is a workflow without mistakes`, async () => {
-    const content = readFileSync(new URL(name, FOLDER), 'utf8');
     const { context, value } = parseWorkflow({ name, content }, new NoOperationTraceWriter());
     assert.ok(value);
     const { jobs } = await convertWorkflowTemplate(context, value);

@@ -119,6 +119,12 @@ pub(super) fn draw(checker: &Checker, run: u32) -> (Case, SourceFactory) {
             swarm.up_from.remove(&node);
             case.schedule.push(ScheduleEntry::At(0, Action::Crash(node)));
         }
+    } else if model.problem == Some(ProblemKind::Custom) && random.chance(30) {
+        // A property such as "there is a leader" must also survive a crash when all is quiet.
+        swarm.up_from.clear();
+        let crash = |node| ScheduleEntry::At(random.below(swarm.stable), Action::Crash(node));
+        case.schedule.extend(faulty.into_iter().map(crash));
+        case.schedule.sort_by_key(ScheduleEntry::order);
     }
     (case, SourceFactory(Arc::new(move || Box::new(swarm.clone()))))
 }

@@ -1,0 +1,87 @@
+// A student opens an assignment, sees a case fail, repairs the program and gets all points. A
+// lecturer turns a file into a link.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from './test.js';
+
+/** @param {string} path from the top of the repository */
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+/** @param {import('@playwright/test').Page} page */
+const partsOf = (page) => ({
+  task: page.locator('.assignment-task'),
+  editor: page.getByRole('textbox', { name: 'Program in Python' }),
+  button: page.locator('[data-action=grade]'),
+  status: page.locator('.assignment [role=status]'),
+  cases: page.locator('.assignment-cases > li'),
+});
+
+test('a student goes from the starting code to all points', async ({ page }) => {
+  const { task, editor, button, status, cases } = partsOf(page);
+  await page.goto('./#assignment=floodset');
+  await expect(task).toContainText('Write FloodSet');
+  await button.click();
+  await expect(status).toContainText('Points: 1 of 10.');
+  await expect(cases.first()).toHaveAttribute('data-result', 'passed');
+
+  const failed = cases.nth(1);
+  await failed.getByText('Violated: agreement.').click();
+  const step = failed.getByRole('button', { name: /crashes/ });
+  await step.click();
+  await expect(step).toHaveAttribute('aria-current', 'step');
+  await expect(page).toHaveURL(/do=crash/);
+
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText(read('tests/assignments/solutions/floodset.py'));
+  await expect(status).toContainText('has changed since these results');
+  await page.reload();
+  await expect(editor).toContainText('passes on each value once');
+  await expect(task).toContainText('Write FloodSet');
+  // The link opens the draft, too.
+  await page.goto('about:blank');
+  await page.goto('./#assignment=floodset');
+  await expect(editor).toContainText('passes on each value once');
+  await button.click();
+  await expect(status).toContainText('Points: 10 of 10.', { timeout: 120_000 });
+});
+
+test('each assignment of the page opens from Learn', async ({ page }) => {
+  await page.goto('./#v=1&alg=om&n=4');
+  const titles = { floodset: 'FloodSet', 'double-spend': 'payment', 'raft-election': 'Raft' };
+  for (const [name, title] of Object.entries(titles)) {
+    await page.locator('[data-action=lessons]').click();
+    await page.locator(`[data-assignment=${name}]`).click();
+    await expect(partsOf(page).task.locator('summary')).toContainText(title);
+  }
+});
+
+test('a file becomes a link, and its long case can be stopped', async ({ page }) => {
+  const { task, button, status, cases } = partsOf(page);
+  const source = `title = 'Long'\ntask = 'Wait.'\nstart = 'pass'\n[[case]]\nname = 'Long'
+points = 1\nruns = 1000000\nmodel = 'n=60 faults=crash timing=sync problem=custom'`;
+  await page.addInitScript(() => {
+    navigator.clipboard.writeText = async (copied) => void Object.assign(window, { copied });
+  });
+  /** @param {string} text */
+  const open = (text) =>
+    page
+      .locator('#more input[type=file]')
+      .setInputFiles({ name: 'a.toml', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  await page.goto('./#v=1&alg=om&n=4');
+  await open(source.replace('points', 'pionts'));
+  await expect(page.locator('.notice')).toContainText('mistake in line 6');
+  await open(source);
+  await page.locator('[data-action=assignment-link]').click();
+  const link = await page.evaluate(() => Reflect.get(window, 'copied'));
+
+  await page.goto('about:blank');
+  await page.goto(link.slice(0, -30));
+  await expect(page.locator('.notice')).toContainText('incomplete or damaged');
+  await page.goto(link);
+  await expect(task).toContainText('Wait.');
+  await button.click();
+  await expect(cases.locator('progress')).toHaveAttribute('value', /^[1-9]/);
+  await button.click();
+  await expect(status).toContainText('Stopped');
+  await expect(cases).toHaveAttribute('data-result', 'unknown');
+});
