@@ -20,7 +20,12 @@ const {
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, FOLDER), 'utf8');
 const WORKFLOWS = [
   ...readdirSync(FOLDER).map((name) => [name, read(name)]),
-  ['classroom.yml', read('../../docs/assignments.md').split(/```(?:yaml)?\n/).find((block) => block.startsWith('name:')) ?? ''],
+  [
+    'classroom.yml',
+    read('../../docs/assignments.md')
+      .split(/```(?:yaml)?\n/)
+      .find((block) => block.startsWith('name:')) ?? '',
+  ],
 ];
 
 for (const [name, content] of WORKFLOWS) {

@@ -58,7 +58,11 @@ export function mount(el, store, services) {
     embed: { title: t('embed-title'), ...embedDialog(store, services, draw) },
     drafts: { title: t('drafts-title'), body: draftsDialog(store, services, draw) },
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
-    lessons: { title: t('lesson-title'), body: () => until(Promise.all([services.lessonList(), assignmentList(store, commands)]), nothing) },
+    lessons: {
+      title: t('lesson-title'),
+      body: () =>
+        until(Promise.all([services.lessonList(), assignmentList(store, commands)]), nothing),
+    },
   };
   let shown = false;
 

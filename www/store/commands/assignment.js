@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { PROGRAM } from '../../scenarios/built-in.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
 import { addressInRun, addressOfSource, sourceAt, translated } from '../assignment.js';
-import { NO_ASSIGNMENT, showNotice } from '../state.js';
+import { INITIAL_STATE, NO_ASSIGNMENT, showNotice } from '../state.js';
 import { createTask } from './task.js';
 
 /** @import { Assignment, Grade } from '../../pkg/types.js' */
@@ -92,13 +92,16 @@ export function createAssignments(store, { client, pool, openRun, programDrafts,
   /** @param {Error} error */
   const report = ({ message }) => store.dispatch(showNotice('E_ASSIGNMENT', message));
 
+  // A reload, a draft or a shared run brings its assignment with it.
   store.subscribe((state, before) => {
     if (state.preview === before.preview) return;
     const address = addressInRun(state);
     if (!address) grade.abort();
     if (!address || address === state.assignment.address) return;
     read(address).then((content) => {
-      if (address === addressInRun(store.state())) select(address, content);
+      if (address !== addressInRun(store.state())) return;
+      select(address, content);
+      if (store.state().view === INITIAL_STATE.view) program.showEditor();
     }, report);
   });
 
@@ -116,7 +119,7 @@ export function createAssignments(store, { client, pool, openRun, programDrafts,
     try {
       select(address, await read(address));
     } catch (error) {
-      if (!store.state().scenario) await openRun(PROGRAM, { from });
+      if (!store.state().scenario) await openRun(withParams(PROGRAM, { n: 4 }), { from });
       return report(/** @type {Error} */ (error));
     }
     const draft = programDrafts.find(({ base }) => paramsOf(base).assignment === address);

@@ -22,7 +22,9 @@ const withCode = (text) =>
 function paragraph(text) {
   const [before, ...items] = text.split(/^[*-] /m);
   return html`${before.trim() ? html`<p>${withCode(before)}</p>` : nothing}${
-    items.length > 0 ? html`<ul>${items.map((item) => html`<li>${withCode(item)}</li>`)}</ul>` : nothing
+    items.length > 0
+      ? html`<ul>${items.map((item) => html`<li>${withCode(item)}</li>`)}</ul>`
+      : nothing
   }`;
 }
 
@@ -40,7 +42,9 @@ export function assignmentTask(store, { restartAssignment }) {
   const title = translated(content.title);
   const save = () => download(`${fileName(title)}.toml`, new Blob([content.source]));
   return html`<details class="assignment-task" open><summary><b><bdi>${title}</bdi></b></summary>
-    ${translated(content.task).split(/\n[ \t]*\n/).map(paragraph)}
+    ${translated(content.task)
+      .split(/\n[ \t]*\n/)
+      .map(paragraph)}
     <p class="assignment-tools">
       <button class="ghost" data-action="assignment-link"
         @click=${() => copyLink(store)}>${t('assignment-link')}</button>

@@ -125,7 +125,10 @@ export function tools(store, commands, { editor, run, isRun }) {
       ${
         afterGossip
           ? html`<p class="small">${t('editor-payments')}</p>`
-          : (assignmentCases(store, commands) ?? [checkSection(store, commands, editor), ring(store.state(), shown, commands)])
+          : (assignmentCases(store, commands) ?? [
+              checkSection(store, commands, editor),
+              ring(store.state(), shown, commands),
+            ])
       }
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
         afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
