@@ -13,6 +13,7 @@ import {
   readViewOptions,
 } from '../store/link.js';
 import { isSupported, createPage } from './page.js';
+import { scrollToPanel } from './panel.js';
 import { registerServiceWorker, setTimer } from '../platform/browser.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { THUMBNAILS } from '../scenarios/thumbnails.js';
@@ -30,6 +31,9 @@ const href = () => window.location.href;
 /** @param {string} text @returns {boolean} whether it is the id of a part of the page */
 const isElementId = (text) => document.getElementById(text) !== null;
 
+/** The page may not be mounted yet. */
+const showTask = () => void setTimer(scrollToPanel, 0);
+
 /** Opens the scenario or the lesson of the browser's current history entry. If it names none, the
  * visit begins with a lesson, until the reader has closed the lessons.
  * @param {Commands} commands @param {Lessons} lessons */
@@ -39,7 +43,7 @@ async function openAddress({ openRun, openAssignment }, lessons) {
   const lesson = lessonIn(named);
   if (lesson) return lessons.openAddress(lesson);
   const assignment = assignmentIn(named);
-  if (assignment) return openAssignment(assignment, 'link');
+  if (assignment) return openAssignment(assignment, 'link').then(showTask);
   const name = named || tooLong ? null : lessons.current();
   if (name) return lessons.open(name);
   const notice = tooLong

@@ -60,8 +60,8 @@ export function mount(el, store, services) {
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
-      body: () =>
-        until(Promise.all([services.lessonList(), assignmentList(store, commands)]), nothing),
+      body: () => html`${until(services.lessonList(), nothing)}
+        ${until(assignmentList(store, commands), nothing)}`,
     },
   };
   let shown = false;

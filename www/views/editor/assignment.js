@@ -1,11 +1,11 @@
 // An assignment around the editor: its task above, and its cases in place of Check.
 
 import { html, nothing } from 'lit';
-import { errorText, modelText, propertyName } from '../../i18n/core.js';
+import { errorText, modelText, propertyName, violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { copyText, download, fileName } from '../../platform/browser.js';
 import { assignmentOf, translated } from '../../store/assignment.js';
-import { showNotice } from '../../store/state.js';
+import { programOf, showNotice } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { counterexample } from './check.js';
 
@@ -46,11 +46,11 @@ export function assignmentTask(store, { restartAssignment }) {
       .split(/\n[ \t]*\n/)
       .map(paragraph)}
     <p class="assignment-tools">
-      <button class="ghost" data-action="assignment-link"
+      <button data-action="assignment-link"
         @click=${() => copyLink(store)}>${t('assignment-link')}</button>
-      <button class="ghost" data-action="assignment-save"
+      <button data-action="assignment-save"
         @click=${save}>${t('assignment-save')}</button>
-      <button class="ghost" data-action="assignment-restart"
+      <button data-action="assignment-restart"
         @click=${() => restartAssignment()}>${t('assignment-restart')}</button></p></details>`;
 }
 
@@ -110,6 +110,15 @@ function status({ assignment: { phase, grades, program, message }, program: { te
     ${hasFailed ? t('assignment-points.failed') : nothing}`;
 }
 
+/** After a repair, the run on the page shows whether its faults still do harm.
+ * @param {Store} store */
+function violationInRun({ state, run }) {
+  const violation = state().program.text === programOf(state()) && run()?.report.violation;
+  if (!violation) return nothing;
+  return html`<p class="broken">${t('check-run-violates', { property: propertyName(violation) })}
+    ${violationText(violation)}</p>`;
+}
+
 /** @param {Store} store @param {Commands} commands @returns null without an assignment */
 export function assignmentCases(store, commands) {
   const state = store.state();
@@ -126,5 +135,6 @@ export function assignmentCases(store, commands) {
       <button data-action="save-submission" @click=${save}>${t('assignment-submission')}</button></p>
     <div role="status">${status(state, content.cases)}</div>
     <ol class="assignment-cases" aria-label=${t('assignment-cases')}>
-      ${content.cases.map((one, index) => caseItem(one, index, store, commands))}</ol></section>`;
+      ${content.cases.map((one, index) => caseItem(one, index, store, commands))}</ol>
+    ${violationInRun(store)}</section>`;
 }
