@@ -162,8 +162,8 @@ fn grade_all<'a>(arguments: &Arguments, cases: &[Case<'a>]) -> Vec<Submission<'a
 
 /// Even a bug of Bivouac that a submission triggers costs only this case.
 fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
-    let graded = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
-    let graded = graded.and_then(|program| {
+    let program = read_submission(path).map_err(|error| format!("The file was not read: {error}."));
+    let outcome = program.and_then(|program| {
         let attempt = panic::catch_unwind(|| {
             let mut grader = Grader::new(case, &program);
             while !grader.advance(u32::MAX) {}
@@ -172,7 +172,7 @@ fn grade_one<'a>(path: &Path, (number, case): Case<'a>) -> GradedCase<'a> {
         });
         attempt.map_err(|_| "Bivouac failed on this program. Please report this.".to_owned())
     });
-    let (feedback, grade) = graded.unwrap_or_else(|reason| (reason, Grade::refused(Vec::new())));
+    let (feedback, grade) = outcome.unwrap_or_else(|reason| (reason, Grade::refused(Vec::new())));
     GradedCase { number, case, grade, feedback }
 }
 
