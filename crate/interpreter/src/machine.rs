@@ -357,13 +357,17 @@ impl Machine {
         Data::Record("node", names.into_iter().filter_map(field).collect())
     }
 
-    /// A field of the node.
+    /// A field of the node. The copy takes steps of the budget.
     pub fn field(&mut self, name: &str) -> Option<Data> {
         let Object::Record(_, fields) = self.heap.get(self.me) else { return None };
         let value = fields.iter().find(|(known, _)| same_name(known, name))?.1;
         let program = self.program.clone();
         let mut no_host = ();
-        self.evaluator(&program, &mut no_host).export(value).ok()
+        let mut evaluator = self.evaluator(&program, &mut no_host);
+        let (data, steps) = (evaluator.export(value).ok(), STEPS_MAX - evaluator.steps);
+        // If they are used up, the next call fails.
+        let _ = self.budget.spend(steps);
+        data
     }
 
     /// Stops the program and frees its memory. Returns the value of one field, if it has one.

@@ -120,7 +120,7 @@ export function stepCaption(state, { showCounterexample }) {
 }
 
 /** @param {CheckReport} report @param {State} state @param {Commands} commands */
-function counterexample({ story, violation }, state, { showCounterexample }) {
+export function counterexample({ story, violation }, state, { showCounterexample }) {
   if (!violation) return nothing;
   const current = currentStep(state);
   /** @param {string} sentence @param {number} index */

@@ -3,7 +3,8 @@
 //! A run ends at its first violation. So a node counts as correct until it fails: the run so far is
 //! also the beginning of one in which it never does.
 
-use super::params::{KEY, ProgramConfig};
+use super::given::GivenMonitor;
+use super::params::KEY;
 use super::run::Shared;
 use super::{COMMIT, SENDER};
 use crate::protocol::report::RunFault;
@@ -41,7 +42,6 @@ pub(super) struct NodeState {
     is_short: bool,
     /// The fields of `me` that properties in Python can read, if there are any.
     pub(super) fields: Option<Data>,
-    fields: Option<Data>,
 }
 
 impl NodeState {
@@ -117,6 +117,7 @@ pub(super) struct Properties {
     /// Since when all correct nodes are done.
     pub(super) terminated: Option<Tick>,
     violation: Option<Violation>,
+    given: Option<GivenMonitor>,
 }
 
 impl Monitor for Properties {
@@ -126,17 +127,22 @@ impl Monitor for Properties {
         }
         self.sender_failed |= engine.faults().crashed(SENDER) || engine.faults().lies(SENDER);
         self.violation = self.check_safety(engine, node).err();
+        if let (None, Some(given)) = (&self.violation, &mut self.given) {
+            self.violation = given.observe(engine).err();
+        }
         if self.violation.is_some() || !engine.is_open() {
             return engine.halt();
         }
         if self.problem == ProblemKind::Log && !engine.faults().awaits_request() {
             self.request(engine);
         }
-        let is_done = self.problem != ProblemKind::Custom
+        let is_eventual = self.given.as_ref().and_then(GivenMonitor::eventually_holds);
+        let is_done = is_eventual.unwrap_or(self.problem != ProblemKind::Custom)
             && self.waiting(engine).next().is_none()
             && !engine.faults().awaits_recovery();
         self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
-        if let Some(tick) = self.terminated.filter(|_| self.functions(EVENTUALLY).is_empty()) {
+        let may_end = || is_eventual.is_none() && self.functions(EVENTUALLY).is_empty();
+        if let Some(tick) = self.terminated.filter(|_| may_end()) {
             engine.set_timeout(tick + self.model.grace());
             engine.limit_rounds(GRACE_ROUNDS);
         } else {
@@ -166,6 +172,7 @@ impl Properties {
             lengths: vec![0; scenario.n as usize],
             terminated: None,
             violation: None,
+            given: GivenMonitor::new(shared),
         })
     }
 
@@ -178,6 +185,9 @@ impl Properties {
         let is_excused = self.may_stay_undecided() && self.first_decision.is_none();
         if !waiting.is_empty() && !is_excused {
             return Some(Violation::new(PropertyKind::Termination, engine.now(), waiting));
+        }
+        if let Some(given) = &self.given {
+            return given.at_deadline(engine.now());
         }
         self.check_own(engine, EVENTUALLY, PropertyKind::Termination, self.correct(engine)).err()
     }
@@ -371,7 +381,7 @@ impl Properties {
     }
 }
 
-fn of_fault(fault: RunFault) -> Violation {
+pub(super) fn of_fault(fault: RunFault) -> Violation {
     let property = match fault.error.allowed {
         Allowed::Fault { problem: Problem::Decided { .. }, .. } => PropertyKind::Integrity,
         _ => PropertyKind::Error,

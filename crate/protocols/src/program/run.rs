@@ -53,16 +53,18 @@ pub(super) struct Shared {
 
 impl Shared {
     fn new(config: &ProgramConfig, values: ValueTable) -> Rc<RefCell<Self>> {
-        Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)))
+        let budget = Budget::new(config.steps_max);
+        Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget)
     }
 
     pub(super) fn with(
         config: Rc<ProgramConfig>,
         values: Rc<RefCell<ValueTable>>,
+        budget: Budget,
     ) -> Rc<RefCell<Self>> {
         Rc::new(RefCell::new(Self {
             output: Output::default(),
-            budget: Budget::default(),
+            budget,
             timers_set: 0,
             uses_chance: false,
             recorder: Recorder::new(config.watched),
@@ -79,6 +81,7 @@ impl Shared {
     pub(super) fn booted(&mut self, node: NodeId, machine: &mut Machine) {
         if self.model.is_some()
             && self.pristine.is_none()
+            && self.config.properties.is_none()
             && properties::has_own(&self.config.program)
         {
             self.pristine = Some(machine.copy(Budget::default()));
@@ -89,11 +92,15 @@ impl Shared {
     /// Copies what properties read of a node.
     pub(super) fn publish(&mut self, node: NodeId, machine: &mut Machine) {
         if let Some(state) = self.states.get_mut(node as usize) {
-            let old = std::mem::replace(
-                state,
-                NodeState::of(machine, self.pristine.is_some(), &self.config),
-            );
-            self.has_changed |= old != *state;
+            let words = self.config.property_words.as_ref();
+            let is_read = |name: &str| words.is_none_or(|it| it.contains(name));
+            let fields = match &self.config.properties {
+                Some(given) => Some(machine.snapshot(|name| given.mentions(name))),
+                None => self.pristine.as_ref().map(|_| machine.snapshot(is_read)),
+            };
+            let old = std::mem::replace(state, NodeState::of(machine, fields));
+            // An assignment's properties keep a history, so they see every step.
+            self.has_changed |= old != *state || self.config.properties.is_some();
         }
     }
 
@@ -211,6 +218,11 @@ impl ProtocolRun for ProgramRun {
 
     fn uses_chance(&self) -> bool {
         self.engine().first_node::<ProgramNode>().is_some_and(|it| it.shared.borrow().uses_chance)
+    }
+
+    fn steps(&self) -> u64 {
+        let node = self.engine().first_node::<ProgramNode>().expect("a run has a node");
+        node.shared.borrow().budget.total_steps()
     }
 
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {

@@ -217,6 +217,10 @@ pub trait ProtocolRun {
     fn uses_chance(&self) -> bool {
         self.engine().trace().tally().tosses.iter().any(|&count| count > 0)
     }
+    /// How many steps its programs have taken.
+    fn steps(&self) -> u64 {
+        0
+    }
     /// The verdicts along the run, with the same `scenario`.
     fn verdicts(&self, scenario: &Scenario) -> VerdictLog {
         monitor::verdicts(scenario, self.engine().trace())
