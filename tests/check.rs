@@ -217,3 +217,34 @@ fn built_in_algorithms_count_senders_and_not_messages() {
     assert_eq!(violated("alg=benor&n=6&f=1", 300), "");
     assert_eq!(violated("alg=consistency&n=4&f=1", 1_000), "");
 }
+
+/// No honest node sends these messages, so a liar must change a field to get them.
+#[test]
+fn liars_lie_in_dataclasses_and_enums() {
+    for (message, lie) in [
+        ("vote=Vote(1, Side.LEFT)", "m.vote.term != 1"),
+        ("vote=Vote(n, Side(n)), n=n", "m.vote.term == m.n == 1 and m.vote.side is Side.RIGHT"),
+        ("side=Side(n), n=(n, 'x' * n)", "m.n == (1, 'x') and m.side is Side.RIGHT"),
+    ] {
+        let program = format!(
+            "import dataclasses, enum
+Side = enum.Enum('Side', 'LEFT RIGHT')
+@dataclasses.dataclass
+class Vote:
+    term: int
+    side: Side
+def start(me):
+    me.fooled = False
+    for n in 1, 2: me.broadcast({message})
+def receive(me, m): me.fooled |= {lie}
+def invariant_not_fooled(nodes): return not any(node.fooled for node in nodes)"
+        );
+        let model = |faults| format!("n=3 f=1 faults={faults} timing=async problem=custom");
+        assert_eq!(violated(&with_model(&model("crash"), &program), 20), "", "{message}");
+        assert_eq!(
+            violated(&with_model(&model("byzantine"), &program), 500),
+            "not_fooled",
+            "{message}"
+        );
+    }
+}

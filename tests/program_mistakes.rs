@@ -55,6 +55,13 @@ fn a_file_may_have_a_byte_order_mark_tabs_and_any_line_ends() {
 }
 
 #[test]
+fn a_program_may_have_32768_characters() {
+    let program = |length: usize| format!("#{}\n", "é".repeat(length - 2));
+    assert_eq!(printed(&scenario(&program(32_768), "n=1")), Ok(Vec::new()));
+    assert!(printed(&scenario(&program(32_769), "n=1")).is_err());
+}
+
+#[test]
 fn output_that_is_cut_off_says_so() {
     let lines = printed(&scenario("for i in range(2000): print(i)", "n=1")).expect("no error");
     assert_eq!(lines[999..], ["999", "…"]);

@@ -84,6 +84,7 @@ fn refuses(problem: &Problem) -> bool {
         problem,
         Problem::Unsupported { .. }
             | Problem::UnknownModule { .. }
+            | Problem::UnknownExport { .. }
             | Problem::Identity
             | Problem::Changed
             | Problem::NotCalled { .. }

@@ -110,7 +110,9 @@ pub(crate) fn python(bytes: &[u8]) {
 /// Runs a program whose statements are chosen by these bytes, so most of them are valid.
 pub(crate) fn statements(bytes: &[u8]) {
     let lines = written::lines(bytes, 4);
-    let functions = "def receive(me, x):\n    y, z = x.value, me.seen\n";
+    let functions = "def receive(me, x):\n    y, z = x.x, me.seen\n";
     let start = "def start(me):\n    x, y, z = 1, [2, 0, 1], {'a': 3}\n    me.seen = []\n";
-    python(format!("{start}{lines}\n    me.broadcast(me.input)\n{functions}{lines}").as_bytes());
+    python(
+        format!("{start}{lines}\n    me.broadcast(me.input, x=x)\n{functions}{lines}").as_bytes(),
+    );
 }

@@ -53,6 +53,8 @@ pub(crate) struct Parameter {
     pub(crate) name: Arc<str>,
     pub(crate) default: Option<Expression>,
     pub(crate) kind: ParameterKind,
+    /// The source of its annotation.
+    pub(crate) annotation: Option<String>,
 }
 
 /// In the order in which parameters are written.
@@ -96,6 +98,14 @@ pub(crate) struct Except {
     pub(crate) class: Option<Expression>,
     pub(crate) target: Option<Expression>,
     pub(crate) body: Block,
+}
+
+/// `target = yield value`, or `yield from value` if it delegates.
+#[derive(Clone, Debug)]
+pub(crate) struct Yield {
+    pub(crate) target: Option<Expression>,
+    pub(crate) value: Expression,
+    pub(crate) delegates: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -142,6 +152,11 @@ pub(crate) enum StatementKind {
     ClassDef(Box<ClassDef>),
     Import(Vec<Import>),
     Try(Box<Try>),
+    /// The context manager, and the target after `as`.
+    With(Expression, Option<Expression>, Block),
+    /// The only statement of a generator function: the function's number, and its real body.
+    Generator(usize, Block),
+    Yield(Box<Yield>),
     /// The exception and its cause, as far as they are given.
     Raise(Vec<Expression>),
     Match(Expression, Vec<Case>),

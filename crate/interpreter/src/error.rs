@@ -246,6 +246,15 @@ pub enum Problem {
         /// The modules that it has.
         known: String,
     },
+    /// A module of the library does not have this name.
+    UnknownExport {
+        /// The module.
+        module: &'static str,
+        /// The name.
+        name: String,
+        /// The names that it has.
+        known: String,
+    },
     /// A `case` matches everything, but is not the last one.
     IrrefutablePattern,
     /// `is` cannot compare numbers, strings or tuples.
@@ -292,6 +301,11 @@ pub enum Problem {
     },
     /// A handler has too few or too many parameters.
     HandlerParameters {
+        /// The handler with its parameters.
+        wanted: String,
+    },
+    /// A handler is a generator function, so its body would never run.
+    HandlerYields {
         /// The handler with its parameters.
         wanted: String,
     },

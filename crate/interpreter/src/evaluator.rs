@@ -11,6 +11,7 @@ mod convert;
 mod exceptions;
 mod expressions;
 mod format;
+mod generators;
 mod intrinsics;
 mod iterate;
 mod numbers;
@@ -25,7 +26,7 @@ pub(crate) use repr::{float_repr, str_repr};
 use crate::ast::{Expression, ExpressionKind, Import, Operator, Program, Statement, StatementKind};
 use crate::budget::Budget;
 use crate::error::{At, Error, Problem, Result, error};
-use crate::heap::{Handle, Heap, Object};
+use crate::heap::{Handle, Heap, Iter, Object};
 use crate::library::Module;
 use crate::machine::Host;
 use crate::value::Value;
@@ -107,13 +108,7 @@ impl<'a> Evaluator<'a> {
     /// Runs the statements of a block, whose variables are in `frame`.
     pub(crate) fn block(&mut self, block: &[Statement], frame: Handle) -> Result<Flow> {
         for statement in block {
-            self.spend(1).at(statement.location)?;
-            if let Some(lines) = &mut self.lines
-                && lines.len() < LINES_MAX
-                && self.module == Module::MAIN
-            {
-                lines.push(statement.location.line);
-            }
+            self.enter(statement)?;
             let flow = self.nested(|inner| inner.statement(&statement.kind, frame));
             match flow.at(statement.location)? {
                 Flow::Next => {}
@@ -121,6 +116,18 @@ impl<'a> Evaluator<'a> {
             }
         }
         Ok(Flow::Next)
+    }
+
+    /// Counts a statement that begins, and records its line.
+    #[inline]
+    fn enter(&mut self, statement: &Statement) -> Result<()> {
+        if let Some(lines) = &mut self.lines
+            && lines.len() < LINES_MAX
+            && self.module == Module::MAIN
+        {
+            lines.push(statement.location.line);
+        }
+        self.spend(1).at(statement.location)
     }
 
     /// Each kind has its own function, which keeps the stack frames of a deep recursion small.
@@ -177,8 +184,17 @@ impl<'a> Evaluator<'a> {
             }
             StatementKind::Try(statement) => return self.try_statement(statement, frame),
             StatementKind::Match(subject, cases) => {
-                return self.match_statement(subject, cases, frame);
+                let case = self.matching_case(subject, cases, frame)?;
+                return self.block(cases.get(case).map_or(&[], |case| &case.body), frame);
             }
+            StatementKind::With(manager, target, body) => {
+                return self.with_statement(manager, target.as_ref(), body, frame);
+            }
+            StatementKind::Generator(number, _) => {
+                let generator = Iter::Function((self.module, *number), frame, Vec::new());
+                return Ok(Flow::Return(self.add(Object::Iterator(generator))));
+            }
+            StatementKind::Yield(_) => unreachable!("only the body of a generator has it"),
             StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),
             StatementKind::Return(None) => return Ok(Flow::Return(Value::None)),
             StatementKind::Break => return Ok(Flow::Break),

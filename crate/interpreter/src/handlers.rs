@@ -56,6 +56,11 @@ impl Program {
             return Some(Problem::HandlerPlace { wanted: signature(handler) });
         };
         let function = &self.functions[number];
+        if let StatementKind::Generator(..) = function.body.first()?.kind
+            && function.decorators.is_empty()
+        {
+            return Some(Problem::HandlerYields { wanted: signature(handler) });
+        }
         let fits = accepts(function, handler) || !function.decorators.is_empty();
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
@@ -83,7 +88,9 @@ impl Program {
             return Some(Problem::SimilarHandler { name: name.to_string(), nearest });
         }
         // A function that ends with a result is a helper, because handlers have none.
-        if let StatementKind::Return(Some(_)) = function.body.last()?.kind {
+        if let StatementKind::Return(Some(_)) | StatementKind::Generator(..) =
+            function.body.last()?.kind
+        {
             return None;
         }
         let first = &*function.parameters.first()?.name;

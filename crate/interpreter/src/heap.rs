@@ -75,8 +75,9 @@ pub(crate) enum Object {
     Iterator(Iter),
     /// The variables of a call, and the frame of the function around it.
     Frame(Vec<Option<Value>>, Option<Handle>),
-    /// The number of a function, the frame in which it was defined, and its defaults.
-    Function((Module, usize), Handle, Vec<Option<Value>>),
+    /// The number of a function, the frame in which it was defined, its defaults, and the
+    /// attributes that a decorator gave it.
+    Function((Module, usize), Handle, Vec<Option<Value>>, Attributes),
     /// A receiver, and a method that is implemented in Rust.
     Method(Value, Arc<str>),
     /// A receiver, and a method that is written in Python.
@@ -122,6 +123,8 @@ pub(crate) enum Iter {
     Filter(Value, Handle),
     /// A generator expression, its variables, and the iterators of its open `for` clauses.
     Generator(Arc<Comprehension>, Handle, Vec<Handle>),
+    /// The number of a generator function, its variables, and where it has paused.
+    Function((Module, usize), Handle, Vec<Value>),
     /// It is computing its next value.
     Running,
     /// It stays at its end, even if its source grows.
@@ -261,7 +264,10 @@ fn size(object: &Object) -> usize {
             Object::List(values) => 2 * VALUE_BYTES * values.len(),
             Object::Tuple(values) => VALUE_BYTES * values.len(),
             Object::Dict(dict) | Object::Set(dict) => dict.bytes(),
-            Object::Frame(slots, _) | Object::Function(_, _, slots) => VALUE_BYTES * slots.len(),
+            Object::Frame(slots, _) => VALUE_BYTES * slots.len(),
+            Object::Function(_, _, defaults, attributes) => {
+                VALUE_BYTES * defaults.len() + size_of_attributes(attributes)
+            }
             Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. }) => {
                 size_of_attributes(attributes)
             }
@@ -271,7 +277,9 @@ fn size(object: &Object) -> usize {
                     + 4 * class.ancestors.len()
                     + size_of_attributes(&class.attributes)
             }
-            Object::Iterator(Iter::Set(_, _, left)) => VALUE_BYTES * left.len(),
+            Object::Iterator(Iter::Set(_, _, left) | Iter::Function(_, _, left)) => {
+                VALUE_BYTES * left.len()
+            }
             Object::Iterator(Iter::Zip(all)) => VALUE_BYTES * all.len(),
             Object::Iterator(Iter::Generator(code, ..)) => VALUE_BYTES * code.clauses.len(),
             _ => 0,
@@ -297,7 +305,9 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
             Iter::Running | Iter::Exhausted => {}
-            Iter::Set(of, _, left) => out.extend(left.iter().chain([&Value::Object(*of)])),
+            Iter::Set(of, _, left) | Iter::Function(_, of, left) => {
+                out.extend(left.iter().chain([&Value::Object(*of)]))
+            }
             Iter::Instance(of) => out.push(*of),
             Iter::Generator(_, frame, open) => {
                 out.extend(open.iter().chain([frame]).map(|&one| Value::Object(one)));
@@ -311,7 +321,8 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             out.extend(slots.iter().flatten());
             out.extend(parent.map(Value::Object));
         }
-        Object::Function(_, frame, defaults) => {
+        Object::Function(_, frame, defaults, attributes) => {
+            out.extend(attributes.iter().map(|(_, value)| *value));
             out.push(Value::Object(*frame));
             out.extend(defaults.iter().flatten());
         }

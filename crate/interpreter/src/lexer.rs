@@ -321,10 +321,14 @@ pub(crate) fn unescape(text: &str, location: Location) -> Result<String> {
         match ch {
             'n' => out.push('\n'),
             't' => out.push('\t'),
+            'a' => out.push('\x07'),
+            'b' => out.push('\x08'),
+            'f' => out.push('\x0c'),
+            'v' => out.push('\x0b'),
             'r' => out.push('\r'),
             '\n' => {}
             '\\' | '\'' | '"' => out.push(ch),
-            'a' | 'b' | 'f' | 'v' | 'N' | '0'..='7' => {
+            'N' | '0'..='7' => {
                 return error(location, unsupported(&format!("\\{ch}")));
             }
             // As in Python, a backslash before another letter is a backslash.

@@ -5,7 +5,7 @@
 //! module has no mutable state. Names that begin with `_` are private to the library.
 
 use crate::ast::Program;
-use crate::error::{Problem, Result, unsupported};
+use crate::error::{Problem, Result};
 use crate::heap::{Handle, Object};
 use crate::machine::Machine;
 use crate::value::Value;
@@ -16,8 +16,9 @@ macro_rules! sources {
 }
 
 const SOURCES: &[(&str, &str)] = sources! {
-    "builtins" "collections" "abc" "copy" "dataclasses" "enum" "functools" "hashlib" "itertools"
-    "math" "operator" "random" "statistics" "string" "typing"
+    "builtins" "collections" "abc" "bisect" "bivouac" "collections.abc" "contextlib" "copy" "dataclasses"
+    "enum" "functools" "hashlib" "heapq" "itertools" "json" "math" "operator" "random" "statistics"
+    "string" "types" "typing"
 };
 
 static PROGRAMS: [OnceLock<Arc<Program>>; SOURCES.len()] = [const { OnceLock::new() }; _];
@@ -75,7 +76,12 @@ impl Module {
     /// The slot of a name that the code of `importer` asks for.
     pub(crate) fn export(self, name: &str, importer: Self) -> Result<usize> {
         let slot = self.slot(name).filter(|_| importer != Self::MAIN || !is_private(name));
-        slot.ok_or_else(|| unsupported(&format!("{}.{name}", self.name())).into())
+        slot.ok_or_else(|| {
+            let mut known: Vec<&str> = self.public_names().map(|name| &**name).collect();
+            known.sort_unstable();
+            let (module, name, known) = (self.name(), name.into(), known.join(", "));
+            Problem::UnknownExport { module, name, known }.into()
+        })
     }
 
     pub(crate) fn value(self, slot: usize) -> Value {

@@ -6,11 +6,12 @@ mod strings;
 
 use crate::ast::{
     Block, ClassDef, Comparison, Constant, Except, Expression, ExpressionKind, Function, Import,
-    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try,
+    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try, Yield,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::lexer::{Token, tokens};
 use crate::library::Module;
+use crate::value::Value;
 use std::sync::Arc;
 
 #[rustfmt::skip]
@@ -21,8 +22,8 @@ const KEYWORDS: [&str; 35] = [
     "with", "yield",
 ];
 
-/// The statements of Python that this subset does not have.
-const MISSING: [&str; 4] = ["with", "yield", "async", "await"];
+/// The keywords that this subset does not have, or not within an expression.
+const MISSING: [&str; 3] = ["yield", "async", "await"];
 /// Special methods that Python would call, and this interpreter would not.
 #[rustfmt::skip]
 const MISSING_METHODS: [&str; 12] = [
@@ -40,6 +41,9 @@ const DEPTH_MAX: u32 = 40;
 struct Scope {
     is_function: bool,
     loops: u32,
+    /// How many `try` and `with` statements are open. A generator cannot pause within them.
+    guards: u32,
+    yields: bool,
     /// The innermost class around it.
     class: Option<Arc<str>>,
     variables: Vec<Arc<str>>,
@@ -188,15 +192,11 @@ impl Parser {
 
     fn statement(&mut self, out: &mut Block) -> Result<()> {
         let location = self.location();
-        match self.peek() {
-            Token::Indent => return error(location, Problem::Indentation),
-            Token::Name(word) if MISSING.contains(&&**word) => {
-                return error(location, unsupported(word));
-            }
-
-            _ => {}
+        if *self.peek() == Token::Indent {
+            return error(location, Problem::Indentation);
         }
-        let compound = ["if", "while", "for", "try"].into_iter().find(|word| self.eat(word));
+        let compound =
+            ["if", "while", "for", "with", "try"].into_iter().find(|word| self.eat(word));
         let kind = match compound {
             Some("if") => self.nested(Self::branches)?,
             Some("while") => {
@@ -211,7 +211,8 @@ impl Parser {
                 let (body, orelse) = self.loop_blocks()?;
                 StatementKind::For(target, source, body, orelse)
             }
-            Some(_) => self.nested(Self::try_statement)?,
+            Some("with") => self.guarded(Self::with_statement)?,
+            Some(_) => self.guarded(Self::try_statement)?,
             None if ["@", "def", "class"].iter().any(|word| self.check(word)) => {
                 self.nested(Self::definition)?
             }
@@ -220,6 +221,59 @@ impl Parser {
         };
         out.push(Statement { location, kind });
         Ok(())
+    }
+
+    fn guarded(&mut self, read: fn(&mut Self) -> Result<StatementKind>) -> Result<StatementKind> {
+        self.scope.guards += 1;
+        let statement = self.nested(read)?;
+        self.scope.guards -= 1;
+        Ok(statement)
+    }
+
+    /// What follows `with`. Several context managers become nested statements.
+    fn with_statement(&mut self) -> Result<StatementKind> {
+        let manager = self.expression()?;
+        let target = self.eat("as").then(|| self.operand()).transpose()?;
+        target.iter().try_for_each(assignable)?;
+        let body = if self.eat(",") {
+            vec![Statement { location: self.location(), kind: self.nested(Self::with_statement)? }]
+        } else {
+            self.block()?
+        };
+        Ok(StatementKind::With(manager, target, body))
+    }
+
+    /// Whether `yield` or `(yield` comes next.
+    fn at_yield(&self) -> bool {
+        let token = if self.check("(") { self.peek_second() } else { self.peek() };
+        matches!(token, Token::Name(word) if **word == *"yield")
+    }
+
+    fn at_statement_end(&self) -> bool {
+        matches!(self.peek(), Token::Newline | Token::Symbol(";"))
+    }
+
+    fn yield_statement(&mut self, target: Option<Expression>) -> Result<StatementKind> {
+        let (location, parenthesized) = (self.location(), self.eat("("));
+        if !self.scope.is_function {
+            return error(location, Problem::OutsideFunction { word: "yield" });
+        }
+        target.iter().try_for_each(assignable)?;
+        self.expect("yield")?;
+        let delegates = self.eat("from");
+        let value = if !delegates && (self.at_statement_end() || self.check(")")) {
+            Expression::new(location, ExpressionKind::Value(Value::None))?
+        } else {
+            self.expressions()?
+        };
+        if parenthesized {
+            self.expect(")")?;
+        }
+        if self.scope.guards > 0 || (parenthesized && !self.at_statement_end()) {
+            return error(location, unsupported("yield"));
+        }
+        self.scope.yields = true;
+        Ok(StatementKind::Yield(Box::new(Yield { target, value, delegates })))
     }
 
     /// What follows `if`.
@@ -296,13 +350,9 @@ impl Parser {
             "return" if !self.scope.is_function => {
                 return error(location, Problem::OutsideFunction { word });
             }
-            "return" if matches!(self.peek(), Token::Newline | Token::Symbol(";")) => {
-                StatementKind::Return(None)
-            }
+            "return" if self.at_statement_end() => StatementKind::Return(None),
             "return" => StatementKind::Return(Some(self.expressions()?)),
-            "raise" if matches!(self.peek(), Token::Newline | Token::Symbol(";")) => {
-                StatementKind::Raise(Vec::new())
-            }
+            "raise" if self.at_statement_end() => StatementKind::Raise(Vec::new()),
             "raise" => {
                 let mut parts = vec![self.expression()?];
                 parts.extend(self.expression_after("from")?);
@@ -342,6 +392,9 @@ impl Parser {
 
     /// An assignment, or an expression by itself.
     fn assignment(&mut self) -> Result<StatementKind> {
+        if self.at_yield() {
+            return self.yield_statement(None);
+        }
         let first = self.expressions()?;
         if let Some(operator) = self.augmented() {
             let one = matches!(
@@ -366,6 +419,9 @@ impl Parser {
         }
         let mut all = vec![first];
         while self.eat("=") {
+            if all.len() == 1 && self.at_yield() {
+                return self.yield_statement(all.pop());
+            }
             all.push(self.expressions()?);
         }
         let value = all.pop().expect("there is at least the first one");
@@ -476,10 +532,19 @@ impl Parser {
         if self.eat("->") {
             self.annotation()?;
         }
-        let (body, variables) = self.function_body(Self::block)?;
+        let (body, variables) = self.function_body(Self::def_block)?;
         let number =
             self.function(Function { name: name.clone(), parameters, body, decorators, variables });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
+    }
+
+    /// The block of the function that gets the next number.
+    fn def_block(&mut self) -> Result<Block> {
+        let (location, body) = (self.location(), self.block()?);
+        if !self.scope.yields {
+            return Ok(body);
+        }
+        Ok(vec![Statement { location, kind: StatementKind::Generator(self.functions.len(), body) }])
     }
 
     /// Reads the body of a function in a scope of its own. Returns it with the declared variables.
@@ -497,7 +562,11 @@ impl Parser {
         let name = self.name()?;
         let (bases, keywords) = if self.eat("(") { self.arguments()? } else { Default::default() };
         if let Some((keyword, _)) = keywords.first() {
-            return error(location, unsupported(&format!("class {name}({keyword}=…)")));
+            let general = format!("class {name}({keyword}=…)");
+            return error(
+                location,
+                unsupported(if **keyword == *"metaclass" { keyword } else { &general }),
+            );
         }
         let inner = Scope { class: Some(name.clone()), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
@@ -596,9 +665,8 @@ impl Parser {
                 if parameters.iter().any(|other| other.name == name) {
                     return error(location, Problem::Unexpected { found: name.to_string() });
                 }
-                if annotated && self.eat(":") {
-                    self.annotation()?;
-                }
+                let annotation =
+                    (annotated && self.eat(":")).then(|| self.annotation()).transpose()?;
                 let default = if kind == VarPositional || kind == VarKeyword {
                     None
                 } else {
@@ -610,7 +678,7 @@ impl Parser {
                 {
                     return self.expected("=");
                 }
-                parameters.push(Parameter { name, default, kind });
+                parameters.push(Parameter { name, default, kind, annotation });
             }
             if !self.check(end) {
                 self.expect(",")?;

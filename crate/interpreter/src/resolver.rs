@@ -111,6 +111,16 @@ impl Resolver {
             }
             StatementKind::Raise(parts) => self.all(parts),
             StatementKind::Try(statement) => self.try_statement(statement),
+            StatementKind::With(manager, target, body) => {
+                self.expression(manager)?;
+                target.iter_mut().try_for_each(|target| self.target(target))?;
+                self.block(body)
+            }
+            StatementKind::Generator(_, body) => self.block(body),
+            StatementKind::Yield(statement) => {
+                self.expression(&mut statement.value)?;
+                statement.target.iter_mut().try_for_each(|target| self.target(target))
+            }
             StatementKind::Match(subject, cases) => {
                 self.expression(subject)?;
                 cases.iter_mut().try_for_each(|case| self.case(case))
@@ -345,7 +355,7 @@ impl Resolver {
                 return Ok(Binding::Library(slot as u32));
             }
             if MISSING.contains(&&**name) {
-                return error(location, unsupported(&format!("{name}()")));
+                return error(location, unsupported(name));
             }
         }
         let known = self.scopes.iter().flat_map(|scope| &scope.names).map(|name| &**name);
@@ -394,6 +404,14 @@ fn declare(statement: &Statement, scope: &mut Scope) -> Result<()> {
                 .chain([&statement.orelse, &statement.finally]);
             return blocks.flatten().try_for_each(|inner| declare(inner, scope));
         }
+        StatementKind::With(_, target, body) => {
+            declare_targets(target.as_slice(), scope);
+            return body.iter().try_for_each(|inner| declare(inner, scope));
+        }
+        StatementKind::Generator(_, body) => {
+            return body.iter().try_for_each(|inner| declare(inner, scope));
+        }
+        StatementKind::Yield(statement) => declare_targets(statement.target.as_slice(), scope),
         StatementKind::Match(_, cases) => {
             return cases
                 .iter()

@@ -65,10 +65,10 @@ builtins! {
     }
     Constant { Ellipsis "Ellipsis", NotImplemented "NotImplemented", }
     Intrinsic {
-        Attributes "_attributes", Bind "_bind", Clone "_clone", Identity "_identity",
-        Libm "_libm", New "_new", Plain "_plain", Random "_random", Seed "_seed",
-        Select "_select", Sha256 "_sha256", Store "_store", Unsupported "_unsupported",
-        Utf8 "_utf8",
+        Annotated "_annotated", Attributes "_attributes", Bind "_bind", Clone "_clone",
+        Identity "_identity", Libm "_libm", New "_new", Plain "_plain", Random "_random",
+        Seed "_seed", Select "_select", Send "_send", Sha256 "_sha256", Store "_store",
+        Unsupported "_unsupported", Utf8 "_utf8",
     }
 }
 

@@ -76,7 +76,7 @@ pub enum ParamType {
     },
     /// A program.
     Program {
-        /// The most bytes.
+        /// The most characters.
         max: usize,
     },
     /// Labels for people, split by dots.
@@ -276,7 +276,7 @@ fn value(text: &str) -> Option<Value> {
 fn program(text: &str, max: usize) -> Option<ParamValue> {
     let text = bivouac_interpreter::source_text(text);
     let hidden = text.chars().any(|c| c.is_control() && !['\n', '\t'].contains(&c));
-    (text.len() <= max && !hidden).then_some(ParamValue::Text(text))
+    (text.chars().count() <= max && !hidden).then_some(ParamValue::Text(text))
 }
 
 /// Valid labels, without the empty ones at the end.

@@ -81,6 +81,11 @@ fn seeds(target: &str) -> Result<Vec<String>> {
             let between = if file == "blocks.txt" { "---\n" } else { "\n" };
             seeds.extend(snippets.split(between).map(str::to_owned));
         }
+        for section in read("tests/program/features.txt")?.split("---\n") {
+            let mut parts = section.split("\n>>> ");
+            let setup = parts.next().unwrap_or_default();
+            seeds.extend(parts.map(|line| format!("{setup}\n{line}")));
+        }
     } else if target == "statements" {
         seeds.push("any bytes will do".into());
     } else if target == "message" {

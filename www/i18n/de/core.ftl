@@ -126,7 +126,7 @@ core-allowed =
     .nothing = ein Szenario ohne diesen Schlüssel
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 für Werte mit Punkten oder n-t=9-3.4-2 für Schlüssel, die
         sich zusammen ändern
-    .program = ein Programm mit höchstens { $max } Bytes, ohne Steuerzeichen
+    .program = ein Programm mit höchstens { $max } Zeichen, ohne Steuerzeichen
     .fault = Zeile { $line }, Spalte { $column }: { $problem }
     .expected = SyntaxError: Hier muss „{ $wanted }“ stehen, nicht „{ $found }“
     .needs_name = SyntaxError: Hier muss ein Name stehen, nicht „{ $found }“
@@ -138,19 +138,41 @@ core-allowed =
         eingerückt sein
     .tab = TabError: Die Einrückung mischt Tabulatoren und Leerzeichen. Nimm nur eins von beiden
     .open_text = SyntaxError: Diesem Text fehlt das schließende Anführungszeichen
-    .unsupported = Bivouac unterstützt „{ $feature }“ nicht, anders als Python. { $feature ->
-            [yield] Gib stattdessen eine Liste oder einen Generatorausdruck zurück
-            [with] Nimm stattdessen try und finally
+    .unsupported =
+        Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->
+            [yield] Schreibe „yield x“ oder „y = yield x“ als Anweisung, außerhalb von try und with
             [async] Nimm stattdessen receive und me.wake_in
             [await] Nimm stattdessen receive und me.wake_in
+            [metaclass] Nimm __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC
+            [register] Nenne stattdessen die Klasse, wie in @handle.register(Prepare)
+            [globals] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [locals] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [eval] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [exec] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
+            [dir] Nimm stattdessen vars oder hasattr
+            [id] Nimm stattdessen „is“ oder einen Zähler. Die Nummer eines Peers ist me.id
+            [open] Nimm stattdessen me.disk
+            [input] Nimm stattdessen me.input
+            [exit] Nimm stattdessen return
+            [breakpoint] Nimm stattdessen print
+            [ascii] Nimm stattdessen repr
+            [bytearray] Nimm stattdessen bytes oder eine Liste
            *[other] Die Anleitung „Your own algorithm“ nennt, was du verwenden kannst
         }
     .unknown_module = Bivouac hat das Modul „{ $name }“ nicht. { $name ->
             [time] Nimm stattdessen me.now und me.wake_in
+            [datetime] Nimm stattdessen me.now und me.wake_in
+            [asyncio] Nimm stattdessen receive und me.wake_in
+            [threading] Nimm stattdessen receive und me.wake_in
             [logging] Nimm stattdessen print
-            [json] Sende Listen und Dictionarys, wie sie sind, oder nimm repr
+            [secrets] Nimm stattdessen random
+            [uuid] Nimm stattdessen me.id und einen Zähler
+            [hmac] Nimm stattdessen me.sign oder hashlib.sha256
+            [pickle] Sende und speichere Objekte, wie sie sind, oder nimm copy.deepcopy
            *[other] Diese kannst du importieren: { $known }
         }
+    .unknown_export = Bivouac hat „{ $module }.{ $name }“ nicht. Sein Modul { $module } hat
+        { $known }
     .exception = { $name }: { $message }
     .irrefutable_pattern = SyntaxError: Dieses Muster passt auf alles und muss deshalb das letzte
         sein. Um mit einer Konstante zu vergleichen, schreibe ihren Wert oder einen Namen mit Punkt
@@ -202,6 +224,8 @@ core-allowed =
         ohne Einrückung, mit „def { $wanted }:“
     .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
         { $wanted }:“
+    .handler_yields = „{ $wanted }“ kann nicht mit yield anhalten. Kehre zurück und mache in
+        receive weiter, oder nach me.wake_in in wake
     .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder
         entferne sie. Peers rufen nur diese auf: { $known }

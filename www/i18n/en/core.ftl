@@ -119,7 +119,7 @@ core-allowed =
     .nothing = a scenario without this key
     .axis = n=4..16, n=4.7.10, bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for keys that change
         together
-    .program = a program of at most { $max } bytes, without control characters
+    .program = a program of at most { $max } characters, without control characters
     .fault = line { $line }, column { $column }: { $problem }
     .expected = SyntaxError: “{ $wanted }” belongs here, not “{ $found }”
     .needs_name = SyntaxError: a name belongs here, not “{ $found }”
@@ -129,19 +129,40 @@ core-allowed =
     .no_block = IndentationError: after a line that ends with “:”, the next line must be indented
     .tab = TabError: the indentation mixes tabs and spaces. Use only one of them
     .open_text = SyntaxError: this text has no closing quote
-    .unsupported = Bivouac does not support “{ $feature }”, although Python does. { $feature ->
-            [yield] Return a list or a generator expression instead
-            [with] Use try and finally instead
+    .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->
+            [yield] Write “yield x” or “y = yield x” as a statement, outside try and with
             [async] Use receive and me.wake_in instead
             [await] Use receive and me.wake_in instead
+            [metaclass] Use __init_subclass__ or a decorator instead, or inherit from abc.ABC
+            [register] Name the class instead, as in @handle.register(Prepare)
+            [globals] Use a dictionary of your functions or variables instead
+            [locals] Use a dictionary of your functions or variables instead
+            [eval] Use a dictionary of your functions or variables instead
+            [exec] Use a dictionary of your functions or variables instead
+            [dir] Use vars or hasattr instead
+            [id] Use “is” or a counter instead. The number of a peer is me.id
+            [open] Use me.disk instead
+            [input] Use me.input instead
+            [exit] Use return instead
+            [breakpoint] Use print instead
+            [ascii] Use repr instead
+            [bytearray] Use bytes or a list instead
            *[other] The guide “Your own algorithm” lists what you can use
         }
     .unknown_module = Bivouac does not have the module “{ $name }”. { $name ->
             [time] Use me.now and me.wake_in instead
+            [datetime] Use me.now and me.wake_in instead
+            [asyncio] Use receive and me.wake_in instead
+            [threading] Use receive and me.wake_in instead
             [logging] Use print instead
-            [json] Send lists and dictionaries as they are, or use repr
+            [secrets] Use random instead
+            [uuid] Use me.id and a counter instead
+            [hmac] Use me.sign or hashlib.sha256 instead
+            [pickle] Send and store objects as they are, or use copy.deepcopy
            *[other] You can import { $known }
         }
+    .unknown_export = Bivouac does not have “{ $module }.{ $name }”. Its module { $module } has
+        { $known }
     .exception = { $name }: { $message }
     .irrefutable_pattern = SyntaxError: this pattern matches everything, so it must be the last. To
         compare with a constant, write its value or a dotted name such as Kind.VOTE
@@ -185,6 +206,8 @@ core-allowed =
     .handler_place = peers call the function of this name. Define it only once and without
         indentation, with “def { $wanted }:”
     .handler_parameters = this function has the wrong number of parameters. Write “def { $wanted }:”
+    .handler_yields = “{ $wanted }” cannot pause with yield. Return, and continue in receive, or
+        in wake after me.wake_in
     .similar_handler = nobody calls “{ $name }”. Perhaps you mean “{ $nearest }”
     .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Peers call only
         { $known }

@@ -263,7 +263,39 @@ impl Liars {
             }
             likely /= 2;
         }
+        self.change_members(&mut content.fields);
         content
+    }
+
+    /// Perhaps replaces members of enumerations by ones that earlier messages had under that name.
+    fn change_members(&mut self, fields: &mut [(String, Data)]) {
+        fn collect(fields: &[(String, Data)], wanted: &str, found: &mut Vec<Data>) {
+            for (name, data) in fields {
+                match data {
+                    Data::Instance(_, state) => collect(&state.named, wanted, found),
+                    Data::Name(member) if name == wanted && member.contains('.') => {
+                        found.push(data.clone());
+                    }
+                    _ => {}
+                }
+            }
+        }
+        for (name, data) in fields {
+            if let Data::Instance(_, state) = data {
+                self.change_members(&mut state.named);
+            } else if matches!(data, Data::Name(_))
+                && !["kind", "type", "tag"].iter().any(|word| name.ends_with(word))
+                && self.random.chance(self.strengths.field)
+            {
+                let mut found = Vec::new();
+                for earlier in &self.seen {
+                    collect(&earlier.fields, name, &mut found);
+                }
+                if !found.is_empty() {
+                    *data = self.random.one_of(&found);
+                }
+            }
+        }
     }
 
     /// Makes it a nearby value of the same type.

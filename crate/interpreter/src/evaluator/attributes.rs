@@ -46,6 +46,7 @@ fn methods(kind: &str) -> (&'static [&'static str], &'static [&'static str]) {
         "int" => (&[], &["as_integer_ratio", "denominator", "numerator", "imag", "real"]),
         "float" => (&[], &["as_integer_ratio", "hex", "imag", "real"]),
         "range" => (&[], &["count", "index", "start", "step", "stop"]),
+        "iterator" => (&[], &["close", "throw"]),
         _ => (&[], &[]),
     }
 }
@@ -54,7 +55,7 @@ impl Evaluator<'_> {
     /// The attributes that are stored in the value itself.
     pub(super) fn own_attributes(&self, of: Value) -> &[(Arc<str>, Value)] {
         match self.object(of) {
-            Some(Object::Record(_, attributes)) => attributes,
+            Some(Object::Record(_, attributes) | Object::Function(.., attributes)) => attributes,
             Some(Object::Instance(instance)) => &instance.attributes,
             Some(Object::Class(class)) => &class.attributes,
             _ => &[],
@@ -67,7 +68,7 @@ impl Evaluator<'_> {
 
     fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {
         match self.heap.get_mut(of) {
-            Object::Record(_, attributes) => attributes,
+            Object::Record(_, attributes) | Object::Function(.., attributes) => attributes,
             Object::Instance(instance) => &mut instance.attributes,
             Object::Class(class) => &mut class.attributes,
             _ => unreachable!("the type was checked"),
@@ -90,6 +91,7 @@ impl Evaluator<'_> {
             "dict" => "_dict",
             "float" => "_float",
             "frozenset" => "_frozenset",
+            "iterator" => "_iterator",
             "list" => "_list",
             "set" => "_set",
             "str" => "_str",
@@ -130,6 +132,11 @@ impl Evaluator<'_> {
             _ if let Some(value) = self.own_attribute(of, name) => return Ok(Some(value)),
             Some(Object::Module(module)) => {
                 return Ok(Some(module.value(module.export(name, Module::MAIN)?)));
+            }
+            Some(&Object::BoundMethod(_, function))
+                if let Some(value) = self.own_attribute(function, name) =>
+            {
+                return Ok(Some(value));
             }
             Some(&Object::Super(class, receiver)) => {
                 (receiver, self.lookup_after(class, receiver, name))
@@ -183,7 +190,9 @@ impl Evaluator<'_> {
     fn has_attributes(&self, value: Value) -> bool {
         matches!(
             self.object(value),
-            Some(Object::Record(..) | Object::Instance(_) | Object::Class(_))
+            Some(
+                Object::Record(..) | Object::Instance(_) | Object::Class(_) | Object::Function(..)
+            )
         )
     }
 

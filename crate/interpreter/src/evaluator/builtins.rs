@@ -353,8 +353,10 @@ impl Evaluator<'_> {
         let iterator = match function {
             Builtin::Next => {
                 let handle = self.as_iterator(name, first)?;
-                let next = self.next(handle)?.or(args.get(1).copied());
-                return next.map_or_else(|| raise("StopIteration", ""), Ok);
+                return match args.get(1) {
+                    Some(&default) => Ok(self.next(handle)?.unwrap_or(default)),
+                    None => self.send_or_stop(handle, Value::None),
+                };
             }
             Builtin::Iter if let Some(result) = self.call_special(first, "__iter__", &[])? => {
                 return self.as_iterator(name, result).map(|_| result);

@@ -46,7 +46,7 @@ impl Evaluator<'_> {
             (Value::Builtin(builtin), _) => {
                 return self.nested(|inner| inner.builtin(builtin, &arguments, &keywords));
             }
-            (_, Some(&Object::Function(id, frame, ref defaults))) => {
+            (_, Some(&Object::Function(id, frame, ref defaults, _))) => {
                 let code = &self.code(id.0).functions[id.1];
                 let mut slots = Vec::with_capacity(code.variables.len());
                 slots.extend(defaults);

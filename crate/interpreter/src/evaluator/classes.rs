@@ -239,7 +239,35 @@ impl Evaluator<'_> {
         self.init_subclass(class)
     }
 
-    /// Bases must have no common ancestor. Then Python's order of resolution is one after the other.
+    /// The method resolution order after a class with these bases: the C3 linearization.
+    fn linearize(&mut self, bases: &[Value]) -> Result<Vec<Handle>> {
+        if bases.len() > ANCESTORS_MAX {
+            return Err(Problem::TooDeep.into());
+        }
+        let handles = |base| self.mro(base).filter_map(Value::as_handle).collect();
+        let mut lists: Vec<Vec<Handle>> = bases.iter().copied().map(handles).collect();
+        lists.push(bases.iter().filter_map(|base| base.as_handle()).collect());
+        let mut order = Vec::new();
+        while lists.iter().any(|list| !list.is_empty()) {
+            let is_free = |head: &Handle| {
+                lists.iter().all(|list| !list.iter().skip(1).any(|one| one == head))
+            };
+            let mut heads = lists.iter().filter_map(|list| list.first().copied());
+            let Some(next) = heads.find(is_free) else {
+                return raise("TypeError", "cannot create a consistent method resolution order");
+            };
+            if order.len() == ANCESTORS_MAX {
+                return Err(Problem::TooDeep.into());
+            }
+            self.spend(lists.len() / 4)?;
+            order.push(next);
+            for list in &mut lists {
+                list.retain(|&one| one != next);
+            }
+        }
+        Ok(order)
+    }
+
     fn new_class(
         &mut self,
         name: Arc<str>,
@@ -262,16 +290,8 @@ impl Evaluator<'_> {
                 }
                 class.native = native;
             }
-            for ancestor in self.mro(base).filter_map(Value::as_handle) {
-                if class.ancestors.contains(&ancestor) {
-                    return Err(unsupported("diamond inheritance").into());
-                }
-                class.ancestors.push(ancestor);
-            }
-            if class.ancestors.len() > ANCESTORS_MAX {
-                return Err(Problem::TooDeep.into());
-            }
         }
+        class.ancestors = self.linearize(bases)?;
         Ok(self.heap.add(Object::Class(Box::new(class))))
     }
 

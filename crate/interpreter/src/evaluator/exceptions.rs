@@ -1,8 +1,8 @@
-//! `raise` and `try`. An error of the interpreter gets an exception object only when a handler looks
+//! `raise`, `try` and `with`. An error of the interpreter gets an exception object only when a handler looks
 //! at it. Limits, missing features and the host's rules pass through `except` and `finally`.
 
 use super::{Evaluator, Flow};
-use crate::ast::{Except, Expression, ExpressionKind, Try};
+use crate::ast::{Except, Expression, ExpressionKind, Statement, Try};
 use crate::error::{Error, Problem, Result, raise};
 use crate::heap::Handle;
 use crate::library;
@@ -55,6 +55,35 @@ impl Evaluator<'_> {
         match self.block(&statement.finally, frame)? {
             Flow::Next => result,
             jump => Ok(jump),
+        }
+    }
+
+    pub(super) fn with_statement(
+        &mut self,
+        manager: &Expression,
+        target: Option<&Expression>,
+        body: &[Statement],
+        frame: Handle,
+    ) -> Result<Flow> {
+        let manager = self.eval(manager, frame)?;
+        let entered = match self.special(manager, "__exit__") {
+            Some(_) => self.call_special(manager, "__enter__", &[])?,
+            None => None,
+        };
+        let Some(value) = entered else { return self.type_error("with", manager) };
+        let assigned = target.map_or(Ok(()), |target| self.assign(target, value, frame));
+        match assigned.and_then(|()| self.block(body, frame)) {
+            Ok(flow) => self.call_special(manager, "__exit__", &[Value::None; 3]).map(|_| flow),
+            Err(mut error) => {
+                let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
+                let arguments = [self.type_of(exception)?, exception, Value::None];
+                let handled = self.call_special(manager, "__exit__", &arguments)?;
+                if self.truth(handled.unwrap_or(Value::None))? {
+                    Ok(Flow::Next)
+                } else {
+                    Err(error)
+                }
+            }
         }
     }
 

@@ -274,7 +274,7 @@ impl Evaluator<'_> {
             let default = parameter.default.as_ref();
             defaults.push(default.map(|default| self.eval(default, frame)).transpose()?);
         }
-        Ok(self.add(Object::Function((self.module, number), frame, defaults)))
+        Ok(self.add(Object::Function((self.module, number), frame, defaults, Attributes::new())))
     }
 
     /// An error about an argument of a function.

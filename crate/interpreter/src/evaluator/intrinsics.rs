@@ -10,6 +10,7 @@ use sha2::{Digest, Sha256};
 impl Evaluator<'_> {
     pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         match (function, args) {
+            (Builtin::Annotated, &[function]) => self.annotated_class(function),
             (Builtin::Attributes, &[of]) => self.new_namespace(self.own_attributes(of).to_vec()),
             (Builtin::Bind, &[function, receiver]) => {
                 Ok(self.add(Object::BoundMethod(receiver, function)))
@@ -44,6 +45,9 @@ impl Evaluator<'_> {
                 }
                 Ok(self.add(Object::Tuple(values)))
             }
+            (Builtin::Send, &[generator, value]) => {
+                self.as_iterator("send", generator).and_then(|it| self.send_or_stop(it, value))
+            }
             (Builtin::Sha256, &[text]) => {
                 let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
                 self.new_str(format!("{:x}", Sha256::digest(bytes)))
@@ -58,6 +62,16 @@ impl Evaluator<'_> {
             }
             _ => self.type_error(function.name(), args.last().copied().unwrap_or(Value::None)),
         }
+    }
+
+    /// The class that the first annotation of a function names, for `singledispatch`.
+    fn annotated_class(&self, function: Value) -> Result<Value> {
+        let Some(&Object::Function((module, number), ..)) = self.object(function) else {
+            return self.type_error("register", function);
+        };
+        let parameters = &self.code(module).functions[number].parameters;
+        let name = parameters.iter().find_map(|one| one.annotation.as_deref()).unwrap_or_default();
+        self.find_class(name).map_err(|_| unsupported("register").into())
     }
 
     /// The handle of a value that can change.

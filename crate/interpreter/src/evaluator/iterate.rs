@@ -86,7 +86,10 @@ impl Evaluator<'_> {
         let mut state = std::mem::replace(state, Iter::Running);
         let found = self.nested(|inner| inner.step(&mut state));
         // An exception ends a generator, but no other iterator.
-        if matches!((&found, &state), (Ok(None), _) | (Err(_), Iter::Generator(..))) {
+        if matches!(
+            (&found, &state),
+            (Ok(None), _) | (Err(_), Iter::Generator(..) | Iter::Function(..))
+        ) {
             state = Iter::Exhausted;
         }
         *self.heap.get_mut(iterator) = Object::Iterator(state);
@@ -99,6 +102,9 @@ impl Evaluator<'_> {
             Iter::Running => Err(unsupported("g = (next(g) for …)").into()),
             Iter::Generator(code, frame, open) => {
                 self.in_module(code.module, |inner| inner.next_element(code, *frame, open))
+            }
+            Iter::Function(function, frame, path) => {
+                Ok(self.resume(*function, *frame, path, Value::None)?.continue_value())
             }
             Iter::Set(of, version, _) if self.dict(*of).version() != *version => {
                 Err(Problem::Changed.into())

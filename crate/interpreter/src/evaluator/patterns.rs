@@ -1,6 +1,6 @@
 //! Runs `match` statements (PEP 634).
 
-use super::{Evaluator, Flow};
+use super::Evaluator;
 use crate::ast::{Case, Comparison, Expression, ExpressionKind, Pattern};
 use crate::error::{At, Result, raise};
 use crate::heap::{Handle, Object};
@@ -14,25 +14,26 @@ struct Attempt<'p> {
 }
 
 impl Evaluator<'_> {
-    pub(super) fn match_statement(
+    /// The index of the first case that matches, or the number of cases.
+    pub(super) fn matching_case(
         &mut self,
         subject: &Expression,
         cases: &[Case],
         frame: Handle,
-    ) -> Result<Flow> {
+    ) -> Result<usize> {
         let subject = self.eval(subject, frame)?;
-        for Case { pattern, guard, body } in cases {
+        for (index, Case { pattern, guard, .. }) in cases.iter().enumerate() {
             let mut attempt = Attempt { frame, captures: Vec::new() };
             if self.matches(pattern, subject, &mut attempt)? {
                 for (target, value) in attempt.captures {
                     self.assign(target, value, frame)?;
                 }
                 if guard.as_ref().map_or(Ok(true), |guard| self.test(guard, frame))? {
-                    return self.block(body, frame);
+                    return Ok(index);
                 }
             }
         }
-        Ok(Flow::Next)
+        Ok(cases.len())
     }
 
     fn matches<'p>(

@@ -139,13 +139,14 @@ impl Evaluator<'_> {
         }
     }
 
-    fn find_class(&self, name: &str) -> Result<Value> {
+    pub(super) fn find_class(&self, name: &str) -> Result<Value> {
         let Object::Frame(globals, _) = self.heap.get(self.globals) else {
             unreachable!("variables are in frames")
         };
         let library = [Module::BUILTINS, Module::COLLECTIONS]
             .into_iter()
-            .filter_map(|module| Some(module.value(module.export(name, Module::MAIN).ok()?)));
+            .filter(|_| !library::is_private(name))
+            .filter_map(|module| Some(module.value(module.slot(name)?)));
         let mut candidates = globals
             .iter()
             .flatten()

@@ -102,7 +102,9 @@ class RuntimeError(Exception):
 
 
 class StopIteration(Exception):
-    pass
+    @property
+    def value(self):
+        return self.args[0] if self.args else None
 
 
 class TypeError(Exception):
@@ -281,6 +283,17 @@ class _object:
 
     def __repr__(self):
         return f"<{type(self).__name__} object>"
+
+
+class _iterator(_object):
+    def __iter__(self):
+        return self
+
+    def __next__(self):
+        return next(self)
+
+    def send(self, value):
+        return _send(self, value)
 
 
 class _value(_object):

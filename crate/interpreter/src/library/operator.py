@@ -25,6 +25,50 @@ def xor(a, b):
     return a ^ b
 
 
+def floordiv(a, b):
+    return a // b
+
+
+def truediv(a, b):
+    return a / b
+
+
+def mod(a, b):
+    return a % b
+
+
+def eq(a, b):
+    return a == b
+
+
+def ne(a, b):
+    return a != b
+
+
+def lt(a, b):
+    return a < b
+
+
+def le(a, b):
+    return a <= b
+
+
+def gt(a, b):
+    return a > b
+
+
+def ge(a, b):
+    return a >= b
+
+
+def neg(a):
+    return -a
+
+
+def not_(a):
+    return not a
+
+
 def _getter(get, keys):
     return lambda x: get(x, keys[0]) if len(keys) == 1 else tuple(get(x, key) for key in keys)
 
@@ -41,3 +85,7 @@ def itemgetter(*keys):
 
 def attrgetter(*paths):
     return _getter(_follow, paths)
+
+
+def methodcaller(name, /, *args, **keywords):
+    return lambda x: getattr(x, name)(*args, **keywords)

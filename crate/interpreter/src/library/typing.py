@@ -18,6 +18,12 @@ class _Hint:
 
 Annotated = Any = Callable = ClassVar = Collection = Final = Hashable = Iterable = _Hint()
 Iterator = Literal = Mapping = NoReturn = Optional = Self = Sequence = TypeAlias = Union = Any
+AbstractSet = Container = Generator = MutableMapping = MutableSequence = MutableSet = Any
+Never = NotRequired = Required = Sized = TypeGuard = Any
+
+
+def assert_never(value):
+    raise AssertionError(f"Expected code to be unreachable, but got: {value!r}")
 
 
 def TypeVar(name, *constraints, **options):

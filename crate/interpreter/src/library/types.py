@@ -1,0 +1,14 @@
+# A plain object with attributes.
+
+
+class SimpleNamespace:
+    def __init__(self, /, **attributes):
+        for name, value in attributes.items():
+            setattr(self, name, value)
+
+    def __eq__(self, other):
+        return isinstance(other, SimpleNamespace) and _attributes(self) == _attributes(other)
+
+    def __repr__(self):
+        items = ", ".join(f"{name}={value!r}" for name, value in _attributes(self).items())
+        return f"{'namespace' if type(self) is SimpleNamespace else type(self).__name__}({items})"
