@@ -128,6 +128,15 @@ fn the_stored_results_are_those_of_the_installed_python() {
     }
 }
 
+/// The last digit of a power of floats depends on the C library, as docs/programs.md says.
+fn twelve_decimals(text: &str) -> String {
+    let cut = |(index, part): (usize, &str)| {
+        let digits = part.bytes().take_while(|byte| index > 0 && byte.is_ascii_digit()).count();
+        [&part[..digits.min(12)], &part[digits..]].concat()
+    };
+    text.split('.').enumerate().map(cut).collect::<Vec<_>>().join(".")
+}
+
 /// A random program that runs here to its end prints the same in Python.
 #[test]
 fn random_programs_print_the_same_as_in_python() {
@@ -144,20 +153,25 @@ fn random_programs_print_the_same_as_in_python() {
         format!("x, y, z = 1, [2, 0, 1], {{'a': 3}}\n{}", written::lines(&bytes, 0))
     };
     let programs: Vec<String> = (0..count).map(|_| program()).collect();
-    let ends = |program: &String| output(program).is_ok();
-    let programs: Vec<String> = programs.into_iter().filter(ends).collect();
+    let ends = |program: String| output(&program).ok().map(|printed| (program, printed));
+    let (programs, outputs): (Vec<_>, Vec<_>) = programs.into_iter().filter_map(ends).unzip();
     assert!(programs.len() > count / 20, "{} programs end", programs.len());
     let Some(results) = of_python(&programs) else { return };
-    for (program, expected) in programs.iter().zip(results) {
+    let mut wrong = Vec::new();
+    for ((program, printed), expected) in programs.iter().zip(outputs).zip(results) {
         // Python has another order of sets, so with them only the characters must be the same.
         let may_have_sets = program.contains("set(") || program.matches('{').count() > 1;
-        let normal = |text: String| {
+        let normal = |text: &str| {
+            let text = if program.contains(" ** ") { twelve_decimals(text) } else { text.into() };
             let mut chars: Vec<char> = text.chars().collect();
             if may_have_sets {
                 chars.sort_unstable();
             }
             String::from_iter(chars)
         };
-        assert_eq!(output(program).ok().map(normal), expected.ok().map(normal), "{program}");
+        if expected.as_deref().map(normal) != Ok(normal(&printed)) {
+            wrong.push(format!("{program}{printed}Python: {expected:?}\n"));
+        }
     }
+    assert!(wrong.is_empty(), "{} differ:\n{}", wrong.len(), wrong.join("\n"));
 }

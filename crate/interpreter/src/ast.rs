@@ -71,6 +71,8 @@ pub(crate) enum ParameterKind {
 pub(crate) struct ClassDef {
     pub(crate) target: Expression,
     pub(crate) bases: Vec<Expression>,
+    /// The arguments for `__init_subclass__`.
+    pub(crate) keywords: Vec<(Arc<str>, Expression)>,
     /// The number of the function that is its body. Its first variable is `__class__`.
     pub(crate) body: usize,
     /// Names, and the source of their annotations, which are never evaluated.

@@ -561,12 +561,8 @@ impl Parser {
     fn class(&mut self, location: Location, decorators: Vec<Expression>) -> Result<StatementKind> {
         let name = self.name()?;
         let (bases, keywords) = if self.eat("(") { self.arguments()? } else { Default::default() };
-        if let Some((keyword, _)) = keywords.first() {
-            let general = format!("class {name}({keyword}=…)");
-            return error(
-                location,
-                unsupported(if **keyword == *"metaclass" { keyword } else { &general }),
-            );
+        if keywords.iter().any(|(keyword, _)| **keyword == *"metaclass") {
+            return error(location, unsupported("metaclass"));
         }
         let inner = Scope { class: Some(name.clone()), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
@@ -574,7 +570,13 @@ impl Parser {
         let annotations = std::mem::replace(&mut self.scope, outer).annotations;
         let target = self.declare(location, name.clone())?;
         let body = self.function(Function { name, body, decorators, ..Function::default() });
-        Ok(StatementKind::ClassDef(Box::new(ClassDef { target, bases, body, annotations })))
+        Ok(StatementKind::ClassDef(Box::new(ClassDef {
+            target,
+            bases,
+            keywords,
+            body,
+            annotations,
+        })))
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {

@@ -127,6 +127,7 @@ impl Resolver {
             }
             StatementKind::ClassDef(class) => {
                 self.items(&mut class.bases)?;
+                self.all(class.keywords.iter_mut().map(|(_, argument)| argument))?;
                 self.function(class.body, true)?;
                 self.define(&mut class.target, None)
             }

@@ -1,7 +1,7 @@
 //! Calls: of the program's functions, of built-in functions, and of methods.
 
 use super::{Evaluator, Flow};
-use crate::ast::{Call, ExpressionKind, Function, ParameterKind};
+use crate::ast::{Call, Expression, ExpressionKind, Function, ParameterKind};
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Handle, Object};
 use crate::library::{self, Module};
@@ -27,7 +27,7 @@ impl Evaluator<'_> {
             None => Some(self.eval(&call.function, frame)?),
         };
         let arguments = self.eval_all(&call.arguments, frame)?;
-        let keywords = self.eval_keywords(call, frame)?;
+        let keywords = self.eval_keywords(&call.named, frame)?;
         match (function, method) {
             (Some(function), _) => self.call(function, arguments, keywords),
             (None, Some((of, name))) => self.method(of, name, arguments, keywords),
@@ -73,9 +73,13 @@ impl Evaluator<'_> {
         self.call(library::builtin(name), arguments.to_vec(), Keywords::new())
     }
 
-    fn eval_keywords(&mut self, call: &Call, frame: Handle) -> Result<Keywords> {
+    pub(super) fn eval_keywords(
+        &mut self,
+        named: &[(Arc<str>, Expression)],
+        frame: Handle,
+    ) -> Result<Keywords> {
         let (mut keywords, mut unpacked) = (Keywords::new(), false);
-        for (name, argument) in &call.named {
+        for (name, argument) in named {
             let value = self.eval(argument, frame)?;
             if **name != *"**" {
                 keywords.push((name.clone(), value));

@@ -187,7 +187,7 @@ impl Evaluator<'_> {
                 || (native, base) == (Builtin::Bool, Builtin::Int)),
             _ if self.class(of).is_some() => Ok(self.mro(class).any(|ancestor| ancestor == of)),
             _ if self.type_name(self.plain(of)) == "tuple" => {
-                for one in self.items(of)? {
+                for one in self.items(self.plain(of))? {
                     if self.nested(|inner| inner.is_subclass(class, one))? {
                         return Ok(true);
                     }
@@ -204,6 +204,7 @@ impl Evaluator<'_> {
     /// Runs the body of a `class` statement, and makes the class from its variables.
     pub(super) fn class_body(&mut self, definition: &ClassDef, outer: Handle) -> Result<Value> {
         let bases = self.eval_all(&definition.bases, outer)?;
+        let keywords = self.eval_keywords(&definition.keywords, outer)?;
         let code = &self.code(self.module).functions[definition.body];
         let frame = self.heap.add(Object::Frame(vec![None; code.variables.len()], Some(outer)));
         self.block(&code.body, frame)?;
@@ -221,7 +222,7 @@ impl Evaluator<'_> {
         }
         let class = self.new_class(code.name.clone(), &bases, attributes)?;
         *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
-        self.init_subclass(class)
+        self.init_subclass(class, keywords)
     }
 
     /// `type(name, bases, namespace)`.
@@ -236,7 +237,7 @@ impl Evaluator<'_> {
         for (name, value) in self.mapping_entries(namespace)? {
             self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
         }
-        self.init_subclass(class)
+        self.init_subclass(class, Keywords::new())
     }
 
     /// The method resolution order after a class with these bases: the C3 linearization.
@@ -295,7 +296,7 @@ impl Evaluator<'_> {
         Ok(self.heap.add(Object::Class(Box::new(class))))
     }
 
-    fn init_subclass(&mut self, handle: Handle) -> Result<Value> {
+    fn init_subclass(&mut self, handle: Handle, keywords: Keywords) -> Result<Value> {
         let class = Value::Object(handle);
         if self.own_attribute(class, "__eq__").is_some()
             && self.own_attribute(class, "__hash__").is_none()
@@ -304,7 +305,9 @@ impl Evaluator<'_> {
         }
         if let Some(hook) = self.lookup_after(handle, class, "__init_subclass__") {
             let hook = self.bind(hook, class, "__init_subclass__")?;
-            self.call(hook, Vec::new(), Keywords::new())?;
+            self.call(hook, Vec::new(), keywords)?;
+        } else {
+            Self::no_keywords("__init_subclass__", &keywords)?;
         }
         Ok(class)
     }

@@ -41,7 +41,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether two values are the same object. Python does not say when equal numbers or strings are.
-    fn identical(&self, left: Value, right: Value) -> Result<bool> {
+    fn identical(&mut self, left: Value, right: Value) -> Result<bool> {
         let single = |value| matches!(value, Value::None | Value::Bool(_) | Value::Builtin(_));
         let plain = |value| match value {
             Value::Int(_) | Value::Float(_) => true,
@@ -52,6 +52,12 @@ impl Evaluator<'_> {
         };
         if single(left) || single(right) || !(plain(left) && plain(right)) {
             return Ok(left == right);
+        }
+        // A string or tuple may serve as a marker, as in `vote is ABSTAIN`.
+        if let (Value::Object(one), Value::Object(other)) = (left, right)
+            && (one == other || !self.equal(left, right)?)
+        {
+            return Ok(one == other);
         }
         Err(Problem::Identity.into())
     }

@@ -21,7 +21,8 @@ def _is_abstract(value):
 class ABC:
     __abstractmethods__ = ()
 
-    def __init_subclass__(cls):
+    def __init_subclass__(cls, **keywords):
+        super().__init_subclass__(**keywords)
         members = {}
         for base in reversed(cls.__mro__):
             members |= _attributes(base)

@@ -628,7 +628,11 @@ def _union(*types):
 
 # `int | None`, for aliases and isinstance.
 class _Union(tuple):
+    def _refuse(self, *args):
+        _unsupported("types.UnionType")
+
     __or__ = __ror__ = _union
+    __add__ = __contains__ = __getitem__ = __iter__ = __len__ = __mul__ = __repr__ = _refuse
 
 
 def _int_with_base(text, base):

@@ -48,7 +48,9 @@ def lru_cache(maxsize=128):
         @wraps(function)
         def cached(*args, **keywords):
             key = args, tuple(keywords.items())
-            results[key] = result = results.pop(key) if key in results else function(*args, **keywords)
+            results[key] = result = (
+                results.pop(key) if key in results else function(*args, **keywords)
+            )
             if maxsize is not None and len(results) > maxsize:
                 del results[next(iter(results))]
             return result

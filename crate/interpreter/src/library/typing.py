@@ -52,6 +52,9 @@ class Protocol(Generic):
 
 
 class TypedDict:
+    def __init_subclass__(cls, total=True):
+        pass
+
     def __new__(cls, /, *args, **keywords):
         return dict(*args, **keywords)
 
