@@ -157,7 +157,7 @@ fn random_programs_print_the_same_as_in_python() {
     let (programs, outputs): (Vec<_>, Vec<_>) = programs.into_iter().filter_map(ends).unzip();
     assert!(programs.len() > count / 20, "{} programs end", programs.len());
     let Some(results) = of_python(&programs) else { return };
-    let mut wrong = Vec::new();
+    let (mut wrong, mut same) = (Vec::new(), Vec::new());
     for ((program, printed), expected) in programs.iter().zip(outputs).zip(results) {
         // Python has another order of sets, so with them only the characters must be the same.
         let may_have_sets = program.contains("set(") || program.matches('{').count() > 1;
@@ -171,7 +171,14 @@ fn random_programs_print_the_same_as_in_python() {
         };
         if expected.as_deref().map(normal) != Ok(normal(&printed)) {
             wrong.push(format!("{program}{printed}Python: {expected:?}\n"));
+        } else if expected.as_ref() == Ok(&printed) && same.len() < 200 {
+            same.push(serde_json::json!([program, printed]).to_string());
         }
     }
     assert!(wrong.is_empty(), "{} differ:\n{}", wrong.len(), wrong.join("\n"));
+    // tests/web/program-mistakes.test.js runs these in WebAssembly.
+    if std::env::var_os("BLESS").is_some() {
+        let text = format!("[\n{}\n]\n", same.join(",\n"));
+        fs::write(path("generated.json"), text).expect("a writable file");
+    }
 }

@@ -34,22 +34,34 @@ test('an exception in the library has the traceback of the program', () => {
   );
 });
 
+const read = (/** @type {string} */ name) =>
+  readFileSync(new URL(`../program/${name}`, import.meta.url), 'utf8');
+
+/** What a program prints, or the name of its exception, as in results.json.
+ * @param {string} program */
+function resultOf(program) {
+  const text = scenarioOf(program);
+  const [refusal] = parse(text).errors;
+  const output = refusal ? null : run(text).report.output;
+  const allowed = (refusal ?? output?.fault?.error)?.allowed;
+  return allowed?.type === 'fault'
+    ? { Err: allowed.exception }
+    : { Ok: output?.printed.map((one) => `${one.text}\n`).join('') };
+}
+
 test('the features of Python give the results of CPython in WebAssembly', () => {
-  const read = (/** @type {string} */ name) =>
-    readFileSync(new URL(`../program/${name}`, import.meta.url), 'utf8');
   const results = JSON.parse(read('results.json'));
   for (const section of read('features.txt').split('---\n')) {
     const [setup, ...lines] = section.split('\n>>> ');
     for (const line of lines) {
-      const text = scenarioOf(`${setup}\n${line.trim().replace(/^(.*; )?(.*)/, '$1print($2)')}`);
-      const [refusal] = parse(text).errors;
-      const output = refusal ? null : run(text).report.output;
-      const allowed = (refusal ?? output?.fault?.error)?.allowed;
-      const result =
-        allowed?.type === 'fault'
-          ? { Err: allowed.exception }
-          : { Ok: output?.printed.map((one) => `${one.text}\n`).join('') };
-      assert.deepEqual(result, results.shift(), line);
+      const program = `${setup}\n${line.trim().replace(/^(.*; )?(.*)/, '$1print($2)')}`;
+      assert.deepEqual(resultOf(program), results.shift(), line);
     }
   }
+});
+
+test('generated programs give the results of CPython in WebAssembly', () => {
+  const programs = JSON.parse(read('generated.json'));
+  assert.ok(programs.length >= 100);
+  for (const [program, Ok] of programs) assert.deepEqual(resultOf(program), { Ok }, program);
 });

@@ -55,7 +55,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @typedef {object} EditedProgram
  * @property {string} text
  * @property {boolean} isRestored it comes from a draft, and the reader has not run it since
- * @property {InputError | null} error why it could not be run
+ * @property {InputError | null} error why it cannot run
  */
 
 /**

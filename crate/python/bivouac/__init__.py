@@ -5,11 +5,14 @@ same run here, on the command line and on the page.
 """
 
 from ._command import BivouacError, ProgramError, Run, check, describe, run, search, sweep
+from ._node import Message, Node
 from ._program import program
 from ._scene import Scene
 
 __all__ = [
     "BivouacError",
+    "Message",
+    "Node",
     "ProgramError",
     "Run",
     "Scene",

@@ -123,6 +123,16 @@ export function createEditProgram(store, client, openRun, drafts) {
       drafts.save(text, runs.scenario());
       update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
     },
+    /** Finds out why the text of the editor cannot run, without running it.
+     * @returns {Promise<InputError | null>} */
+    async lintProgram() {
+      const state = store.state();
+      const { text } = state.program;
+      const isKnown = text === '' || text === programOf(state);
+      const error = isKnown ? null : await errorIn(withProgramText(runs.scenario(), text));
+      if (store.state().program.text === text) update({ error });
+      return error;
+    },
     /** Runs a scenario with the text of the editor. */
     async runProgram(scenario = store.state().scenario) {
       const withProgram = withProgramText(scenario, store.state().program.text);

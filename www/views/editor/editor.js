@@ -1,23 +1,38 @@
 // The editor for programs: CodeMirror with Python. It stands in a shadow root, where its styles
 // keep to the page's policy. Loaded only when the view is opened.
 
+import { acceptCompletion, autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { python } from '@codemirror/lang-python';
-import { HighlightStyle, indentUnit, syntaxHighlighting } from '@codemirror/language';
+import {
+  HighlightStyle,
+  indentOnInput,
+  indentUnit,
+  syntaxHighlighting,
+} from '@codemirror/language';
+import { linter } from '@codemirror/lint';
+import { openSearchPanel, search, searchKeymap } from '@codemirror/search';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
 import {
   Decoration,
   EditorView,
   highlightActiveLine,
   highlightActiveLineGutter,
+  hoverTooltip,
   keymap,
   lineNumbers,
+  tooltips,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { complete, helpAt } from './completion.js';
 import { markIn, strikeChanges } from './struck-lines.js';
 
 export { tools } from './tools.js';
 
+/** @import { Diagnostic } from '@codemirror/lint' */
+/** @import { InputError } from '../../pkg/types.js' */
 /** @typedef {{ ran: number[], fault: number | null }} Marks lines, from 1 */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
@@ -30,7 +45,7 @@ const COLOURS = HighlightStyle.define([
 ]);
 
 const LOOK = EditorView.theme({
-  '&': { height: '100%', backgroundColor: 'var(--surface)', color: 'var(--ink)', fontSize: '14px' },
+  '&': { height: '100%', backgroundColor: 'var(--surface)', color: 'var(--ink)', fontSize: '13px' },
   '&.cm-focused': { outline: '2px solid var(--accent)' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
   '.cm-gutters': { backgroundColor: 'var(--sunken)', color: 'var(--ink-2)', border: 'none' },
@@ -43,7 +58,96 @@ const LOOK = EditorView.theme({
   '.line-struck, .line-struck *': { color: 'var(--ink-2)', textDecoration: 'line-through' },
   '.line-ran': { backgroundColor: 'var(--accent-soft)' },
   '.line-fault': { boxShadow: 'inset 4px 0 var(--violated)' },
+  '.cm-lintRange-error': {
+    backgroundImage: 'none',
+    textDecoration: 'underline wavy var(--violated)',
+    textDecorationSkipInk: 'none',
+  },
+  '.cm-lintPoint:after, .cm-diagnostic-error': {
+    borderBottomColor: 'var(--violated)',
+    borderLeftColor: 'var(--violated)',
+  },
+  '.cm-tooltip': {
+    border: '1px solid var(--control)',
+    borderRadius: '4px',
+    backgroundColor: 'var(--surface)',
+    fontFamily: 'var(--sans)',
+  },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--mono)' },
+  '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px' },
+  '.cm-tooltip-autocomplete ul li[aria-selected]': {
+    backgroundColor: 'var(--accent)',
+    color: 'var(--on-accent)',
+  },
+  '.cm-completionDetail': { margin: 0, fontStyle: 'normal' },
+  '.cm-tooltip.cm-completionInfo': { whiteSpace: 'normal' },
+  '.cm-tooltip-hover': { maxWidth: 'min(32em, 90%)' },
+  '.member-help': { display: 'grid', padding: '4px 8px' },
+  '.member-help code': { font: 'bold 1em var(--mono)' },
+  '.cm-panels': { backgroundColor: 'var(--sunken)', color: 'var(--ink)', zIndex: 2 },
+  '.cm-panels-top': { borderBottomColor: 'var(--line-2)' },
+  '.cm-textfield, .cm-button': {
+    minHeight: '28px',
+    boxSizing: 'border-box',
+    border: '1px solid var(--control)',
+    borderRadius: '6px',
+    color: 'inherit',
+    font: 'inherit',
+  },
+  '.cm-textfield, .cm-button, .cm-button:active': { background: 'var(--surface)' },
+  '.cm-panel.cm-search': { paddingRight: '30px' },
+  '.cm-panel.cm-search label': { display: 'inline-block', fontSize: 'inherit' },
+  '.cm-panel.cm-search [name=close]': { minWidth: '24px', color: 'inherit', fontSize: '20px' },
+  '.cm-searchMatch': { backgroundColor: 'transparent', outline: '1px solid var(--gold)' },
+  '.cm-searchMatch-selected': { backgroundColor: 'var(--line)', outlineWidth: '2px' },
 });
+
+/** The texts of CodeMirror, with the names of their sentences. */
+const PHRASES = {
+  Find: 'find',
+  Replace: 'replacement',
+  next: 'next',
+  previous: 'previous',
+  all: 'all',
+  'match case': 'case',
+  regexp: 'regexp',
+  'by word': 'word',
+  replace: 'replace',
+  'replace all': 'replace-all',
+  close: 'close',
+  'current match': 'match',
+  'on line': 'on-line',
+  'replaced $ matches': 'replaced-all',
+  'replaced match on line $': 'replaced',
+  'Go to line': 'go-to-line',
+  go: 'go',
+  Completions: 'completions',
+  'Selection deleted': 'deleted',
+};
+
+const phrases = () =>
+  Object.fromEntries(
+    Object.entries(PHRASES).map(([phrase, name]) => [phrase, t(`editor-phrase.${name}`)]),
+  );
+
+/** How long the reader must pause before the text is checked. */
+const LINT_DELAY_MS = 600;
+
+/** The position nearest to a line and a column. Both begin at 1, and a column counts characters.
+ * @param {EditorState} state @param {number} line @param {number} [column] the default is the first
+ *   one that is not indentation */
+function positionOf({ doc }, line, column) {
+  const { from, text } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  return from + (column ? [...text].slice(0, column - 1).join('').length : text.search(/\S|$/));
+}
+
+/** @param {EditorState} state @param {InputError | null} error @returns {Diagnostic[]} */
+function diagnosticsOf(state, error) {
+  if (error?.allowed.type !== 'fault') return [];
+  const from = positionOf(state, error.allowed.line, error.allowed.column);
+  const to = Math.min(Math.max(state.wordAt(from)?.to ?? 0, from + 1), state.doc.lineAt(from).to);
+  return [{ from, to, severity: 'error', message: errorText(error) }];
+}
 
 /** @type {import('@codemirror/state').StateEffectType<Marks>} */
 const mark = StateEffect.define();
@@ -106,8 +210,9 @@ const struck = StateField.define({
  * @param {() => void} options.run
  * @param {(text: string) => void} options.typed
  * @param {() => void} options.changed the text, or the line with the cursor
+ * @param {() => Promise<InputError | null>} options.lint why the text cannot run
  */
-export function createEditor(el, { label, run, typed, changed }) {
+export function createEditor(el, { label, run, typed, changed, lint }) {
   const root = el.shadowRoot ?? el.attachShadow({ mode: 'open' });
   const go = () => {
     run();
@@ -135,7 +240,15 @@ export function createEditor(el, { label, run, typed, changed }) {
     history(),
     python(),
     indentUnit.of('    '),
+    indentOnInput(),
     syntaxHighlighting(COLOURS),
+    autocompletion({ override: [complete], icons: false }),
+    hoverTooltip(helpAt, { hideOnChange: true }),
+    // The panel cuts off what is outside the editor.
+    tooltips({ position: 'absolute', tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
+    linter(async ({ state }) => diagnosticsOf(state, await lint()), { delay: LINT_DELAY_MS }),
+    search({ top: true }),
+    EditorState.phrases.of(phrases()),
     LOOK,
     marked,
     struck,
@@ -150,13 +263,26 @@ export function createEditor(el, { label, run, typed, changed }) {
     }),
     keymap.of([
       { key: 'Ctrl-Enter', mac: 'Cmd-Enter', run: go },
+      { key: 'Tab', run: acceptCompletion },
       indentWithTab,
+      ...searchKeymap,
       ...defaultKeymap,
       ...historyKeymap,
     ]),
   ];
   const view = new EditorView({ extensions, root, parent: root });
+  const scrollTo = (/** @type {number} */ position) =>
+    EditorView.scrollIntoView(position, { y: 'nearest', yMargin: 60 });
   return {
+    search: () => openSearchPanel(view),
+    /** Scrolls to a line. @param {number} line */
+    reveal: (line) => view.dispatch({ effects: scrollTo(positionOf(view.state, line)) }),
+    /** Puts the cursor there. @param {number} line @param {number} [column] */
+    goTo(line, column) {
+      const anchor = positionOf(view.state, line, column);
+      view.dispatch({ selection: { anchor }, effects: scrollTo(anchor) });
+      view.focus();
+    },
     /** The line with the cursor. @returns {Line} */
     line: () => {
       const { number, text: content } = view.state.doc.lineAt(view.state.selection.main.head);

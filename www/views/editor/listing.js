@@ -8,7 +8,7 @@ import { html, nothing, render } from 'lit';
 export const tools = () => ({ above: nothing, below: nothing });
 
 /** @type {(...options: Parameters<typeof create>) => Pick<ReturnType<typeof create>,
- *   'replace' | 'mark' | 'destroy'>} */
+ *   'replace' | 'mark' | 'reveal' | 'goTo' | 'destroy'>} */
 export function createEditor(el, { label }) {
   let text = '';
   /** @type {Marks} */
@@ -30,8 +30,12 @@ export function createEditor(el, { label }) {
       el,
     );
   }
+  const reveal = (/** @type {number} */ line) =>
+    el.querySelectorAll('li')[line - 1]?.scrollIntoView({ block: 'nearest' });
   draw();
   return {
+    reveal,
+    goTo: reveal,
     replace: (next) => {
       text = next;
       draw();

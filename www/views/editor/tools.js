@@ -9,6 +9,7 @@ import { PROGRAM, PROGRAM_AFTER_GOSSIP } from '../../scenarios/built-in.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
 import { draftsButton } from '../../ui/drafts.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { API, membersOf } from './api.js';
 import { checkSection } from './check.js';
 
 /** @import { Pair } from '../../pkg/types.js' */
@@ -16,6 +17,7 @@ import { checkSection } from './check.js';
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
+/** @import { Group } from './api.js' */
 /** @import { Editor, Line } from './editor.js' */
 
 /** Lines that do nothing in a call: comments, branches, and what stands outside functions. */
@@ -108,19 +110,19 @@ export function tools(store, commands, { editor, run, isRun }) {
   const afterGossip = capabilities?.payments ?? false;
   const other = afterGossip ? withParams(PROGRAM, { n, t: bad.length }) : PROGRAM_AFTER_GOSSIP;
   const { isRestored, error } = store.state().program;
+  const draft = html`<p>${t('drafts-restored')}
+    <button class="plain link" data-action="close-draft"
+      @click=${commands.closeProgramDraft}>${t('drafts-restored.original')}</button></p>`;
   return {
     above: html`<p class="program-tools"><button class="primary" data-action="run-program"
       @click=${() => run()}>${t('editor-run')}</button>${library(store, commands, afterGossip)}
-      ${draftsButton(store)}<span class="quiet">${t('editor-keys')}</span></p>
-      ${
-        (isRestored || error) && !isRun
-          ? html`<p>${t('drafts-restored')}
-        <button class="plain link" data-action="close-draft" @click=${commands.closeProgramDraft}>${t(
-          'drafts-restored.original',
-        )}</button></p>`
-          : nothing
-      }`,
-    below: html`${lineTools(editor, store, shown)}
+      ${draftsButton(store)}
+      <button class="ghost" data-action="search-program"
+        @click=${editor.search}>${t('editor-search')}</button>
+      <span class="quiet">${t('editor-keys')}</span></p>${isRestored && !isRun ? draft : nothing}`,
+    // Nothing appears above the editor while the reader types, because that would move the text.
+    below: html`<div class="program-more">${error && !isRestored && !isRun ? draft : nothing}
+      ${lineTools(editor, store, shown)}
       ${
         afterGossip
           ? html`<p class="small">${t('editor-payments')}</p>`
@@ -128,7 +130,7 @@ export function tools(store, commands, { editor, run, isRun }) {
       }
       <p><button data-action="program-gossip" @click=${() => run(other)}>${
         afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
-      }</button></p>${help()}`,
+      }</button></p>${help()}</div>`,
   };
 }
 
@@ -169,49 +171,16 @@ function ring({ scenario, preview }, run, { openRun }) {
   )}</button></p>`;
 }
 
-/** What a program can use. The keys name the sentences that explain it. */
-export const API = {
-  handlers: {
-    start: 'start(me)',
-    receive: 'receive(me, message)',
-    end_round: 'end_round(me, round)',
-    wake: 'wake(me, name)',
-    show: 'show(me)',
-  },
-  actions: {
-    send: "me.send(2, 'a')",
-    send_fields: "me.send(2, kind='ask', term=1)",
-    broadcast: "me.broadcast('a')",
-    decide: "me.decide('a')",
-    toss: 'me.toss()',
-    wake_in: "me.wake_in(50, 'late')",
-    cancel: "me.cancel('late')",
-    silent: 'me.silent(1)',
-    sign: "me.sign('a')",
-  },
-  attributes: {
-    id: 'me.id, me.n, me.f',
-    input: 'me.input, me.values',
-    neighbours: 'me.neighbours',
-    round: 'me.round, me.now',
-    value: 'me.value',
-    votes: 'me.votes',
-  },
-  message: {
-    sender: 'message.sender, message.value',
-    round: 'message.round, message.phase',
-    about: 'message.about',
-  },
-};
+const GROUPS = /** @type {Group[]} */ (Object.keys(API));
 
 const help = () => html`<details class="program-help"><summary>${t('editor-help.title')}</summary>
-  ${Object.entries(API).map(
-    ([group, entries]) => html`<h3>${t(`editor-api-${group}`)}</h3>
-    <dl>${Object.entries(entries).map(
-      ([key, code]) => html`<div><dt><code>${code}</code></dt>
-        <dd>${t(`editor-api-${group}.${key}`)}</dd></div>`,
+  ${GROUPS.map(
+    (group) => html`<h3>${t(`editor-api-${group}`)}</h3>
+    <dl>${membersOf(group).map(
+      (member) => html`<div><dt><code>${member.code}</code></dt><dd>${member.help}</dd></div>`,
     )}</dl>`,
   )}
+  <p>${t('editor-help.own')}</p>
   <p><a href="#lesson=own-rule">${t('editor-help.lesson')}</a></p>
   <p><a href="./docs/programs.html" target="_blank" rel="noopener">${t('editor-help.guide')}</a></p>
   </details>`;

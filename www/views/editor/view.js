@@ -2,21 +2,17 @@
 // variables of the peer that ran them.
 
 import { html, nothing, render } from 'lit';
-import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf } from '../../store/state.js';
-import { nodeNamesOf } from '../../ui/names.js';
 import { defineView } from '../../ui/view.js';
+import { API } from './api.js';
+import { failure, locationOf, printed, printedCount, refusal, variables } from './output.js';
 
-/** @import { InputError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
-/** @import { Run } from '../../trace/run.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Editor } from './editor.js' */
 
-/** The functions that peers call. */
-const CALLED = ['start', 'receive', 'end_round', 'wake', 'recover', 'request', 'show'];
 /** The functions that the checker calls. */
 const PROPERTY = /^(invariant|eventually)_/;
 
@@ -25,7 +21,8 @@ export function uncalledFunctions(program) {
   const names = [...program.matchAll(/^def\s+(\w+)/gm)].map(([, name]) => name);
   const count = (/** @type {string} */ name) => program.match(new RegExp(`\\b${name}\\b`, 'g'));
   return names.filter(
-    (name) => !CALLED.includes(name) && !PROPERTY.test(name) && count(name)?.length === 1,
+    (name) =>
+      !Object.hasOwn(API.handlers, name) && !PROPERTY.test(name) && count(name)?.length === 1,
   );
 }
 
@@ -35,39 +32,8 @@ const uncalled = (program) =>
     (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
   );
 
-/** How many printed lines are shown. */
-const PRINTED = 20;
-
-/** @param {InputError | null | undefined} error @returns {number | null} its line */
-const lineOf = (error) => (error && 'line' in error.allowed ? error.allowed.line : null);
-
-/** @param {State} state @param {Run} run */
-function variables({ programCall }, run) {
-  if (!programCall) return nothing;
-  const { node, variables: all } = programCall;
-  return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
-    <table class="program-variables"><tbody>${all.map(
-      ({ name, value, changed }) =>
-        html`<tr class=${changed ? 'changed' : ''}><th scope="row">me.${name}</th>
-        <td><code>${value}</code>${
-          changed ? html` <span class="quiet">${t('editor-changed')}</span>` : nothing
-        }</td></tr>`,
-    )}
-    </tbody></table>`;
-}
-
-/** @param {State} state @param {Run} run */
-function printed({ t: tick }, run) {
-  const lines = run.report.output?.printed.filter((line) => line.t <= tick).slice(-PRINTED) ?? [];
-  if (lines.length === 0) return nothing;
-  const { name } = nodeNamesOf(run.trace.header);
-  return html`<h3>${t('editor-printed')}</h3><ol class="program-printed">${lines.map(
-    ({ node, text }) => html`<li><b>${name(node)}</b> <code>${text}</code></li>`,
-  )}</ol>`;
-}
-
 /** @type {Mount<ViewServices>} */
-export const mount = defineView(({ store, update, signal }, { commands }) => {
+export const mount = defineView(({ el, store, update, signal }, { commands }) => {
   const container = document.createElement('div');
   container.className = 'program-editor';
   let editor = /** @type {Editor | null} */ (null);
@@ -75,6 +41,7 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   /** The text that the editor has. */
   let shown = '';
   let marks = '';
+  let printedBefore = 0;
 
   /** @param {string} [scenario] */
   async function run(scenario) {
@@ -84,14 +51,11 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   }
 
   /** Marks the lines that ran, and the one with the fault. While somebody writes, the marks move
-   * with the text. @param {InputError | null} error @param {boolean} isRun */
-  function markLines(error, isRun) {
-    const {
-      programCall,
-      program: { error: refused },
-    } = store.state();
-    if (!editor || (!isRun && !refused)) return;
-    const now = { ran: refused ? [] : (programCall?.lines ?? []), fault: lineOf(error) };
+   * with the text. @param {State} state */
+  function markLines(state) {
+    if (!editor || state.program.text !== programOf(state)) return;
+    const fault = locationOf(store.run()?.report.output?.fault?.error)?.line ?? null;
+    const now = { ran: state.programCall?.lines ?? [], fault };
     if (JSON.stringify(now) === marks) return;
     marks = JSON.stringify(now);
     editor.mark(now);
@@ -106,30 +70,49 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   import('./editor.js')
     .then(({ createEditor, tools }) => {
       if (signal.aborted) return;
-      editor = createEditor(container, { label: t('editor-editor'), run, typed, changed: update });
+      editor = createEditor(container, {
+        label: t('editor-editor'),
+        run,
+        typed,
+        changed: update,
+        lint: commands.lintProgram,
+      });
       toolsOf = tools;
       update();
     })
     .catch(() => render(html`<p class="quiet pad">${t('panel-load-failed')}</p>`, container));
-  const errorOf = (/** @type {State} */ state) =>
-    state.program.error ?? store.run()?.report.output?.fault?.error ?? null;
+
+  /** Scrolls to the last line that was printed before the playhead. @param {State} state */
+  function followPrints(state) {
+    const count = printedCount(state, store.run());
+    if (count === printedBefore) return;
+    printedBefore = count;
+    const list = el.querySelector('.program-printed');
+    const last = /** @type {HTMLElement | undefined} */ (list?.children[count - 1]);
+    list?.scrollTo(0, last ? last.offsetTop + last.offsetHeight - list.clientHeight : 0);
+  }
+
   return {
     render(state) {
-      const { text } = state.program;
+      const { text, error } = state.program;
       if (editor && text !== shown) {
         [shown, marks] = [text, ''];
         editor.replace(text);
       }
-      const program = programOf(state);
-      const [error, result] = [errorOf(state), store.run()];
+      const [program, result] = [programOf(state), store.run()];
+      const fault = result?.report.output?.fault;
       const tools = editor && toolsOf?.(store, commands, { editor, run, isRun: text === program });
-      return html`<div class="program">${tools?.above}
-        ${error ? html`<p class="program-error" role="alert">${errorText(error)}</p>` : nothing}
-        ${container}${uncalled(program)}${tools?.below}
-        ${result ? [variables(state, result), printed(state, result)] : nothing}</div>`;
+      return html`<div class="program ${fault ? 'program-failed' : ''}">${tools?.above}${container}
+        ${error ? refusal(error, editor) : fault ? failure(fault, result, store, editor) : nothing}
+        ${uncalled(program)}
+        <div class="program-columns">
+          <div class="program-state">${
+            result ? [printed(state, result), variables(state, result)] : nothing
+          }</div>${tools?.below}</div></div>`;
     },
     updated(state) {
-      markLines(errorOf(state), state.program.text === programOf(state));
+      markLines(state);
+      followPrints(state);
       commands.loadProgramCall();
     },
     dispose: () => editor?.destroy(),

@@ -1,0 +1,53 @@
+// What a program can use: the one list for completion, help and the reference. A test compares it
+// with the core, and with the types in the package for Python.
+
+import { t } from '../../i18n/index.js';
+
+/** Each name has its parameters, or nothing if it is no function.
+ * @satisfies {Record<string, Record<string, string>>} */
+export const API = {
+  handlers: {
+    start: '(me)',
+    receive: '(me, message)',
+    end_round: '(me, round)',
+    wake: '(me, name)',
+    recover: '(me)',
+    request: '(me, command)',
+    show: '(me)',
+  },
+  me: {
+    send: '(to, value=None, **fields)',
+    broadcast: '(value=None, **fields)',
+    decide: '(value)',
+    wake_in: '(ms, name=None)',
+    cancel: '(name=None)',
+    toss: '()',
+    silent: '(round)',
+    sign: '(value)',
+    id: '',
+    n: '',
+    f: '',
+    input: '',
+    values: '',
+    neighbours: '',
+    now: '',
+    rounds: '',
+    payment: '',
+    value: '',
+    round: '',
+    disk: '',
+  },
+  message: { sender: '', value: '', round: '', phase: '', signers: '' },
+};
+
+/** @typedef {keyof typeof API} Group */
+/** @typedef {{ name: string, parameters: string, code: string, help: string }} Member */
+
+/** @param {Group} group @returns {Member[]} */
+export const membersOf = (group) =>
+  Object.entries(API[group]).map(([name, parameters]) => ({
+    name,
+    parameters,
+    code: `${group === 'handlers' ? 'def ' : `${group}.`}${name}${parameters}`,
+    help: t(`editor-api-${group}.${name}`),
+  }));

@@ -1,0 +1,110 @@
+// Completion and help for `me.`, `message.` and the handlers.
+
+import { syntaxTree } from '@codemirror/language';
+import { t } from '../../i18n/index.js';
+import { membersOf } from './api.js';
+
+/** @import { CompletionContext, CompletionResult } from '@codemirror/autocomplete' */
+/** @import { EditorState } from '@codemirror/state' */
+/** @import { EditorView, Tooltip } from '@codemirror/view' */
+
+const TEXTS = ['Comment', 'String', 'FormatString'];
+
+/** @param {EditorState} state @param {number} position */
+const isInText = (state, position) =>
+  TEXTS.includes(syntaxTree(state).resolveInner(position, -1).name);
+
+/** What stands before the dot of the name that begins at a position. A program may have its own
+ * names for the parameters of `receive`.
+ * @param {EditorState} state @param {number} position
+ * @returns {{ group: 'me' | 'message', variable: string } | null} */
+function ownerAt({ doc }, position) {
+  const [, variable] = /(\w+)\.$/.exec(doc.sliceString(doc.lineAt(position).from, position)) ?? [];
+  if (!variable) return null;
+  const [, me, message] = /^def receive\(\s*(\w+)[^,]*,\s*(\w+)/m.exec(doc.toString()) ?? [];
+  if (['me', me].includes(variable)) return { group: 'me', variable };
+  return ['message', message].includes(variable) ? { group: 'message', variable } : null;
+}
+
+/** The attributes of a variable that the program names elsewhere than at a position.
+ * @param {EditorState} state @param {string} variable @param {number} position */
+const attributesOf = (state, variable, position) =>
+  [...state.doc.toString().matchAll(new RegExp(`(?<=\\b${variable}\\.)\\w+`, 'g'))]
+    .filter(({ index }) => index !== position && !isInText(state, index))
+    .map(([name]) => name);
+
+/** The keywords in calls of `send` and `broadcast`. @param {EditorState} state */
+function sentFields(state) {
+  /** @type {string[]} */
+  const names = [];
+  syntaxTree(state).iterate({
+    enter({ name, node }) {
+      if (name !== 'ArgList' || !node.parent) return;
+      if (!/\.(send|broadcast)$/.test(state.sliceDoc(node.parent.from, node.from))) return;
+      for (const { prevSibling: keyword } of node.getChildren('AssignOp')) {
+        if (keyword) names.push(state.sliceDoc(keyword.from, keyword.to));
+      }
+    },
+  });
+  return names.filter((name) => name !== 'to');
+}
+
+/** The handlers that the program does not have yet. @param {EditorState} state */
+const missingHandlers = (state) =>
+  membersOf('handlers')
+    .filter(({ name }) => !new RegExp(`^def ${name}\\(`, 'm').test(state.doc.toString()))
+    .map(({ name, parameters, help }) => ({
+      label: name,
+      detail: parameters,
+      apply: `${name}${parameters}:`,
+      info: help,
+    }));
+
+/** The program's own names come first.
+ * @param {CompletionContext} context @returns {CompletionResult | null} */
+export function complete(context) {
+  const { state, pos } = context;
+  if (isInText(state, pos)) return null;
+  const from = context.matchBefore(/\w+/)?.from ?? pos;
+  const line = state.doc.lineAt(pos);
+  if (/^def \w*$/.test(line.text) && from === line.from + 'def '.length) {
+    return { from, options: missingHandlers(state) };
+  }
+  const owner = ownerAt(state, from);
+  if (!owner) return null;
+  const members = membersOf(owner.group);
+  const used = attributesOf(state, owner.variable, from);
+  const own = new Set(owner.group === 'me' ? used : [...sentFields(state), ...used]);
+  for (const { name } of members) own.delete(name);
+  return {
+    from,
+    validFor: /^\w*$/,
+    options: [
+      ...[...own].map((label) => ({ label, boost: 1, info: t(`editor-own.${owner.group}`) })),
+      ...members.map(({ name, parameters, help }) => ({
+        label: name,
+        detail: parameters,
+        info: help,
+      })),
+    ],
+  };
+}
+
+/** The help for the member at a position.
+ * @param {EditorView} view @param {number} position @returns {Tooltip | null} */
+export function helpAt({ state }, position) {
+  const word = state.wordAt(position);
+  const owner = word && ownerAt(state, word.from);
+  if (!word || !owner) return null;
+  const member = membersOf(owner.group).find(
+    ({ name }) => name === state.sliceDoc(word.from, word.to),
+  );
+  if (!member) return null;
+  const create = () => {
+    const dom = Object.assign(document.createElement('div'), { className: 'member-help' });
+    const code = Object.assign(document.createElement('code'), { textContent: member.code });
+    dom.append(code, member.help);
+    return { dom };
+  };
+  return { pos: word.from, end: word.to, above: true, create };
+}

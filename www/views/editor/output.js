@@ -1,0 +1,94 @@
+// What a program did: its error, what it printed, and the variables of a peer.
+
+import { html, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { errorText } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { programOf } from '../../store/state.js';
+import { nodeNamesOf, timeText } from '../../ui/names.js';
+import { API } from './api.js';
+
+/** @import { InputError, RunFault } from '../../pkg/types.js' */
+/** @import { State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Run } from '../../trace/run.js' */
+/** @import { Editor } from './editor.js' */
+
+/** @param {InputError | null | undefined} error @returns its line, column and traceback */
+export const locationOf = (error) => (error?.allowed.type === 'fault' ? error.allowed : null);
+
+/** Why a text cannot run. @param {InputError} error @param {Editor | null} editor */
+export function refusal(error, editor) {
+  const at = locationOf(error);
+  return html`<div class="program-error" role="status"><p>${errorText(error)}</p>${
+    at
+      ? html`<button class="plain link" data-action="error-line"
+        @click=${() => editor?.goTo(at.line, at.column)}>${t('editor-error.line', { line: at.line })}</button>`
+      : nothing
+  }</div>`;
+}
+
+/** The error with which a run ended, and the ways to its lines, its node and its moment.
+ * @param {RunFault} fault @param {Run} run @param {Store} store @param {Editor | null} editor */
+export function failure({ node, t: tick, error }, { trace: { header } }, store, editor) {
+  const at = locationOf(error);
+  if (!at) return nothing;
+  const source = programOf(store.state()).split('\n');
+  const where = { who: nodeNamesOf(header).name(node), when: timeText(header, tick) };
+  const goToMoment = () => {
+    store.dispatch({ type: 'seek', t: tick });
+    store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
+    editor?.reveal(at.line);
+  };
+  return html`<div class="program-error" role="alert">
+    <p><b>${t('editor-error.stopped', where)}</b>
+      <button class="plain link" data-action="error-moment"
+        @click=${goToMoment}>${t('editor-error.moment')}</button></p>
+    <ol class="program-traceback" aria-label=${t('editor-error.traceback')}>${at.traceback.map(
+      (call) =>
+        html`<li><button class="plain link" @click=${() => editor?.goTo(call.line)}>${t(
+          'core-traceback.call',
+          { ...call },
+        )}</button> <code>${source[call.line - 1]?.trim()}</code></li>`,
+    )}</ol>
+    <p>${errorText({ ...error, allowed: { ...at, traceback: [] } })}</p></div>`;
+}
+
+/** `me.disk` has the program's own data. @param {{ name: string }} variable */
+const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
+
+/** The program's own variables come first. @param {State} state @param {Run} run */
+export function variables({ programCall }, run) {
+  if (!programCall) return nothing;
+  const { node, variables: all } = programCall;
+  const rows = (/** @type {typeof all} */ some) =>
+    some.map(
+      ({ name, value, changed }) =>
+        html`<tr class=${changed ? 'changed' : ''}><th scope="row">me.${name}</th>
+        <td><code>${value}</code>${
+          changed ? html` <span class="quiet">${t('editor-changed')}</span>` : nothing
+        }</td></tr>`,
+    );
+  return html`<h3>${t('editor-variables', { who: nodeNamesOf(run.trace.header).name(node) })}</h3>
+    <table class="program-variables"><tbody>${rows(all.filter((one) => !isBuiltIn(one)))}</tbody>
+      <tbody class="quiet">${rows(all.filter(isBuiltIn))}</tbody></table>`;
+}
+
+/** How many lines the program has printed up to the playhead.
+ * @param {State} state @param {Run | null} run */
+export const printedCount = ({ t: tick, ticks }, run) =>
+  run?.report.output?.printed.filter((line) => Math.min(line.t, ticks) <= tick).length ?? 0;
+
+/** All printed lines. Those after the playhead are faint. @param {State} state @param {Run} run */
+export function printed(state, run) {
+  const lines = run.report.output?.printed ?? [];
+  if (lines.length === 0) return nothing;
+  const [{ name }, count] = [nodeNamesOf(run.trace.header), printedCount(state, run)];
+  const items = () =>
+    lines.map(
+      ({ node, text }, index) => html`<li class=${index < count ? 'reached' : 'quiet'}>
+        <span>${name(node)}</span> <code>${text}</code></li>`,
+    );
+  return html`<h3>${t('editor-printed')}</h3><ol class="program-printed" tabindex="0"
+    aria-label=${t('editor-printed')}>${guard([run, count], items)}</ol>`;
+}
