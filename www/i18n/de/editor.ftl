@@ -106,7 +106,6 @@ editor-phrase =
     .replacement = Ersetzen durch
     .next = Weiter
     .previous = Zurück
-    .all = Alle
     .case = Groß- und Kleinschreibung
     .regexp = Regulärer Ausdruck
     .word = Ganze Wörter

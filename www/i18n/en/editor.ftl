@@ -105,7 +105,6 @@ editor-phrase =
     .replacement = Replace with
     .next = Next
     .previous = Previous
-    .all = All
     .case = Match case
     .regexp = Regular expression
     .word = Whole words

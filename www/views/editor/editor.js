@@ -98,6 +98,10 @@ const LOOK = EditorView.theme({
   '.cm-panel.cm-search': { paddingRight: '30px' },
   '.cm-panel.cm-search label': { display: 'inline-block', fontSize: 'inherit' },
   '.cm-panel.cm-search [name=close]': { minWidth: '24px', color: 'inherit', fontSize: '20px' },
+  '.cm-panel.cm-search [type=checkbox]': { verticalAlign: 'middle', accentColor: 'var(--accent)' },
+  // It would select all matches, and the editor has only one selection.
+  '.cm-search [name=select]': { display: 'none' },
+  '.cm-textfield::placeholder': { color: 'var(--ink-2)' },
   '.cm-searchMatch': { backgroundColor: 'transparent', outline: '1px solid var(--gold)' },
   '.cm-searchMatch-selected': { backgroundColor: 'var(--line)', outlineWidth: '2px' },
 });
@@ -108,7 +112,6 @@ const PHRASES = {
   Replace: 'replacement',
   next: 'next',
   previous: 'previous',
-  all: 'all',
   'match case': 'case',
   regexp: 'regexp',
   'by word': 'word',

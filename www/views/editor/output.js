@@ -33,14 +33,17 @@ export function refusal(error, editor) {
 export function failure({ node, t: tick, error }, { trace: { header } }, store, editor) {
   const at = locationOf(error);
   if (!at) return nothing;
-  const source = programOf(store.state()).split('\n');
+  const program = programOf(store.state());
+  const source = program.split('\n');
+  // It comes back after each corrected typing error, and must not be announced each time.
+  const role = store.state().program.text === program ? 'alert' : nothing;
   const where = { who: nodeNamesOf(header).name(node), when: timeText(header, tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', t: tick });
     store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
     editor?.reveal(at.line);
   };
-  return html`<div class="program-error" role="alert">
+  return html`<div class="program-error" role=${role}>
     <p><b>${t('editor-error.stopped', where)}</b>
       <button class="plain link" data-action="error-moment"
         @click=${goToMoment}>${t('editor-error.moment')}</button></p>
