@@ -27,7 +27,7 @@ def receive(me, message):
         me.tallies = {ballot: Tally()}
     leader = me.tallies[ballot].add('abc'[message.number * voter % 3], voter)
     me.log = [entry for entry in me.log if entry[0] > ballot - 2] + [(ballot, leader)]
-    if message.kind == 'vote' and message.number < 100_000:
+    if message.kind == 'vote' and message.number < 30_000:
         me.send(0, kind='vote', number=message.number + 1)
     else:
         print(''.join(choice for _, choice in me.log))

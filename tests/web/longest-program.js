@@ -1,4 +1,4 @@
-// A program of the greatest length, whose links are as long as links to programs get.
+// A program with as many bytes as a program may have characters, whose links are very long.
 
 import { createHash } from 'node:crypto';
 import { describe } from './core.js';
