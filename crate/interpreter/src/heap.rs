@@ -306,7 +306,7 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
             Iter::Running | Iter::Exhausted => {}
             Iter::Set(of, _, left) | Iter::Function(_, of, left) => {
-                out.extend(left.iter().chain([&Value::Object(*of)]))
+                out.extend(left.iter().chain([&Value::Object(*of)]));
             }
             Iter::Instance(of) => out.push(*of),
             Iter::Generator(_, frame, open) => {

@@ -2,8 +2,8 @@
 //! built-in function. A name that a function assigns anywhere is a variable of that function.
 
 use crate::ast::{
-    Binding, Call, Case, Clause, Comprehension, Definition, Expression, ExpressionKind, Function,
-    Pattern, Program, Statement, StatementKind, Try,
+    Binding, Call, Case, ClassDef, Clause, Comprehension, Definition, Expression, ExpressionKind,
+    Function, Import, Pattern, Program, Statement, StatementKind, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::library::{Module, is_private};
@@ -125,19 +125,10 @@ impl Resolver {
                 self.expression(subject)?;
                 cases.iter_mut().try_for_each(|case| self.case(case))
             }
-            StatementKind::ClassDef(class) => {
-                self.items(&mut class.bases)?;
-                self.all(class.keywords.iter_mut().map(|(_, argument)| argument))?;
-                self.function(class.body, true)?;
-                self.define(&mut class.target, None)
+            StatementKind::ClassDef(class) => self.class(class),
+            StatementKind::Import(imports) => {
+                imports.iter_mut().try_for_each(|one| self.import(one))
             }
-            StatementKind::Import(imports) => imports.iter_mut().try_for_each(|import| {
-                self.target(&mut import.target)?;
-                if let (ExpressionKind::Name(name, _), None) = (&import.target.kind, import.slot) {
-                    self.scope().modules.insert(name.clone(), import.module);
-                }
-                Ok(())
-            }),
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
                     self.expression(condition)?;
@@ -171,6 +162,21 @@ impl Resolver {
             | StatementKind::Global(_)
             | StatementKind::Nonlocal(_) => Ok(()),
         }
+    }
+
+    fn class(&mut self, class: &mut ClassDef) -> Result<()> {
+        self.items(&mut class.bases)?;
+        self.all(class.keywords.iter_mut().map(|(_, argument)| argument))?;
+        self.function(class.body, true)?;
+        self.define(&mut class.target, None)
+    }
+
+    fn import(&mut self, import: &mut Import) -> Result<()> {
+        self.target(&mut import.target)?;
+        if let (ExpressionKind::Name(name, _), None) = (&import.target.kind, import.slot) {
+            self.scope().modules.insert(name.clone(), import.module);
+        }
+        Ok(())
     }
 
     /// Resolves something that gets a value.
