@@ -159,6 +159,15 @@ const STATES = {
     await page.goto('./#v=1&alg=om&n=30&m=10');
     await page.locator('.cost-refuse').waitFor();
   },
+  'in the editor, with an error, prints and the search': async (page) => {
+    const py = encodeURIComponent(
+      'def start(me):\n    print(me.id)\n    me.x = 1 // (me.id - 2)\n',
+    );
+    await page.goto(`./?view=editor#v=1&alg=program&n=4&py=${py}`);
+    await page.locator('[data-action=search-program]').click();
+    await page.locator('[data-action=error-moment]').click();
+    await expect(page.locator('.program-variables')).toBeVisible();
+  },
 };
 
 /** @param {Page} page @param {string[]} rules by tag or name

@@ -82,7 +82,10 @@ export function createQueries(store, client, sleep) {
     /** The last call of the selected node's program, or of any node's. */
     loadProgramCall() {
       const { run, t, node } = now();
-      if (run) call({ program_call: { t, node } }, (programCall) => ({ programCall }));
+      if (!run) return;
+      // The timeline ends with the last event, and a timer may fail after that.
+      const until = Math.max(t, t < store.state().ticks ? 0 : (run.report.output?.fault?.t ?? 0));
+      call({ program_call: { t: until, node } }, (programCall) => ({ programCall }));
     },
     /** The moments at which a line of the program ran. @param {number} line */
     loadLineMoments(line) {
