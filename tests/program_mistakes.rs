@@ -54,6 +54,13 @@ fn a_file_may_have_a_byte_order_mark_tabs_and_any_line_ends() {
 }
 
 #[test]
+fn a_program_may_have_32768_characters() {
+    let program = |length: usize| format!("#{}\n", "é".repeat(length - 2));
+    assert_eq!(printed(&scenario(&program(32_768), "n=1")), Ok(Vec::new()));
+    assert!(printed(&scenario(&program(32_769), "n=1")).is_err());
+}
+
+#[test]
 fn output_that_is_cut_off_says_so() {
     let lines = printed(&scenario("for i in range(2000): print(i)", "n=1")).expect("no error");
     assert_eq!(lines[999..], ["999", "…"]);
@@ -118,11 +125,15 @@ fn a_single_raft_server_is_a_majority() {
     assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b".into())]);
 }
 
+/// The election is wrong on purpose. With the default seed two leaders are elected before either
+/// entry arrives, so it gets a seed with one leader.
 #[test]
 fn programs_in_ordinary_python_decide() {
     for file in std::fs::read_dir(program::path("tests/program/ordinary")).expect("a folder") {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
-        let run = Run::begin(&scenario(&text, "n=5&f=1&t=0&inputs=a.a.b.a.b&seed=2")).expect(&text);
+        let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
+        let settings = format!("n=5&f=1&t=0&inputs=a.a.b.a.b{seed}");
+        let run = Run::begin(&scenario(&text, &settings)).expect(&text);
         let report = run.finish().report();
         assert!(report.output.expect("a program").fault.is_none(), "{text}");
         assert!(

@@ -2,8 +2,8 @@
 //! built-in function. A name that a function assigns anywhere is a variable of that function.
 
 use crate::ast::{
-    Binding, Call, Case, Clause, Comprehension, Definition, Expression, ExpressionKind, Function,
-    Pattern, Program, Statement, StatementKind, Try,
+    Binding, Call, Case, ClassDef, Clause, Comprehension, Definition, Expression, ExpressionKind,
+    Function, Import, Pattern, Program, Statement, StatementKind, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::library::{Module, is_private};
@@ -111,22 +111,24 @@ impl Resolver {
             }
             StatementKind::Raise(parts) => self.all(parts),
             StatementKind::Try(statement) => self.try_statement(statement),
+            StatementKind::With(manager, target, body) => {
+                self.expression(manager)?;
+                target.iter_mut().try_for_each(|target| self.target(target))?;
+                self.block(body)
+            }
+            StatementKind::Generator(_, body) => self.block(body),
+            StatementKind::Yield(statement) => {
+                self.expression(&mut statement.value)?;
+                statement.target.iter_mut().try_for_each(|target| self.target(target))
+            }
             StatementKind::Match(subject, cases) => {
                 self.expression(subject)?;
                 cases.iter_mut().try_for_each(|case| self.case(case))
             }
-            StatementKind::ClassDef(class) => {
-                self.items(&mut class.bases)?;
-                self.function(class.body, true)?;
-                self.define(&mut class.target, None)
+            StatementKind::ClassDef(class) => self.class(class),
+            StatementKind::Import(imports) => {
+                imports.iter_mut().try_for_each(|one| self.import(one))
             }
-            StatementKind::Import(imports) => imports.iter_mut().try_for_each(|import| {
-                self.target(&mut import.target)?;
-                if let (ExpressionKind::Name(name, _), None) = (&import.target.kind, import.slot) {
-                    self.scope().modules.insert(name.clone(), import.module);
-                }
-                Ok(())
-            }),
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
                     self.expression(condition)?;
@@ -160,6 +162,21 @@ impl Resolver {
             | StatementKind::Global(_)
             | StatementKind::Nonlocal(_) => Ok(()),
         }
+    }
+
+    fn class(&mut self, class: &mut ClassDef) -> Result<()> {
+        self.items(&mut class.bases)?;
+        self.all(class.keywords.iter_mut().map(|(_, argument)| argument))?;
+        self.function(class.body, true)?;
+        self.define(&mut class.target, None)
+    }
+
+    fn import(&mut self, import: &mut Import) -> Result<()> {
+        self.target(&mut import.target)?;
+        if let (ExpressionKind::Name(name, _), None) = (&import.target.kind, import.slot) {
+            self.scope().modules.insert(name.clone(), import.module);
+        }
+        Ok(())
     }
 
     /// Resolves something that gets a value.
@@ -345,7 +362,7 @@ impl Resolver {
                 return Ok(Binding::Library(slot as u32));
             }
             if MISSING.contains(&&**name) {
-                return error(location, unsupported(&format!("{name}()")));
+                return error(location, unsupported(name));
             }
         }
         let known = self.scopes.iter().flat_map(|scope| &scope.names).map(|name| &**name);
@@ -394,6 +411,14 @@ fn declare(statement: &Statement, scope: &mut Scope) -> Result<()> {
                 .chain([&statement.orelse, &statement.finally]);
             return blocks.flatten().try_for_each(|inner| declare(inner, scope));
         }
+        StatementKind::With(_, target, body) => {
+            declare_targets(target.as_slice(), scope);
+            return body.iter().try_for_each(|inner| declare(inner, scope));
+        }
+        StatementKind::Generator(_, body) => {
+            return body.iter().try_for_each(|inner| declare(inner, scope));
+        }
+        StatementKind::Yield(statement) => declare_targets(statement.target.as_slice(), scope),
         StatementKind::Match(_, cases) => {
             return cases
                 .iter()

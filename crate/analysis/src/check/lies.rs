@@ -291,6 +291,7 @@ impl Liars {
             }
             likely /= 2;
         }
+        self.change_members(&mut content.fields);
         content
     }
 
@@ -304,6 +305,37 @@ impl Liars {
             }
             Data::Record(..) => {}
             _ => data.parts_mut().into_iter().for_each(|part| self.claim(value, part)),
+        }
+    }
+
+    /// Perhaps replaces members of enumerations by ones that earlier messages had under that name.
+    fn change_members(&mut self, fields: &mut [(String, Data)]) {
+        fn collect(fields: &[(String, Data)], wanted: &str, found: &mut Vec<Data>) {
+            for (name, data) in fields {
+                match data {
+                    Data::Instance(_, state) => collect(&state.named, wanted, found),
+                    Data::Name(member) if name == wanted && member.contains('.') => {
+                        found.push(data.clone());
+                    }
+                    _ => {}
+                }
+            }
+        }
+        for (name, data) in fields {
+            if let Data::Instance(_, state) = data {
+                self.change_members(&mut state.named);
+            } else if matches!(data, Data::Name(_))
+                && !["kind", "type", "tag"].iter().any(|word| name.ends_with(word))
+                && self.random.chance(self.strengths.field)
+            {
+                let mut found = Vec::new();
+                for earlier in &self.seen {
+                    collect(&earlier.fields, name, &mut found);
+                }
+                if !found.is_empty() {
+                    *data = self.random.one_of(&found);
+                }
+            }
         }
     }
 

@@ -187,7 +187,7 @@ impl Evaluator<'_> {
                 || (native, base) == (Builtin::Bool, Builtin::Int)),
             _ if self.class(of).is_some() => Ok(self.mro(class).any(|ancestor| ancestor == of)),
             _ if self.type_name(self.plain(of)) == "tuple" => {
-                for one in self.items(of)? {
+                for one in self.items(self.plain(of))? {
                     if self.nested(|inner| inner.is_subclass(class, one))? {
                         return Ok(true);
                     }
@@ -204,6 +204,7 @@ impl Evaluator<'_> {
     /// Runs the body of a `class` statement, and makes the class from its variables.
     pub(super) fn class_body(&mut self, definition: &ClassDef, outer: Handle) -> Result<Value> {
         let bases = self.eval_all(&definition.bases, outer)?;
+        let keywords = self.eval_keywords(&definition.keywords, outer)?;
         let code = &self.code(self.module).functions[definition.body];
         let frame = self.heap.add(Object::Frame(vec![None; code.variables.len()], Some(outer)));
         self.block(&code.body, frame)?;
@@ -221,7 +222,7 @@ impl Evaluator<'_> {
         }
         let class = self.new_class(code.name.clone(), &bases, attributes)?;
         *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
-        self.init_subclass(class)
+        self.init_subclass(class, keywords)
     }
 
     /// `type(name, bases, namespace)`.
@@ -236,10 +237,38 @@ impl Evaluator<'_> {
         for (name, value) in self.mapping_entries(namespace)? {
             self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
         }
-        self.init_subclass(class)
+        self.init_subclass(class, Keywords::new())
     }
 
-    /// Bases must have no common ancestor. Then Python's order of resolution is one after the other.
+    /// The method resolution order after a class with these bases: the C3 linearization.
+    fn linearize(&mut self, bases: &[Value]) -> Result<Vec<Handle>> {
+        if bases.len() > ANCESTORS_MAX {
+            return Err(Problem::TooDeep.into());
+        }
+        let handles = |base| self.mro(base).filter_map(Value::as_handle).collect();
+        let mut lists: Vec<Vec<Handle>> = bases.iter().copied().map(handles).collect();
+        lists.push(bases.iter().filter_map(|base| base.as_handle()).collect());
+        let mut order = Vec::new();
+        while lists.iter().any(|list| !list.is_empty()) {
+            let is_free = |head: &Handle| {
+                lists.iter().all(|list| !list.iter().skip(1).any(|one| one == head))
+            };
+            let mut heads = lists.iter().filter_map(|list| list.first().copied());
+            let Some(next) = heads.find(is_free) else {
+                return raise("TypeError", "cannot create a consistent method resolution order");
+            };
+            if order.len() == ANCESTORS_MAX {
+                return Err(Problem::TooDeep.into());
+            }
+            self.spend(lists.len() / 4)?;
+            order.push(next);
+            for list in &mut lists {
+                list.retain(|&one| one != next);
+            }
+        }
+        Ok(order)
+    }
+
     fn new_class(
         &mut self,
         name: Arc<str>,
@@ -262,20 +291,12 @@ impl Evaluator<'_> {
                 }
                 class.native = native;
             }
-            for ancestor in self.mro(base).filter_map(Value::as_handle) {
-                if class.ancestors.contains(&ancestor) {
-                    return Err(unsupported("diamond inheritance").into());
-                }
-                class.ancestors.push(ancestor);
-            }
-            if class.ancestors.len() > ANCESTORS_MAX {
-                return Err(Problem::TooDeep.into());
-            }
         }
+        class.ancestors = self.linearize(bases)?;
         Ok(self.heap.add(Object::Class(Box::new(class))))
     }
 
-    fn init_subclass(&mut self, handle: Handle) -> Result<Value> {
+    fn init_subclass(&mut self, handle: Handle, keywords: Keywords) -> Result<Value> {
         let class = Value::Object(handle);
         if self.own_attribute(class, "__eq__").is_some()
             && self.own_attribute(class, "__hash__").is_none()
@@ -284,7 +305,9 @@ impl Evaluator<'_> {
         }
         if let Some(hook) = self.lookup_after(handle, class, "__init_subclass__") {
             let hook = self.bind(hook, class, "__init_subclass__")?;
-            self.call(hook, Vec::new(), Keywords::new())?;
+            self.call(hook, Vec::new(), keywords)?;
+        } else {
+            Self::no_keywords("__init_subclass__", &keywords)?;
         }
         Ok(class)
     }
