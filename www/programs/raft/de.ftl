@@ -1,13 +1,13 @@
 about-raft = Raft
     .summary = Die Knoten wählen einen Leader, der die Befehle von Clients in einem Log repliziert.
-        Ein Eintrag aus seinem Term ist bestätigt, wenn eine Mehrheit ihn hat. Außerdem entscheiden
+        Ein Eintrag aus seinem Term ist festgeschrieben, wenn eine Mehrheit ihn hat. Außerdem entscheiden
         sich alle Knoten für die Eingabe des Leaders, der den ersten Eintrag geschrieben hat.
     .guarantee-1 = Election Safety: Ein Term hat höchstens einen Leader.
     .guarantee-2 = Leader Completeness: Ein Leader hat alle Einträge, die in früheren Terms
-        bestätigt wurden.
+        festgeschrieben wurden.
     .guarantee-3 = State Machine Safety: Keine zwei Knoten bestätigen verschiedene Einträge am
         selben Index.
-    .guarantee-4 = [termination:Terminierung]: Ein Befehl wird bestätigt, wenn ein Leader ihn erhält
+    .guarantee-4 = [termination:Terminierung]: Ein Befehl wird festgeschrieben, wenn ein Leader ihn erhält
         und lange genug eine Mehrheit erreicht.
     .assumption-1 = Knoten dürfen ausfallen und neu starten, aber keiner ist byzantinisch. Term,
         Stimme und Log liegen auf der Festplatte.

@@ -114,6 +114,13 @@ export function tools(store, commands, { editor, run, isRun }) {
   const draft = html`<p>${t('drafts-restored')}
     <button class="plain link" data-action="close-draft"
       @click=${commands.closeProgramDraft}>${t('drafts-restored.original')}</button></p>`;
+  const checks = () =>
+    afterGossip
+      ? html`<p class="small">${t('editor-payments')}</p>`
+      : [checkSection(store, commands, editor), ring(store.state(), shown, commands)];
+  const switchGossip = html`<p><button data-action="program-gossip" @click=${() => run(other)}>${
+    afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
+  }</button></p>`;
   return {
     above: html`${assignmentTask(store, commands)}<p class="program-tools"><button class="primary" data-action="run-program"
       @click=${() => run()}>${t('editor-run')}</button>${library(store, commands, afterGossip)}
@@ -124,17 +131,7 @@ export function tools(store, commands, { editor, run, isRun }) {
     // Nothing appears above the editor while the reader types, because that would move the text.
     below: html`<div class="program-more">${error && !isRestored && !isRun ? draft : nothing}
       ${lineTools(editor, store, shown)}
-      ${
-        afterGossip
-          ? html`<p class="small">${t('editor-payments')}</p>`
-          : (assignmentCases(store, commands) ?? [
-              checkSection(store, commands, editor),
-              ring(store.state(), shown, commands),
-            ])
-      }
-      <p><button data-action="program-gossip" @click=${() => run(other)}>${
-        afterGossip ? t('editor-without-gossip') : t('editor-after-gossip')
-      }</button></p>${help()}</div>`,
+      ${assignmentCases(store, commands) ?? [checks(), switchGossip]}${help()}</div>`,
   };
 }
 
