@@ -194,7 +194,7 @@ fn an_unknown_key_and_a_wrong_checksum_are_errors() {
     let apart = "v=1&alg=lottery&n=3&topo=edges&edges=0-1&clients=0&blocks=3";
     let answer = call(&["run", apart], "");
     assert_eq!(answer.code, 0, "{}", answer.err);
-    assert!(answer.err.contains("only when the chain of peer 2"), "{}", answer.err);
+    assert!(answer.err.contains("only when the chain of node 2"), "{}", answer.err);
 }
 
 /// The valid part of a cut link opens, with a notice that the link was cut.

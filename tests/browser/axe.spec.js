@@ -128,7 +128,7 @@ const STATES = {
     await page.locator('[data-follow]').selectOption({ index: 3 });
     await page.locator('[data-item]').waitFor();
   },
-  'in a network, a peer selected': async (page) => {
+  'in a network, a node selected': async (page) => {
     await page.goto('about:blank');
     await page.goto(`./#${GOSSIP}&at=2300000`);
     await page.locator('tr[data-node="4"] button').click();
@@ -164,7 +164,7 @@ const STATES = {
     await page.keyboard.press('End');
     await page.getByText('End of the run').waitFor();
   },
-  'with a peer selected and its drawer open': async (page) => {
+  'with a node selected and its drawer open': async (page) => {
     await page.goto(`./#${VOTE}`);
     await openView(page, 'votes');
     await openView(page, 'inspector');

@@ -141,7 +141,7 @@ test('branches can be opened and compared, and a copied link opens its branch', 
   await expect(other.locator('[data-entry]')).toContainText('General 2 crashes');
 });
 
-test('by keyboard alone a peer is made faulty, a link is cut, and both are undone', async ({
+test('by keyboard alone a node is made faulty, a link is cut, and both are undone', async ({
   page,
 }) => {
   await open(page, `${VOTES}&at=6000`);

@@ -132,7 +132,7 @@ test('a reader adds the missing line, and then no run breaks the program', async
   await line.fill('me.broadcast(message.value)');
   await line.press('Enter');
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('A peer passes the order on');
+  await expect(outcomeOf(page)).toContainText('A node passes the order on');
 });
 
 /** What is wrong with the areas of the run and the text. This runs in the page. */

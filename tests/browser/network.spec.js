@@ -41,7 +41,7 @@ function computed() {
 }
 
 // Seed row 39.
-test('a network plays, and an item, a peer and a layout can be chosen', async ({ page }) => {
+test('a network plays, and an item, a node and a layout can be chosen', async ({ page }) => {
   const wrong = troubles(page);
   const { report, trace, net } = computed();
   const third = net.wave(net.list[2].id);
@@ -82,7 +82,7 @@ test('a network plays, and an item, a peer and a layout can be chosen', async ({
 });
 
 // Seed row 30.
-test('an offline peer is marked, and the end has its sentence', async ({ page }) => {
+test('an offline node is marked, and the end has its sentence', async ({ page }) => {
   const wrong = troubles(page);
   const { trace, net } = computed();
   const node = net.loyal.find((id) => net.offlinePeriods(id).length > 0) ?? 0;
@@ -102,7 +102,7 @@ test('an offline peer is marked, and the end has its sentence', async ({ page })
 
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await expect.poll(() => playhead(page)).toBe(trace.header.ticks);
-  await expect(page.locator('.narration-text')).toContainText('The honest peers received');
+  await expect(page.locator('.narration-text')).toContainText('The honest nodes received');
   await expect(page.locator('[data-verdict-name=agreement]')).toHaveAttribute(
     'data-verdict',
     'violated',

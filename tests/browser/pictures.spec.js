@@ -30,7 +30,7 @@ test('clicks on the stage remove an edge, and undo brings it back', async ({ pag
   await page.getByRole('button', { name: 'Change an edge' }).click();
   await stageOf(page).click({ position: nodes[3] });
   await expect(page).toHaveURL(/edges=0-1\.0-2\.1-2\.3-4\./);
-  await expect(page.locator('.narration-text')).toHaveText('No edge between peer 2 and peer 3.');
+  await expect(page.locator('.narration-text')).toHaveText('No edge between node 2 and node 3.');
   await page.locator('[data-action=undo]').click();
   await expect(page).toHaveURL(/1-2\.2-3\.3-4/);
 });

@@ -99,7 +99,7 @@ test('a program is written, corrected, run, watched, broken and shared', async (
   await elsewhere.close();
 });
 
-test('three peers show the ring of six, and Raft its logs', async ({ page }) => {
+test('three nodes show the ring of six, and Raft its logs', async ({ page }) => {
   await page.goto('./?view=editor#v=1&alg=program&n=3&bad=2');
   await page.locator('[data-action=ring]').click();
   await expect(page.locator('.program-ring li')).toHaveCount(6);
@@ -132,7 +132,7 @@ test('a program decides about a double spend, and the log shows what it prints',
   await page.keyboard.press('End');
   await expect(page.locator('.program-variables')).toContainText('me.payment');
   await openView(page, 'log');
-  await expect(page.locator('.log-list')).toContainText(/Peer \d prints “got [ab]”/);
+  await expect(page.locator('.log-list')).toContainText(/Node \d prints “got [ab]”/);
 
   await page.locator('[data-action=settings]').click();
   await page.locator('#field-then').selectOption('majority');

@@ -81,14 +81,14 @@ test('the table follows the moment, and its sums are those of the rows', async (
   await expect(falses.first()).toHaveText(/^A\s+False$/);
 });
 
-test('a cell shows what a peer holds, and a click on a peer’s header selects it', async ({
+test('a cell shows what a node holds, and a click on a node’s header selects it', async ({
   page,
 }) => {
   await open(page, GOSSIP, 'table');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('tr[data-peer="4"] td[data-truth="true"]').first().click();
   await expect(page.locator('[data-detail]')).toContainText(
-    /Peer 5 received version B of payment 26_\d+/,
+    /Node 5 received version B of payment 26_\d+/,
   );
   await expect(page.locator('[data-detail] li')).toHaveCount(2);
   await page.locator('tr[data-peer="6"] th button').click();
@@ -98,7 +98,7 @@ test('a cell shows what a peer holds, and a click on a peer’s header selects i
 });
 
 // Seed row 42.
-test('the stores of peers 3 and 17 stand side by side', async ({ page }) => {
+test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await open(page, GOSSIP, 'table');
   await page.getByRole('button', { name: 'To the end', exact: true }).click();
   await page.locator('[data-choice="stores"]').click();
@@ -132,7 +132,7 @@ test('after the vote each item has its verdict', async ({ page }) => {
   await expect(page.locator('tr[data-verdict="agreed"]')).toHaveCount(21);
   await expect(page.locator('[data-choice="after"]')).toHaveAttribute('aria-pressed', 'true');
   const sums = await summed(page);
-  expect(new Set(sums).size, 'all peers hold the same').toBe(1);
+  expect(new Set(sums).size, 'all nodes hold the same').toBe(1);
   await page.locator('[data-choice="before"]').click();
   await expect.poll(() => summed(page)).toEqual(counted(text, 5_200_000));
 });

@@ -9,7 +9,7 @@ import { openView } from './panel.js';
 
 const KEY_MS = 150;
 const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random';
-const TITLE = 'What 25 peers hear while some of them go offline at times';
+const TITLE = 'What 25 nodes hear while some of them go offline at times';
 
 /** Opens a run and all its settings. @param {Page} page
  * @param {string} text @param {number} [lateMs] */
@@ -113,9 +113,9 @@ test('the search text of the log stays while another run is computed', async ({ 
   const wanted = page.getByRole('searchbox', { name: 'Find an event' });
   await page.locator('#field-seed').fill('42');
   await wanted.click();
-  await page.keyboard.type('peer 3', { delay: KEY_MS });
+  await page.keyboard.type('node 3', { delay: KEY_MS });
   await runs(page, 'seed=42');
-  await expect(wanted).toHaveValue('peer 3');
+  await expect(wanted).toHaveValue('node 3');
   await expect(wanted).toBeFocused();
 });
 

@@ -60,7 +60,7 @@ test('a vote plays, and the sentence at its end agrees with the trace', async ({
   await expect(page.locator('.narration-text')).toContainText(`after ${report.rounds} rounds`);
 });
 
-test('a click in the strip goes to a round and to a peer', async ({ page }) => {
+test('a click in the strip goes to a round and to a node', async ({ page }) => {
   await page.goto('./#v=1&alg=majority&n=25&t=5&values=4');
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   await openView(page, 'votes');
@@ -70,10 +70,10 @@ test('a click in the strip goes to a round and to a peer', async ({ page }) => {
   await chart.click({ position: { x: width - 20, y: height - 20 } });
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await page.getByRole('tab', { name: 'Details' }).click();
-  await expect(page.getByRole('heading', { name: 'Peer 24' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Node 24' })).toBeVisible();
 });
 
-test('a peer that crashes during the run is not counted as honest', async ({ page }) => {
+test('a node that crashes during the run is not counted as honest', async ({ page }) => {
   await page.goto('./#v=1&alg=raft&n=5&do=100000-crash-0');
-  await expect(page.locator('#verdicts')).toContainText('4 of 5 peers honest');
+  await expect(page.locator('#verdicts')).toContainText('4 of 5 nodes honest');
 });

@@ -108,13 +108,13 @@ test('a verdict says whether the merchant is paid, also for a payment without an
   assert.equal(status(`${PRIVATE}&power=15.15.70`, 1), 'violated');
 });
 
-test('a payment that is reversed at several peers counts once', () => {
+test('a payment that is reversed at several nodes counts once', () => {
   const run = load(`${PRIVATE}&power=15.15.70&confirm=1`);
   const { sentence } = narrationAt(run, run.trace.header.ticks);
   assert.match(sentence, / 1 final payment was reversed\..*loses the goods/);
 });
 
-test('after gossip the tree is shown when the peers begin to mine', () => {
+test('after gossip the tree is shown when the nodes begin to mine', () => {
   const run = load(gallery().get('then-lottery') ?? '');
   const t = run.trace.header.network?.phase ?? 0;
   const states = [{ t: t - 1 }, { t }, { t, layout: 'force' }];

@@ -88,11 +88,11 @@ test('a message has its kind as a label, and stops at a partition', () => {
 test('a screen reader and the narration tell what a card shows', () => {
   assert.match(
     describeNode(at(620_000), 0),
-    /^Peer 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
+    /^Node 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
   );
   assert.match(describeNode(at(620_000), 2), /empty log, isolated/);
-  assert.equal(narrationAt(RUN, 500_000).sentence, 'Peer 0 is now PRIMARY.');
-  assert.equal(narrationAt(RUN, 620_000).sentence, 'Peer 0 commits its log up to entry 1.');
+  assert.equal(narrationAt(RUN, 500_000).sentence, 'Node 0 is now PRIMARY.');
+  assert.equal(narrationAt(RUN, 620_000).sentence, 'Node 0 commits its log up to entry 1.');
 });
 
 test('five cards fit on each screen, and the actions cover none of them', () => {

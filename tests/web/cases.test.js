@@ -80,11 +80,11 @@ test('results are shown only beside the scenario and the behaviour that they are
 
 test('results name the behaviour, what a percentage is of, and where too few are honest', () => {
   const results = viewAfter(PROGRAM, PROGRAM);
-  assert.match(results, /Faulty peers: tell every peer something else\./);
+  assert.match(results, /Faulty nodes: tell every node something else\./);
   assert.equal(results.match(/only one is honest/g)?.length, 1);
   assert.match(results, /data-label=Agreement, but not validity><div>.*? of \d+ runs?</);
   const listed = 'v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b';
-  assert.match(viewAfter(listed, listed), /Faulty peers: tell all the same random value\./);
+  assert.match(viewAfter(listed, listed), /Faulty nodes: tell all the same random value\./);
 });
 
 test('the list begins with the scenario on the page, and keeps what the reader wrote', () => {

@@ -68,7 +68,7 @@ function before({ trace: { header, rows } }, row) {
   return found;
 }
 
-test('among peers all that a peer heard before led to what it holds', () => {
+test('among nodes all that a node heard before led to what it holds', () => {
   for (const text of [
     'v=1&alg=neighbours&n=9&t=2&update=sync&seed=4&rounds=20',
     'v=1&alg=benor&n=6&t=1&adv=split',
@@ -114,9 +114,9 @@ test('for a node without a decision the question is why it holds its value now',
   assert.ok(asked.length > 5);
   for (const row of asked) {
     assert.equal(header.kinds[rows.kind[row]], 'hold');
-    assert.match(plainText(questionOf(known, row)), /^Why does peer \d+ hold [A-D]\?$/);
+    assert.match(plainText(questionOf(known, row)), /^Why does node \d+ hold [A-D]\?$/);
   }
-  assert.equal(decisionRow(known, 0, 0), null, 'what a peer starts with has no past');
+  assert.equal(decisionRow(known, 0, 0), null, 'what a node starts with has no past');
 });
 
 test('a question in a network names the payment, or is about all decisions', () => {
@@ -128,11 +128,11 @@ test('a question in a network names the payment, or is about all decisions', () 
   };
   assert.match(
     question('v=1&alg=gossip&n=7&t=0&produce_count=1&until=3000000&then=om'),
-    /^Why does peer 0 decide version [AB] of payment 7_1\?$/,
+    /^Why does node 0 decide version [AB] of payment 7_1\?$/,
   );
   assert.equal(
     question('v=1&alg=lottery&n=8&t=0&topo=complete&produce_from=0&produce_count=1&blocks=20'),
-    'What leads to the decisions of peer 0?',
+    'What leads to the decisions of node 0?',
   );
 });
 

@@ -120,7 +120,7 @@ function compareTable(known, t, core, items) {
 
 NETWORKS.forEach((text, position) => {
   // Seed rows 40, 41.
-  test(`what the table and the narration say of ${text.slice(8, 60)} … is what peers hold`, () => {
+  test(`what the table and the narration say of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
     const items = /** @type {Items} */ (known.index.items);
     const { until } = /** @type {{ until: number }} */ (known.trace.header.network);
@@ -137,7 +137,7 @@ NETWORKS.forEach((text, position) => {
 });
 
 VOTES.forEach((text, position) => {
-  test(`the sentences about a vote agree with what peers hold in each round: ${text}`, () => {
+  test(`the sentences about a vote agree with what nodes hold in each round: ${text}`, () => {
     const known = load(text);
     const votes = /** @type {VoteHistory} */ (known.index.votes);
     const { header } = known.trace;
@@ -152,7 +152,7 @@ VOTES.forEach((text, position) => {
       held.forEach((value, node) =>
         assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
       );
-      const holdings = /honest peers hold (?!value)(.*)/.exec(narrationAt(known, t).sentence)?.[1];
+      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, t).sentence)?.[1];
       if (!holdings) continue;
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),

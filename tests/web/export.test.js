@@ -202,7 +202,7 @@ test('the tables agree with the result of the run', () => {
   const mined = storeAt(MINED, 1);
   const blocks = tables().blocks.cells(mined.state(), /** @type {Run} */ (mined.run()));
   const heads = blocks.slice(1).reduce((sum, line) => sum + Number(line[6]), 0);
-  assert.equal(heads, 9, 'every peer’s chain ends somewhere');
+  assert.equal(heads, 9, 'every node’s chain ends somewhere');
 });
 
 test('no name becomes a formula in a spreadsheet', () => {

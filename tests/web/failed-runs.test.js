@@ -24,7 +24,7 @@ test('the error takes the place of the verdicts and of the last sentence', () =>
     const store = storeAt(text, 1);
     const shown = markupOf(verdicts(store.state(), store.run()));
     assert.deepEqual(shown.match(/data-verdict-name=\w+/g), ['data-verdict-name=error']);
-    assert.match(narrationOf(store.state(), store.run(), null).sentence, /^Peer 0.*line 3/);
+    assert.match(narrationOf(store.state(), store.run(), null).sentence, /^Node 0.*line 3/);
   }
   assert.deepEqual(itemResults(load(AFTER_GOSSIP), Infinity), []);
 });

@@ -38,7 +38,7 @@ test('the signers of a message are named in their order', () => {
   const program = encodeURIComponent(programIn('alg=signed-messages'));
   assert.match(
     eventsOf(`v=1&alg=program&n=4&t=0&f=1&promise=sender&py=${program}`).join(),
-    /ist signiert von Peer 0, dann von Peer 2\./,
+    /ist signiert von Knoten 0, dann von Knoten 2\./,
   );
 });
 

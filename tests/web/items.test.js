@@ -169,7 +169,7 @@ test('an item has its versions, its hashes, and the one that the client recorded
   assert.equal(items.madeBy(19), 1);
 });
 
-test('what a peer holds, since when and from whom, follows the moment', () => {
+test('what a node holds, since when and from whom, follows the moment', () => {
   const { items } = small();
   assert.equal(items.held(11, 0, 0), null);
   assert.equal(items.held(12, 0, 0)?.value, VERSION.a);
@@ -180,7 +180,7 @@ test('what a peer holds, since when and from whom, follows the moment', () => {
 });
 
 // Seed row 43.
-test('coverage, false versions and money follow from what peers hold', () => {
+test('coverage, false versions and money follow from what nodes hold', () => {
   const { items } = small();
   assert.deepEqual(items.coverage(13, 0), { a: 1, b: 0, tampered: 0, none: 2 });
   assert.deepEqual(items.coverage(99, 0), { a: 1, b: 1, tampered: 1, none: 0 });

@@ -97,7 +97,7 @@ test('a selfish miner with a larger share of the blocks gets no more blocks per 
   assert.ok(rateOf('selfish') < rateOf('honest'));
 });
 
-test('after gossip all peers have all payments, and a vote costs what the lesson says', () => {
+test('after gossip all nodes have all payments, and a vote costs what the lesson says', () => {
   const scenario = scenarioOf('gossip', 0);
   const { payments, none_pm: missing } = measuresOf(scenario);
   assert.equal(missing, 0);

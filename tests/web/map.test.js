@@ -97,7 +97,7 @@ test('no map keeps the lies and faults that were made for one run', () => {
   assert.doesNotMatch(strategy ? valuesFor(strategy, '') : 'scripted', /scripted/);
 });
 
-test('the first map has the number of peers on the page, unless it is too large', () => {
+test('the first map has the number of nodes on the page, unless it is too large', () => {
   const benor = description.algorithms.find(({ name }) => name === 'benor') ?? FIRST;
   const sizes = (/** @type {number} */ n) =>
     readValues(requestFor(null, benor, { n }).down.values)?.map(Number);
@@ -260,7 +260,7 @@ test('a map of runs names what the faulty do, and cells in which too few are hon
     const commands = /** @type {any} */ ({});
     return markupOf([tools(store.state(), store, commands), card(store, commands)]);
   };
-  assert.match(shown(3), /Faulty peers: say another value\..*only one is honest/s);
+  assert.match(shown(3), /Faulty nodes: say another value\..*only one is honest/s);
   assert.doesNotMatch(shown(2), /is honest/);
 });
 

@@ -204,8 +204,8 @@ test('with hidden traitors the end does not tell who they are', () => {
 
 test('the title and the introduction count a node that will crash', () => {
   const { run, state } = open('v=1&alg=majority&n=4&t=0&do=9-crash-2');
-  assert.match(titleOf(state), /4 peers, 1 faulty$/);
-  assert.match(narrationOf(state, run, null).sentence, /^4 peers, 1 of them faulty/);
+  assert.match(titleOf(state), /4 nodes, 1 faulty$/);
+  assert.match(narrationOf(state, run, null).sentence, /^4 nodes, 1 of them faulty/);
 });
 
 test('a run without rounds is narrated by the kinds of its messages', () => {

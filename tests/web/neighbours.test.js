@@ -22,7 +22,7 @@ for (const update of ['sync', 'in_place']) {
     '&clients=2&after=2',
     '&t=2&adv=silent',
   ]) {
-    test(`what a peer hears explains its value: ${update}${more}`, () => {
+    test(`what a node hears explains its value: ${update}${more}`, () => {
       const run = load(`v=1&alg=neighbours&n=14&values=3&rounds=8&update=${update}${more}`);
       const { votes } = run.index;
       assert.ok(votes && votes.rounds > 1);
@@ -50,13 +50,13 @@ test('a cycle, a fixed point and agreement are named, but only at the end', () =
   }
 });
 
-test('a fixed point is explained by a peer between the groups, or by the selected one', () => {
+test('a fixed point is explained by a node between the groups, or by the selected one', () => {
   const run = load(GROUPS);
   const t = run.trace.header.ticks;
   assert.match(draw(sceneAt(run, { t })).text, /data-explains="2".*2 × A, 1 × B: keeps A/);
   const scene = sceneAt(run, { t, selection: { kind: 'node', id: 4 } });
   assert.match(draw(scene).text, /data-heard="3".*data-heard="5".*data-explains="4"/);
-  assert.match(describeNode(scene, 4), /In round 2, peer 4 hears 2 × B: keeps B$/);
+  assert.match(describeNode(scene, 4), /In round 2, node 4 hears 2 × B: keeps B$/);
 });
 
 test('an edit changes one value or one edge, and nothing else', () => {

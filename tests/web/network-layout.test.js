@@ -56,7 +56,7 @@ test('hops are counted along the edges, and who is cut off is infinitely far', (
   assert.deepEqual(hopsFrom(3, [], [1]), [1, 0, 1]);
 });
 
-test('by hops, peers that are farther away are farther out', () => {
+test('by hops, nodes that are farther away are farther out', () => {
   const hops = [0, 1, 1, 1, 2, 2, 2, 2, Infinity];
   const arranged = byHops(hops, AREA);
   apart(arranged, 'hops');
@@ -71,7 +71,7 @@ test('by hops, peers that are farther away are farther out', () => {
 });
 
 // Seed row 29.
-test('by place, every peer is in its own region, and no two regions touch', () => {
+test('by place, every node is in its own region, and no two regions touch', () => {
   for (const places of [1, 2, 3, 4, 6]) {
     const place = Array.from({ length: 30 }, (_, id) => (id * 7) % places);
     const arranged = byRegion(place, places, AREA);
@@ -86,7 +86,7 @@ test('by place, every peer is in its own region, and no two regions touch', () =
   }
 });
 
-test('by arrival, earlier peers are farther left, and peers without the item are apart', () => {
+test('by arrival, earlier nodes are farther left, and nodes without the item are apart', () => {
   const ticks = [0, 100, 105, 110, 400, 900, null, null];
   for (const width of [330, 900]) {
     const arranged = byRace(ticks, { ...AREA, width });
@@ -98,7 +98,7 @@ test('by arrival, earlier peers are farther left, and peers without the item are
   }
 });
 
-test('by arrival, hundreds of peers at one moment all have their place', () => {
+test('by arrival, hundreds of nodes at one moment all have their place', () => {
   const { nodes, r } = byRace(
     Array.from({ length: 300 }, () => 5),
     AREA,

@@ -58,11 +58,11 @@ test('for a followed item the page says who has it, or that it does not exist ye
   const run = small();
   assert.match(
     narrationAt(run, 3000, { followedItem: ITEM }).sentence,
-    /2 of 4 peers: A 1 · B 1\.$/,
+    /2 of 4 nodes: A 1 · B 1\.$/,
   );
   assert.match(
     plainText(narrationAt(run, 4500, { followedItem: ITEM }).sentence),
-    /^Payment 4_1 has reached 3 of 4 peers: A 1 · B 2\.$/,
+    /^Payment 4_1 has reached 3 of 4 nodes: A 1 · B 2\.$/,
   );
   assert.match(narrationAt(run, 900, { followedItem: ITEM }).sentence, /has not made payment/);
   assert.match(narrationAt(run, 3500, { followedItem: null }).kicker, /1 offline/);
@@ -78,9 +78,9 @@ test('the sentence about the end has the numbers of the run', () => {
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
   assert.match(
     endingOf(realIndex(THEN)),
-    /used a majority of all peers\. Now they agree on 3 of 3 payments\./,
+    /used a majority of all nodes\. Now they agree on 3 of 3 payments\./,
   );
-  assert.match(endingOf(realIndex(LOTTERY)), /honest peers have the same chain of \d+ blocks/);
+  assert.match(endingOf(realIndex(LOTTERY)), /honest nodes have the same chain of \d+ blocks/);
 });
 
 test('the sentence about the end agrees with the table for every way to decide', () => {

@@ -81,7 +81,7 @@ test('a node and a message are found where they are drawn', () => {
 });
 
 // Seed row 30.
-test('an offline peer is struck through, and its label says so when it is selected', () => {
+test('an offline node is struck through, and its label says so when it is selected', () => {
   const run = smallIndex();
   const struck = (/** @type {object} */ more) =>
     Array.from(draw(sceneAt(run, more)).text.matchAll(/data-offline="(\d+)"/g), ([, id]) => id);
@@ -93,7 +93,7 @@ test('an offline peer is struck through, and its label says so when it is select
   assert.match(draw(sceneAt(run, { t: 4000, selection })).text, />offline<\/text>.*>offline</s);
 });
 
-test('a peer shows its version of the followed item, or the number of items it holds', () => {
+test('a node shows its version of the followed item, or the number of items it holds', () => {
   const run = smallIndex();
   const held = (/** @type {object} */ more) =>
     [0, 1, 2, 3].map((id) => contentOf(sceneAt(run, more), id));
@@ -105,7 +105,7 @@ test('a peer shows its version of the followed item, or the number of items it h
   assert.deepEqual(held({ t: 500 })[1], { parts: [] });
 });
 
-test('the tally counts the versions of the followed item, and the peers without one', () => {
+test('the tally counts the versions of the followed item, and the nodes without one', () => {
   const run = smallIndex();
   const counts = (/** @type {number} */ t) =>
     Array.from(
@@ -118,7 +118,7 @@ test('the tally counts the versions of the followed item, and the peers without 
   assert.deepEqual(counts(4500), ['a 1', 'b 2', 'none 1 1']);
 });
 
-test('waiting messages are drawn at the peer, and lost ones are marked for a moment', () => {
+test('waiting messages are drawn at the node, and lost ones are marked for a moment', () => {
   const run = smallIndex();
   const { text } = draw(sceneAt(run, { t: 4300 }));
   assert.match(text, /data-inbox="2"/);
@@ -163,7 +163,7 @@ test('the curves end at the values at the end of the run', () => {
   assert.equal(sent, run.trace.messages.length);
 });
 
-test('in a lottery every peer shows how high its chain is', () => {
+test('in a lottery every node shows how high its chain is', () => {
   const run = realIndex('v=1&alg=lottery&n=6&mine_mean=60000&produce_count=2&blocks=12');
   const t = run.trace.header.ticks;
   const { chain } = run.index;
@@ -178,15 +178,15 @@ test('in a lottery every peer shows how high its chain is', () => {
   );
 });
 
-test('thousands of peers are drawn as a field, and their messages in transit are counted', () => {
+test('thousands of nodes are drawn as a field, and their messages in transit are counted', () => {
   const run = realIndex('v=1&alg=gossip&n=400&topo=gnm&links=900&until=1200000');
   const { drawn, text } = draw(sceneAt(run, { t: 5000 }));
   assert.deepEqual(drawn, []);
-  assert.match(text, /400 peers, one square each/);
+  assert.match(text, /400 nodes, one square each/);
 });
 
 for (const then of ['majority', 'om&t=2&then_adv=equivocate']) {
-  test(`after the decision a peer shows the version it decided for: ${then}`, () => {
+  test(`after the decision a node shows the version it decided for: ${then}`, () => {
     const run = realIndex(`v=1&alg=gossip&n=9&produce_count=3&then=${then}`);
     const shown = (/** @type {number} */ t) =>
       run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { t }), id)));

@@ -47,7 +47,7 @@ test('a message is in transit until it arrives, then in the inbox until it is ha
   assert.deepEqual([...net.inboxes(4300)], [[2, [2, 4]]]);
 });
 
-test('a message to an offline peer is lost and never waits', () => {
+test('a message to an offline node is lost and never waits', () => {
   const { trace, net } = smallIndex();
   const [row, ...others] = net.undelivered(5600, 200);
   assert.equal(trace.rows.message[row], 3);
@@ -115,7 +115,7 @@ test('every type of message belongs to a class, and its contents are known', () 
   );
 });
 
-test('in a real run the inboxes and the items of each peer agree with the messages', () => {
+test('in a real run the inboxes and the items of each node agree with the messages', () => {
   const { trace, net } = realIndex(CRASHES);
   const { arrived, handled, to, outcome } = trace.messages;
   const delivered = describe().outcomes.indexOf('delivered');

@@ -113,11 +113,11 @@ test('a node that only crashes has a cross and no mask, and the legend says whic
   }
 });
 
-test('thousands of peers are a field of squares, and the picture says so', () => {
+test('thousands of nodes are a field of squares, and the picture says so', () => {
   const scene = sceneOf('v=1&alg=neighbours&n=1000&topo=gnm&links=3000&t=9&rounds=2&update=sync');
   const { text, drawn } = draw({ ...scene, t: 5000 });
   assert.deepEqual(drawn, []);
-  assert.match(text, /1,000 peers, one square each/);
+  assert.match(text, /1,000 nodes, one square each/);
   assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
 });
 

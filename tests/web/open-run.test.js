@@ -66,7 +66,7 @@ test('a valid link with a title and a moment still opens the shared run', async 
   const text = 'v=1&alg=lottery&n=3&topo=edges&edges=0-1&power=1.1.0&clients=0&blocks=3';
   const { phase, codes, notices, matchesLink } = await opened({ text });
   assert.deepEqual([phase, codes, matchesLink], ['ready', ['NO_BLOCKS'], true]);
-  assert.match(notices[0]?.message ?? '', /^blocks: peer 2 can neither mine nor receive a block/);
+  assert.match(notices[0]?.message ?? '', /^blocks: node 2 can neither mine nor receive a block/);
 });
 
 test('of two scenarios that are opened at once the second is shown', async () => {

@@ -41,7 +41,7 @@ for (const [name, text] of gallery()) {
   });
 }
 
-test('in the lottery no flag covers a peer or another flag while the payments spread', () => {
+test('in the lottery no flag covers a node or another flag while the payments spread', () => {
   for (const share of [0.055, 0.06, 0.065, 0.07, 0.08]) {
     const store = storeAt(gallery().get('lottery') ?? '', share, { layout: 'place' });
     const drawn = picture(store, { width: 920, height: 640 });

@@ -34,15 +34,15 @@ const scenario = (lines, settings) =>
 const log = (run) =>
   Array.from({ length: run.trace.rows.length }, (_, row) => plainText(eventWithOutput(run, row)));
 
-test('how many faulty peers a program tolerates is an aim, not a fact', () => {
+test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
   const store = storeAt('v=1&alg=program&n=4&t=2', 1);
   const text = markupOf(algorithmPage(store.state(), store, SERVICES));
-  assert.match(text, /should tolerate 2 faulty peers \(f\)\. In this run 2 peers are faulty\./);
+  assert.match(text, /should tolerate 2 faulty nodes \(f\)\. In this run 2 nodes are faulty\./);
   assert.match(text, /What it should guarantee/);
   assert.doesNotMatch(text, /condition-holds|<h3>Questions/);
 });
 
-test('a lie is another value than the one to send, whatever the peer holds', () => {
+test('a lie is another value than the one to send, whatever the node holds', () => {
   const store = storeAt(scenario("me.broadcast('b')", 'n=4&t=1&adv=flip&inputs=a.a.a.a'), 0.5, {
     selection: { kind: 'node', id: 3 },
   });
@@ -55,15 +55,15 @@ test('a lie is another value than the one to send, whatever the peer holds', () 
   assert.match(serialize(tree), /should say B, says A/);
 });
 
-test('a decision that is not valid stands beside what the peers started with', () => {
+test('a decision that is not valid stands beside what the nodes started with', () => {
   const said = (/** @type {string} */ settings) => {
     const store = storeAt(scenario("me.decide('a')", `n=3&t=0&${settings}`), 1);
     const run = /** @type {Run} */ (store.run());
     return [markupOf(verdicts(store.state(), run)), plainText(endingOf(run))];
   };
-  for (const text of said('inputs=b.b.b')) assert.match(text, /The honest peers started with B 3/);
+  for (const text of said('inputs=b.b.b')) assert.match(text, /The honest nodes started with B 3/);
   for (const text of said('inputs=b.a.a&promise=sender')) {
-    assert.match(text, /Peer 0 started with B/);
+    assert.match(text, /Node 0 started with B/);
   }
   const [all] = said('inputs=a.a.a&promise=commit');
   assert.match(all, /Here all start with A, so they may decide any value/);
@@ -86,7 +86,7 @@ test('an error of a program names its line, and ends like a sentence', () => {
   assert.match(errorText(/** @type {any} */ (report.output).fault.error), /[^?.]\.$/);
 });
 
-test('a faulty peer can become honest, not loyal', () => {
+test('a faulty node can become honest, not loyal', () => {
   const store = storeAt('v=1&alg=program&n=4&t=1', 0);
   const card = inspect(store, { kind: 'node', id: 3 });
   assert.match(card, /Make it honest/);
@@ -108,21 +108,21 @@ test('a commander need not decide, and the others hold no value before they do',
     ],
   );
   assert.deepEqual(run.index.votes?.counts(run.report.ticks), [0, 3]);
-  assert.ok(log(run).includes('Peer 1 decides B in round 2.'));
-  assert.match(plainText(endingOf(run)), /agree on .*B.* Peer 0 started with B\./);
+  assert.ok(log(run).includes('Node 1 decides B in round 2.'));
+  assert.match(plainText(endingOf(run)), /agree on .*B.* Node 0 started with B\./);
 });
 
 test('the log has each printed line once, also if nothing else happens at its moment', () => {
   const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
   const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a.b'), 1).run());
   assert.deepEqual(log(run), [
-    'Peer 0 starts with value A. Peer 0 prints “early”.',
-    'Peer 1 starts with value B. Peer 1 prints “early”. Peer 0 prints “late”. ' +
-      'Peer 1 prints “late”.',
+    'Node 0 starts with value A. Node 0 prints “early”.',
+    'Node 1 starts with value B. Node 1 prints “early”. Node 0 prints “late”. ' +
+      'Node 1 prints “late”.',
   ]);
 });
 
-test('after gossip, what peers only hold is no decision, and a step is one event', () => {
+test('after gossip, what nodes only hold is no decision, and a step is one event', () => {
   const program = encodeURIComponent("def start(me):\n    me.value = 'a'\n    me.broadcast('a')");
   const store = storeAt(`${PROGRAM_AFTER_GOSSIP}&py=${program}`, 1, { view: 'editor' });
   const run = /** @type {Run} */ (store.run());

@@ -95,7 +95,7 @@ test('with 3m generals, traitors who say retreat break validity and never agreem
 });
 
 // Seed rows 28, 36.
-test('the course’s network: 25 peers, a client with five or six ties, 21 items in 5.2 s', () => {
+test('the course’s network: 25 nodes, a client with five or six ties, 21 items in 5.2 s', () => {
   const trace = traceOf(gallery().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
   const { list } = /** @type {Items} */ (indexTrace(trace).items);
@@ -118,7 +118,7 @@ test('the course’s network: 25 peers, a client with five or six ties, 21 items
 });
 
 // Seed row 28.
-test('two peers in five are linked for every random seed', () => {
+test('two nodes in five are linked for every random seed', () => {
   const pairs = (25 * 24) / 2;
   const graphs = 60;
   const edges = Array.from(
@@ -172,7 +172,7 @@ function meanRounds(keys) {
 }
 
 // Seed row 54.
-test('more values, fewer ties and more faulty peers make a vote among neighbours longer', () => {
+test('more values, fewer ties and more faulty nodes make a vote among neighbours longer', () => {
   const usual = meanRounds('values=4&t=5');
   assert.ok(meanRounds('values=2&t=5') < usual);
   assert.ok(meanRounds('values=8&t=5') > usual);
@@ -224,7 +224,7 @@ const within = (tree) => [
 ];
 
 // Seed row 61.
-test('a decided peer has a badge on the stage, and the run ends when all have decided', () => {
+test('a decided node has a badge on the stage, and the run ends when all have decided', () => {
   for (const share of [0, 0.4, 0.6, 0.7, 1]) {
     const store = storeAt(gallery().get('benor-b') ?? '', share);
     const { index } = /** @type {Run} */ (store.run());

@@ -93,7 +93,7 @@ test('what a setting needs is a choice that there is', () => {
   }
 });
 
-test('another behaviour or another number of peers drops the lies that were made before', () => {
+test('another behaviour or another number of nodes drops the lies that were made before', () => {
   const store = storeAt('v=1&alg=program&n=4&bad=3&adv=scripted&say=1-1-3-0-b', 0, {
     description: describe(),
   });
@@ -113,7 +113,7 @@ test('another behaviour or another number of peers drops the lies that were made
   assert.match(after({ seed: '7' }), /say=1-1-3-0-b/);
 });
 
-test('the list loses the lies of a peer that is honest again', () => {
+test('the list loses the lies of a node that is honest again', () => {
   const found = 'v=1&alg=program&n=4&bad=2.3&adv=scripted&say=1-1-2-0-b.1-1-3-0-b';
   const { valid } = parse(found);
   const toggle = (/** @type {string} */ text, /** @type {number} */ node) =>

@@ -34,7 +34,7 @@ test('every message names those who signed it, in the order of signing', () => {
   }
   const row = run.trace.rows.message.findIndex((id) => messages.from[id] === 2);
 
-  assert.match(eventText(run, row), /The message is signed by peer 0, then by peer 2\.$/);
+  assert.match(eventText(run, row), /The message is signed by node 0, then by node 2\.$/);
 });
 
 test('the signatures stand in the label, and in words where a message is selected', () => {

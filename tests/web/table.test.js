@@ -168,7 +168,7 @@ for (const then of METHODS) {
   });
 }
 
-test('before the decision an item is open, and its peers decide one by one', () => {
+test('before the decision an item is open, and its nodes decide one by one', () => {
   const { run, trace } = open(`${BASE}&then=benor`);
   const { ticks, network } = trace.header;
   const begin = network?.phase ?? 0;

@@ -75,7 +75,7 @@ test('a program breaks validity at its first wrong decision, and the page names 
     [1999, 2000].map((t) => shown(t).validity),
     ['undecided', 'violated'],
   );
-  assert.match(markup(2000), /See peer 1\./);
+  assert.match(markup(2000), /See node 1\./);
 });
 
 test('among generals the heading names the first round that still has a message to come', () => {

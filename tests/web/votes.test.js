@@ -40,7 +40,7 @@ const moments = ({ trace: { header } }) =>
   Array.from({ length: 15 }, (_, i) => Math.floor((header.ticks * i) / 14));
 
 for (const text of RUNS) {
-  test(`what peers hold agrees with the rows: ${text}`, () => {
+  test(`what nodes hold agrees with the rows: ${text}`, () => {
     const run = open(text);
     const { rows, header } = run.trace;
     const hold = header.kinds.indexOf('hold');
@@ -86,7 +86,7 @@ for (const text of RUNS) {
     assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);
   });
 
-  test(`agreement holds only while the honest peers have one value: ${text}`, () => {
+  test(`agreement holds only while the honest nodes have one value: ${text}`, () => {
     const run = open(text);
     for (const t of moments(run)) {
       const { status } = run.index.verdict(t, 'agreement');
@@ -103,7 +103,7 @@ test('rounds after the first unanimous one are counted too', () => {
   assert.equal(votes.rounds, report.rounds + 7);
 });
 
-test('a peer that waits for all messages of a phase has heard nobody twice', () => {
+test('a node that waits for all messages of a phase has heard nobody twice', () => {
   const run = open('v=1&alg=benor&n=6&t=1');
   for (const t of moments(run)) {
     const ids = latestVotes(run.run, t, 0);
@@ -177,6 +177,6 @@ test('the last sentence follows the defaults of an algorithm of the library', ()
   const trace = decode(buffer);
   assert.match(
     plainText(endingOf({ trace, index: indexTrace(trace), report })),
-    /Peer 0 started with A\./,
+    /Node 0 started with A\./,
   );
 });

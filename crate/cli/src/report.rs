@@ -87,7 +87,7 @@ fn of_voters(report: &Report, verdict: Verdict, run: &Run, out: &mut dyn Write) 
     for (name, value) in &report.measures {
         writeln!(out, "{name} {value}")?;
     }
-    writeln!(out, "peer  loyal    decides  heard")?;
+    writeln!(out, "node  loyal    decides  heard")?;
     for node in &report.nodes {
         let heard = node.heard.iter().map(|(value, count)| {
             format!(

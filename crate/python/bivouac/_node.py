@@ -10,34 +10,34 @@ class Message(Protocol):
     """What `receive` gets. It also has the fields that its sender gave it."""
 
     sender: int
-    """The peer that sent it."""
+    """The node that sent it."""
     value: Any
     """Its value, or None."""
     round: Any
     """The round in which it was sent, or the field of this name."""
     phase: Any
-    """1 for the sender's first message to this peer in the round, or the field of this name."""
+    """1 for the sender's first message to this node in the round, or the field of this name."""
     signers: list[int]
-    """The peers that have signed its value, in order."""
+    """The nodes that have signed its value, in order."""
 
     def __getattr__(self, name: str) -> Any: ...
 
 
 class Node(Protocol):
-    """The peer that runs the program. Any other attribute is the program's own variable."""
+    """The node that runs the program. Any other attribute is the program's own variable."""
 
     id: int
     """Its number, from 0 to `n - 1`."""
     n: int
-    """The number of peers."""
+    """The number of nodes."""
     f: int
-    """The number of faulty peers to tolerate."""
+    """The number of faulty nodes to tolerate."""
     input: Any
     """The value that it starts with."""
     values: list[Any]
     """The values of the scenario, such as `['a', 'b']`."""
     neighbours: list[int]
-    """The peers that it is connected to."""
+    """The nodes that it is connected to."""
     now: float
     """The milliseconds since the program started."""
     rounds: int
@@ -52,13 +52,13 @@ class Node(Protocol):
     """The only variable that survives a crash. It is None at first."""
 
     def send(self, to: int, value: Any = None, **fields: Any) -> None:
-        """Sends a value, fields or both to one peer."""
+        """Sends a value, fields or both to one node."""
 
     def broadcast(self, value: Any = None, **fields: Any) -> None:
         """Sends a value, fields or both to all neighbours and to itself."""
 
     def decide(self, value: Any) -> None:
-        """Decides. A peer cannot change its decision."""
+        """Decides. A node cannot change its decision."""
 
     def wake_in(self, ms: float, name: Any = None) -> None:
         """Sets a timer. After so many milliseconds `wake(me, name)` runs."""

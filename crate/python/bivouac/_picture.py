@@ -35,7 +35,7 @@ def picture(report, heading):
     decisions, caption = report["decisions"], "What each node decided"
     if report.get("instances"):
         first = report["instances"][0]
-        decisions, caption = first["decisions"], f"Each peer's version of payment {first['id']}"
+        decisions, caption = first["decisions"], f"Each node's version of payment {first['id']}"
     elif "order" in report:
         caption = "What each general decided: attack (A) or retreat (R). General 0 is the commander"
     if len(decisions) > _NODES_MAX:

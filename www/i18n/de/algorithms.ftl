@@ -34,137 +34,137 @@ about-om = { core-algorithms.om }
         mehr Generäle, um mit gleich vielen Verrätern fertigzuwerden.
 
 about-majority = { core-algorithms.majority }
-    .summary = Jeder Peer sagt allen anderen, welchen Wert er hält. Dann nimmt er den Wert, den die
-        meisten Peers halten.
-    .guarantee-1 = Wenn jeder Peer allen anderen dasselbe sagt, halten nach einer [round:Runde] alle
+    .summary = Jeder Knoten sagt allen anderen, welchen Wert er hält. Dann nimmt er den Wert, den die
+        meisten Knoten halten.
+    .guarantee-1 = Wenn jeder Knoten allen anderen dasselbe sagt, halten nach einer [round:Runde] alle
         denselben Wert. Nur ein [tie:Gleichstand] kann das verhindern.
-    .guarantee-2 = Wenn ein fehlerhafter Peer jedem etwas anderes sagt, ist nichts garantiert.
-    .assumption-1 = Jeder Peer kann an jeden anderen senden. Eine Runde dauert länger als jede
+    .guarantee-2 = Wenn ein fehlerhafter Knoten jedem etwas anderes sagt, ist nichts garantiert.
+    .assumption-1 = Jeder Knoten kann an jeden anderen senden. Eine Runde dauert länger als jede
         Nachricht.
-    .assumption-2 = Die fehlerhaften Peers sind zu wenige für eine [majority:Mehrheit].
-    .step-tell = Jeder Peer sendet den Wert, den er hält, an alle anderen.
-    .step-choose = Jeder Peer zählt die Werte, die er bekommen hat. Er nimmt den Wert mit genug
+    .assumption-2 = Die fehlerhaften Knoten sind zu wenige für eine [majority:Mehrheit].
+    .step-tell = Jeder Knoten sendet den Wert, den er hält, an alle anderen.
+    .step-choose = Jeder Knoten zählt die Werte, die er bekommen hat. Er nimmt den Wert mit genug
         Stimmen: mehr als die Hälfte, mehr als jeder andere oder zwei Drittel. Bei [tie:Gleichstand]
         entscheidet eine Regel.
-    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Peers
-        denselben Wert halten. Oder jeder Peer hört auf, wenn sich sein Wert einige Runden lang
+    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
+        denselben Wert halten. Oder jeder Knoten hört auf, wenn sich sein Wert einige Runden lang
         nicht geändert hat. Das kann zu früh sein.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Jeder Peer hört nur seine Nachbarn. Trotzdem einigen sich oft alle Peers auf einen
+    .summary = Jeder Knoten hört nur seine Nachbarn. Trotzdem einigen sich oft alle Knoten auf einen
         Wert.
     .guarantee-1 = Es gibt keinen Satz darüber. Das Ergebnis hängt von den Verbindungen ab und von
         der Reihenfolge der Stimmen.
-    .guarantee-2 = Wenn alle gleichzeitig abstimmen, mit zwei Werten und ohne fehlerhafte Peers,
+    .guarantee-2 = Wenn alle gleichzeitig abstimmen, mit zwei Werten und ohne fehlerhafte Knoten,
         dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt zwischen zwei
         Zuständen.
-    .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht. Nur Peers stimmen ab,
+    .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht. Nur Knoten stimmen ab,
         Clients nicht.
-    .step-tell = Jeder Peer sagt seinen Nachbarn, welchen Wert er hält. Wenn die Peers nacheinander
-        abstimmen, hören spätere Peers die neuen Werte der früheren. Wenn alle gleichzeitig
+    .step-tell = Jeder Knoten sagt seinen Nachbarn, welchen Wert er hält. Wenn die Knoten nacheinander
+        abstimmen, hören spätere Knoten die neuen Werte der früheren. Wenn alle gleichzeitig
         abstimmen, hören sie die Werte der letzten Runde.
-    .step-choose = Jeder Peer nimmt den Wert, den genug seiner Nachbarn halten.
+    .step-choose = Jeder Knoten nimmt den Wert, den genug seiner Nachbarn halten.
         Bei [tie:Gleichstand] entscheidet eine Regel.
-    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Peers
-        denselben Wert halten. Kein Peer kann das sehen. Ein Peer kann aufhören, wenn sich eine Zeit
+    .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
+        denselben Wert halten. Kein Knoten kann das sehen. Ein Knoten kann aufhören, wenn sich eine Zeit
         lang nichts geändert hat, aber das ist manchmal zu früh.
 
 about-consistency = { core-algorithms.consistency }
-    .summary = Das sind die byzantinischen Generäle ohne Befehlshaber. Hier heißen sie Peers. Jeder
+    .summary = Das sind die byzantinischen Generäle ohne Befehlshaber. Hier heißen sie Knoten. Jeder
         hat einen eigenen Plan, seinen Wert. Zuerst finden alle die Werte aller anderen heraus. Dann
         verwenden alle dieselbe Regel, also wählen sie denselben Wert.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Peers entscheiden gleich.
-    .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Peers mit demselben Wert beginnen,
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten entscheiden gleich.
+    .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Knoten mit demselben Wert beginnen,
         entscheiden sie sich für diesen Wert.
-    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Peer entscheidet sich.
-    .assumption-1 = Höchstens f Peers sind fehlerhaft, und es gibt mindestens 3f + 1 Peers. Auf
+    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Knoten entscheidet sich.
+    .assumption-1 = Höchstens f Knoten sind fehlerhaft, und es gibt mindestens 3f + 1 Knoten. Auf
         dieser Seite ist f 0 oder 1.
     .assumption-2 = Jede Nachricht kommt an, und der Empfänger weiß, wer sie gesendet hat.
-    .step-tell = Runde 1. Jeder Peer sagt allen anderen seinen Wert.
-    .step-relay = Runde 2. Jeder Peer sagt den anderen, welche Werte er gehört hat. So zeigt sich,
+    .step-tell = Runde 1. Jeder Knoten sagt allen anderen seinen Wert.
+    .step-relay = Runde 2. Jeder Knoten sagt den anderen, welche Werte er gehört hat. So zeigt sich,
         ob jemand ihnen verschiedene Werte gesagt hat.
-    .step-decide = Nimm für jeden Peer den Wert, den die meisten Nachrichten nennen. Entscheide dich
+    .step-decide = Nimm für jeden Knoten den Wert, den die meisten Nachrichten nennen. Entscheide dich
         dann für den häufigsten dieser Werte. Ein [tie:Gleichstand] bedeutet A, den Standardwert.
 
 about-benor = { core-algorithms.benor }
     .summary = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
-        immer entscheiden (der Satz [flp:FLP]). Darum werfen die Peers [coin:Münzen], wenn die
+        immer entscheiden (der Satz [flp:FLP]). Darum werfen die Knoten [coin:Münzen], wenn die
         Stimmen nichts entscheiden.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Peers entscheiden gleich.
-    .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Peers mit demselben Wert beginnen,
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten entscheiden gleich.
+    .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Knoten mit demselben Wert beginnen,
         entscheiden sie sich für diesen Wert. Das dauert eine Runde.
-    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Peer entscheidet sich. Das geschieht
+    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Knoten entscheidet sich. Das geschieht
         mit Wahrscheinlichkeit 1. Wie viele Runden es dauert, entscheidet der Zufall.
-    .assumption-1 = Protokoll B wird mit f Peers fertig, die lügen, wenn n > 5f ist. Protokoll A
-        wird mit f Peers fertig, die ausfallen, wenn n > 2f ist.
+    .assumption-1 = Protokoll B wird mit f Knoten fertig, die lügen, wenn n > 5f ist. Protokoll A
+        wird mit f Knoten fertig, die ausfallen, wenn n > 2f ist.
     .assumption-2 = Jede Nachricht kommt irgendwann an. Sie darf beliebig lange brauchen.
-    .step-report = Phase 1. Jeder Peer sendet seinen Wert an alle und wartet auf n − f Werte. Wenn
+    .step-report = Phase 1. Jeder Knoten sendet seinen Wert an alle und wartet auf n − f Werte. Wenn
         mehr als (n + f) / 2 davon v sind, schlägt er v vor. Sonst schlägt er nichts vor („?“).
         (Protokoll A: mehr als n / 2.)
-    .step-propose = Phase 2. Jeder Peer sendet seinen Vorschlag an alle und wartet auf n − f
+    .step-propose = Phase 2. Jeder Knoten sendet seinen Vorschlag an alle und wartet auf n − f
         Vorschläge.
-    .step-decide = Wenn mehr als (n + f) / 2 Vorschläge v sind, entscheidet sich der Peer für v.
+    .step-decide = Wenn mehr als (n + f) / 2 Vorschläge v sind, entscheidet sich der Knoten für v.
         (Protokoll A: mehr als f.)
-    .step-adopt = Wenn mindestens f + 1 Vorschläge v sind, hält der Peer in der nächsten Runde v.
+    .step-adopt = Wenn mindestens f + 1 Vorschläge v sind, hält der Knoten in der nächsten Runde v.
         (Protokoll A: mindestens einer.)
-    .step-toss = Wenn es weniger sind, wirft der Peer eine Münze. Ihr Ergebnis hält er in der
+    .step-toss = Wenn es weniger sind, wirft der Knoten eine Münze. Ihr Ergebnis hält er in der
         nächsten Runde.
 
 about-program = { core-algorithms.program }
-    .summary = Jeder Peer führt das Programm aus, das du schreibst. Die Nachrichten, die
-        fehlerhaften Peers und das Netz sind die der anderen Algorithmen.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Peers entscheiden gleich.
-    .guarantee-2 = [validity:Gültigkeit]: Die ehrlichen Peers entscheiden sich für einen erlaubten
+    .summary = Jeder Knoten führt das Programm aus, das du schreibst. Die Nachrichten, die
+        fehlerhaften Knoten und das Netz sind die der anderen Algorithmen.
+    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten entscheiden gleich.
+    .guarantee-2 = [validity:Gültigkeit]: Die ehrlichen Knoten entscheiden sich für einen erlaubten
         Wert. Das Urteil unter der Animation erklärt die Regel dieses Laufs.
-    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Peer entscheidet sich.
+    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Knoten entscheidet sich.
     .guarantee-4 = Diese Seite beurteilt, ob ein Lauf das einhält. Sie kann nicht beweisen, dass es
         jeder Lauf tut.
-    .assumption-1 = Auch ein fehlerhafter Peer führt das Programm aus. Aber er kann einen anderen
+    .assumption-1 = Auch ein fehlerhafter Knoten führt das Programm aus. Aber er kann einen anderen
         Wert senden, als das Programm sagt, oder nichts.
     .assumption-2 = Niemand kann einen signierten Wert unbemerkt ändern.
-    .step-tell = Ein Peer sendet eine Nachricht: send oder broadcast.
-    .step-choose = Ein Peer hält einen anderen Wert oder wirft eine Münze: me.value und toss.
-    .step-stop = Ein Peer entscheidet sich: decide.
+    .step-tell = Ein Knoten sendet eine Nachricht: send oder broadcast.
+    .step-choose = Ein Knoten hält einen anderen Wert oder wirft eine Münze: me.value und toss.
+    .step-stop = Ein Knoten entscheidet sich: decide.
 
 about-gossip = { core-algorithms.gossip }
-    .summary = Jeder Peer gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe. Am
-        Ende hat fast jeder Peer jede Zahlung. Wenn aber ein Client sein Geld doppelt ausgibt, haben
+    .summary = Jeder Knoten gibt neue Zahlungen an einige andere weiter, und diese tun dasselbe. Am
+        Ende hat fast jeder Knoten jede Zahlung. Wenn aber ein Client sein Geld doppelt ausgibt, haben
         nicht alle dieselbe Version.
-    .guarantee-1 = Eine Zahlung erreicht nach etwa log n Hops fast alle Peers, wenn jeder genug
+    .guarantee-1 = Eine Zahlung erreicht nach etwa log n Hops fast alle Knoten, wenn jeder genug
         andere informiert.
     .guarantee-2 = Gossip sichert keine [agreement:Übereinstimmung]. Wenn eine Zahlung
-        zwei [version:Versionen] hat, behält jeder Peer die, die zuerst ankam.
-    .assumption-1 = Die Verbindungen verbinden alle Peers, und die Peers sind oft genug online.
-    .assumption-2 = Zahlungen sind signiert. Ohne Signatur kann ein fehlerhafter Peer eine
+        zwei [version:Versionen] hat, behält jeder Knoten die, die zuerst ankam.
+    .assumption-1 = Die Verbindungen verbinden alle Knoten, und die Knoten sind oft genug online.
+    .assumption-2 = Zahlungen sind signiert. Ohne Signatur kann ein fehlerhafter Knoten eine
         gefälschte Zahlung weitergeben.
-    .step-link = Die Peers verbinden sich mit Hello-Nachrichten und prüfen ihre Verbindungen mit
-        Pings. Wenn keine Antwort kommt, beendet ein Peer die Verbindung.
+    .step-link = Die Knoten verbinden sich mit Hello-Nachrichten und prüfen ihre Verbindungen mit
+        Pings. Wenn keine Antwort kommt, beendet ein Knoten die Verbindung.
     .step-make = Ein Client macht eine Zahlung. Ein Client, der sein Geld doppelt ausgibt, macht
         zwei Versionen davon.
-    .step-pass = Push: Ein Peer gibt jede Kopie einer Zahlung weiter, die er bekommt, auch wenn er
+    .step-pass = Push: Ein Knoten gibt jede Kopie einer Zahlung weiter, die er bekommt, auch wenn er
         die Zahlung schon hat. Nach einigen Hops endet das. (Lehrbuch: In jeder Runde sagt jeder
-        Peer einem zufälligen Peer, was er hat.)
-    .step-ask = Pull: Von Zeit zu Zeit vergleicht ein Peer seine Liste von Zahlungen mit einigen
+        Knoten einem zufälligen Knoten, was er hat.)
+    .step-ask = Pull: Von Zeit zu Zeit vergleicht ein Knoten seine Liste von Zahlungen mit einigen
         anderen. Dann sendet jeder, was dem anderen fehlt. (Lehrbuch: In jeder Runde fragt jeder
-        Peer einen zufälligen Peer.)
-    .step-keep = Ein Peer prüft jede Zahlung, die er bekommt. Er behält die erste gültige Version.
+        Knoten einen zufälligen Knoten.)
+    .step-keep = Ein Knoten prüft jede Zahlung, die er bekommt. Er behält die erste gültige Version.
 
 about-lottery = { core-algorithms.lottery }
-    .summary = Die Peers stimmen nicht ab. Der Zufall entscheidet, welcher Peer den
-        nächsten [block:Block] an die Kette hängt, und jeder Peer folgt der längsten Kette.
+    .summary = Die Knoten stimmen nicht ab. Der Zufall entscheidet, welcher Knoten den
+        nächsten [block:Block] an die Kette hängt, und jeder Knoten folgt der längsten Kette.
     .guarantee-1 = Mit jedem Block nach einer Zahlung wird es unwahrscheinlicher, dass sie
         rückgängig wird. Unmöglich ist es nie.
     .guarantee-2 = Alle Zahlungen haben eine gemeinsame Reihenfolge. Darum gibt es von jeder Zahlung
         nur eine [version:Version].
-    .assumption-1 = Die ehrlichen Peers haben mehr als die Hälfte der Rechenleistung.
-    .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Peers
+    .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
+    .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Knoten
         braucht. Sonst gibt es viele [fork:Forks].
     .step-pay = Zahlungen verbreiten sich durch [gossip:Gossip].
-    .step-mine = Ein Peer schürft einen Block: Er hängt die Zahlungen, die er hat, in einem neuen
+    .step-mine = Ein Knoten schürft einen Block: Er hängt die Zahlungen, die er hat, in einem neuen
         Block an das Ende seiner Kette.
-    .step-spread = Die Peers geben den Block weiter.
-    .step-choose = Jeder Peer setzt die längste Kette fort, die er hat. Wenn zwei Peers gleichzeitig
-        schürfen, gibt es einen [fork:Fork]. Wenn ein Peer zu einer längeren Kette wechselt, ist das
+    .step-spread = Die Knoten geben den Block weiter.
+    .step-choose = Jeder Knoten setzt die längste Kette fort, die er hat. Wenn zwei Knoten gleichzeitig
+        schürfen, gibt es einen [fork:Fork]. Wenn ein Knoten zu einer längeren Kette wechselt, ist das
         eine Reorganisation.
     .step-confirm = Nach einigen [confirmation:Bestätigungen] gilt eine Zahlung als endgültig. Dann
         liefert der Händler die Ware.
@@ -189,32 +189,32 @@ question-finished = Woher wissen die Generäle, wann sie fertig sind?
     .see = Die letzte Nachricht ankommen sehen
 
 question-rounds = Wie viele Runden dauert es?
-    .answer = Die Mehrheit aller Peers braucht eine Runde, wenn die fehlerhaften Peers allen
+    .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn die fehlerhaften Knoten allen
         dasselbe sagen. Die Mehrheit der Nachbarn braucht meist zwei oder drei, manchmal viele. Beim
         Ben-Or-Algorithmus entscheidet der Zufall: im Mittel etwa 18 Runden im Notebook, 7 im
         Lehrbuch.
     .see = Zwei Runden sehen
 
-question-stopping = Woher weiß ein Peer, wann er aufhören kann?
-    .answer = Er kann es nicht wissen. Das Notebook sieht alle Peers zugleich, ein Peer aber nicht.
-        Ein Peer kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann falsch
+question-stopping = Woher weiß ein Knoten, wann er aufhören kann?
+    .answer = Er kann es nicht wissen. Das Notebook sieht alle Knoten zugleich, ein Knoten aber nicht.
+        Ein Knoten kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann falsch
         sein, und die Seite zählt, wie oft.
-    .see = Jeden Peer selbst aufhören lassen
+    .see = Jeden Knoten selbst aufhören lassen
 
-question-coins = Warum werfen die Peers Münzen?
+question-coins = Warum werfen die Knoten Münzen?
     .answer = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
-        immer entscheiden. Das gilt schon, wenn nur ein Peer ausfallen kann (Fischer, Lynch,
+        immer entscheiden. Das gilt schon, wenn nur ein Knoten ausfallen kann (Fischer, Lynch,
         Paterson 1985).
     .see = Die Münzen entscheiden sehen
 
-question-versions = Eine Zahlung hat zwei gültige Versionen. Welche sollen die Peers wählen?
+question-versions = Eine Zahlung hat zwei gültige Versionen. Welche sollen die Knoten wählen?
     .answer = Irgendeine, wenn alle dieselbe wählen. Gossip allein kann das nicht. Eine Mehrheit,
         mündliche Nachrichten, der Ben-Or-Algorithmus oder eine Blockchain können es. Sie brauchen
         verschieden viele Nachrichten.
     .see = Eine Mehrheit entscheiden sehen
 
 question-order = Was ist, wenn die Reihenfolge der Zahlungen wichtig ist?
-    .answer = Dann reicht es nicht, sich über jede Zahlung zu einigen. Alle Peers müssen sich auf
+    .answer = Dann reicht es nicht, sich über jede Zahlung zu einigen. Alle Knoten müssen sich auf
         eine Liste der Zahlungen einigen. Eine Blockchain ist so eine Liste.
     .see = Eine Blockchain entscheiden sehen
 

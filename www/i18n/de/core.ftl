@@ -26,15 +26,15 @@ core-notices =
     .E_CUT = Dieser Link wurde abgeschnitten oder geändert: Seine Prüfsumme ist falsch.
     .REPAIRED = Dieser Link wurde repariert: Ein anderes Programm hatte Zeichen eingefügt oder
         geändert.
-    .APART = { $key }: Peer { $peer } hat keine Verbindung zu den meisten anderen Peers. Der Lauf
-        endet bei dieser Höhe erst, wenn auch die Kette von Peer { $peer } sie erreicht hat.
-    .GROUPS = { $key }: Die ehrlichen Peers bilden { $groups } Gruppen ohne Verbindung zueinander
+    .APART = { $key }: Knoten { $peer } hat keine Verbindung zu den meisten anderen Knoten. Der Lauf
+        endet bei dieser Höhe erst, wenn auch die Kette von Knoten { $peer } sie erreicht hat.
+    .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
         und einigen sich deshalb vielleicht nicht. Wähle einen anderen Graphen oder einen anderen
         topo_seed.
-    .NO_BLOCKS = { $key }: Peer { $peer } kann keinen Block schürfen und keinen bekommen. Deshalb
+    .NO_BLOCKS = { $key }: Knoten { $peer } kann keinen Block schürfen und keinen bekommen. Deshalb
         kann der Lauf nicht bei dieser Höhe enden.
     .MOSTLY_CHECKS = { $key }: Etwa { $percent } % der Nachrichten stellen nur Verbindungen her oder
-        prüfen sie. Hier ist kein Peer offline. Läufe mit hello=off kommen ohne diese Nachrichten
+        prüfen sie. Hier ist kein Knoten offline. Läufe mit hello=off kommen ohne diese Nachrichten
         aus und sind schneller.
     .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
@@ -158,7 +158,7 @@ core-allowed =
             [eval] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
             [exec] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
             [dir] Nimm stattdessen vars oder hasattr
-            [id] Nimm stattdessen „is“ oder einen Zähler. Die Nummer eines Peers ist me.id
+            [id] Nimm stattdessen „is“ oder einen Zähler. Die Nummer eines Knotens ist me.id
             [open] Nimm stattdessen me.disk
             [input] Nimm stattdessen me.input
             [exit] Nimm stattdessen return
@@ -213,7 +213,7 @@ core-allowed =
     .empty = ValueError: „{ $function }“ hat nichts gefunden, was es zurückgeben könnte
     .too_large = Diese Zahl oder dieser Text ist zu groß
     .too_many_steps = Das braucht zu viele Schritte. Vielleicht endet eine Schleife nie
-    .too_much_memory = Dieser Peer merkt sich zu viel
+    .too_much_memory = Dieser Knoten merkt sich zu viel
     .identity = „is“ vergleicht keine Zahlen und Texte. Schreibe ==
     .changed = RuntimeError: Das hat sich geändert, während eine Schleife es durchging
     .assertion = AssertionError: Das ist nicht wahr. { $message }
@@ -228,7 +228,7 @@ core-allowed =
     .not_called = „{ $name }“ ist eine Funktion. Schreibe { $name }(…), um sie aufzurufen
     .unused_comparison = Dieser Vergleich bewirkt nichts. Schreibe = statt ==, um einen Wert
         zuzuweisen
-    .handler_place = Peers rufen die Funktion mit diesem Namen auf. Definiere sie nur einmal und
+    .handler_place = Knoten rufen die Funktion mit diesem Namen auf. Definiere sie nur einmal und
         ohne Einrückung, mit „def { $wanted }:“
     .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
         { $wanted }:“
@@ -236,16 +236,16 @@ core-allowed =
         receive weiter, oder nach me.wake_in in wake
     .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder
-        entferne sie. Peers rufen nur diese auf: { $known }
+        entferne sie. Knoten rufen nur diese auf: { $known }
     .not_storable = „me.{ $name }“ lässt sich nicht speichern: Es ist zu groß oder enthält eine
         Funktion oder sich selbst
     .no_timer_handler = „wake_in“ braucht eine Funktion „wake(me, name)“, und das Programm hat keine
     .run_steps = Der Lauf braucht mehr als { $millions } Millionen Schritte. Vielleicht hören die
-        Peers nie auf, Nachrichten zu senden oder Timer zu stellen
+        Knoten nie auf, Nachrichten zu senden oder Timer zu stellen
     .run_memory = Der Lauf braucht mehr als { $megabytes } MB für Nachrichten, Variablen und
-        Ausgaben. Vielleicht hören die Peers nie auf zu senden, oder es sind zu viele Peers
+        Ausgaben. Vielleicht hören die Knoten nie auf zu senden, oder es sind zu viele Knoten
     .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }
-    .not_signed = die Peers { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
+    .not_signed = die Knoten { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
         erfinden oder ändern
     .value_type = { $found } kann kein Wert sein. Werte sind Zahlen, Strings und Tupel daraus, mit
         höchstens { $most } Zeichen. Sende andere Daten als Feld, etwa log=[1, 2]
@@ -253,7 +253,7 @@ core-allowed =
         Daten als Feld, etwa count=3, und speichere sie in einer anderen Variablen als me.value
     .not_a_value = { $found } ist keiner der Werte { $values }. Sende andere Daten mit einem Namen,
         etwa count=3
-    .decided = Dieser Peer hat sich schon für „{ $before }“ entschieden und kann sich nicht für
+    .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }
 
@@ -264,7 +264,7 @@ core-traceback =
 # The built-in algorithms.
 core-algorithms =
     .om = Mündliche Nachrichten (OM)
-    .majority = Mehrheit aller Peers
+    .majority = Mehrheit aller Knoten
     .neighbours = Mehrheit der Nachbarn
     .consistency = Interaktive Konsistenz
     .benor = Ben-Or-Algorithmus
@@ -279,19 +279,19 @@ core-help =
     .req = Funktionen, die ein Programm kennen muss, um dieses Szenario zu öffnen.
     .alg = Der Algorithmus, der entscheidet.
     .om-n = Wie viele Generäle es gibt, mit dem Befehlshaber und den Verrätern.
-    .n = Wie viele Peers es gibt, mit den fehlerhaften.
-    .neighbours-clients = Wie viele Clients es gibt. Jeder hat eine Verbindung zu einem Peer, und
+    .n = Wie viele Knoten es gibt, mit den fehlerhaften.
+    .neighbours-clients = Wie viele Clients es gibt. Jeder hat eine Verbindung zu einem Knoten, und
         sein Wert zählt nicht.
     .clients = Wie viele Clients es gibt. Sie zahlen und geben nichts weiter.
     .om-bad = Die Ids der Verräter. Der Befehlshaber hat die Id 0.
-    .bad = Die Ids der fehlerhaften Peers.
+    .bad = Die Ids der fehlerhaften Knoten.
     .om-t = Wie viele Generäle Verräter sind. Mit random ist auch die Zahl zufällig.
-    .t = Wie viele Peers fehlerhaft sind. Mit random ist auch die Zahl zufällig.
+    .t = Wie viele Knoten fehlerhaft sind. Mit random ist auch die Zahl zufällig.
     .om-t_pm = Wie viele von tausend Generälen Verräter sind. Das Ergebnis wird abgerundet.
-    .t_pm = Wie viele von tausend Peers fehlerhaft sind. Das Ergebnis wird abgerundet.
+    .t_pm = Wie viele von tausend Knoten fehlerhaft sind. Das Ergebnis wird abgerundet.
     .om-pick = Welche Generäle Verräter sind, wenn nur ihre Zahl gegeben ist: die letzten oder
         zufällige.
-    .pick = Welche Peers fehlerhaft sind, wenn nur ihre Zahl gegeben ist: die letzten oder
+    .pick = Welche Knoten fehlerhaft sind, wenn nur ihre Zahl gegeben ist: die letzten oder
         zufällige.
     .m = Wie oft eine Nachricht weitergegeben wird. OM(m) wird mit m Verrätern fertig.
     .receipts = Wie viele Quittungen auf den Befehl folgen, wenn es zwei Generäle sind. Jede
@@ -300,17 +300,17 @@ core-help =
     .values = Wie viele Werte zur Wahl stehen: a, b, c und so weiter.
     .domain = Die Werte eines Programms anstelle von Buchstaben, etwa 0.1 oder ['ja', 'nein'].
         Zufällige Eingaben, Münzen und byzantinische Knoten wählen unter ihnen.
-    .inputs = Der Wert jedes Peers am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
+    .inputs = Der Wert jedes Knotens am Anfang, in der Reihenfolge der Ids. Ohne Angabe sind die Werte
         zufällig.
     .share_pm = Wie wahrscheinlich jeder Wert am Anfang ist, in Tausendsteln, a zuerst. Ohne Angabe
         sind alle gleich wahrscheinlich.
     .mode = Welche Version des Algorithmus läuft: b wird mit Lügen fertig, a mit Ausfällen, seed ist
         die des Kurses.
-    .consistency-f = Mit wie vielen fehlerhaften Peers der Algorithmus fertig wird. Mit 1 geben die
-        Peers auch weiter, welche Werte sie gehört haben.
-    .f = Mit wie vielen fehlerhaften Peers der Algorithmus fertigwerden soll. Jeder Peer wartet auf
+    .consistency-f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertig wird. Mit 1 geben die
+        Knoten auch weiter, welche Werte sie gehört haben.
+    .f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Jeder Knoten wartet auf
         n - f Nachrichten.
-    .coin = Ob jeder Peer seine eigene Münze wirft oder alle Peers dieselbe Münze sehen.
+    .coin = Ob jeder Knoten seine eigene Münze wirft oder alle Knoten dieselbe Münze sehen.
     .om-rule = Wie Generäle entscheiden: nach OM(m), oder indem sie jede Nachricht als Stimme
         zählen.
     .rule = Wie viele Stimmen ein Wert zum Sieg braucht: mehr als die Hälfte, mehr als jeder andere
@@ -319,30 +319,30 @@ core-help =
         Befehlshaber ihnen gesagt hat.
     .tie = Welcher Wert bei Gleichstand gewinnt: der zuerst gehörte, der eigene, ein zufälliger oder
         der niedrigste.
-    .update = Ob Peers ihre Werte nacheinander oder alle gleichzeitig ändern.
-    .stop = Wer die Abstimmung beendet: ein Beobachter, der alle Peers sieht, oder jeder Peer für
+    .update = Ob Knoten ihre Werte nacheinander oder alle gleichzeitig ändern.
+    .stop = Wer die Abstimmung beendet: ein Beobachter, der alle Knoten sieht, oder jeder Knoten für
         sich.
-    .stable = Wie viele Runden der Wert eines Peers gleich bleiben muss, bevor der Peer aufhört.
-    .after = Wie viele Runden der Lauf weitergeht, nachdem alle ehrlichen Peers denselben Wert
+    .stable = Wie viele Runden der Wert eines Knotens gleich bleiben muss, bevor der Knoten aufhört.
+    .after = Wie viele Runden der Lauf weitergeht, nachdem alle ehrlichen Knoten denselben Wert
         haben.
     .rounds = Nach dieser Runde endet der Lauf, auch ohne Entscheidung.
     .om-adv = Was Verräter den anderen sagen.
-    .gossip-adv = Was fehlerhafte Peers mit Nachrichten tun, die sie weitergeben sollen.
-    .lottery-adv = Was fehlerhafte Peers tun, wenn sie einen Block schürfen.
-    .adv = Was fehlerhafte Peers den anderen sagen.
+    .gossip-adv = Was fehlerhafte Knoten mit Nachrichten tun, die sie weitergeben sollen.
+    .lottery-adv = Was fehlerhafte Knoten tun, wenn sie einen Block schürfen.
+    .adv = Was fehlerhafte Knoten den anderen sagen.
     .om-say = Einzelne Lügen. Mit 0-2-a hört General 2 in der Nachricht von General 0 Angriff.
-    .say = Einzelne Lügen. Mit 1-1-3-0-b sagt Peer 3 dem Peer 0 in Runde 1, Phase 1 den Wert b.
+    .say = Einzelne Lügen. Mit 1-1-3-0-b sagt Knoten 3 dem Knoten 0 in Runde 1, Phase 1 den Wert b.
     .topo = Wer eine Verbindung zu wem hat.
-    .p_pm = Wie wahrscheinlich je zwei Peers eine Verbindung haben, in Tausendsteln.
+    .p_pm = Wie wahrscheinlich je zwei Knoten eine Verbindung haben, in Tausendsteln.
     .p_ppm = Dasselbe wie p_pm, aber in Millionsteln. Es ersetzt p_pm.
-    .links = Wie viele Verbindungen es zwischen Peers gibt.
-    .degree = Wie viele Nachbarn jeder Peer hat.
-    .rewire_pm = Wie wahrscheinlich eine Verbindung zu einem zufälligen Peer statt zu einem Nachbarn
+    .links = Wie viele Verbindungen es zwischen Knoten gibt.
+    .degree = Wie viele Nachbarn jeder Knoten hat.
+    .rewire_pm = Wie wahrscheinlich eine Verbindung zu einem zufälligen Knoten statt zu einem Nachbarn
         im Kreis führt, in Tausendsteln.
-    .attach = Wie viele Verbindungen jeder neue Peer knüpft.
-    .edges = Die Paare von Peers, die eine Verbindung haben, zum Beispiel 0-1.1-2.
+    .attach = Wie viele Verbindungen jeder neue Knoten knüpft.
+    .edges = Die Paare von Knoten, die eine Verbindung haben, zum Beispiel 0-1.1-2.
     .topo_seed = Der Seed der zufälligen Verbindungen.
-    .order_seed = Der Seed der Reihenfolge, in der die Peers an der Reihe sind.
+    .order_seed = Der Seed der Reihenfolge, in der die Knoten an der Reihe sind.
     .messengers = Ob jeder General einen Boten hat, der erst zurückkommen muss, oder für jede
         Nachricht einen neuen.
     .om-delay = Wie lange ein Bote zum General auf der anderen Seite braucht.
@@ -350,110 +350,110 @@ core-help =
     .jitter_pm = Wie viel schneller oder langsamer eine einzelne Nachricht sein kann, in
         Tausendsteln.
     .loss_pm = Wie wahrscheinlich eine Nachricht verloren geht, in Tausendsteln.
-    .miss = Wie viele der n Nachrichten jeder Phase einen Peer nicht erreichen. Sie werden zufällig
+    .miss = Wie viele der n Nachrichten jeder Phase einen Knoten nicht erreichen. Sie werden zufällig
         gewählt.
     .timeout = Bei diesem Tick warten die Generäle nicht länger. Nachrichten, die noch unterwegs
         sind, gehen verloren.
-    .gossip = Wie Peers Neues verbreiten. Die Dienste des Kurses: push (jede Kopie weitergeben),
+    .gossip = Wie Knoten Neues verbreiten. Die Dienste des Kurses: push (jede Kopie weitergeben),
         pull und ranged (Listen vergleichen, dann senden beide, was dem anderen fehlt), push_pull.
         Außerdem flood (allen Nachbarn sagen) und direct (nur der erste Sender sagt es seinen
         Nachbarn). Die Dienste des Lehrbuchs uniform_push, uniform_pull und uniform_push_pull: In
-        jeder Runde sagt jeder Peer einem zufälligen Peer, was er hat, fragt ihn oder tut beides.
-    .fanout = An wie viele Peers eine Zahlung weitergegeben wird, oder wie viele Peers auf einmal
+        jeder Runde sagt jeder Knoten einem zufälligen Knoten, was er hat, fragt ihn oder tut beides.
+    .fanout = An wie viele Knoten eine Zahlung weitergegeben wird, oder wie viele Knoten auf einmal
         gefragt werden.
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.
-    .pull_every = Wie oft ein Peer nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
+    .pull_every = Wie oft ein Knoten nach dem fragt, was er nicht hat. Bei den Diensten des Lehrbuchs:
         wie lange eine Runde dauert.
-    .pull_after = Wie lange ein Peer am Anfang wartet, bevor er zu fragen beginnt, im Durchschnitt.
+    .pull_after = Wie lange ein Knoten am Anfang wartet, bevor er zu fragen beginnt, im Durchschnitt.
     .pull_after_sd = Die Standardabweichung dieser Zeit.
     .known = Was eine Liste bekannter Zahlungen bei der Ankunft sagt: was ihr Absender beim Senden
         wusste, oder was er inzwischen weiß.
-    .sign = Ob Zahlungen signiert sind. Peers bemerken, wenn eine signierte Zahlung gefälscht wurde.
-    .validate = Was Peers mit einer ankommenden Zahlung tun: sie prüfen, nur die Zeit für eine
+    .sign = Ob Zahlungen signiert sind. Knoten bemerken, wenn eine signierte Zahlung gefälscht wurde.
+    .validate = Was Knoten mit einer ankommenden Zahlung tun: sie prüfen, nur die Zeit für eine
         Prüfung brauchen oder keins von beiden.
     .client = Ob Clients versuchen, dasselbe Geld zweimal auszugeben, oder ehrlich sind.
-    .ties = Wie oft ein Client einen zufälligen Peer für eine Verbindung wählt. Er kann denselben
-        Peer zweimal wählen.
+    .ties = Wie oft ein Client einen zufälligen Knoten für eine Verbindung wählt. Er kann denselben
+        Knoten zweimal wählen.
     .produce_from = Wann ein Client zum ersten Mal zahlt.
     .produce_every = Wie oft ein Client zahlt.
     .produce_count = Wie oft ein Client höchstens zahlt.
-    .produce_fanout = Wie vielen Peers ein ehrlicher Client von einer Zahlung erzählt.
+    .produce_fanout = Wie vielen Knoten ein ehrlicher Client von einer Zahlung erzählt.
     .balance = Wie viel Geld ein Client am Anfang hat.
     .overdraft = Ob ein Client in Version B einer Zahlung Geld ausgeben darf, das er nicht hat.
-    .mine = Wann Peers Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten oder
+    .mine = Wann Knoten Blöcke schürfen: zu zufälligen Zeitpunkten, nach normalverteilten Zeiten oder
         in festen Zeitfenstern.
-    .mine_mean = Wie lange es dauert, bis ein Peer den nächsten Block schürft, im Durchschnitt. Mit
-        normal ist das die Zeit jedes einzelnen Peers.
+    .mine_mean = Wie lange es dauert, bis ein Knoten den nächsten Block schürft, im Durchschnitt. Mit
+        normal ist das die Zeit jedes einzelnen Knotens.
     .mine_sd = Die Standardabweichung dieser Zeit.
-    .power = Die Rechenleistung jedes Peers, in der Reihenfolge der Ids. Ohne Angabe haben alle
-        Peers dieselbe.
-    .winners = Wie viele Peers in jedem Zeitfenster einen Block schürfen.
-    .leader = Wer Blöcke schürfen kann: alle Peers oder nur die ehrlichen.
+    .power = Die Rechenleistung jedes Knotens, in der Reihenfolge der Ids. Ohne Angabe haben alle
+        Knoten dieselbe.
+    .winners = Wie viele Knoten in jedem Zeitfenster einen Block schürfen.
+    .leader = Wer Blöcke schürfen kann: alle Knoten oder nur die ehrlichen.
     .valid = Ob eine Kette zwei Versionen derselben Zahlung enthalten darf.
     .block_max = Wie viele Zahlungen ein Block höchstens enthält.
-    .block_fanout = An wie viele Peers ein Block weitergegeben wird.
+    .block_fanout = An wie viele Knoten ein Block weitergegeben wird.
     .block_ttl = Wie oft ein Block nach dem ersten Hop weitergegeben wird.
     .confirm = Wie viele Blöcke eine Zahlung zur Bestätigung braucht, ihr eigener Block mitgezählt.
-    .shop = Die Id des Händlers. Er ist einer der Peers.
+    .shop = Die Id des Händlers. Er ist einer der Knoten.
     .ship = Wie viele Blöcke eine Zahlung braucht, bevor der Händler die Ware liefert, ihr eigener
         Block mitgezählt.
-    .lead = Wie viele Blöcke die geheime Kette der fehlerhaften Peers am Anfang hat.
-    .give_up = Die fehlerhaften Peers geben auf, wenn ihre geheime Kette um so viele Blöcke kürzer
+    .lead = Wie viele Blöcke die geheime Kette der fehlerhaften Knoten am Anfang hat.
+    .give_up = Die fehlerhaften Knoten geben auf, wenn ihre geheime Kette um so viele Blöcke kürzer
         ist.
-    .follow_pm = Wie viele von 1000 ehrlichen Minern mit einem Block der fehlerhaften Peers
+    .follow_pm = Wie viele von 1000 ehrlichen Minern mit einem Block der fehlerhaften Knoten
         weitermachen, wenn zwei Ketten gleich lang sind.
-    .blocks = Der Lauf endet, wenn die Kette jedes ehrlichen Peers so viele Blöcke hat.
-    .hello = Ob Peers einander grüßen, um Verbindungen zu knüpfen, und sie dann prüfen, oder sie von
+    .blocks = Der Lauf endet, wenn die Kette jedes ehrlichen Knotens so viele Blöcke hat.
+    .hello = Ob Knoten einander grüßen, um Verbindungen zu knüpfen, und sie dann prüfen, oder sie von
         Anfang an haben.
-    .ping_every = Wie oft ein Peer seine Verbindungen prüft. Er pingt Peers an, die so lange
+    .ping_every = Wie oft ein Knoten seine Verbindungen prüft. Er pingt Knoten an, die so lange
         geschwiegen haben.
     .silence = Eine Verbindung endet, wenn so lange nichts angekommen ist.
-    .loc = Wo die Peers sind: alle an einem Ort, an den drei Orten des Kurses oder an den Orten von
+    .loc = Wo die Knoten sind: alle an einem Ort, an den drei Orten des Kurses oder an den Orten von
         lat.
     .lat = Wie lange eine Nachricht von einem Ort zu einem anderen und zurück braucht, zum Beispiel
         0-1-n-80000000-2000000.
-    .places = Der Ort jedes Peers und Clients, in der Reihenfolge der Ids. Ohne Angabe sind die Orte
+    .places = Der Ort jedes Knotens und Clients, in der Reihenfolge der Ids. Ohne Angabe sind die Orte
         zufällig.
-    .bandwidth = Wie viele Daten ein Peer senden und empfangen kann, im Durchschnitt. Mit free
+    .bandwidth = Wie viele Daten ein Knoten senden und empfangen kann, im Durchschnitt. Mit free
         spielt die Größe einer Nachricht keine Rolle.
     .bandwidth_sd = Die Standardabweichung der Bandbreite.
-    .downtime = Wann Peers offline sind: nie, zu zufälligen Zeiten oder zu den Zeiten in down_list.
-    .down_after = Wie viel länger als sonst ein Peer am Anfang online bleibt, im Durchschnitt.
+    .downtime = Wann Knoten offline sind: nie, zu zufälligen Zeiten oder zu den Zeiten in down_list.
+    .down_after = Wie viel länger als sonst ein Knoten am Anfang online bleibt, im Durchschnitt.
     .down_after_sd = Die Standardabweichung dieser Zeit.
-    .up = Wie lange ein Peer online bleibt, im Durchschnitt.
+    .up = Wie lange ein Knoten online bleibt, im Durchschnitt.
     .up_sd = Die Standardabweichung dieser Zeit.
-    .down = Wie lange ein Peer offline bleibt, im Durchschnitt.
+    .down = Wie lange ein Knoten offline bleibt, im Durchschnitt.
     .down_sd = Die Standardabweichung dieser Zeit.
-    .down_list = Welche Peers wann offline sind. Mit 3-1000000-2000000 ist Peer 3 zwischen diesen
+    .down_list = Welche Knoten wann offline sind. Mit 3-1000000-2000000 ist Knoten 3 zwischen diesen
         beiden Ticks offline.
-    .part = Diese Peers haben eine Zeit lang keine Verbindung zu den anderen: Das Netz ist geteilt.
+    .part = Diese Knoten haben eine Zeit lang keine Verbindung zu den anderen: Das Netz ist geteilt.
     .part_from = Wann das Netz geteilt wird.
     .part_to = Wann das Netz wieder verbunden ist.
-    .gossip-until = Wann Peers aufhören, Zahlungen zu verbreiten. Wenn danach ein Algorithmus
+    .gossip-until = Wann Knoten aufhören, Zahlungen zu verbreiten. Wenn danach ein Algorithmus
         entscheidet, beginnt er jetzt.
     .lottery-until = Bei diesem Tick endet der Lauf spätestens.
     .then = Welcher Algorithmus danach entscheidet, welche Version jeder Zahlung gilt.
-    .then_adv = Was fehlerhafte Peers tun, während dieser Algorithmus läuft.
+    .then_adv = Was fehlerhafte Knoten tun, während dieser Algorithmus läuft.
     .then_m = Wie oft eine Nachricht weitergegeben wird. Ohne Angabe so oft, wie es fehlerhafte
-        Peers gibt.
-    .then_f = Mit wie vielen fehlerhaften Peers der Algorithmus fertigwerden soll. Ohne Angabe mit
+        Knoten gibt.
+    .then_f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Ohne Angabe mit
         so vielen, wie es gibt.
     .then_rounds = Nach dieser Runde endet der Algorithmus, auch ohne Entscheidung.
     .seed = Der Seed aller Zufallszahlen. Derselbe Seed ergibt denselben Lauf.
-    .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Peers
+    .disk = Was am Anfang in me.disk steht: ein Dictionary von Python, nach Nummern. Diese Knoten
         beginnen mit recover.
     .do = Der Fehlerplan. 5000-crash-2 lässt Knoten 2 bei Tick 5000 ausfallen. drop-0-1-3 verliert
         die dritte Nachricht von Knoten 0 an Knoten 1.
     .at = Der Zeitpunkt, den die Seite zuerst zeigt. Links können ihn benennen: at=last-decision.
     .title = Der Titel dieses Szenarios.
     .om-names = Die Namen der Generäle, in der Reihenfolge der Ids.
-    .names = Die Namen der Peers und Clients, in der Reihenfolge der Ids.
+    .names = Die Namen der Knoten und Clients, in der Reihenfolge der Ids.
     .d = Der Digest, den der Lauf haben soll.
-    .py = Das Programm in Python, das jeder Peer ausführt.
-    .promise = Welche Entscheidungen gültig sind: der Wert, mit dem alle ehrlichen Peers beginnen
-        (unanimous), der Wert von Peer 0 (sender), der Befehl von Peer 0, wobei nur die anderen
-        entscheiden (order), oder kein Commit, wenn ein ehrlicher Peer mit einem anderen Wert als a
-        beginnt (commit). Ein Peer, der nur ausfällt, zählt hier als ehrlich.
+    .py = Das Programm in Python, das jeder Knoten ausführt.
+    .promise = Welche Entscheidungen gültig sind: der Wert, mit dem alle ehrlichen Knoten beginnen
+        (unanimous), der Wert von Knoten 0 (sender), der Befehl von Knoten 0, wobei nur die anderen
+        entscheiden (order), oder kein Commit, wenn ein ehrlicher Knoten mit einem anderen Wert als a
+        beginnt (commit). Ein Knoten, der nur ausfällt, zählt hier als ehrlich.
         Mit any ist jede Entscheidung erlaubt.
     .faults = Wie Knoten bei einer Prüfung ausfallen dürfen: Sie stürzen ab, sie stürzen ab und
         starten vielleicht neu, oder sie sind byzantinisch.
@@ -471,19 +471,19 @@ core-help =
     .properties = Funktionen invariant_NAME und eventually_NAME in Python. In einem Fehlermodell
         gelten sie anstelle derer des Programms, und seine erste Zeile wird ignoriert.
     .assignment = Die Aufgabe, die die Seite neben dem Programm zeigt. Sie ändert den Lauf nicht.
-    .copies = Wie viele Peers dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
-    .end = Wann der Lauf endet: wenn alle ehrlichen Peers sich entschieden haben, wenn nichts mehr
-        zu tun ist, oder wenn nach einer Runde alle ehrlichen Peers denselben me.value halten.
+    .copies = Wie viele Knoten dieselbe Nummer haben. Im Ring aus sechs gibt es jede zweimal.
+    .end = Wann der Lauf endet: wenn alle ehrlichen Knoten sich entschieden haben, wenn nichts mehr
+        zu tun ist, oder wenn nach einer Runde alle ehrlichen Knoten denselben me.value halten.
     .program-messengers = Ob Boten die Nachrichten tragen wie bei den Generälen: Dann dauert der Weg
-        zu fernen Peers länger. Der einzige Bote eines Peers muss erst zurückkommen.
-    .program-timeout = Bei diesem Tick warten die Peers nicht länger. Nachrichten, die noch
+        zu fernen Knoten länger. Der einzige Bote eines Knotens muss erst zurückkommen.
+    .program-timeout = Bei diesem Tick warten die Knoten nicht länger. Nachrichten, die noch
         unterwegs sind, gehen verloren.
-    .program-f = Mit wie vielen fehlerhaften Peers das Programm fertigwerden soll. Es liest die Zahl
+    .program-f = Mit wie vielen fehlerhaften Knoten das Programm fertigwerden soll. Es liest die Zahl
         als me.f.
 
 core-units =
     .generals = Generäle
-    .peers = Peers
+    .peers = Knoten
     .clients = Clients
     .faulty = fehlerhafte
     .per_mille = Promille
@@ -509,54 +509,54 @@ core-units =
 core-measures =
     .heard_attack = Wie viele Nachrichten mit Angriff ankamen, bei allen Generälen zusammen.
     .heard_retreat = Wie viele Nachrichten mit Rückzug ankamen, bei allen Generälen zusammen.
-    .lost_rounds = Nachdem alle ehrlichen Peers denselben Wert hatten: in wie vielen späteren Runden
+    .lost_rounds = Nachdem alle ehrlichen Knoten denselben Wert hatten: in wie vielen späteren Runden
         nicht.
-    .stuck_period = Wenn die Peers sich nie einigen: nach wie vielen Runden dieselben Werte
+    .stuck_period = Wenn die Knoten sich nie einigen: nach wie vielen Runden dieselben Werte
         wiederkehren. 1 heißt, dass sich kein Wert mehr ändert.
     .stuck_since = Die Runde, nach der diese Werte zum ersten Mal vorkamen. 0 heißt, dass es die
         Werte am Start sind.
-    .wrong_stops = Wie viele ehrliche Peers mit einem anderen Wert aufhörten, als die meisten
-        ehrlichen Peers am Ende hatten.
-    .tosses = Wie viele Münzen ehrliche Peers warfen.
-    .received = Wie viele Nachrichten ehrliche Peers bekamen.
+    .wrong_stops = Wie viele ehrliche Knoten mit einem anderen Wert aufhörten, als die meisten
+        ehrlichen Knoten am Ende hatten.
+    .tosses = Wie viele Münzen ehrliche Knoten warfen.
+    .received = Wie viele Nachrichten ehrliche Knoten bekamen.
     .bytes = Wie viele Byte diese Nachrichten hatten.
     .payments = Wie viele Zahlungen Clients machten.
     .overdraft = Wie viel Geld ein Client höchstens ausgab, das er nicht hatte.
-    .true_pm = Welchen Teil aller Zahlungen die ehrlichen Peers in der Version haben, die der Client
+    .true_pm = Welchen Teil aller Zahlungen die ehrlichen Knoten in der Version haben, die der Client
         notiert hat.
-    .false_pm = Welchen Teil aller Zahlungen die ehrlichen Peers in einer anderen Version haben.
-    .none_pm = Welchen Teil aller Zahlungen die ehrlichen Peers nicht haben.
+    .false_pm = Welchen Teil aller Zahlungen die ehrlichen Knoten in einer anderen Version haben.
+    .none_pm = Welchen Teil aller Zahlungen die ehrlichen Knoten nicht haben.
     .coverage_pm = Von den Zahlungen bis zwei Sekunden vor dem Ende: welchen Teil die ehrlichen
-        Peers haben.
-    .full_pm = Wie viele dieser Zahlungen jeder ehrliche Peer hat.
-    .unanimous_pm = Bei wie vielen dieser Zahlungen alle Peers, die sie haben, dieselbe Version
+        Knoten haben.
+    .full_pm = Wie viele dieser Zahlungen jeder ehrliche Knoten hat.
+    .unanimous_pm = Bei wie vielen dieser Zahlungen alle Knoten, die sie haben, dieselbe Version
         haben.
-    .holders_true_pm = Von den ehrlichen Peers, die eine solche Zahlung haben: wie viele die Version
+    .holders_true_pm = Von den ehrlichen Knoten, die eine solche Zahlung haben: wie viele die Version
         haben, die der Client notiert hat.
-    .tampered_pm = Von den ehrlichen Peers, die eine solche Zahlung haben: wie viele eine gefälschte
+    .tampered_pm = Von den ehrlichen Knoten, die eine solche Zahlung haben: wie viele eine gefälschte
         Version haben.
-    .seen_pm = Wie viele Kopien einer Zahlung ein Peer bekommt, im Durchschnitt.
-    .delay = Wie lange eine Zahlung zu einem Peer braucht, im Durchschnitt.
-    .delay_p95 = In 95 von 100 Fällen braucht eine Zahlung höchstens so lange zu einem Peer.
-    .contested = Bei wie vielen Zahlungen nicht alle ehrlichen Peers dieselbe Version hatten, als
+    .seen_pm = Wie viele Kopien einer Zahlung ein Knoten bekommt, im Durchschnitt.
+    .delay = Wie lange eine Zahlung zu einem Knoten braucht, im Durchschnitt.
+    .delay_p95 = In 95 von 100 Fällen braucht eine Zahlung höchstens so lange zu einem Knoten.
+    .contested = Bei wie vielen Zahlungen nicht alle ehrlichen Knoten dieselbe Version hatten, als
         die Verbreitung endete.
     .then_messages = Wie viele Nachrichten nötig waren, um über diese Zahlungen zu entscheiden.
     .blocks = Wie viele Blöcke geschürft wurden.
     .height = Wie viele Blöcke die längste Kette hat.
     .forks = Auf wie vielen Höhen es zwei oder mehr Blöcke gibt, ohne die letzte Höhe.
     .stale = Wie viele Blöcke nicht zur längsten Kette gehören, ohne die letzte Höhe.
-    .heads = In wie vielen verschiedenen Blöcken die Ketten der ehrlichen Peers enden.
-    .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Peers schürften.
+    .heads = In wie vielen verschiedenen Blöcken die Ketten der ehrlichen Knoten enden.
+    .faulty_blocks = Wie viele Blöcke der längsten Kette fehlerhafte Knoten schürften.
     .contradictions = Wie viele Zahlungen in mehr als einer Version in der längsten Kette stehen.
     .shipped = Für wie viele Zahlungen der Händler die Ware lieferte.
     .shipped_lost = Wie viele dieser Zahlungen am Ende nicht in der Kette des Händlers stehen.
-    .decided_about = Über wie viele Zahlungen die Peers entscheiden mussten.
-    .settled = Bei wie vielen dieser Zahlungen alle ehrlichen Peers sich für dieselbe Version
+    .decided_about = Über wie viele Zahlungen die Knoten entscheiden mussten.
+    .settled = Bei wie vielen dieser Zahlungen alle ehrlichen Knoten sich für dieselbe Version
         entschieden.
-    .settled_valid = Bei wie vielen dieser Zahlungen ein ehrlicher Peer diese Version schon vorher
+    .settled_valid = Bei wie vielen dieser Zahlungen ein ehrlicher Knoten diese Version schon vorher
         hatte.
     .missed_interventions = Wie viele Eingriffe nichts änderten.
-    .last_heard = Wie lange eine Zahlung bis zum letzten ehrlichen Peer braucht. Es zählen nur
+    .last_heard = Wie lange eine Zahlung bis zum letzten ehrlichen Knoten braucht. Es zählen nur
         Zahlungen, die alle erreichen, und davon die langsamste.
 
 # Only the command says these.

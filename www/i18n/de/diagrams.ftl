@@ -91,13 +91,13 @@ tree-pivotal-subtrees = { tree-pivotal } Hervorgehoben: die Mehrheiten, die ents
 ## The votes.
 
 votes-chart-title =
-    Stimmen: wie viele ehrliche Peers welchen Wert halten, und der Wert jedes Peers nach jeder Runde
+    Stimmen: wie viele ehrliche Knoten welchen Wert halten, und der Wert jedes Knotens nach jeder Runde
 votes-chart-chart =
     Werte von { $loyal } { $loyal ->
-        [one] ehrlichen Peer
-       *[other] ehrlichen Peers
+        [one] ehrlichen Knoten
+       *[other] ehrlichen Knoten
     }
-votes-chart-strip = Der Wert jedes Peers nach jeder Runde
+votes-chart-strip = Der Wert jedes Knotens nach jeder Runde
 votes-chart-seek = Klicke, um dorthin zu gehen
 votes-chart-start = Anfang
 votes-chart-faulty = umrandet: fehlerhaft
@@ -105,7 +105,7 @@ votes-chart-later = blass: später
 votes-chart-decided = Balken: entschieden
 votes-chart-coin = Kreis: Wert von seiner Münze
 votes-chart-proposal = davor: sein Vorschlag, ? für keinen
-votes-chart-peers-thinned = jeder { $every }. Peer
+votes-chart-peers-thinned = jeder { $every }. Knoten
 votes-chart-rounds-thinned = jede { $every }. Runde
 
 ## The chain and the merchant.
@@ -113,12 +113,12 @@ votes-chart-rounds-thinned = jede { $every }. Runde
 chain-heading = Die Kette
 chain-none = In diesem Lauf werden keine Blöcke geschürft.
 chain-summary =
-    Die Kette der meisten Peers hat { $height } { $height ->
+    Die Kette der meisten Knoten hat { $height } { $height ->
         [one] Block
        *[other] Blöcke
     }. { $heads ->
-        [one] Alle { $peers } Peers haben diese Kette.
-       *[other] Die { $peers } Peers haben { $heads } verschiedene Ketten.
+        [one] Alle { $peers } Knoten haben diese Kette.
+       *[other] Die { $peers } Knoten haben { $heads } verschiedene Ketten.
     }
 chain-forks =
     Es gibt { $forks } { $forks ->
@@ -134,7 +134,7 @@ chain-reorganised =
        *[other] Es gab { $count } { $count ->
             [one] Reorganisation
            *[other] Reorganisationen
-        }. In der größten hat Peer { $who } bei { $time } { $deepest } { $deepest ->
+        }. In der größten hat Knoten { $who } bei { $time } { $deepest } { $deepest ->
             [one] Block
            *[other] Blöcke
         } ersetzt.
@@ -146,7 +146,7 @@ chain-double-spends =
     }.
 chain-block = Block { $height }
 chain-genesis-name = Der erste Block, vor dem Lauf
-chain-miner = Geschürft von Peer
+chain-miner = Geschürft von Knoten
 chain-mined-at = Geschürft bei
 chain-parent = Block davor
 chain-heads = Letzter Block von
@@ -157,7 +157,7 @@ chain-both = die andere Version ist in Block { $height } derselben Kette
 chain-list = Alle Blöcke als Liste
 chain-columns =
     .height = Block
-    .miner = Peer
+    .miner = Knoten
     .time = Geschürft bei
     .payments = Zahlungen
     .heads = Letzter Block von
@@ -167,7 +167,7 @@ chain-block-status =
     .orphan = verwaist
     .ahead = neu
 chain-merchant =
-    Der Händler ist Peer { $who }. Er liefert die Ware { $ship ->
+    Der Händler ist Knoten { $who }. Er liefert die Ware { $ship ->
         [0] sobald er eine Zahlung bekommt
        *[other] nach { $ship } { $ship ->
             [one] Bestätigung
@@ -202,12 +202,12 @@ chain-payment-result =
 chain-latest = Die letzten { $shown } von { $all }.
 chain-block-state =
     .main =
-        Dieser Block ist in der Kette der meisten Peers, mit { $depth } { $depth ->
+        Dieser Block ist in der Kette der meisten Knoten, mit { $depth } { $depth ->
             [one] Bestätigung
            *[other] Bestätigungen
         }.
-    .orphan = Dieser Block ist verwaist: Die meisten Peers haben eine andere Kette.
-    .ahead = Dieser Block ist neu: Die meisten Peers haben ihn noch nicht.
+    .orphan = Dieser Block ist verwaist: Die meisten Knoten haben eine andere Kette.
+    .ahead = Dieser Block ist neu: Die meisten Knoten haben ihn noch nicht.
 chain-nothing-delivered = Der Händler hat noch nichts geliefert.
 chain-delivered =
     Der Händler hat Ware für { $count } { $count ->
@@ -221,7 +221,7 @@ chain-delivered =
 
 ## The table of payments.
 
-table-title = Welcher Peer hat welche Version?
+table-title = Welcher Knoten hat welche Version?
 table-none = In diesem Lauf gibt es keine Zahlungen.
 table-show-legend = Was die Tabelle zeigt
 table-show =
@@ -229,28 +229,28 @@ table-show =
     .delays = Laufzeiten
     .balances = Guthaben
     .order = Reihenfolge
-    .stores = Zwei Peers
+    .stores = Zwei Knoten
 table-stage-legend = Vor oder nach der Entscheidung
 table-stage =
     .before = Nach dem Gossip
     .after = Nach der Entscheidung
 table-legend =
     .versions =
-        Wahr: Der Peer hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version.
+        Wahr: Der Knoten hat dieselbe Version wie der Client. Falsch: Er hat eine andere Version.
         Leer: Er hat die Zahlung nicht.
     .delays =
-        Millisekunden, bis die Zahlung den Peer erreichte. Ein dunkleres Feld bedeutet eine längere
+        Millisekunden, bis die Zahlung den Knoten erreichte. Ein dunkleres Feld bedeutet eine längere
         Zeit.
     .balances =
-        Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Peers
+        Wie viel Geld der Client nach jeder Zahlung noch hat, wenn die Versionen dieses Knotens
         stimmen.
     .order =
-        Die Reihenfolge, in der die Zahlungen beim Peer ankamen. Mit Zeichen: Sie kam nach einer
+        Die Reihenfolge, in der die Zahlungen beim Knoten ankamen. Mit Zeichen: Sie kam nach einer
         späteren Zahlung desselben Clients an.
-    .stores = Die Zahlungen zweier Peers in der Reihenfolge, in der sie ankamen.
-table-after = Die Version, für die sich jeder Peer entschieden hat.
-table-caption = Peers und Zahlungen: { $what }
-table-peer = Peer
+    .stores = Die Zahlungen zweier Knoten in der Reihenfolge, in der sie ankamen.
+table-after = Die Version, für die sich jeder Knoten entschieden hat.
+table-caption = Knoten und Zahlungen: { $what }
+table-peer = Knoten
 table-falses = Falsch
 table-record = Version des Clients
 table-balance = Guthaben
@@ -272,7 +272,7 @@ table-totals =
     } { $falses } falsch und { $nones } leer.
 table-page = { $what } { $from } bis { $to } von { $all }
 table-items = Zahlungen
-table-peers = Peers
+table-peers = Knoten
 table-earlier = Vorige
 table-later = Nächste
 table-item = Zahlung { $name }, gemacht bei { $time }
@@ -294,19 +294,19 @@ table-cell-holds =
 table-cell-none = { $who } hat die Zahlung { $item } noch nicht.
 table-cell-settled =
     { $who } hat sich bei { $since } für Version { $version } der Zahlung { $item } entschieden.
-table-node = Peer { $name }
-table-left = Erster Peer
-table-right = Zweiter Peer
-table-store-of = Peer { $name }
+table-node = Knoten { $name }
+table-left = Erster Knoten
+table-right = Zweiter Knoten
+table-store-of = Knoten { $name }
 table-other-version = Version
 table-missing = fehlt
 table-elsewhere = Platz { $rank }
 table-same = gleich
-table-marks = Anderer Peer
+table-marks = Anderer Knoten
 table-version-head = Version
 table-since = Seit
 table-stores-sum =
-    Beide Peers haben { $both } { $both ->
+    Beide Knoten haben { $both } { $both ->
         [one] Zahlung
        *[other] Zahlungen
     }: { $versions } in verschiedenen Versionen, { $places } in anderer Reihenfolge. Nur einer von
@@ -315,18 +315,18 @@ table-stores-sum =
        *[other] Zahlungen
     }.
 table-balances =
-    Für Peer { $one } hat der Client noch { $left }, für Peer { $other } { $same ->
+    Für Knoten { $one } hat der Client noch { $left }, für Knoten { $other } { $same ->
         [true] ebenso viel.
        *[false] noch { $right }.
     }
-table-empty-stores = Beide Peers haben noch keine Zahlungen.
+table-empty-stores = Beide Knoten haben noch keine Zahlungen.
 table-verdicts = Die Entscheidung über jede Zahlung
 table-verdict-columns =
     .item = Zahlung
     .before = Nach dem Gossip
     .verdict = Entscheidung
 table-verdict-sum =
-    Die Peers sind sich bei { $agreed } von { $all } { $all ->
+    Die Knoten sind sich bei { $agreed } von { $all } { $all ->
         [one] Zahlung
        *[other] Zahlungen
     } einig, bei { $good } davon in der Version des Clients.{ $open ->
@@ -338,19 +338,19 @@ table-agreed =
         [true] die Version des Clients
        *[false] nicht für die Version des Clients
     }{ $heldBy ->
-        [nobody] . Kein Peer hatte diese Version vorher.
-        [few] . Weniger Peers hatten diese Version vorher.
+        [nobody] . Kein Knoten hatte diese Version vorher.
+        [few] . Weniger Knoten hatten diese Version vorher.
        *[most] .
     }
 table-split = Keine Übereinstimmung: { $counts }.
 table-open =
     { $left } { $left ->
-        [one] Peer hat
-       *[other] Peers haben
+        [one] Knoten hat
+       *[other] Knoten haben
     } sich noch nicht entschieden.
 table-end-open =
     Keine Übereinstimmung: { $left } { $left ->
-        [one] Peer hat
-       *[other] Peers haben
+        [one] Knoten hat
+       *[other] Knoten haben
     } sich nicht entschieden.
 table-no-version = keine

@@ -5,7 +5,7 @@ editor-editor = Programm in Python
 editor-keys = Strg+Eingabe. Escape und Tab verlassen den Editor.
 editor-library = Programm öffnen
 editor-uncalled =
-    Niemand ruft { $name }() auf. Peers rufen nur start, receive, end_round, wake, recover, request
+    Niemand ruft { $name }() auf. Knoten rufen nur start, receive, end_round, wake, recover, request
     und show auf.
 editor-line = Zeile { $line }
 editor-strike = Streichen
@@ -28,15 +28,15 @@ editor-failing = Mit Einstellungen, bei denen es scheitert
 editor-after-gossip = Über eine doppelte Zahlung entscheiden lassen
 editor-without-gossip = Ohne Gossip ausführen
 editor-payments =
-    Nach dem Gossip führt jeder Peer das Programm für jede Zahlung ohne Übereinstimmung einmal aus.
-    me.input ist die Version, die der Peer hält, oder None. Jeder Peer muss me.decide aufrufen.
+    Nach dem Gossip führt jeder Knoten das Programm für jede Zahlung ohne Übereinstimmung einmal aus.
+    me.input ist die Version, die der Knoten hält, oder None. Jeder Knoten muss me.decide aufrufen.
 editor-ring =
     .title = Der Ring aus sechs
-    .begin = Zeigen, warum drei Peers mit einem, der lügt, nicht fertigwerden
+    .begin = Zeigen, warum drei Knoten mit einem, der lügt, nicht fertigwerden
     .explain =
-        Diese sechs Peers sind zwei Kopien deiner drei, in einem Ring. Peer 0 und 3 laufen beide als
-        Peer 0, Peer 1 und 4 als Peer 1, Peer 2 und 5 als Peer 2. Zwei Nachbarn sehen dasselbe wie
-        unter drei Peers, von denen der dritte lügt. Dein Programm müsste das Problem also für je
+        Diese sechs Knoten sind zwei Kopien deiner drei, in einem Ring. Knoten 0 und 3 laufen beide als
+        Knoten 0, Knoten 1 und 4 als Knoten 1, Knoten 2 und 5 als Knoten 2. Zwei Nachbarn sehen dasselbe wie
+        unter drei Knoten, von denen der dritte lügt. Dein Programm müsste das Problem also für je
         zwei Nachbarn lösen. Ohne Signaturen kann das kein Programm (Fischer, Lynch, Merritt, 1986).
     .kept = { CAPITALIZE($one) } und { $other }: Alle Eigenschaften gelten.
     .agreement =
@@ -54,43 +54,43 @@ editor-help =
     .own =
         Jeder andere Name, etwa me.votes, ist deine eigene Variable. Nach me.send(2, term=1) liest
         der Empfänger message.term.
-editor-api-handlers = Funktionen, die du schreibst. Jeder Peer ruft sie auf.
+editor-api-handlers = Funktionen, die du schreibst. Jeder Knoten ruft sie auf.
     .start = Läuft einmal, am Anfang.
     .receive = Läuft, wenn eine Nachricht angekommen ist.
     .end_round = Läuft, wenn keine Nachricht dieser Runde mehr ankommen kann.
     .wake = Läuft, wenn die Zeit von wake_in vorbei ist.
-    .recover = Läuft, wenn der Peer nach einem Absturz neu startet. Nur me.disk ist noch da.
-    .request = Läuft, wenn ein Client dem Peer einen Befehl gibt.
+    .recover = Läuft, wenn der Knoten nach einem Absturz neu startet. Nur me.disk ist noch da.
+    .request = Läuft, wenn ein Client dem Knoten einen Befehl gibt.
     .show = Gibt ein Dictionary mit dem Zustand zurück, den die Seite zeigt.
-editor-api-me = Was ein Peer tun kann und was er weiß
-    .send = Sendet einem Peer einen Wert, Felder oder beides: me.send(2, kind='ask', term=1).
-    .broadcast = Sendet allen Nachbarn und dem Peer selbst einen Wert, Felder oder beides.
-    .decide = Entscheidet. Ein Peer kann seine Entscheidung nicht ändern.
+editor-api-me = Was ein Knoten tun kann und was er weiß
+    .send = Sendet einem Knoten einen Wert, Felder oder beides: me.send(2, kind='ask', term=1).
+    .broadcast = Sendet allen Nachbarn und dem Knoten selbst einen Wert, Felder oder beides.
+    .decide = Entscheidet. Ein Knoten kann seine Entscheidung nicht ändern.
     .wake_in = Stellt einen Timer. Nach so vielen Millisekunden läuft wake(me, name).
     .cancel = Bricht alle Timer dieses Namens ab.
     .toss = Wirft eine faire Münze: der erste oder der zweite Wert von me.values.
     .silent = Die Nachbarn, von denen keine Nachricht dieser Runde kam.
-    .sign = Der Wert oder die Nachricht mit der Signatur des Peers, die niemand fälschen kann.
-    .id = Die Nummer dieses Peers, von 0 bis me.n - 1.
-    .n = Die Zahl der Peers.
-    .f = Die Zahl der fehlerhaften Peers, die zu tolerieren sind.
-    .input = Der Wert, mit dem dieser Peer beginnt.
+    .sign = Der Wert oder die Nachricht mit der Signatur des Knotens, die niemand fälschen kann.
+    .id = Die Nummer dieses Knotens, von 0 bis me.n - 1.
+    .n = Die Zahl der Knoten.
+    .f = Die Zahl der fehlerhaften Knoten, die zu tolerieren sind.
+    .input = Der Wert, mit dem dieser Knoten beginnt.
     .values = Die Werte des Szenarios, etwa 'a' und 'b'.
-    .neighbours = Die Peers, mit denen dieser verbunden ist.
+    .neighbours = Die Knoten, mit denen dieser verbunden ist.
     .now = Die Millisekunden seit dem Start des Programms.
     .rounds = Die höchste Zahl von Runden, für die end_round läuft.
     .payment = Nur nach Gossip: die Zahlung, über die das Programm entscheidet.
-    .value = Der Wert, den der Peer hält und den die Seite zeigt. Du kannst ihn ändern.
-    .round = Die Runde der Nachrichten, die der Peer sendet. Du kannst sie ändern.
+    .value = Der Wert, den der Knoten hält und den die Seite zeigt. Du kannst ihn ändern.
+    .round = Die Runde der Nachrichten, die der Knoten sendet. Du kannst sie ändern.
     .disk = Die einzige Variable, die einen Absturz übersteht. Am Anfang ist sie None.
 editor-api-message = Was eine Nachricht enthält
-    .sender = Der Peer, der sie gesendet hat.
+    .sender = Der Knoten, der sie gesendet hat.
     .value = Ihr Wert, oder None.
     .round = Die Runde, in der sie gesendet wurde, wenn sie kein Feld dieses Namens hat.
     .phase =
-        1 für die erste Nachricht des Senders an diesen Peer in der Runde, 2 für die zweite, wenn
+        1 für die erste Nachricht des Senders an diesen Knoten in der Runde, 2 für die zweite, wenn
         sie kein Feld dieses Namens hat.
-    .signers = Die Peers, die ihren Wert signiert haben, der Reihe nach.
+    .signers = Die Knoten, die ihren Wert signiert haben, der Reihe nach.
 editor-own =
     .me = Eine Variable deines Programms.
     .message = Ein Feld deiner Nachrichten.

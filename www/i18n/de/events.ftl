@@ -67,9 +67,9 @@ event-toss = { CAPITALIZE($node) } wirft eine Münze. Das Ergebnis ist { $value 
     .round =
         { CAPITALIZE($node) } wirft in Runde { $round } eine Münze. Das Ergebnis ist { $value }.
 event-unanimous =
-    Nach Runde { $round } halten alle ehrlichen Peers Wert { $value }. Sie können das nicht wissen.
+    Nach Runde { $round } halten alle ehrlichen Knoten Wert { $value }. Sie können das nicht wissen.
     Ein Beobachter sieht es.
-    .network = Alle ehrlichen Peers haben { $value }.
+    .network = Alle ehrlichen Knoten haben { $value }.
 event-hidden = Das ist verborgen, weil es zeigen würde, wer lügt.
 
 event-offline = { CAPITALIZE($node) } geht offline.
@@ -102,7 +102,7 @@ event-confirm =
 event-reverse = Für { $node } war { $value } endgültig, aber jetzt wird sie rückgängig gemacht.
 event-ship = Der Händler ({ $node }) liefert die Ware für { $value }.
 event-phase =
-    Gossip ist vorbei, und alle Peers sind online. Jetzt entscheiden sie so: { event-method }.
+    Gossip ist vorbei, und alle Knoten sind online. Jetzt entscheiden sie so: { event-method }.
 event-partition_start = Das Netz ist geteilt. Keine Nachricht kommt von einem Teil in den anderen.
 event-partition_end = Die zwei Teile des Netzes sind wieder verbunden.
 
@@ -200,7 +200,7 @@ event-payments =
 event-method =
     { $method ->
         [program] eigener Algorithmus
-        [majority] Mehrheit aller Peers
+        [majority] Mehrheit aller Knoten
         [neighbours] Mehrheit der Nachbarn
         [benor] Ben-Or-Algorithmus
         [om] mündliche Nachrichten

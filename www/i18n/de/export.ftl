@@ -16,9 +16,9 @@ export-hidden =
     Es ist verborgen, wer lügt, also kann man nur Bilder speichern. Die Daten zeigen, wer lügt.
 export-table =
     .nodes = Teilnehmer
-    .rounds = Der Wert jedes Peers in jeder Runde
+    .rounds = Der Wert jedes Knotens in jeder Runde
     .table = Die gezeigte Tabelle
-    .stores = Die Zahlungen zweier Peers
+    .stores = Die Zahlungen zweier Knoten
     .items = Alle Zahlungen
     .settled = Die Entscheidung über jede Zahlung
     .blocks = Alle Blöcke

@@ -44,70 +44,70 @@ card-seven-five = Sieben Generäle, davon fünf Verräter
 card-fifteen-ten = Fünfzehn Generäle, zehn Verräter
     .text = Die Generäle müssten 19.029.436.804 Nachrichten senden. Die Seite sendet sie nicht. Sie
         berechnet das Ergebnis mit einer Formel.
-card-majority-same = Mehrheit aller Peers
-    .text = Jeder Peer sagt allen anderen einmal seinen Wert. Unter den ehrlichen Peers ist D am
-        häufigsten. Aber fünf fehlerhafte Peers sagen B, und alle entscheiden sich für B.
-card-majority-equivocate = Mehrheit aller Peers: verschiedene Lügen
-    .text = Hier sagt jeder fehlerhafte Peer jedem etwas anderes. Die ehrlichen Peers brauchen drei
+card-majority-same = Mehrheit aller Knoten
+    .text = Jeder Knoten sagt allen anderen einmal seinen Wert. Unter den ehrlichen Knoten ist D am
+        häufigsten. Aber fünf fehlerhafte Knoten sagen B, und alle entscheiden sich für B.
+card-majority-equivocate = Mehrheit aller Knoten: verschiedene Lügen
+    .text = Hier sagt jeder fehlerhafte Knoten jedem etwas anderes. Die ehrlichen Knoten brauchen drei
         Runden, bis sie denselben Wert halten.
 card-neighbours-cell = Das Notebook: Mehrheit der Nachbarn
-    .text = Jeder Peer hört nur seine Nachbarn. Die Peers stimmen nacheinander ab. Darum hören
-        spätere Peers die neuen Werte der früheren. Zwei Runden reichen.
+    .text = Jeder Knoten hört nur seine Nachbarn. Die Knoten stimmen nacheinander ab. Darum hören
+        spätere Knoten die neuen Werte der früheren. Zwei Runden reichen.
 card-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
-    .text = Jeder Peer hört nur seine Nachbarn, und alle stimmen gleichzeitig ab. Darum hören sie
+    .text = Jeder Knoten hört nur seine Nachbarn, und alle stimmen gleichzeitig ab. Darum hören sie
         die Werte der vorigen Runde. Das dauert drei Runden.
 card-own-plans = Interaktive Konsistenz
-    .text = Jeder Peer hat einen eigenen Wert. Peer 3 lügt: Er sagt Peer 1 einen anderen Wert als
-        den anderen. Die ehrlichen Peers sagen einander, was sie gehört haben. So entscheiden sich
+    .text = Jeder Knoten hat einen eigenen Wert. Knoten 3 lügt: Er sagt Knoten 1 einen anderen Wert als
+        den anderen. Die ehrlichen Knoten sagen einander, was sie gehört haben. So entscheiden sich
         alle für B.
 card-benor-cell = Das Notebook: Ben-Or
-    .text = Kein Wert hat genug Stimmen. Darum schlägt jeder Peer nichts vor („?“) und wirft eine
+    .text = Kein Wert hat genug Stimmen. Darum schlägt jeder Knoten nichts vor („?“) und wirft eine
         Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.
-card-benor-b = Ben-Or: zwei fehlerhafte Peers
-    .text = Zwei von elf Peers lügen. In jeder Runde schlagen mehr ehrliche Peers B vor: einer,
+card-benor-b = Ben-Or: zwei fehlerhafte Knoten
+    .text = Zwei von elf Knoten lügen. In jeder Runde schlagen mehr ehrliche Knoten B vor: einer,
         zwei, vier, neun. Dann entscheiden sich alle für B.
 card-own-program = Dein eigener Algorithmus
-    .text = Jeder Peer führt ein kurzes Programm in Python aus: Mehrheit in einer Runde. Öffne das
+    .text = Jeder Knoten führt ein kurzes Programm in Python aus: Mehrheit in einer Runde. Öffne das
         Programm, ändere eine Zeile, und führe es wieder aus.
 card-crash-gossip = Gossip: Ein Client gibt doppelt aus
     .text = Ein Client gibt sein Geld doppelt aus. Die Hälfte seiner Nachbarn bekommt Version A, die
-        anderen bekommen Version B. Jeder Peer behält die Version, die zuerst ankommt.
+        anderen bekommen Version B. Jeder Knoten behält die Version, die zuerst ankommt.
 card-push-waves = Gossip: Eine Zahlung verbreitet sich
-    .text = Immer wenn ein Peer die Zahlung bekommt, gibt er sie an drei andere weiter. Nach vier
-        Hops haben sie alle Peers. Jeder Peer bekommt sie etwa 20-mal.
+    .text = Immer wenn ein Knoten die Zahlung bekommt, gibt er sie an drei andere weiter. Nach vier
+        Hops haben sie alle Knoten. Jeder Knoten bekommt sie etwa 20-mal.
 card-two-places = Gossip zwischen zwei Kontinenten
-    .text = Sechs Peers sind auf einem Kontinent (Ort 0), sechs auf einem anderen (Ort 1). Eine
-        Zahlung erreicht alle Peers des einen, bevor sie den anderen erreicht.
+    .text = Sechs Knoten sind auf einem Kontinent (Ort 0), sechs auf einem anderen (Ort 1). Eine
+        Zahlung erreicht alle Knoten des einen, bevor sie den anderen erreicht.
 card-partition = Gossip: Das Netz ist geteilt
     .text = Zwei Sekunden lang kann keine Nachricht von einer Hälfte des Netzes in die andere. Jede
         Hälfte bekommt andere Versionen. Sie behält sie, wenn die Hälften wieder verbunden sind.
 card-tampering-relays = Gossip: gefälschte Zahlungen
-    .text = Sieben von 25 Peers ändern die Zahlungen, die sie weitergeben. Die Zahlungen sind nicht
+    .text = Sieben von 25 Knoten ändern die Zahlungen, die sie weitergeben. Die Zahlungen sind nicht
         signiert, also merkt es niemand.
-card-then-majority = Gossip, dann eine Mehrheit aller Peers
-    .text = Nach dem Gossip haben die Peers verschiedene Versionen. Dann sagt jeder Peer allen
+card-then-majority = Gossip, dann eine Mehrheit aller Knoten
+    .text = Nach dem Gossip haben die Knoten verschiedene Versionen. Dann sagt jeder Knoten allen
         anderen, welche Version er hat. Nach einer Runde entscheiden alle gleich.
 card-then-neighbours = Gossip, dann eine Mehrheit der Nachbarn
-    .text = Nach dem Gossip fragt jeder Peer nur seine Nachbarn, welche Version sie haben. Das
+    .text = Nach dem Gossip fragt jeder Knoten nur seine Nachbarn, welche Version sie haben. Das
         dauert zwei Runden. Es gelingt nicht immer.
 card-then-benor = Gossip, dann Ben-Or
-    .text = Nach dem Gossip verwenden 13 ehrliche und 3 fehlerhafte Peers den Ben-Or-Algorithmus.
+    .text = Nach dem Gossip verwenden 13 ehrliche und 3 fehlerhafte Knoten den Ben-Or-Algorithmus.
         Sie entscheiden sich für eine Version jeder Zahlung.
 card-then-om = Gossip, dann mündliche Nachrichten
-    .text = Nach dem Gossip senden die Peers mündliche Nachrichten. Jeder der sieben Peers ist
+    .text = Nach dem Gossip senden die Knoten mündliche Nachrichten. Jeder der sieben Knoten ist
         einmal der Befehlshaber und befiehlt die Version, die er hat. Das braucht 1.092 Nachrichten
         für jede Zahlung.
 card-then-lottery = Gossip, dann eine Blockchain
-    .text = Nach dem Gossip entscheidet eine Blockchain. Der Peer, der einen Block schürft, schreibt
+    .text = Nach dem Gossip entscheidet eine Blockchain. Der Knoten, der einen Block schürft, schreibt
         seine Versionen hinein. Nach sechs Blöcken sind die Zahlungen endgültig.
 card-lottery = Eine Blockchain ordnet Zahlungen
-    .text = Der Zufall entscheidet, welcher Peer den nächsten Block schürft. Wenn zwei Peers
+    .text = Der Zufall entscheidet, welcher Knoten den nächsten Block schürft. Wenn zwei Knoten
         gleichzeitig schürfen, hat die Kette einen Fork.
 card-lottery-forks = Blockchain: zu viele Blöcke
-    .text = Die Peers schürfen Blöcke fast so schnell, wie das Netz sie weitergeben kann. Es gibt
+    .text = Die Knoten schürfen Blöcke fast so schnell, wie das Netz sie weitergeben kann. Es gibt
         viele Forks, und fast die Hälfte der Blöcke ist verloren.
 card-slots = Blockchain: zwei Blöcke pro Sekunde
-    .text = Jede Sekunde schürfen zwei Peers gleichzeitig einen Block. Darum hat die Kette jede
+    .text = Jede Sekunde schürfen zwei Knoten gleichzeitig einen Block. Darum hat die Kette jede
         Sekunde einen Fork.
 card-double-spend = Double Spend: Der Händler verliert
     .text = Der Händler liefert die Ware nach zwei Blöcken. Dann veröffentlicht ein Angreifer eine

@@ -6,14 +6,14 @@ glossary-link = Was „{ $term }“ bedeutet
 
 term-general = General
     .text = Jemand, der sich mit den anderen einigen soll. In einem Netz ist das ein Knoten oder ein
-        Peer.
+        Knoten.
 term-commander = Befehlshaber
     .text = Der General, der den Befehl gibt. Die anderen entscheiden, ob sie gehorchen. Bei Lamport
         heißen sie Leutnants (lieutenants).
 term-traitor = Verräter
     .text = Ein General, der alles tun darf: lügen, jedem etwas anderes sagen oder schweigen. Alle
         anderen Generäle sind loyal.
-term-peer = Peer
+term-node = Knoten
     .text = Ein Knoten eines Netzes. Er stimmt ab und gibt Nachrichten weiter. Er ist ehrlich oder
         fehlerhaft. Clients machen nur Zahlungen.
 term-tick = Tick
@@ -40,27 +40,27 @@ term-silence = fehlende Nachricht
     .text = Eine Nachricht, die kommen sollte, aber nicht kommt. Der Empfänger bemerkt das und zählt
         sie als Rückzug.
 term-agreement = Übereinstimmung
-    .text = Alle loyalen Generäle entscheiden gleich. In einem Netz: Alle ehrlichen Peers
+    .text = Alle loyalen Generäle entscheiden gleich. In einem Netz: Alle ehrlichen Knoten
         entscheiden gleich. Bei Lamport heißt das IC1: „All loyal lieutenants obey the same order.“
 term-validity = Gültigkeit
     .text = Die loyalen Generäle gehorchen einem loyalen Befehlshaber. Bei Lamport heißt das IC2. In
         einem Netz gibt es keinen Befehlshaber. Dort muss die Entscheidung zu den Werten am Anfang
         passen.
 term-termination = Terminierung
-    .text = Jeder loyale General entscheidet sich. In einem Netz: Jeder ehrliche Peer entscheidet
+    .text = Jeder loyale General entscheidet sich. In einem Netz: Jeder ehrliche Knoten entscheidet
         sich.
 term-oracle = Beobachter
-    .text = Jemand außerhalb des Netzes, der alle Peers zugleich sieht. Kein Peer kann das.
+    .text = Jemand außerhalb des Netzes, der alle Knoten zugleich sieht. Kein Knoten kann das.
 term-flp = FLP
     .text = Ein Satz von Fischer, Lynch und Paterson (1985). Wenn Nachrichten beliebig lange
         brauchen dürfen und ein Knoten ausfallen kann, dann kann kein Algorithmus ohne Zufall immer
         entscheiden.
 term-coin = Münze
-    .text = Eine zufällige Wahl zwischen Werten. Jeder Peer wirft seine eigene Münze, oder alle
+    .text = Eine zufällige Wahl zwischen Werten. Jeder Knoten wirft seine eigene Münze, oder alle
         sehen dieselbe.
 term-gossip = Gossip
-    .text = Jeder Peer gibt neue Nachrichten an einige andere weiter, und diese tun dasselbe. Push:
-        Ein Peer sendet, was neu ist. Pull: Ein Peer fragt danach.
+    .text = Jeder Knoten gibt neue Nachrichten an einige andere weiter, und diese tun dasselbe. Push:
+        Ein Knoten sendet, was neu ist. Pull: Ein Knoten fragt danach.
 term-version = Version
     .text = Ein unehrlicher Client macht zwei Zahlungen mit derselben Nummer, um sein Geld doppelt
         auszugeben. Das sind Version A und Version B dieser Zahlung.
@@ -68,7 +68,7 @@ term-block = Block, Kette
     .text = Ein Block ist eine Liste von Zahlungen und nennt den Block davor. Alle Blöcke bis zurück
         zum ersten sind eine Kette.
 term-fork = Fork
-    .text = Zwei Blöcke, die auf denselben Block folgen. Wenn ein Peer zur längeren Kette wechselt,
+    .text = Zwei Blöcke, die auf denselben Block folgen. Wenn ein Knoten zur längeren Kette wechselt,
         ist das eine Reorganisation.
 term-confirmation = Bestätigung
     .text = Der Block einer Zahlung und jeder Block danach ist eine Bestätigung. Mit genügend

@@ -3,12 +3,12 @@ inspector-run = Der ganze Lauf
 inspector-hint =
     { $generals ->
         [true] Wähle einen General oder eine Nachricht aus, um Details zu sehen.
-       *[false] Wähle einen Peer oder eine Nachricht aus, um Details zu sehen.
+       *[false] Wähle einen Knoten oder eine Nachricht aus, um Details zu sehen.
     }
 inspector-hide =
     { $generals ->
         [true] Verräter verbergen
-       *[false] Fehlerhafte Peers verbergen
+       *[false] Fehlerhafte Knoten verbergen
     }
 inspector-more-nodes = und { $count } weitere. Wähle einen in der Animation aus.
 inspector-so-far = Gezählt bis zum gezeigten Zeitpunkt.
@@ -22,10 +22,10 @@ inspector-all-messages =
 inspector-not-yet = noch nicht
 inspector-nothing-yet = noch nichts
 inspector-never = nie
-inspector-logs = Logs der Peers
+inspector-logs = Logs der Knoten
     .entry = Eintrag
     .committed = festgeschrieben
-    .empty = Noch kein Peer hat einen Eintrag in seinem Log.
+    .empty = Noch kein Knoten hat einen Eintrag in seinem Log.
 
 inspector-role =
     .general =
@@ -42,10 +42,10 @@ inspector-role =
         }
     .peer =
         { $status ->
-            [honest] Ehrlicher Peer
-            [faulty] Fehlerhafter Peer
-            [crashed] Ausgefallener Peer
-           *[hidden] Peer
+            [honest] Ehrlicher Knoten
+            [faulty] Fehlerhafter Knoten
+            [crashed] Ausgefallener Knoten
+           *[hidden] Knoten
         }
     .client = Client, stimmt nicht ab
 inspector-neighbours = Nachbarn
@@ -81,7 +81,7 @@ inspector-message =
     .held = Müsste sagen
     .lie = Eine Lüge: müsste { $held } sagen, sagt { $value }.
     .honest = Keine Lüge.
-    .forged = Gefälscht. Ein Peer hat geändert, was der Client gesendet hat.
+    .forged = Gefälscht. Ein Knoten hat geändert, was der Client gesendet hat.
     .truncated = Dieser Lauf ist zu lang, um die Felder aller Nachrichten aufzuzeichnen.
     .path = Ihr Pfad
     .contains = Enthält
@@ -173,7 +173,7 @@ inspector-path = Nachrichten
     .range = Nachrichten { $first } bis { $last } von { $all } in Runde { $round }.
 
 inspector-votes =
-    .values = Werte der ehrlichen Peers
+    .values = Werte der ehrlichen Knoten
     .rounds = Beendete Runden
     .tosses = Geworfene Münzen
     .input = Begann mit
@@ -187,14 +187,14 @@ inspector-votes =
     .proposal = Schlägt vor
     .coin = Münze der letzten Runde
     .faulty =
-        Dieser Peer ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Peer würde diesen
+        Dieser Knoten ist fehlerhaft, darum zählt sein Wert nicht. Ein ehrlicher Knoten würde diesen
         Wert halten.
 inspector-received = Zuletzt gehört
     .phase = { inspector-all-messages } aus Runde { $round }, Phase { $phase }
     .neighbours = jeweils die letzte Nachricht von { $all } Nachbarn
-inspector-reports = Gehört über jeden Peer
+inspector-reports = Gehört über jeden Knoten
     .help =
-        Die Zahlen sagen, wie viele Nachrichten einen Wert nennen. Für jeden Peer zählt der
+        Die Zahlen sagen, wie viele Nachrichten einen Wert nennen. Für jeden Knoten zählt der
         häufigste Wert.
 
 inspector-hops =
@@ -216,7 +216,7 @@ inspector-network =
             [one] Block
            *[other] Blöcke
         }
-    .fork = { $blocks }, nicht die Kette der meisten Peers
+    .fork = { $blocks }, nicht die Kette der meisten Knoten
     .merchant = Händler
     .region = Ort
     .status = Zustand
@@ -236,7 +236,7 @@ inspector-network =
     .received = Bekommen
     .source = von { $node } bei { $time }, nach { inspector-hops }
     .own = selbst gemacht
-    .faulty = Dieser Peer ist fehlerhaft. Er kann Nachrichten fälschen oder nichts senden.
+    .faulty = Dieser Knoten ist fehlerhaft. Er kann Nachrichten fälschen oder nichts senden.
     .partition = Von { $from } bis { $to } ist er im getrennten Teil des Netzes.
 inspector-traffic = Gesendete Nachrichten
     .type = Art

@@ -33,7 +33,7 @@ map-measure =
     .lost_rounds = Runden, in denen die Übereinstimmung verloren ging
     .stuck_period = Runden, bis sich die Werte wiederholen
     .stuck_since = erste Runde, die sich wiederholt
-    .wrong_stops = Peers, die zu früh aufgehört haben
+    .wrong_stops = Knoten, die zu früh aufgehört haben
     .tosses = geworfene Münzen
     .received = empfangene Nachrichten
     .bytes = Bytes
@@ -43,14 +43,14 @@ map-measure =
     .false_pm = falsche Versionen, Promille
     .none_pm = keine Version, Promille
     .coverage_pm = bekommene Zahlungen, Promille
-    .full_pm = von allen Peers bekommen, Promille
-    .unanimous_pm = gleiche Version bei allen Peers, Promille
-    .holders_true_pm = Peers mit der wahren Version, Promille
+    .full_pm = von allen Knoten bekommen, Promille
+    .unanimous_pm = gleiche Version bei allen Knoten, Promille
+    .holders_true_pm = Knoten mit der wahren Version, Promille
     .tampered_pm = gefälschte Versionen, Promille
     .seen_pm = gesehen, Promille
     .delay = Laufzeit in Ticks
     .delay_p95 = Laufzeit von 95 %, in Ticks
-    .last_heard = Laufzeit zum letzten Peer, in Ticks
+    .last_heard = Laufzeit zum letzten Knoten, in Ticks
     .contested = Zahlungen ohne Übereinstimmung
     .then_messages = Nachrichten für die Entscheidung
     .blocks = Blöcke
@@ -58,7 +58,7 @@ map-measure =
     .forks = Forks
     .stale = verwaiste Blöcke
     .heads = verschiedene Ketten
-    .faulty_blocks = Blöcke fehlerhafter Peers
+    .faulty_blocks = Blöcke fehlerhafter Knoten
     .contradictions = Double Spends
     .shipped = gelieferte Ware
     .shipped_lost = ohne Zahlung gelieferte Ware
@@ -75,13 +75,13 @@ map-setting =
     .n = n, Zahl der Teilnehmer
     .t = t, Zahl der fehlerhaften
     .m = m, die Tiefe von OM
-    .f = f, fehlerhafte Peers, mit denen er fertig wird
+    .f = f, fehlerhafte Knoten, mit denen er fertig wird
 map-axis =
     .n = n Generäle
     .t = t Verräter
     .m = Tiefe m
 map-axis-of-peers =
-    .n = n Peers
+    .n = n Knoten
     .t = t fehlerhaft
     .f = wird fertig mit f
 map-settings = Einstellungen der Karte
@@ -121,8 +121,8 @@ map-bound =
     .n-5f-1 = die Grenze n = 5f + 1
     .n-3f-1 = die Grenze n = 3f + 1
     .n-2f-1 = die Grenze n = 2f + 1
-    .same_to_all = fehlerhafte Peers sagen allen dasselbe
-    .honest_power-faulty_power = ehrliche Peers haben mehr Leistung
+    .same_to_all = fehlerhafte Knoten sagen allen dasselbe
+    .honest_power-faulty_power = ehrliche Knoten haben mehr Leistung
 map-property-inline =
     .both = Übereinstimmung oder Gültigkeit
     .agreement = die Übereinstimmung
@@ -194,7 +194,7 @@ map-progress =
 ## The sweep.
 
 sweep-methods-intro =
-    Nach dem Gossip haben die Peers verschiedene Versionen einiger Zahlungen. Hier kannst du
+    Nach dem Gossip haben die Knoten verschiedene Versionen einiger Zahlungen. Hier kannst du
     Algorithmen vergleichen, die entscheiden, welche Version zählt. Alle beginnen mit denselben
     Versionen.
 sweep-methods-columns =
@@ -203,7 +203,7 @@ sweep-methods-columns =
     .rounds = Runden oder Blöcke
     .messages = Nötige Nachrichten
 sweep-algorithm =
-    .majority = Mehrheit aller Peers
+    .majority = Mehrheit aller Knoten
     .neighbours = Mehrheit der Nachbarn
     .benor = Ben-Or-Algorithmus
     .om = Mündliche Nachrichten (OM)

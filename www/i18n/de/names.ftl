@@ -1,6 +1,6 @@
 node-general = General { $name }
 node-commander = der Befehlshaber
-node-peer = Peer { $name }
+node-peer = Knoten { $name }
 node-client = Client { $name }
 # INFLECT($node, "dem") ist der Dativ, "den" der Akkusativ.
 # "von" und "zu" enthalten die Präposition.
@@ -36,8 +36,8 @@ name-generals =
     }
 name-peers =
     { $algorithm }: { $n } { $n ->
-        [one] Peer
-       *[other] Peers
+        [one] Knoten
+       *[other] Knoten
     }, { $faulty ->
         [0] keiner fehlerhaft
        *[other] { $faulty } fehlerhaft

@@ -58,8 +58,8 @@ narration-heading =
 
 narration-peers =
     { $n ->
-        [one] 1 Peer
-       *[other] { $n } Peers
+        [one] 1 Knoten
+       *[other] { $n } Knoten
     }
 narration-participants =
     { $faulty ->
@@ -71,12 +71,12 @@ narration-intro =
         { name-generals }, { inspector-all-messages }. Entscheiden die loyalen Generäle am Ende
         gleich?
     .votes =
-        { narration-participants } Die ehrlichen Peers beginnen mit { $counts }. Einigen sie sich
+        { narration-participants } Die ehrlichen Knoten beginnen mit { $counts }. Einigen sie sich
         auf einen Wert?
-    .order = Peer 0 ist der Befehlshaber und beginnt mit { $value }. Einigen sich die anderen?
+    .order = Knoten 0 ist der Befehlshaber und beginnt mit { $value }. Einigen sich die anderen?
     .lottery =
-        { narration-participants } Der Zufall entscheidet, welcher Peer den nächsten Block schürft.
-        Bekommen alle Peers dieselbe Kette?
+        { narration-participants } Der Zufall entscheidet, welcher Knoten den nächsten Block schürft.
+        Bekommen alle Knoten dieselbe Kette?
     .gossip =
         { narration-participants } { $clients ->
             [0] Kein Client macht
@@ -85,24 +85,24 @@ narration-intro =
         } { $conflict ->
             [true] Zahlungen in zwei Versionen, { $a } und { $b }.
            *[false] Zahlungen.
-        } Welche Version bekommt jeder Peer?
+        } Welche Version bekommt jeder Knoten?
 
 narration-values =
     { $hidden ->
-        [true] Die Peers halten { $counts }.
-       *[false] Die ehrlichen Peers halten { $counts }.
+        [true] Die Knoten halten { $counts }.
+       *[false] Die ehrlichen Knoten halten { $counts }.
     }
 narration-broadcast =
     { $complete ->
-        [true] Jeder Peer sagt allen anderen seinen Wert.
-       *[false] Jeder Peer sagt seinen Nachbarn seinen Wert.
+        [true] Jeder Knoten sagt allen anderen seinen Wert.
+       *[false] Jeder Knoten sagt seinen Nachbarn seinen Wert.
     }
-narration-relays = Jeder Peer sagt den anderen, welche Werte er gehört hat.
-narration-proposals = Jeder Peer schlägt einen Wert vor, den er oft genug gehört hat: { $counts }.
+narration-relays = Jeder Knoten sagt den anderen, welche Werte er gehört hat.
+narration-proposals = Jeder Knoten schlägt einen Wert vor, den er oft genug gehört hat: { $counts }.
     .empty =
         { $count ->
-            [one] 1 Peer schlägt nichts vor ({ $value }).
-           *[other] { $count } Peers schlagen nichts vor ({ $value }).
+            [one] 1 Knoten schlägt nichts vor ({ $value }).
+           *[other] { $count } Knoten schlagen nichts vor ({ $value }).
         }
 narration-turn =
     { CAPITALIZE($node) } hat { $counts } gehört. { $changed ->
@@ -116,26 +116,26 @@ narration-round-end =
         [0] Kein Wert hat sich geändert.
         [one] 1 Wert hat sich geändert.
        *[other] { $changed } Werte haben sich geändert.
-    } Jetzt halten die ehrlichen Peers { $counts }.
+    } Jetzt halten die ehrlichen Knoten { $counts }.
 narration-decided =
     { $count } von { $n } ehrlichen { $n ->
-        [one] Peer
-       *[other] Peers
+        [one] Knoten
+       *[other] Knoten
     } { $count ->
         [one] hat
        *[other] haben
     } sich entschieden.
 narration-item =
     { $count ->
-        [0] Zahlung { $item } hat noch keinen Peer erreicht.
+        [0] Zahlung { $item } hat noch keinen Knoten erreicht.
        *[other] Zahlung { $item } hat { $count } von { narration-peers } erreicht: { $counts }.
     }
-    .decided = Die ehrlichen Peers haben sich entschieden: { $counts }.
+    .decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
     .future = Der Client hat Zahlung { $item } noch nicht gemacht.
     .none =
         { $links ->
             [0] Es gibt noch keine Zahlungen.
-           *[other] Die Peers verbinden sich miteinander. Es gibt noch keine Zahlungen.
+           *[other] Die Knoten verbinden sich miteinander. Es gibt noch keine Zahlungen.
         }
 narration-blocks =
     { $height ->
@@ -144,12 +144,12 @@ narration-blocks =
     }
 narration-chains =
     { $all ->
-        [true] Alle { $peers } ehrlichen Peers haben dieselbe Kette mit { narration-blocks }.
+        [true] Alle { $peers } ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
        *[false]
-            { $same } von { $peers } ehrlichen Peers haben dieselbe Kette mit { narration-blocks }.
+            { $same } von { $peers } ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
             Die anderen haben eine andere.
     }
-    .hidden = { $same } von { $peers } Peers haben dieselbe Kette mit { narration-blocks }.
+    .hidden = { $same } von { $peers } Knoten haben dieselbe Kette mit { narration-blocks }.
 
 ending-generals =
     .no-receipt =
@@ -214,26 +214,26 @@ ending-since =
        *[other] Seit Runde { $since }
     }
 ending-votes =
-    .nobody = Kein ehrlicher Peer nimmt teil.
+    .nobody = Kein ehrlicher Knoten nimmt teil.
     .agreed =
         { $hasRounds ->
-            [true] Alle ehrlichen Peers sind sich nach { ending-rounds } einig: { $value }.
-           *[false] Alle ehrlichen Peers sind sich einig: { $value }.
+            [true] Alle ehrlichen Knoten sind sich nach { ending-rounds } einig: { $value }.
+           *[false] Alle ehrlichen Knoten sind sich einig: { $value }.
         }
-    .split = Die ehrlichen Peers sind sich nicht einig: { $counts }.
+    .split = Die ehrlichen Knoten sind sich nicht einig: { $counts }.
     .stuck =
-        Die ehrlichen Peers einigen sich nie. { $period ->
+        Die ehrlichen Knoten einigen sich nie. { $period ->
             [1] { ending-since } ändert sich kein Wert: { $counts }.
            *[other]
                 { ending-since } wiederholen sich ihre Werte alle { $period } Runden. Jetzt:
                 { $counts }.
         }
-    .capped = Die ehrlichen Peers haben sich in { ending-rounds } nicht geeinigt: { $counts }.
+    .capped = Die ehrlichen Knoten haben sich in { ending-rounds } nicht geeinigt: { $counts }.
     .undecided =
         { $count ->
-            [all] Kein ehrlicher Peer entscheidet sich.
-            [one] 1 von { $n } ehrlichen Peers entscheidet sich nie.
-           *[other] { $count } von { $n } ehrlichen Peers entscheiden sich nie.
+            [all] Kein ehrlicher Knoten entscheidet sich.
+            [one] 1 von { $n } ehrlichen Knoten entscheidet sich nie.
+           *[other] { $count } von { $n } ehrlichen Knoten entscheiden sich nie.
         } Am Ende halten sie { $counts }.
     .lost =
         In { $rounds } späteren { $rounds ->
@@ -242,11 +242,11 @@ ending-votes =
         } hielten einige von ihnen einen anderen Wert.
     .stopped =
         { $n ->
-            [one] 1 Peer hat
-           *[other] { $n } Peers haben
+            [one] 1 Knoten hat
+           *[other] { $n } Knoten haben
         } zu früh aufgehört, mit einem anderen Wert als die meisten.
-ending-inputs = Die ehrlichen Peers begannen mit { $counts }.
-    .sender = Peer 0 begann mit { $value }.
+ending-inputs = Die ehrlichen Knoten begannen mit { $counts }.
+    .sender = Knoten 0 begann mit { $value }.
     .majority =
         { $validity ->
             [violated] Das war am Anfang nicht der häufigste Wert.
@@ -255,7 +255,7 @@ ending-inputs = Die ehrlichen Peers begannen mit { $counts }.
     .unanimous =
         { $validity ->
             [held] Alle haben mit diesem Wert begonnen.
-           *[other] Die Peers haben mit verschiedenen Werten begonnen.
+           *[other] Die Knoten haben mit verschiedenen Werten begonnen.
         }
     .unknown = { $value } ist kein Wert des Szenarios. Um ihn zu erlauben, stelle „Gültige
         Entscheidung“ auf „Jeder Wert“.
@@ -265,7 +265,7 @@ ending-network =
         { $count ->
             [0] Es gab keine Zahlungen.
            *[other]
-                Die ehrlichen Peers haben { $share } der Zahlungen bekommen. Sie waren sich bei
+                Die ehrlichen Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
                 { $agreed } von { event-payments } einig.
         }
     .vote =

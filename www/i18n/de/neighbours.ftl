@@ -1,24 +1,24 @@
 ## What a peer hears in a majority among neighbours. The votes follow, such as "2 × A, 1 × B".
 
-neighbours-hears = Runde { $round }: Peer { $name } hört
+neighbours-hears = Runde { $round }: Knoten { $name } hört
 neighbours-nothing = nichts
 neighbours-was = war { $was }
 neighbours-keeps = bleibt bei { $is }
 neighbours-changes = wechselt von { $was } zu { $is }
 neighbours-tie =
     .first = Gleichstand: Der Nachbar mit der kleinsten Nummer gewinnt
-    .own = Gleichstand: Der Peer behält seinen Wert
+    .own = Gleichstand: Der Knoten behält seinen Wert
     .random = Gleichstand: Der Zufall entscheidet
     .lowest = Gleichstand: Der erste Buchstabe gewinnt
 neighbours-too-few = kein Wert hat genug Stimmen
 
 ## The table of peers by rounds
 
-neighbours-peer = Peer
+neighbours-peer = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }
 neighbours-agreement = Einigung
-    .note = Alle ehrlichen Peers haben einen Wert.
+    .note = Alle ehrlichen Knoten haben einen Wert.
 neighbours-fixed-point = Fixpunkt
     .note = Uneinig, und nichts ändert sich mehr.
 neighbours-cycle = Zyklus der Periode 2
@@ -26,8 +26,8 @@ neighbours-cycle = Zyklus der Periode 2
 
 ## The buttons over the stage
 
-neighbours-select = Wähle einen Peer, um Wert oder Kanten zu ändern.
-neighbours-input = Peer { $name } beginnt mit
+neighbours-select = Wähle einen Knoten, um Wert oder Kanten zu ändern.
+neighbours-input = Knoten { $name } beginnt mit
 neighbours-edge = Kante ändern
-    .other = Kante von { $name } zu welchem Peer? Klicke ihn an, oder nimm Pfeile und Enter.
+    .other = Kante von { $name } zu welchem Knoten? Klicke ihn an, oder nimm Pfeile und Enter.
     .cancel = Abbrechen

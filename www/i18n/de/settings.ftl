@@ -1,9 +1,9 @@
 settings-algorithm = Algorithmus
-    .help = Der Algorithmus, mit dem die Generäle oder Peers sich einigen wollen.
+    .help = Der Algorithmus, mit dem die Generäle oder Knoten sich einigen wollen.
 settings-faulty-hidden = Wer lügt, ist verborgen.
 settings-traitors = Wer ist ein Verräter?
     .box = { $node } ist ein Verräter
-settings-faulty = Welche Peers sind fehlerhaft?
+settings-faulty = Welche Knoten sind fehlerhaft?
     .box = { $node } ist fehlerhaft
 settings-text = Als Text
     .hidden = Das ist verborgen, weil es zeigen würde, wer lügt.
@@ -53,72 +53,72 @@ condition-depth =
 condition-2f =
     .holds =
         { $left ->
-            [one] 1 Peer reicht
-           *[other] { $left } Peers reichen
+            [one] 1 Knoten reicht
+           *[other] { $left } Knoten reichen
         }, um Ausfälle zu tolerieren: n ≥ 2f + 1 = { $right }.
     .broken =
         { $left ->
-            [one] 1 Peer ist
-           *[other] { $left } Peers sind
+            [one] 1 Knoten ist
+           *[other] { $left } Knoten sind
         } zu wenig: 2f + 1 = { $right }. Sie können verschieden entscheiden oder für immer warten.
 condition-3f =
     .holds =
         { $left ->
-            [one] 1 Peer reicht
-           *[other] { $left } Peers reichen
+            [one] 1 Knoten reicht
+           *[other] { $left } Knoten reichen
         }: n ≥ 3f + 1 = { $right }.
     .broken =
         { $left ->
-            [one] 1 Peer ist
-           *[other] { $left } Peers sind
+            [one] 1 Knoten ist
+           *[other] { $left } Knoten sind
         } zu wenig: 3f + 1 = { $right }. Nichts ist garantiert.
 condition-5f =
     .holds =
         { $left ->
-            [one] 1 Peer reicht
-           *[other] { $left } Peers reichen
+            [one] 1 Knoten reicht
+           *[other] { $left } Knoten reichen
         }, um Lügen zu tolerieren: n ≥ 5f + 1 = { $right }.
     .broken =
         { $left ->
-            [one] 1 Peer ist
-           *[other] { $left } Peers sind
+            [one] 1 Knoten ist
+           *[other] { $left } Knoten sind
         } zu wenig: 5f + 1 = { $right }. Sie können verschieden entscheiden oder für immer warten.
 condition-faults =
     .holds =
         Das Protokoll toleriert { $left ->
-            [one] 1 fehlerhaften Peer
-           *[other] { $left } fehlerhafte Peers
+            [one] 1 fehlerhaften Knoten
+           *[other] { $left } fehlerhafte Knoten
         }. Es { $right ->
             [one] ist 1
            *[other] sind { $right }
         }.
     .broken =
         Das Protokoll toleriert { $left ->
-            [one] 1 fehlerhaften Peer
-           *[other] { $left } fehlerhafte Peers
+            [one] 1 fehlerhaften Knoten
+           *[other] { $left } fehlerhafte Knoten
         }, aber es { $right ->
             [one] ist 1
            *[other] sind { $right }
         }. Nichts ist garantiert.
 condition-program =
     Das Programm soll { $left ->
-        [one] 1 fehlerhaften Peer
-       *[other] { $left } fehlerhafte Peers
+        [one] 1 fehlerhaften Knoten
+       *[other] { $left } fehlerhafte Knoten
     } tolerieren (f). In diesem Lauf { $right ->
-        [one] ist 1 Peer
-       *[other] sind { $right } Peers
+        [one] ist 1 Knoten
+       *[other] sind { $right } Knoten
     } fehlerhaft.
 condition-no-equivocation =
     .holds =
-        Jeder Peer stimmt gegenüber allen anderen gleich ab. Darum zählen alle dieselben Stimmen.
+        Jeder Knoten stimmt gegenüber allen anderen gleich ab. Darum zählen alle dieselben Stimmen.
     .broken =
-        Fehlerhafte Peers können jedem etwas anderes sagen. Darum können Peers verschiedene
+        Fehlerhafte Knoten können jedem etwas anderes sagen. Darum können Knoten verschiedene
         Mehrheiten zählen.
 condition-power =
-    .holds = Die ehrlichen Peers haben die meiste Rechenleistung: { $left } zu { $below }.
+    .holds = Die ehrlichen Knoten haben die meiste Rechenleistung: { $left } zu { $below }.
     .broken =
-        Die ehrlichen Peers haben nicht die meiste Rechenleistung: { $left } zu { $below }. Die
-        fehlerhaften Peers können die längste Kette machen.
+        Die ehrlichen Knoten haben nicht die meiste Rechenleistung: { $left } zu { $below }. Die
+        fehlerhaften Knoten können die längste Kette machen.
 condition-block-gap =
     .holds =
         Zwischen zwei Blöcken liegen { $leftMs } ms. Das ist mindestens das Zehnfache der längsten
@@ -127,7 +127,7 @@ condition-block-gap =
         Zwischen zwei Blöcken liegen nur { $leftMs } ms. Das ist weniger als das Zehnfache der
         längsten Laufzeit ({ $rightMs } ms). Darum wird es Forks geben.
 
-param-n = Peers
+param-n = Knoten
 param-m = Tiefe m
 param-order = Befehl
 param-rule = Nötige Stimmen
@@ -139,7 +139,7 @@ param-tie = Nach einem Gleichstand
     .own = der eigene Wert
     .random = ein zufälliger Wert
     .lowest = der erste Wert im Alphabet
-param-adv = Fehlerhafte Peers
+param-adv = Fehlerhafte Knoten
     .tamper = fälschen die Hälfte der Zahlungen
     .withhold = behalten ihre Blöcke
     .two_blocks = machen zwei Blöcke
@@ -149,17 +149,17 @@ param-adv = Fehlerhafte Peers
     .honest = bleiben ehrlich
     .same = sagen allen immer dasselbe
     .random = sagen allen denselben zufälligen Wert
-    .equivocate = sagen jedem Peer etwas anderes
+    .equivocate = sagen jedem Knoten etwas anderes
     .flip = sagen einen anderen Wert
-    .alternate = sagen jedem zweiten Peer einen anderen Wert
-    .split = sagen geraden und ungeraden Peers verschiedene Werte
+    .alternate = sagen jedem zweiten Knoten einen anderen Wert
+    .split = sagen geraden und ungeraden Knoten verschiedene Werte
     .crash = fallen aus
     .silent = schweigen
     .scripted = sagen, was in der Liste steht
     .cell = wie im Notebook
 param-messengers = Boten
     .none = keine
-    .own = einer pro Peer
+    .own = einer pro Knoten
     .each = einer pro Nachricht
 param-delay = Laufzeit
 param-jitter_pm = Schwankung
@@ -169,12 +169,12 @@ param-seed = Seed
 param-title = Titel
 param-names = Namen
 param-bad = Verräter
-param-t = Zahl der fehlerhaften Peers
-param-t_pm = Anteil der fehlerhaften Peers
+param-t = Zahl der fehlerhaften Knoten
+param-t_pm = Anteil der fehlerhaften Knoten
 param-say = Liste der Lügen
 param-pick = Fehlerhaft sind
-    .last = die letzten Peers
-    .random = zufällige Peers
+    .last = die letzten Knoten
+    .random = zufällige Knoten
 param-receipts = Quittungen
 param-gossip = Zahlungen verbreiten sich durch
     .push = Push: einigen sagen
@@ -186,7 +186,7 @@ param-gossip = Zahlungen verbreiten sich durch
     .uniform_push = Push im Lehrbuch: je Runde einem sagen
     .uniform_pull = Pull im Lehrbuch: je Runde einen fragen
     .uniform_push_pull = Push-Pull im Lehrbuch: beides tun
-param-fanout = Peers auf einmal informiert
+param-fanout = Knoten auf einmal informiert
 param-ttl = Höchstzahl der Hops
 param-pull_every = Zeit zwischen Pulls
 param-pull_after = Erster Pull nach
@@ -222,16 +222,16 @@ param-mine_sd = Standardabweichung
 param-power = Rechenleistung
 param-winners = Blöcke je Zeitfenster
 param-leader = Wer schürfen darf
-    .any = alle Peers
-    .honest = nur ehrliche Peers
+    .any = alle Knoten
+    .honest = nur ehrliche Knoten
 param-valid = Eine Kette darf enthalten
     .one = eine Version einer Zahlung
     .any = beide Versionen
 param-block_max = Zahlungen in einem Block
-param-block_fanout = Peers über einen Block informiert
+param-block_fanout = Knoten über einen Block informiert
 param-block_ttl = Höchstzahl der Hops eines Blocks
 param-confirm = Endgültig nach
-param-shop = Der Händler ist Peer
+param-shop = Der Händler ist Knoten
 param-ship = Ware geliefert nach
 param-lead = Vorsprung des Angreifers
 param-give_up = Der Angreifer hört auf bei Rückstand
@@ -247,10 +247,10 @@ param-loc = Orte
     .course = Ohio, Irland, Tokio
     .list = wie aufgelistet
 param-lat = Umlaufzeiten
-param-places = Ort jedes Peers
+param-places = Ort jedes Knotens
 param-bandwidth = Bandbreite
 param-bandwidth_sd = Standardabweichung
-param-downtime = Peers sind offline
+param-downtime = Knoten sind offline
     .none = nie
     .random = manchmal
     .list = wie aufgelistet
@@ -261,19 +261,19 @@ param-up_sd = Standardabweichung
 param-down = Offline für
 param-down_sd = Standardabweichung
 param-down_list = Wer wann offline ist
-param-part = Peers im getrennten Teil
+param-part = Knoten im getrennten Teil
 param-part_from = Netz geteilt ab
 param-part_to = Netz geteilt bis
 param-until = Endet bei
 param-then = Danach entscheidet
     .none = nichts
-    .majority = die Mehrheit aller Peers
+    .majority = die Mehrheit aller Knoten
     .neighbours = die Mehrheit der Nachbarn
     .benor = der Ben-Or-Algorithmus
     .om = mündliche Nachrichten (OM)
     .lottery = eine Blockchain
     .program = dein eigener Algorithmus
-param-then_adv = Fehlerhafte Peers dann
+param-then_adv = Fehlerhafte Knoten dann
 param-then_m = Tiefe m
 param-then_f = Tolerierte Fehler (f)
 param-then_rounds = Endet nach
@@ -287,14 +287,14 @@ param-mode = Protokoll
     .seed = wie im Notebook
 param-f = Tolerierte Fehler (f)
 param-coin = Münze
-    .local = eine je Peer
+    .local = eine je Knoten
     .common = eine für alle
-param-update = Peers stimmen ab
+param-update = Knoten stimmen ab
     .in_place = nacheinander
     .sync = gleichzeitig
 param-stop = Wer die Abstimmung beendet
     .oracle = ein Beobachter
-    .local = jeder Peer
+    .local = jeder Knoten
 param-stable = Runden ohne Änderung
 param-after = Runden danach
 param-rounds = Höchstzahl der Runden
@@ -312,17 +312,17 @@ param-topo = Netz
 param-p_pm = Chance einer Verbindung
 param-p_ppm = Dasselbe, genauer
 param-links = Zahl der Verbindungen
-param-degree = Nachbarn eines Peers
+param-degree = Nachbarn eines Knotens
 param-rewire_pm = Abkürzungen
-param-attach = Verbindungen eines neuen Peers
+param-attach = Verbindungen eines neuen Knotens
 param-edges = Liste der Verbindungen
 param-topo_seed = Seed des Netzes
 param-order_seed = Seed der Reihenfolge
 param-miss = Nachrichten, die nie ankommen
 param-promise = Gültige Entscheidung
     .unanimous = der Wert, mit dem alle beginnen
-    .sender = der Wert von Peer 0
-    .order = der Befehl von Peer 0
+    .sender = der Wert von Knoten 0
+    .order = der Befehl von Knoten 0
     .commit = a nur, wenn alle mit a beginnen
     .any = Jeder Wert
 param-domain = Mögliche Werte
@@ -331,7 +331,7 @@ param-end = Der Lauf endet
     .quiet = wenn nichts mehr zu tun ist
     .agreed = wenn alle denselben Wert halten
 param-py = Programm
-param-copies = Kopien jedes Peers
+param-copies = Kopien jedes Knotens
 param-disk = Festplatten am Anfang
 param-generals-n = Generäle
 param-generals-t = Zahl der Verräter

@@ -4,12 +4,12 @@ stage-label = Animation
     .keys =
         { $generals ->
             [true] Animation: Die Pfeiltasten wählen einen General aus, Escape verlässt sie
-           *[false] Animation: Die Pfeiltasten wählen einen Peer aus, Escape verlässt sie
+           *[false] Animation: Die Pfeiltasten wählen einen Knoten aus, Escape verlässt sie
         }
 stage-node =
     { $generals ->
         [true] General { $name }
-       *[false] Peer { $name }
+       *[false] Knoten { $name }
     }
     .decided = entschieden: { $value }
     .holds =
@@ -65,7 +65,7 @@ stage-decided =
 stage-lie =
     { $generals ->
         [true] eine Lüge: nicht das, was der General gehört hat
-       *[false] eine Lüge: nicht das, was der Peer sagen müsste
+       *[false] eine Lüge: nicht das, was der Knoten sagen müsste
     }
     .short = eine Lüge
 stage-missing = eine fehlende Nachricht
@@ -146,13 +146,13 @@ stage-many =
     .dots = { stage-messages } unterwegs, jede ist ein Punkt
     .ribbons = { stage-messages } unterwegs: Ein breiteres Band bedeutet mehr Nachrichten
     .matrix = { stage-messages } unterwegs: eine Zeile je Absender, eine Spalte je Empfänger
-stage-many-links = { stage-links }: Wähle einen Peer aus, um seine zu sehen
-stage-squares = { $count } Peers, jeder ist ein Quadrat
+stage-many-links = { stage-links }: Wähle einen Knoten aus, um seine zu sehen
+stage-squares = { $count } Knoten, jeder ist ein Quadrat
 stage-hidden =
     .links = nicht gezeichnet: { stage-links }
     .messages = nicht gezeichnet: { stage-messages }
     .both = nicht gezeichnet: { stage-links }, { stage-messages }
-stage-complete = alle Peers sind mit allen verbunden
+stage-complete = alle Knoten sind mit allen verbunden
 
 ## Behind the nodes
 
@@ -164,20 +164,20 @@ stage-hops =
 stage-ms = { $ms } ms
 stage-region = Ort { $name }
     .latency = { $name } · innen { $ms } ms
-stage-race = Zeit, bis Zahlung { $item } jeden Peer erreichte
+stage-race = Zeit, bis Zahlung { $item } jeden Knoten erreichte
     .never = nie
 
 ## Charts
 
 stage-peers =
     { $count ->
-        [one] { $count } Peer
-       *[other] { $count } Peers
+        [one] { $count } Knoten
+       *[other] { $count } Knoten
     }
 stage-honest-peers =
     { $count ->
-        [one] { $count } ehrlichen Peer
-       *[other] { $count } ehrlichen Peers
+        [one] { $count } ehrlichen Knoten
+       *[other] { $count } ehrlichen Knoten
     }
 stage-tally =
     .honest = Werte von { stage-honest-peers }
@@ -203,19 +203,19 @@ stage-traffic = { stage-messages }/s · { $size }/s
 
 ## The toolbar
 
-stage-arrange = Die Peers anordnen
+stage-arrange = Die Knoten anordnen
 stage-arrange-blocks = Blöcke
     .title = Der Blockbaum: Welche Kette ist die längste, und wer schürft wo?
 stage-arrange-network = Netz
-    .title = Die Peers und ihre Nachrichten
+    .title = Die Knoten und ihre Nachrichten
 stage-arrange-place = Orte
-    .title = Nach Orten: Wie weit sind die Peers voneinander entfernt?
+    .title = Nach Orten: Wie weit sind die Knoten voneinander entfernt?
 stage-arrange-force = Verbindungen
-    .title = Nach Verbindungen: Welche Peers sind verbunden?
+    .title = Nach Verbindungen: Welche Knoten sind verbunden?
 stage-arrange-hops = Hops
-    .title = Nach Hops: Wie viele Hops ist jeder Peer vom Client entfernt?
+    .title = Nach Hops: Wie viele Hops ist jeder Knoten vom Client entfernt?
 stage-arrange-race = Ankunft
-    .title = Nach Ankunft: Welcher Peer hat die Zahlung zuerst bekommen?
+    .title = Nach Ankunft: Welcher Knoten hat die Zahlung zuerst bekommen?
 stage-follow = Zeigen
     .all = alle Zahlungen
     .previous = Vorige Zahlung

@@ -41,11 +41,11 @@ verdict-coverage =
         [0] Bekommen
        *[other] Bekommen { $share }
     }
-    .help = Wie viele der Zahlungen die ehrlichen Peers bekommen haben.
+    .help = Wie viele der Zahlungen die ehrlichen Knoten bekommen haben.
 verdict-heads = Gleiche Kette: { $count } von { $all }
-    .help = Wie viele ehrliche Peers denselben letzten Block haben wie die meisten anderen.
+    .help = Wie viele ehrliche Knoten denselben letzten Block haben wie die meisten anderen.
 verdict-confirmed = Endgültig { $count } von { $all }
-    .help = Wie viele Zahlungen für alle ehrlichen Peers endgültig sind.
+    .help = Wie viele Zahlungen für alle ehrlichen Knoten endgültig sind.
 verdict-decided = Entschieden { $count } von { $all }
 
 verdict-status =
@@ -61,40 +61,40 @@ property-generals-validity = Die loyalen Generäle gehorchen einem loyalen Befeh
     .violated = Hier hat mindestens einer nicht gehorcht.
     .vacuous = Hier ist der Befehlshaber ein Verräter, also muss niemand gehorchen.
 property-generals-termination = Jeder loyale General entscheidet sich.
-property-agreement = Alle ehrlichen Peers entscheiden gleich.
-property-termination = Jeder ehrliche Peer entscheidet sich.
+property-agreement = Alle ehrlichen Knoten entscheiden gleich.
+property-termination = Jeder ehrliche Knoten entscheidet sich.
     .observer = Hier gilt ein Wert, den alle halten, als ihre Entscheidung.
     .order = Der Befehlshaber muss sich nicht entscheiden.
 property-majority =
-    Die ehrlichen Peers entscheiden sich für den Wert, der unter ihnen am Anfang am häufigsten war.
+    Die ehrlichen Knoten entscheiden sich für den Wert, der unter ihnen am Anfang am häufigsten war.
     .violated = Hier haben sie sich für einen anderen Wert entschieden.
 property-unanimous =
-    Wenn alle ehrlichen Peers mit demselben Wert beginnen, entscheiden sie sich für diesen Wert.
+    Wenn alle ehrlichen Knoten mit demselben Wert beginnen, entscheiden sie sich für diesen Wert.
     .vacuous =
         Hier beginnen sie mit verschiedenen Werten und dürfen sich für jeden davon entscheiden.
 property-sender =
-    Wenn Peer 0 ehrlich ist, entscheiden sich alle ehrlichen Peers für den Wert, mit dem er beginnt.
-    .vacuous = Hier ist Peer 0 fehlerhaft, also dürfen sie sich für jeden Wert entscheiden.
+    Wenn Knoten 0 ehrlich ist, entscheiden sich alle ehrlichen Knoten für den Wert, mit dem er beginnt.
+    .vacuous = Hier ist Knoten 0 fehlerhaft, also dürfen sie sich für jeden Wert entscheiden.
 property-commit =
-    Die ehrlichen Peers entscheiden sich nur dann für { $first },
+    Die ehrlichen Knoten entscheiden sich nur dann für { $first },
     wenn alle von ihnen mit { $first } beginnen.
     .vacuous = Hier beginnen alle mit { $first }, also dürfen sie sich für jeden Wert entscheiden.
-property-any = Die ehrlichen Peers dürfen sich für jeden Wert entscheiden.
+property-any = Die ehrlichen Knoten dürfen sich für jeden Wert entscheiden.
     .vacuous = Die Gültigkeit wird also nicht geprüft.
-property-convergence = Alle ehrlichen Peers haben dieselbe Version jeder Zahlung.
+property-convergence = Alle ehrlichen Knoten haben dieselbe Version jeder Zahlung.
     .violated = Hier haben zwei von ihnen verschiedene Versionen.
     .undecided = Einige Zahlungen sind noch unterwegs.
     .vacuous = Es gibt noch keine Zahlungen.
 property-payments-agreement =
-    Alle ehrlichen Peers entscheiden sich bei jeder Zahlung für dieselbe Version.
+    Alle ehrlichen Knoten entscheiden sich bei jeder Zahlung für dieselbe Version.
 property-payments-validity =
-    Die ehrlichen Peers entscheiden sich für eine Version, die einer von ihnen bekommen hatte.
-property-payments-termination = Jeder ehrliche Peer entscheidet über jede Zahlung.
-property-chain-agreement = Jede Zahlung ist für alle ehrlichen Peers in derselben Version endgültig.
+    Die ehrlichen Knoten entscheiden sich für eine Version, die einer von ihnen bekommen hatte.
+property-payments-termination = Jeder ehrliche Knoten entscheidet über jede Zahlung.
+property-chain-agreement = Jede Zahlung ist für alle ehrlichen Knoten in derselben Version endgültig.
     .undecided = Einige Zahlungen sind noch nicht endgültig.
     .vacuous = Es gibt noch keine Zahlungen.
-property-no_double_spend = Kein ehrlicher Peer hat beide Versionen einer Zahlung in seiner Kette.
-property-finality = Ist eine Zahlung für einen ehrlichen Peer endgültig, bleibt sie in seiner Kette.
+property-no_double_spend = Kein ehrlicher Knoten hat beide Versionen einer Zahlung in seiner Kette.
+property-finality = Ist eine Zahlung für einen ehrlichen Knoten endgültig, bleibt sie in seiner Kette.
 
 verdict-flat = jede Nachricht zählt als eine Stimme
 verdict-too-many = { $bound }, aber { $faulty } Verräter > m = { $m }

@@ -33,126 +33,126 @@ about-om = { core-algorithms.om }
         generals to tolerate the same number of traitors.
 
 about-majority = { core-algorithms.majority }
-    .summary = Every peer tells all others which value it holds. Then it takes the value that most
-        peers hold.
-    .guarantee-1 = If every peer tells all others the same, all hold one value after one [round].
+    .summary = Every node tells all others which value it holds. Then it takes the value that most
+        nodes hold.
+    .guarantee-1 = If every node tells all others the same, all hold one value after one [round].
         Only a [tie] can prevent this.
-    .guarantee-2 = If a faulty peer tells every peer something else, nothing is guaranteed.
-    .assumption-1 = Every peer can send to every other peer. A round takes longer than any message.
-    .assumption-2 = The faulty peers are too few to be a [majority].
-    .step-tell = Every peer sends the value that it holds to all others.
-    .step-choose = Each peer counts the values that it received. It takes the value with enough
+    .guarantee-2 = If a faulty node tells every node something else, nothing is guaranteed.
+    .assumption-1 = Every node can send to every other node. A round takes longer than any message.
+    .assumption-2 = The faulty nodes are too few to be a [majority].
+    .step-tell = Every node sends the value that it holds to all others.
+    .step-choose = Each node counts the values that it received. It takes the value with enough
         votes: more than half, more than any other, or two thirds. A rule decides a [tie].
-    .step-stop = The vote ends when an [oracle:observer] sees that all honest peers hold the same
-        value. Or each peer stops when its value has not changed for some rounds. That can be too
+    .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
+        value. Or each node stops when its value has not changed for some rounds. That can be too
         early.
 
 about-neighbours = { core-algorithms.neighbours }
-    .summary = Every peer hears only its neighbours. All peers still often agree on one value.
+    .summary = Every node hears only its neighbours. All nodes still often agree on one value.
     .guarantee-1 = There is no theorem. The result depends on the connections and on the order of
         the votes.
-    .guarantee-2 = If all vote at the same time, with two values and no faulty peer, the vote stops
+    .guarantee-2 = If all vote at the same time, with two values and no faulty node, the vote stops
         changing or alternates between two states.
-    .assumption-1 = A [round] takes longer than any message. Only peers vote. Clients do not.
-    .step-tell = Each peer tells its neighbours which value it holds. If the peers vote one by one,
-        later peers hear the new values of earlier ones. If all vote at the same time, they hear the
+    .assumption-1 = A [round] takes longer than any message. Only nodes vote. Clients do not.
+    .step-tell = Each node tells its neighbours which value it holds. If the nodes vote one by one,
+        later nodes hear the new values of earlier ones. If all vote at the same time, they hear the
         values of the last round.
-    .step-choose = Each peer takes the value that enough of its neighbours hold. A rule decides
+    .step-choose = Each node takes the value that enough of its neighbours hold. A rule decides
         a [tie].
-    .step-stop = The vote ends when an [oracle:observer] sees that all honest peers hold the same
-        value. No peer can see this. A peer can stop when nothing has changed for some time, but
+    .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
+        value. No node can see this. A node can stop when nothing has changed for some time, but
         that is sometimes too early.
 
 about-consistency = { core-algorithms.consistency }
-    .summary = These are the Byzantine generals without a commander, called peers here. Each has a
+    .summary = These are the Byzantine generals without a commander, called nodes here. Each has a
         plan of its own, its value. First all find out the values of all others. Then all use the
         same rule, so they choose the same value.
-    .guarantee-1 = [agreement:Agreement]: All honest peers decide the same.
-    .guarantee-2 = [validity:Validity]: If all honest peers start with the same value, they decide
+    .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
+    .guarantee-2 = [validity:Validity]: If all honest nodes start with the same value, they decide
         this value.
-    .guarantee-3 = [termination:Termination]: Every honest peer decides.
-    .assumption-1 = At most f peers are faulty, and there are at least 3f + 1 peers. On this page f
+    .guarantee-3 = [termination:Termination]: Every honest node decides.
+    .assumption-1 = At most f nodes are faulty, and there are at least 3f + 1 nodes. On this page f
         is 0 or 1.
     .assumption-2 = Every message arrives, and the receiver knows who sent it.
-    .step-tell = Round 1. Each peer tells all others its value.
-    .step-relay = Round 2. Each peer tells the others which values it heard. This shows if somebody
+    .step-tell = Round 1. Each node tells all others its value.
+    .step-relay = Round 2. Each node tells the others which values it heard. This shows if somebody
         told them different values.
-    .step-decide = For each peer, take the value that most messages name. Then decide the most
+    .step-decide = For each node, take the value that most messages name. Then decide the most
         common of these values. A [tie] means A, the default.
 
 about-benor = { core-algorithms.benor }
     .summary = If messages may take any time, no algorithm without chance can always decide
-        (the [flp:FLP] theorem). So the peers toss [coin:coins] when the votes decide nothing.
-    .guarantee-1 = [agreement:Agreement]: All honest peers decide the same.
-    .guarantee-2 = [validity:Validity]: If all honest peers start with the same value, they decide
+        (the [flp:FLP] theorem). So the nodes toss [coin:coins] when the votes decide nothing.
+    .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
+    .guarantee-2 = [validity:Validity]: If all honest nodes start with the same value, they decide
         this value. This takes one round.
-    .guarantee-3 = [termination:Termination]: Every honest peer decides. This happens with
+    .guarantee-3 = [termination:Termination]: Every honest node decides. This happens with
         probability 1. Chance decides how many rounds it takes.
-    .assumption-1 = Protocol B tolerates f peers that lie, if n > 5f. Protocol A tolerates f peers
+    .assumption-1 = Protocol B tolerates f nodes that lie, if n > 5f. Protocol A tolerates f nodes
         that crash, if n > 2f.
     .assumption-2 = Every message arrives at some time. It may take as long as it likes.
-    .step-report = Phase 1. Each peer sends its value to all and waits for n − f values. If more
+    .step-report = Phase 1. Each node sends its value to all and waits for n − f values. If more
         than (n + f) / 2 of them are v, it will propose v. If not, it will propose nothing (“?”).
         (Protocol A: more than n / 2.)
-    .step-propose = Phase 2. Each peer sends its proposal to all and waits for n − f proposals.
-    .step-decide = If more than (n + f) / 2 proposals are v, the peer decides v. (Protocol A: more
+    .step-propose = Phase 2. Each node sends its proposal to all and waits for n − f proposals.
+    .step-decide = If more than (n + f) / 2 proposals are v, the node decides v. (Protocol A: more
         than f.)
-    .step-adopt = If at least f + 1 proposals are v, the peer holds v in the next round. (Protocol
+    .step-adopt = If at least f + 1 proposals are v, the node holds v in the next round. (Protocol
         A: at least one.)
-    .step-toss = If there are fewer, the peer tosses a coin. It holds the result in the next round.
+    .step-toss = If there are fewer, the node tosses a coin. It holds the result in the next round.
 
 about-program = { core-algorithms.program }
-    .summary = Every peer runs the program that you write. The messages, the faulty peers and the
+    .summary = Every node runs the program that you write. The messages, the faulty nodes and the
         network are those of the other algorithms.
-    .guarantee-1 = [agreement:Agreement]: All honest peers decide the same.
-    .guarantee-2 = [validity:Validity]: The honest peers decide a value that is allowed. The verdict
+    .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
+    .guarantee-2 = [validity:Validity]: The honest nodes decide a value that is allowed. The verdict
         below the animation explains the rule of this run.
-    .guarantee-3 = [termination:Termination]: Every honest peer decides.
+    .guarantee-3 = [termination:Termination]: Every honest node decides.
     .guarantee-4 = This page judges whether a run keeps these promises. It cannot prove that every
         run does.
-    .assumption-1 = A faulty peer runs the program, too. But it can send another value than the
+    .assumption-1 = A faulty node runs the program, too. But it can send another value than the
         program says, or nothing.
     .assumption-2 = Nobody can change a signed value without being noticed.
-    .step-tell = A peer sends a message: send or broadcast.
-    .step-choose = A peer holds another value, or tosses a coin: me.value and toss.
-    .step-stop = A peer decides: decide.
+    .step-tell = A node sends a message: send or broadcast.
+    .step-choose = A node holds another value, or tosses a coin: me.value and toss.
+    .step-stop = A node decides: decide.
 
 about-gossip = { core-algorithms.gossip }
-    .summary = Each peer passes new payments on to a few others, who do the same. In the end almost
-        every peer has every payment. But if a client spends twice, not all have the same version.
-    .guarantee-1 = A payment reaches almost all peers after about log n hops, if each peer tells
+    .summary = Each node passes new payments on to a few others, who do the same. In the end almost
+        every node has every payment. But if a client spends twice, not all have the same version.
+    .guarantee-1 = A payment reaches almost all nodes after about log n hops, if each node tells
         enough others.
     .guarantee-2 = Gossip does not give [agreement]. If a payment has two [version:versions], each
-        peer keeps the one that arrived first.
-    .assumption-1 = The connections join all peers, and the peers are online often enough.
-    .assumption-2 = Payments are signed. Without signatures a faulty peer can pass on a forged
+        node keeps the one that arrived first.
+    .assumption-1 = The connections join all nodes, and the nodes are online often enough.
+    .assumption-2 = Payments are signed. Without signatures a faulty node can pass on a forged
         payment.
-    .step-link = The peers connect with hello messages and check their connections with pings. A
-        peer ends a connection if no answer comes.
+    .step-link = The nodes connect with hello messages and check their connections with pings. A
+        node ends a connection if no answer comes.
     .step-make = A client makes a payment. A client that spends twice makes two versions of it.
-    .step-pass = Push: a peer passes on each copy of a payment that it receives, also if it has the
-        payment already. This stops after some hops. (Textbook: in each round every peer tells one
-        random peer.)
-    .step-ask = Pull: from time to time a peer compares its list of payments with a few others. Then
-        each sends what the other does not have. (Textbook: in each round every peer asks one random
-        peer.)
-    .step-keep = A peer checks each payment that it receives. It keeps the first valid version.
+    .step-pass = Push: a node passes on each copy of a payment that it receives, also if it has the
+        payment already. This stops after some hops. (Textbook: in each round every node tells one
+        random node.)
+    .step-ask = Pull: from time to time a node compares its list of payments with a few others. Then
+        each sends what the other does not have. (Textbook: in each round every node asks one random
+        node.)
+    .step-keep = A node checks each payment that it receives. It keeps the first valid version.
 
 about-lottery = { core-algorithms.lottery }
-    .summary = The peers do not vote. Chance decides which peer adds the next [block] to the chain,
-        and every peer follows the longest chain.
+    .summary = The nodes do not vote. Chance decides which node adds the next [block] to the chain,
+        and every node follows the longest chain.
     .guarantee-1 = A payment is less likely to be reversed with every block after it. It is never
         impossible.
     .guarantee-2 = All payments are in one order. So each payment has only one [version].
-    .assumption-1 = The honest peers have more than half of the computing power.
+    .assumption-1 = The honest nodes have more than half of the computing power.
     .assumption-2 = There is much more time between two blocks than a block needs to reach all
-        peers. If not, there are many [fork:forks].
+        nodes. If not, there are many [fork:forks].
     .step-pay = Payments spread by [gossip].
-    .step-mine = A peer mines a block: it adds the payments that it has in a new block at the end of
+    .step-mine = A node mines a block: it adds the payments that it has in a new block at the end of
         its chain.
-    .step-spread = The peers pass the block on.
-    .step-choose = Every peer continues the longest chain that it has. If two peers mine at the same
-        time, there is a [fork]. If a peer changes to a longer chain, this is a reorganisation.
+    .step-spread = The nodes pass the block on.
+    .step-choose = Every node continues the longest chain that it has. If two nodes mine at the same
+        time, there is a [fork]. If a node changes to a longer chain, this is a reorganisation.
     .step-confirm = A payment counts as final after some [confirmation:confirmations]. Then the
         merchant delivers the goods.
 
@@ -176,29 +176,29 @@ question-finished = How do the generals know when they are finished?
     .see = See the last message arrive
 
 question-rounds = How many rounds does it take?
-    .answer = A majority of all peers takes one round, if the faulty peers say the same to all. A
+    .answer = A majority of all nodes takes one round, if the faulty nodes say the same to all. A
         majority of neighbours usually takes two or three, sometimes many. With Ben-Or’s algorithm
         chance decides: about 18 rounds on average in the notebook, 7 in the textbook.
     .see = See two rounds
 
-question-stopping = How does a peer know when to stop?
-    .answer = It cannot know. The notebook sees all peers at once, but a peer does not. A peer can
+question-stopping = How does a node know when to stop?
+    .answer = It cannot know. The notebook sees all nodes at once, but a node does not. A node can
         stop when nothing has changed for some rounds. This can be wrong, and the page counts how
         often.
-    .see = Let every peer stop on its own
+    .see = Let every node stop on its own
 
-question-coins = Why do the peers toss coins?
+question-coins = Why do the nodes toss coins?
     .answer = If messages may take any time, no algorithm without chance can always decide. This is
-        true even if only one peer may crash (Fischer, Lynch, Paterson 1985).
+        true even if only one node may crash (Fischer, Lynch, Paterson 1985).
     .see = See the coins decide
 
-question-versions = A payment has two valid versions. Which one should the peers choose?
+question-versions = A payment has two valid versions. Which one should the nodes choose?
     .answer = Any of them, if all choose the same. Gossip alone cannot do this. A majority, oral
         messages, Ben-Or’s algorithm or a blockchain can. They need different numbers of messages.
     .see = See a majority decide
 
 question-order = What if the order of the payments matters?
-    .answer = Then it is not enough to agree on each payment. All peers must agree on one list of
+    .answer = Then it is not enough to agree on each payment. All nodes must agree on one list of
         payments. A blockchain is such a list.
     .see = See a blockchain decide
 

@@ -24,14 +24,14 @@ core-notices =
     .UNKNOWN = { $key }: this key is unknown. The most similar key is { $nearest }.
     .E_CUT = This link was cut off or changed: its checksum is wrong.
     .REPAIRED = This link was repaired: another program had added or changed characters in it.
-    .APART = { $key }: peer { $peer } has no connection to most other peers. The run ends at this
-        height only when the chain of peer { $peer } has reached it, too.
-    .GROUPS = { $key }: the honest peers form { $groups } groups with no connection between them, so
+    .APART = { $key }: node { $peer } has no connection to most other nodes. The run ends at this
+        height only when the chain of node { $peer } has reached it, too.
+    .GROUPS = { $key }: the honest nodes form { $groups } groups with no connection between them, so
         they may not agree. Choose another graph or another topo_seed.
-    .NO_BLOCKS = { $key }: peer { $peer } can neither mine nor receive a block, so the run cannot
+    .NO_BLOCKS = { $key }: node { $peer } can neither mine nor receive a block, so the run cannot
         end at this height.
     .MOSTLY_CHECKS = { $key }: about { $percent } % of the messages only make connections and check
-        them. No peer goes offline here. Runs with hello=off do without these messages and are
+        them. No node goes offline here. Runs with hello=off do without these messages and are
         faster.
     .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
@@ -147,7 +147,7 @@ core-allowed =
             [eval] Use a dictionary of your functions or variables instead
             [exec] Use a dictionary of your functions or variables instead
             [dir] Use vars or hasattr instead
-            [id] Use “is” or a counter instead. The number of a peer is me.id
+            [id] Use “is” or a counter instead. The number of a node is me.id
             [open] Use me.disk instead
             [input] Use me.input instead
             [exit] Use return instead
@@ -197,7 +197,7 @@ core-allowed =
     .empty = ValueError: “{ $function }” found nothing that it could return
     .too_large = this number or text is too large
     .too_many_steps = this takes too many steps. Perhaps a loop never ends
-    .too_much_memory = this peer keeps too much
+    .too_much_memory = this node keeps too much
     .identity = “is” does not compare numbers and texts. Write ==
     .changed = RuntimeError: this changed while a loop was going through it
     .assertion = AssertionError: this is not true. { $message }
@@ -210,23 +210,23 @@ core-allowed =
     .read_only = “me.{ $name }” cannot be changed. For your own data, use another name or a copy
     .not_called = “{ $name }” is a function. To call it, write { $name }(…)
     .unused_comparison = this comparison has no effect. To assign a value, write = in place of ==
-    .handler_place = peers call the function of this name. Define it only once and without
+    .handler_place = nodes call the function of this name. Define it only once and without
         indentation, with “def { $wanted }:”
     .handler_parameters = this function has the wrong number of parameters. Write “def { $wanted }:”
     .handler_yields = “{ $wanted }” cannot pause with yield. Return, and continue in receive, or
         in wake after me.wake_in
     .similar_handler = nobody calls “{ $name }”. Perhaps you mean “{ $nearest }”
-    .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Peers call only
+    .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Nodes call only
         { $known }
     .not_storable = “me.{ $name }” cannot be saved: it is too large, or contains a function or
         itself
     .no_timer_handler = “wake_in” needs a function “wake(me, name)”, and the program has none
-    .run_steps = the run takes more than { $millions } million steps. Perhaps the peers never stop
+    .run_steps = the run takes more than { $millions } million steps. Perhaps the nodes never stop
         sending messages or setting timers
     .run_memory = the run needs more than { $megabytes } MB for messages, variables and output.
-        Perhaps the peers never stop sending, or there are too many peers
+        Perhaps the nodes never stop sending, or there are too many nodes
     .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }
-    .not_signed = the peers { $signers } have not signed { $value }. Nobody can invent or change a
+    .not_signed = the nodes { $signers } have not signed { $value }. Nobody can invent or change a
         signature
     .value_type = { $found } cannot be a value. Values are numbers, strings and tuples of these,
         with at most { $most } characters. Send other data as a field, such as log=[1, 2]
@@ -234,7 +234,7 @@ core-allowed =
         field, such as count=3, and keep it in another variable than me.value
     .not_a_value = { $found } is not one of the values { $values }. Send other data by name, such as
         count=3
-    .decided = this peer has already decided “{ $before }” and cannot decide “{ $now }”
+    .decided = this node has already decided “{ $before }” and cannot decide “{ $now }”
     .range = “{ $name }” needs a number from { $least } to { $most }
 
 core-traceback =
@@ -244,7 +244,7 @@ core-traceback =
 # The built-in algorithms.
 core-algorithms =
     .om = Oral messages (OM)
-    .majority = Majority of all peers
+    .majority = Majority of all nodes
     .neighbours = Majority of neighbours
     .consistency = Interactive consistency
     .benor = Ben-Or’s algorithm
@@ -259,19 +259,19 @@ core-help =
     .req = Features that a program must know to open this scenario.
     .alg = The algorithm that decides.
     .om-n = How many generals there are, the commander and the traitors included.
-    .n = How many peers there are, the faulty ones included.
-    .neighbours-clients = How many clients there are. Each one has a connection to one peer, and its
+    .n = How many nodes there are, the faulty ones included.
+    .neighbours-clients = How many clients there are. Each one has a connection to one node, and its
         value does not count.
     .clients = How many clients there are. They make payments and pass nothing on.
     .om-bad = The ids of the traitors. The commander has the id 0.
-    .bad = The ids of the faulty peers.
+    .bad = The ids of the faulty nodes.
     .om-t = How many generals are traitors. With random, the number is random, too.
-    .t = How many peers are faulty. With random, the number is random, too.
+    .t = How many nodes are faulty. With random, the number is random, too.
     .om-t_pm = How many generals of a thousand are traitors. The result is rounded down.
-    .t_pm = How many peers of a thousand are faulty. The result is rounded down.
+    .t_pm = How many nodes of a thousand are faulty. The result is rounded down.
     .om-pick = Which generals are traitors if only their number is given: the last ones, or random
         ones.
-    .pick = Which peers are faulty if only their number is given: the last ones, or random ones.
+    .pick = Which nodes are faulty if only their number is given: the last ones, or random ones.
     .m = How many times a message is passed on. OM(m) tolerates m traitors.
     .receipts = How many receipts follow the order, if there are two generals. Each one confirms the
         message before it.
@@ -279,152 +279,152 @@ core-help =
     .values = How many values there are to choose from: a, b, c and so on.
     .domain = The values of a program in place of letters, such as 0.1 or ['yes', 'no']. Random
         inputs, coins and Byzantine nodes choose among them.
-    .inputs = The value of each peer at the start, in the order of the ids. Without them, the values
+    .inputs = The value of each node at the start, in the order of the ids. Without them, the values
         are random.
     .share_pm = How likely each value is at the start, in thousandths, beginning with a. Without
         them, all are equally likely.
     .mode = Which version of the algorithm runs: b tolerates lies, a tolerates crashes, seed is
         the one of the course.
-    .consistency-f = How many faulty peers the algorithm tolerates. With 1, the peers also pass on
+    .consistency-f = How many faulty nodes the algorithm tolerates. With 1, the nodes also pass on
         the values that they heard.
-    .f = How many faulty peers the algorithm is built to tolerate. Each peer waits for n - f
+    .f = How many faulty nodes the algorithm is built to tolerate. Each node waits for n - f
         messages.
-    .coin = Whether each peer tosses its own coin, or all peers see the same coin.
+    .coin = Whether each node tosses its own coin, or all nodes see the same coin.
     .om-rule = How generals decide: by OM(m), or by counting every message as a vote.
     .rule = How many votes a value needs to win: more than half, more than any other value, or two
         thirds.
     .om-tie = What generals do after a tie if every message counts: retreat, or obey what the
         commander told them.
-    .tie = Which value wins a tie: the one that was heard first, the peer's own, a random one, or
+    .tie = Which value wins a tie: the one that was heard first, the node's own, a random one, or
         the lowest.
-    .update = Whether peers change their values one after another, or all at the same time.
-    .stop = Who ends the vote: an observer who sees all peers, or each peer for itself.
-    .stable = How many rounds the value of a peer must stay the same before the peer stops.
-    .after = How many rounds the run goes on after all honest peers have the same value.
+    .update = Whether nodes change their values one after another, or all at the same time.
+    .stop = Who ends the vote: an observer who sees all nodes, or each node for itself.
+    .stable = How many rounds the value of a node must stay the same before the node stops.
+    .after = How many rounds the run goes on after all honest nodes have the same value.
     .rounds = After this round the run ends, even without a decision.
     .om-adv = What traitors tell the others.
-    .gossip-adv = What faulty peers do with messages that they should pass on.
-    .lottery-adv = What faulty peers do when they mine a block.
-    .adv = What faulty peers tell the others.
+    .gossip-adv = What faulty nodes do with messages that they should pass on.
+    .lottery-adv = What faulty nodes do when they mine a block.
+    .adv = What faulty nodes tell the others.
     .om-say = Single lies. With 0-2-a, general 2 hears attack in the message from general 0.
-    .say = Single lies. With 1-1-3-0-b, peer 3 tells peer 0 the value b in round 1, phase 1.
+    .say = Single lies. With 1-1-3-0-b, node 3 tells node 0 the value b in round 1, phase 1.
     .topo = Who has a connection to whom.
-    .p_pm = How likely each two peers have a connection, in thousandths.
+    .p_pm = How likely each two nodes have a connection, in thousandths.
     .p_ppm = The same as p_pm, but in millionths. It replaces p_pm.
-    .links = How many connections there are between peers.
-    .degree = How many neighbours each peer has.
-    .rewire_pm = How likely a connection leads to a random peer instead of a neighbour in the
+    .links = How many connections there are between nodes.
+    .degree = How many neighbours each node has.
+    .rewire_pm = How likely a connection leads to a random node instead of a neighbour in the
         circle, in thousandths.
-    .attach = How many connections each new peer makes.
-    .edges = The pairs of peers that have a connection, such as 0-1.1-2.
+    .attach = How many connections each new node makes.
+    .edges = The pairs of nodes that have a connection, such as 0-1.1-2.
     .topo_seed = The seed of the random connections.
-    .order_seed = The seed of the order in which peers take their turns.
+    .order_seed = The seed of the order in which nodes take their turns.
     .messengers = Whether each general has one messenger, who must return first, or a new messenger
         for each message.
     .om-delay = How long a messenger needs to the general on the opposite side.
     .delay = How long a message needs.
     .jitter_pm = How much faster or slower a single message can be, in thousandths.
     .loss_pm = How likely a message is lost, in thousandths.
-    .miss = How many of the n messages of each phase do not reach a peer. They are chosen at random.
+    .miss = How many of the n messages of each phase do not reach a node. They are chosen at random.
     .timeout = At this tick all generals stop waiting. Messages that are still on their way are
         lost.
-    .gossip = How peers spread news. The course’s services: push (pass on every copy), pull and
+    .gossip = How nodes spread news. The course’s services: push (pass on every copy), pull and
         ranged (compare lists, then both send what the other lacks), push_pull. Also flood (tell all
         neighbours) and direct (only the first sender tells its neighbours). The textbook’s
-        uniform_push, uniform_pull and uniform_push_pull: in each round every peer tells one random
-        peer, asks it, or does both.
-    .fanout = How many peers a payment is passed on to, or how many peers are asked at a time.
+        uniform_push, uniform_pull and uniform_push_pull: in each round every node tells one random
+        node, asks it, or does both.
+    .fanout = How many nodes a payment is passed on to, or how many nodes are asked at a time.
     .ttl = How many times a payment is passed on after its first hop.
-    .pull_every = How often a peer asks for what it does not have. With uniform services: how long a
+    .pull_every = How often a node asks for what it does not have. With uniform services: how long a
         round is.
-    .pull_after = How long a peer waits at the start before it begins to ask, on average.
+    .pull_after = How long a node waits at the start before it begins to ask, on average.
     .pull_after_sd = The standard deviation of this time.
     .known = What a list of known payments says when it arrives: what its sender knew when it sent
         it, or what its sender knows by then.
-    .sign = Whether payments are signed. Peers notice when a signed payment was forged.
-    .validate = What peers do with a payment that arrives: check it, only spend the time for a
+    .sign = Whether payments are signed. Nodes notice when a signed payment was forged.
+    .validate = What nodes do with a payment that arrives: check it, only spend the time for a
         check, or neither.
     .client = Whether clients try to spend the same money twice, or are honest.
-    .ties = How many times a client chooses a random peer for a connection. It can choose the same
-        peer twice.
+    .ties = How many times a client chooses a random node for a connection. It can choose the same
+        node twice.
     .produce_from = When a client makes its first payment.
     .produce_every = How often a client pays.
     .produce_count = How many payments a client makes at most.
-    .produce_fanout = How many peers an honest client tells about a payment.
+    .produce_fanout = How many nodes an honest client tells about a payment.
     .balance = How much money a client has at the start.
     .overdraft = Whether a client may spend money that it does not have in version B of a payment.
-    .mine = When peers mine blocks: at random moments, after normally distributed times, or in fixed
+    .mine = When nodes mine blocks: at random moments, after normally distributed times, or in fixed
         slots.
-    .mine_mean = How long it takes until a peer mines the next block, on average. With normal, this
-        is the time of each single peer.
+    .mine_mean = How long it takes until a node mines the next block, on average. With normal, this
+        is the time of each single node.
     .mine_sd = The standard deviation of this time.
-    .power = The mining power of each peer, in the order of the ids. Without them, all peers have
+    .power = The mining power of each node, in the order of the ids. Without them, all nodes have
         the same.
-    .winners = How many peers mine a block in each slot.
-    .leader = Who can mine blocks: all peers, or only the honest ones.
+    .winners = How many nodes mine a block in each slot.
+    .leader = Who can mine blocks: all nodes, or only the honest ones.
     .valid = Whether a chain may contain two versions of the same payment.
     .block_max = How many payments a block contains at most.
-    .block_fanout = How many peers a block is passed on to.
+    .block_fanout = How many nodes a block is passed on to.
     .block_ttl = How many times a block is passed on after its first hop.
     .confirm = How many blocks a payment needs to be confirmed, its own block included.
-    .shop = The id of the merchant. It is one of the peers.
+    .shop = The id of the merchant. It is one of the nodes.
     .ship = How many blocks a payment needs before the merchant delivers the goods, its own block
         included.
-    .lead = How many blocks the secret chain of the faulty peers has at the start.
-    .give_up = The faulty peers give up when their secret chain is this many blocks shorter.
-    .follow_pm = How many of 1,000 honest miners go on with a block of the faulty peers when two
+    .lead = How many blocks the secret chain of the faulty nodes has at the start.
+    .give_up = The faulty nodes give up when their secret chain is this many blocks shorter.
+    .follow_pm = How many of 1,000 honest miners go on with a block of the faulty nodes when two
         chains are equally long.
-    .blocks = The run ends when the chain of every honest peer has this many blocks.
-    .hello = Whether peers greet each other to make connections and then check them, or have them
+    .blocks = The run ends when the chain of every honest node has this many blocks.
+    .hello = Whether nodes greet each other to make connections and then check them, or have them
         from the start.
-    .ping_every = How often a peer checks its connections. It pings peers that were silent for this
+    .ping_every = How often a node checks its connections. It pings nodes that were silent for this
         time.
     .silence = A connection ends when nothing has arrived for this time.
-    .loc = Where the peers are: all in one place, in the three places of the course, or in the
+    .loc = Where the nodes are: all in one place, in the three places of the course, or in the
         places of lat.
     .lat = How long a message needs from one place to another and back, such as
         0-1-n-80000000-2000000.
-    .places = The place of each peer and client, in the order of the ids. Without them, the places
+    .places = The place of each node and client, in the order of the ids. Without them, the places
         are random.
-    .bandwidth = How much data a peer can send and receive, on average. With free, the size of a
+    .bandwidth = How much data a node can send and receive, on average. With free, the size of a
         message does not matter.
     .bandwidth_sd = The standard deviation of the bandwidth.
-    .downtime = When peers are offline: never, at random times, or at the times in down_list.
-    .down_after = How much longer than usual a peer stays online at the start, on average.
+    .downtime = When nodes are offline: never, at random times, or at the times in down_list.
+    .down_after = How much longer than usual a node stays online at the start, on average.
     .down_after_sd = The standard deviation of this time.
-    .up = How long a peer stays online, on average.
+    .up = How long a node stays online, on average.
     .up_sd = The standard deviation of this time.
-    .down = How long a peer stays offline, on average.
+    .down = How long a node stays offline, on average.
     .down_sd = The standard deviation of this time.
-    .down_list = Which peers are offline when. With 3-1000000-2000000, peer 3 is offline between
+    .down_list = Which nodes are offline when. With 3-1000000-2000000, node 3 is offline between
         these two ticks.
-    .part = These peers have no connection to the other peers for some time: the network is split.
+    .part = These nodes have no connection to the other nodes for some time: the network is split.
     .part_from = When the network is split.
     .part_to = When the network is connected again.
-    .gossip-until = When peers stop spreading payments. If an algorithm decides afterwards, it
+    .gossip-until = When nodes stop spreading payments. If an algorithm decides afterwards, it
         begins now.
     .lottery-until = At this tick the run ends at the latest.
     .then = Which algorithm decides afterwards which version of each payment counts.
-    .then_adv = What faulty peers do while this algorithm runs.
+    .then_adv = What faulty nodes do while this algorithm runs.
     .then_m = How many times a message is passed on. Without it, as many times as there are faulty
-        peers.
-    .then_f = How many faulty peers the algorithm is built to tolerate. Without it, as many as
+        nodes.
+    .then_f = How many faulty nodes the algorithm is built to tolerate. Without it, as many as
         there are.
     .then_rounds = After this round the algorithm ends, even without a decision.
     .seed = The seed of all random numbers. The same seed gives the same run.
-    .disk = What me.disk is at the start: a dictionary of Python, by id. These peers begin with
+    .disk = What me.disk is at the start: a dictionary of Python, by id. These nodes begin with
         recover.
     .do = The fault schedule. 5000-crash-2 crashes node 2 at tick 5000. drop-0-1-3 loses the third
         message from node 0 to node 1.
     .at = The moment that the page shows first. Links may name it, as in at=last-decision.
     .title = The title of this scenario.
     .om-names = The names of the generals, in the order of the ids.
-    .names = The names of the peers and clients, in the order of the ids.
+    .names = The names of the nodes and clients, in the order of the ids.
     .d = The digest that the run should have.
-    .py = The program that each peer runs, in Python.
-    .promise = Which decisions are valid: the value that all honest peers start with (unanimous),
-        the value of peer 0 (sender), the order of peer 0, where only the others decide (order), or
-        no commit if an honest peer starts with another value than a (commit). A peer that only
+    .py = The program that each node runs, in Python.
+    .promise = Which decisions are valid: the value that all honest nodes start with (unanimous),
+        the value of node 0 (sender), the order of node 0, where only the others decide (order), or
+        no commit if an honest node starts with another value than a (commit). A node that only
         crashes counts as honest here.
         With any, every decision is allowed.
     .faults = How nodes may fail in a check: they crash, they crash and may restart, or they are
@@ -442,18 +442,18 @@ core-help =
     .properties = Functions invariant_NAME and eventually_NAME in Python. In a fault model they count
         in place of those of the program, and its first line is ignored.
     .assignment = The assignment that the page shows beside the program. It does not change the run.
-    .copies = How many peers have the same number. In the ring of six there are two of each.
-    .end = When the run ends: when all honest peers have decided, when nothing is left to do, or
-        when all honest peers hold the same me.value after a round.
+    .copies = How many nodes have the same number. In the ring of six there are two of each.
+    .end = When the run ends: when all honest nodes have decided, when nothing is left to do, or
+        when all honest nodes hold the same me.value after a round.
     .program-messengers = Whether messengers carry the messages. They need more time to reach
-        distant peers. A peer with one messenger waits for its return before it sends again.
-    .program-timeout = At this tick all peers stop waiting. Messages that are still on their way are
+        distant nodes. A node with one messenger waits for its return before it sends again.
+    .program-timeout = At this tick all nodes stop waiting. Messages that are still on their way are
         lost.
-    .program-f = How many faulty peers the program should tolerate. The program reads it as me.f.
+    .program-f = How many faulty nodes the program should tolerate. The program reads it as me.f.
 
 core-units =
     .generals = generals
-    .peers = peers
+    .peers = nodes
     .clients = clients
     .faulty = faulty
     .per_mille = per mille
@@ -479,49 +479,49 @@ core-units =
 core-measures =
     .heard_attack = How many messages with attack arrived, at all generals together.
     .heard_retreat = How many messages with retreat arrived, at all generals together.
-    .lost_rounds = After all honest peers had the same value: in how many later rounds they did not.
-    .stuck_period = If the peers never agree: after how many rounds the same values return. 1 means
+    .lost_rounds = After all honest nodes had the same value: in how many later rounds they did not.
+    .stuck_period = If the nodes never agree: after how many rounds the same values return. 1 means
         that no value changes any more.
     .stuck_since = The round after which these values came up first. 0 means that they are the
         values at the start.
-    .wrong_stops = How many honest peers stopped with another value than most honest peers had in
+    .wrong_stops = How many honest nodes stopped with another value than most honest nodes had in
         the end.
-    .tosses = How many coins honest peers tossed.
-    .received = How many messages honest peers received.
+    .tosses = How many coins honest nodes tossed.
+    .received = How many messages honest nodes received.
     .bytes = How many bytes these messages had.
     .payments = How many payments clients made.
     .overdraft = How much money a client spent that it did not have, at most.
-    .true_pm = How much of all payments the honest peers have in the version that the client
+    .true_pm = How much of all payments the honest nodes have in the version that the client
         recorded.
-    .false_pm = How much of all payments the honest peers have in another version.
-    .none_pm = How much of all payments the honest peers do not have.
+    .false_pm = How much of all payments the honest nodes have in another version.
+    .none_pm = How much of all payments the honest nodes do not have.
     .coverage_pm = Of the payments made at least two seconds before the end: how much the honest
-        peers have.
-    .full_pm = How many of these payments every honest peer has.
-    .unanimous_pm = For how many of these payments all peers that have it have the same version.
-    .holders_true_pm = Of the honest peers that have such a payment: how many have the version that
+        nodes have.
+    .full_pm = How many of these payments every honest node has.
+    .unanimous_pm = For how many of these payments all nodes that have it have the same version.
+    .holders_true_pm = Of the honest nodes that have such a payment: how many have the version that
         the client recorded.
-    .tampered_pm = Of the honest peers that have such a payment: how many have a forged version.
-    .seen_pm = How many copies of a payment a peer receives, on average.
-    .delay = How long a payment needs to reach a peer, on average.
-    .delay_p95 = In 95 of 100 cases a payment needs at most this long to reach a peer.
-    .contested = For how many payments not all honest peers had the same version when spreading
+    .tampered_pm = Of the honest nodes that have such a payment: how many have a forged version.
+    .seen_pm = How many copies of a payment a node receives, on average.
+    .delay = How long a payment needs to reach a node, on average.
+    .delay_p95 = In 95 of 100 cases a payment needs at most this long to reach a node.
+    .contested = For how many payments not all honest nodes had the same version when spreading
         ended.
     .then_messages = How many messages were needed to decide about these payments.
     .blocks = How many blocks were mined.
     .height = How many blocks the longest chain has.
     .forks = At how many heights there are two or more blocks, the last height excluded.
     .stale = How many blocks are not part of the longest chain, the last height excluded.
-    .heads = In how many different blocks the chains of the honest peers end.
-    .faulty_blocks = How many blocks of the longest chain faulty peers mined.
+    .heads = In how many different blocks the chains of the honest nodes end.
+    .faulty_blocks = How many blocks of the longest chain faulty nodes mined.
     .contradictions = How many payments are in the longest chain in more than one version.
     .shipped = For how many payments the merchant delivered the goods.
     .shipped_lost = How many of these payments are not in the merchant's chain in the end.
-    .decided_about = How many payments the peers had to decide about.
-    .settled = For how many of these payments all honest peers decided the same version.
-    .settled_valid = For how many of these payments an honest peer had that version before.
+    .decided_about = How many payments the nodes had to decide about.
+    .settled = For how many of these payments all honest nodes decided the same version.
+    .settled_valid = For how many of these payments an honest node had that version before.
     .missed_interventions = How many interventions changed nothing.
-    .last_heard = How long a payment needs to reach the last honest peer. Only payments that reach
+    .last_heard = How long a payment needs to reach the last honest node. Only payments that reach
         all of them count, and of these the slowest one.
 
 # Only the command says these.

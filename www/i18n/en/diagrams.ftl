@@ -86,13 +86,13 @@ tree-pivotal-subtrees = { tree-pivotal } Highlighted: the majorities that decide
 ## The votes.
 
 votes-chart-title =
-    Votes: how many honest peers hold each value, and the value of each peer after each round
+    Votes: how many honest nodes hold each value, and the value of each node after each round
 votes-chart-chart =
     Values of the { $loyal } { $loyal ->
-        [one] honest peer
-       *[other] honest peers
+        [one] honest node
+       *[other] honest nodes
     }
-votes-chart-strip = The value of each peer after each round
+votes-chart-strip = The value of each node after each round
 votes-chart-seek = click to go there
 votes-chart-start = start
 votes-chart-faulty = outlined: faulty
@@ -100,7 +100,7 @@ votes-chart-later = pale: later
 votes-chart-decided = bar: decided
 votes-chart-coin = circle: value from its coin
 votes-chart-proposal = before it: its proposal, ? for none
-votes-chart-peers-thinned = every { $every }th peer
+votes-chart-peers-thinned = every { $every }th node
 votes-chart-rounds-thinned = every { $every }th round
 
 ## The chain and the merchant.
@@ -108,12 +108,12 @@ votes-chart-rounds-thinned = every { $every }th round
 chain-heading = The chain
 chain-none = No blocks are mined in this run.
 chain-summary =
-    The chain of most peers has { $height } { $height ->
+    The chain of most nodes has { $height } { $height ->
         [one] block
        *[other] blocks
     }. { $heads ->
-        [one] All { $peers } peers have this chain.
-       *[other] The { $peers } peers have { $heads } different chains.
+        [one] All { $peers } nodes have this chain.
+       *[other] The { $peers } nodes have { $heads } different chains.
     }
 chain-forks =
     There are { $forks } { $forks ->
@@ -132,7 +132,7 @@ chain-reorganised =
         } { $count } { $count ->
             [one] reorganisation
            *[other] reorganisations
-        }. In the largest one, peer { $who } replaced { $deepest } { $deepest ->
+        }. In the largest one, node { $who } replaced { $deepest } { $deepest ->
             [one] block
            *[other] blocks
         } at { $time }.
@@ -144,7 +144,7 @@ chain-double-spends =
     }.
 chain-block = Block { $height }
 chain-genesis-name = The first block, before the run
-chain-miner = Mined by peer
+chain-miner = Mined by node
 chain-mined-at = Mined at
 chain-parent = Block before it
 chain-heads = Last block of
@@ -155,7 +155,7 @@ chain-both = the other version is in block { $height } of the same chain
 chain-list = All blocks as a list
 chain-columns =
     .height = Block
-    .miner = Peer
+    .miner = Node
     .time = Mined at
     .payments = Payments
     .heads = Last block of
@@ -165,7 +165,7 @@ chain-block-status =
     .orphan = stale
     .ahead = new
 chain-merchant =
-    The merchant is peer { $who }. It delivers the goods { $ship ->
+    The merchant is node { $who }. It delivers the goods { $ship ->
         [0] when it receives a payment
        *[other] after { $ship } { $ship ->
             [one] confirmation
@@ -200,12 +200,12 @@ chain-payment-result =
 chain-latest = The latest { $shown } of { $all }.
 chain-block-state =
     .main =
-        This block is in the chain of most peers, with { $depth } { $depth ->
+        This block is in the chain of most nodes, with { $depth } { $depth ->
             [one] confirmation
            *[other] confirmations
         }.
-    .orphan = This block is stale: most peers have another chain.
-    .ahead = This block is new: most peers do not have it yet.
+    .orphan = This block is stale: most nodes have another chain.
+    .ahead = This block is new: most nodes do not have it yet.
 chain-nothing-delivered = The merchant has not delivered anything yet.
 chain-delivered =
     The merchant delivered goods for { $count } { $count ->
@@ -219,7 +219,7 @@ chain-delivered =
 
 ## The table of payments.
 
-table-title = Which peer has which version?
+table-title = Which node has which version?
 table-none = There are no payments in this run.
 table-show-legend = What the table shows
 table-show =
@@ -227,26 +227,26 @@ table-show =
     .delays = Delays
     .balances = Balances
     .order = Order
-    .stores = Two peers
+    .stores = Two nodes
 table-stage-legend = Before or after the decision
 table-stage =
     .before = After gossip
     .after = After the decision
 table-legend =
     .versions =
-        True: the peer has the same version as the client. False: it has another version. Empty: it
+        True: the node has the same version as the client. False: it has another version. Empty: it
         does not have the payment.
-    .delays = Milliseconds until the payment reached the peer. A darker cell means a longer time.
+    .delays = Milliseconds until the payment reached the node. A darker cell means a longer time.
     .balances =
-        How much money the client has left after each payment, if the versions of this peer are
+        How much money the client has left after each payment, if the versions of this node are
         true.
     .order =
-        The order in which the payments arrived at the peer. With a mark: it arrived after a later
+        The order in which the payments arrived at the node. With a mark: it arrived after a later
         payment of the same client.
-    .stores = The payments of two peers in the order in which they arrived.
-table-after = The version that each peer decided.
-table-caption = Peers and payments: { $what }
-table-peer = Peer
+    .stores = The payments of two nodes in the order in which they arrived.
+table-after = The version that each node decided.
+table-caption = Nodes and payments: { $what }
+table-peer = Node
 table-falses = False
 table-record = Client’s version
 table-balance = Balance
@@ -271,7 +271,7 @@ table-totals =
     } empty.
 table-page = { $what } { $from } to { $to } of { $all }
 table-items = Payments
-table-peers = Peers
+table-peers = Nodes
 table-earlier = Previous
 table-later = Next
 table-item = Payment { $name }, made at { $time }
@@ -292,19 +292,19 @@ table-cell-holds =
     } That was { $delay } after the client made it.
 table-cell-none = { $who } does not have payment { $item } yet.
 table-cell-settled = { $who } decided version { $version } of payment { $item } at { $since }.
-table-node = Peer { $name }
-table-left = First peer
-table-right = Second peer
-table-store-of = Peer { $name }
+table-node = Node { $name }
+table-left = First node
+table-right = Second node
+table-store-of = Node { $name }
 table-other-version = version
 table-missing = missing
 table-elsewhere = place { $rank }
 table-same = same
-table-marks = Other peer
+table-marks = Other node
 table-version-head = Version
 table-since = Since
 table-stores-sum =
-    Both peers have { $both } { $both ->
+    Both nodes have { $both } { $both ->
         [one] payment
        *[other] payments
     }: { $versions } in different versions, { $places } in a different order. Only one of them has
@@ -313,18 +313,18 @@ table-stores-sum =
        *[other] payments
     }.
 table-balances =
-    For peer { $one } the client has { $left } left, for peer { $other } { $same ->
+    For node { $one } the client has { $left } left, for node { $other } { $same ->
         [true] the same.
        *[false] { $right }.
     }
-table-empty-stores = Both peers have no payments yet.
+table-empty-stores = Both nodes have no payments yet.
 table-verdicts = The decision about each payment
 table-verdict-columns =
     .item = Payment
     .before = After gossip
     .verdict = Decision
 table-verdict-sum =
-    The peers agree on { $agreed } of { $all } { $all ->
+    The nodes agree on { $agreed } of { $all } { $all ->
         [one] payment
        *[other] payments
     }, { $good } of them in the client’s version.{ $open ->
@@ -339,22 +339,22 @@ table-agreed =
         [true] the client’s version
        *[false] not the client’s version
     }{ $heldBy ->
-        [nobody] . No peer had this version before.
-        [few] . Fewer peers had this version before.
+        [nobody] . No node had this version before.
+        [few] . Fewer nodes had this version before.
        *[most] .
     }
 table-split = No agreement: { $counts }.
 table-open =
     { $left } { $left ->
-        [one] peer
-       *[other] peers
+        [one] node
+       *[other] nodes
     } { $left ->
         [one] has
        *[other] have
     } not decided yet.
 table-end-open =
     No agreement: { $left } { $left ->
-        [one] peer
-       *[other] peers
+        [one] node
+       *[other] nodes
     } did not decide.
 table-no-version = none

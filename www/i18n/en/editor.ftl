@@ -5,7 +5,7 @@ editor-editor = Program in Python
 editor-keys = Ctrl+Enter. Escape and Tab leave the editor.
 editor-library = Open a program
 editor-uncalled =
-    Nobody calls { $name }(). Peers call only start, receive, end_round, wake, recover, request and
+    Nobody calls { $name }(). Nodes call only start, receive, end_round, wake, recover, request and
     show.
 editor-line = Line { $line }
 editor-strike = Strike out
@@ -28,15 +28,15 @@ editor-failing = With settings that break it
 editor-after-gossip = Let it decide about a double spend
 editor-without-gossip = Run it without gossip
 editor-payments =
-    After gossip, each peer runs the program once for each payment without agreement. me.input is
-    the version that the peer holds, or None. Each peer must call me.decide.
+    After gossip, each node runs the program once for each payment without agreement. me.input is
+    the version that the node holds, or None. Each node must call me.decide.
 editor-ring =
     .title = The ring of six
-    .begin = Show why three peers cannot tolerate one that lies
+    .begin = Show why three nodes cannot tolerate one that lies
     .explain =
-        These six peers are two copies of your three, in a ring. Peers 0 and 3 both run as peer 0,
-        peers 1 and 4 as peer 1, and peers 2 and 5 as peer 2. Two neighbours see the same as among
-        three peers of which the third one lies. So your program would have to solve the problem for
+        These six nodes are two copies of your three, in a ring. Nodes 0 and 3 both run as node 0,
+        nodes 1 and 4 as node 1, and nodes 2 and 5 as node 2. Two neighbours see the same as among
+        three nodes of which the third one lies. So your program would have to solve the problem for
         every two neighbours. Without signatures no program can (Fischer, Lynch, Merritt, 1986).
     .kept = { CAPITALIZE($one) } and { $other }: all properties hold.
     .agreement =
@@ -53,43 +53,43 @@ editor-help =
     .own =
         Any other name, such as me.votes, is your own variable. After me.send(2, term=1) the
         receiver reads message.term.
-editor-api-handlers = Functions that you write. Each peer calls them.
+editor-api-handlers = Functions that you write. Each node calls them.
     .start = Runs once, at the start.
     .receive = Runs when a message has arrived.
     .end_round = Runs when no message of this round can arrive any more.
     .wake = Runs when the time of wake_in is over.
-    .recover = Runs when the peer restarts after a crash. Only me.disk is left.
-    .request = Runs when a client gives the peer a command.
+    .recover = Runs when the node restarts after a crash. Only me.disk is left.
+    .request = Runs when a client gives the node a command.
     .show = Returns a dictionary with the state that the page shows.
-editor-api-me = What a peer can do, and what it knows
-    .send = Sends a value, fields or both to one peer: me.send(2, kind='ask', term=1).
-    .broadcast = Sends a value, fields or both to all neighbours and to the peer itself.
-    .decide = Decides. A peer cannot change its decision.
+editor-api-me = What a node can do, and what it knows
+    .send = Sends a value, fields or both to one node: me.send(2, kind='ask', term=1).
+    .broadcast = Sends a value, fields or both to all neighbours and to the node itself.
+    .decide = Decides. A node cannot change its decision.
     .wake_in = Sets a timer. After so many milliseconds wake(me, name) runs.
     .cancel = Cancels all timers of this name.
     .toss = Tosses a fair coin: the first or the second of me.values.
     .silent = The neighbours from which no message of this round has come.
-    .sign = The value or message with the peer’s signature, which nobody can forge.
-    .id = The number of this peer, from 0 to me.n - 1.
-    .n = The number of peers.
-    .f = The number of faulty peers to tolerate.
-    .input = The value that this peer starts with.
+    .sign = The value or message with the node’s signature, which nobody can forge.
+    .id = The number of this node, from 0 to me.n - 1.
+    .n = The number of nodes.
+    .f = The number of faulty nodes to tolerate.
+    .input = The value that this node starts with.
     .values = The values of the scenario, such as 'a' and 'b'.
-    .neighbours = The peers that this one is connected to.
+    .neighbours = The nodes that this one is connected to.
     .now = The milliseconds since the program started.
     .rounds = The most rounds for which end_round runs.
     .payment = Only after gossip: the payment that the program decides about.
-    .value = The value that the peer holds, which the page shows. You can change it.
-    .round = The round of the messages that the peer sends. You can change it.
+    .value = The value that the node holds, which the page shows. You can change it.
+    .round = The round of the messages that the node sends. You can change it.
     .disk = The only variable that survives a crash. It is None at first.
 editor-api-message = What a message has
-    .sender = The peer that sent it.
+    .sender = The node that sent it.
     .value = Its value, or None.
     .round = The round in which it was sent, unless the sender gave it a field of this name.
     .phase =
-        1 for the sender’s first message to this peer in the round, 2 for the second, unless the
+        1 for the sender’s first message to this node in the round, 2 for the second, unless the
         sender gave it a field of this name.
-    .signers = The peers that have signed its value, in order.
+    .signers = The nodes that have signed its value, in order.
 editor-own =
     .me = A variable of your program.
     .message = A field of your messages.

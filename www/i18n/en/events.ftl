@@ -61,9 +61,9 @@ event-hold = { CAPITALIZE($node) } changes to value { $value }.
 event-toss = { CAPITALIZE($node) } tosses a coin. The result is { $value }.
     .round = { CAPITALIZE($node) } tosses a coin in round { $round }. The result is { $value }.
 event-unanimous =
-    After round { $round } all honest peers hold value { $value }. They cannot know this. An
+    After round { $round } all honest nodes hold value { $value }. They cannot know this. An
     observer sees it.
-    .network = All honest peers have { $value }.
+    .network = All honest nodes have { $value }.
 event-hidden = This is hidden, because it would tell who lies.
 
 ## Gossip and blockchains.
@@ -97,7 +97,7 @@ event-confirm =
     }.
 event-reverse = For { $node } { $value } was final, but now it is reversed.
 event-ship = The merchant ({ $node }) delivers the goods for { $value }.
-event-phase = Gossip is over and all peers are online. Now they decide with { event-method }.
+event-phase = Gossip is over and all nodes are online. Now they decide with { event-method }.
 event-partition_start = The network is split. No message can pass from one part to the other.
 event-partition_end = The two parts of the network are connected again.
 
@@ -194,7 +194,7 @@ event-payments =
 event-method =
     { $method ->
         [program] your own algorithm
-        [majority] a majority of all peers
+        [majority] a majority of all nodes
         [neighbours] a majority of neighbours
         [benor] Ben-Or’s algorithm
         [om] oral messages

@@ -43,68 +43,68 @@ card-seven-five = Seven generals, five of them traitors
 card-fifteen-ten = Fifteen generals, ten traitors
     .text = The generals would have to send 19,029,436,804 messages. The page does not send them. It
         uses a formula for the result.
-card-majority-same = Majority of all peers
-    .text = Every peer tells all others its value, once. D is the most common value of the honest
-        peers. But five faulty peers say B, so all decide B.
-card-majority-equivocate = Majority of all peers: different lies
-    .text = Here each faulty peer tells every peer something else. The honest peers need three
+card-majority-same = Majority of all nodes
+    .text = Every node tells all others its value, once. D is the most common value of the honest
+        nodes. But five faulty nodes say B, so all decide B.
+card-majority-equivocate = Majority of all nodes: different lies
+    .text = Here each faulty node tells every node something else. The honest nodes need three
         rounds until they hold the same value.
 card-neighbours-cell = The notebook: majority of neighbours
-    .text = Each peer hears only its neighbours. The peers vote one by one, so later peers hear the
+    .text = Each node hears only its neighbours. The nodes vote one by one, so later nodes hear the
         new values of earlier ones. Two rounds are enough.
 card-neighbours-sync = Majority of neighbours: all at once
-    .text = Each peer hears only its neighbours, and all peers vote at the same time. So they hear
+    .text = Each node hears only its neighbours, and all nodes vote at the same time. So they hear
         the values of the previous round. This takes three rounds.
 card-own-plans = Interactive consistency
-    .text = Every peer has a value of its own. Peer 3 lies: it tells peer 1 another value than the
-        others. The honest peers tell each other what they heard. So all of them decide B.
+    .text = Every node has a value of its own. Node 3 lies: it tells node 1 another value than the
+        others. The honest nodes tell each other what they heard. So all of them decide B.
 card-benor-cell = The notebook: Ben-Or
-    .text = No value has enough votes. So every peer proposes nothing (“?”) and tosses a coin. This
+    .text = No value has enough votes. So every node proposes nothing (“?”) and tosses a coin. This
         repeats until enough coins show the same value.
-card-benor-b = Ben-Or: two faulty peers
-    .text = Two of eleven peers lie. In each round more honest peers propose B: one, two, four,
+card-benor-b = Ben-Or: two faulty nodes
+    .text = Two of eleven nodes lie. In each round more honest nodes propose B: one, two, four,
         nine. Then all decide B.
 card-own-program = Your own algorithm
-    .text = Every peer runs a short program in Python: a majority in one round. Open the program,
+    .text = Every node runs a short program in Python: a majority in one round. Open the program,
         change a line, and run it again.
 card-crash-gossip = Gossip: a client spends twice
     .text = A client spends its money twice. Half of its neighbours get version A, the others get
-        version B. Each peer keeps the version that arrives first.
+        version B. Each node keeps the version that arrives first.
 card-push-waves = Gossip: one payment spreads
-    .text = Each time a peer receives the payment, it passes it on to three others. After four hops
-        all peers have it. Each peer receives it about 20 times.
+    .text = Each time a node receives the payment, it passes it on to three others. After four hops
+        all nodes have it. Each node receives it about 20 times.
 card-two-places = Gossip between two continents
-    .text = Six peers are on one continent (place 0) and six on another (place 1). A payment reaches
-        all peers of one continent before it reaches the other.
+    .text = Six nodes are on one continent (place 0) and six on another (place 1). A payment reaches
+        all nodes of one continent before it reaches the other.
 card-partition = Gossip: the network is split
     .text = For two seconds no message can pass between the two halves of the network. Each half
         gets other versions. It keeps them when the halves are connected again.
 card-tampering-relays = Gossip: forged payments
-    .text = Seven of 25 peers change the payments that they pass on. The payments are not signed, so
+    .text = Seven of 25 nodes change the payments that they pass on. The payments are not signed, so
         nobody notices.
-card-then-majority = Gossip, then a majority of all peers
-    .text = After gossip the peers have different versions. Then every peer tells all others which
+card-then-majority = Gossip, then a majority of all nodes
+    .text = After gossip the nodes have different versions. Then every node tells all others which
         version it has. After one round all decide the same.
 card-then-neighbours = Gossip, then a majority of neighbours
-    .text = After gossip each peer asks only its neighbours which version they have. This takes two
+    .text = After gossip each node asks only its neighbours which version they have. This takes two
         rounds. It does not always work.
 card-then-benor = Gossip, then Ben-Or
-    .text = After gossip 13 honest and 3 faulty peers use Ben-Or’s algorithm. They decide one
+    .text = After gossip 13 honest and 3 faulty nodes use Ben-Or’s algorithm. They decide one
         version of each payment.
 card-then-om = Gossip, then oral messages
-    .text = After gossip the peers send oral messages. Each of the seven peers is the commander once
+    .text = After gossip the nodes send oral messages. Each of the seven nodes is the commander once
         and orders the version that it has. This takes 1,092 messages for each payment.
 card-then-lottery = Gossip, then a blockchain
-    .text = After gossip a blockchain decides. The peer that mines a block writes its versions into
+    .text = After gossip a blockchain decides. The node that mines a block writes its versions into
         it. After six blocks the payments are final.
 card-lottery = A blockchain orders payments
-    .text = Chance decides which peer mines the next block. When two peers mine at the same time,
+    .text = Chance decides which node mines the next block. When two nodes mine at the same time,
         the chain has a fork.
 card-lottery-forks = Blockchain: too many blocks
-    .text = The peers mine blocks almost as fast as the network can pass them on. There are many
+    .text = The nodes mine blocks almost as fast as the network can pass them on. There are many
         forks, and almost half of the blocks are lost.
 card-slots = Blockchain: two blocks every second
-    .text = Each second, two peers mine a block at the same time. So the chain has a fork each
+    .text = Each second, two nodes mine a block at the same time. So the chain has a fork each
         second.
 card-double-spend = Double spend: the merchant loses
     .text = The merchant delivers the goods after two blocks. Then an attacker publishes a longer

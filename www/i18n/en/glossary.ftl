@@ -5,14 +5,14 @@ glossary-intro = The words of the field, as this page uses them.
 glossary-link = What “{ $term }” means
 
 term-general = general
-    .text = Someone who takes part in the agreement. In a network this is a node or a peer.
+    .text = Someone who takes part in the agreement. In a network this is a node or a node.
 term-commander = commander
     .text = The general who gives the order. The others decide whether to obey. Lamport calls them
         lieutenants.
 term-traitor = traitor
     .text = A general who may do anything: lie, tell everyone something else, or stay silent. All
         other generals are loyal.
-term-peer = peer
+term-node = node
     .text = A node of a network. It votes and passes messages on. It is honest or faulty. Clients
         only make payments.
 term-tick = tick
@@ -38,23 +38,23 @@ term-silence = missing message
     .text = A message that should come, but does not. The receiver notices this and counts it as
         retreat.
 term-agreement = agreement
-    .text = All loyal generals decide the same. In a network: all honest peers decide the same.
+    .text = All loyal generals decide the same. In a network: all honest nodes decide the same.
         Lamport calls this IC1: “All loyal lieutenants obey the same order.”
 term-validity = validity
     .text = The loyal generals obey a loyal commander. Lamport calls this IC2. In a network there is
         no commander. There the decision must fit the values at the start.
 term-termination = termination
-    .text = Every loyal general decides. In a network: every honest peer decides.
+    .text = Every loyal general decides. In a network: every honest node decides.
 term-oracle = observer
-    .text = Someone outside the network who sees all peers at once. No peer can do this.
+    .text = Someone outside the network who sees all nodes at once. No node can do this.
 term-flp = FLP
     .text = A theorem of Fischer, Lynch and Paterson (1985). If messages may take any time and one
         node may crash, no algorithm without chance can always decide.
 term-coin = coin
-    .text = A random choice between values. Each peer tosses its own coin, or all see the same one.
+    .text = A random choice between values. Each node tosses its own coin, or all see the same one.
 term-gossip = gossip
-    .text = Each peer passes new messages on to a few others, who do the same. Push: a peer sends
-        what is new. Pull: a peer asks for it.
+    .text = Each node passes new messages on to a few others, who do the same. Push: a node sends
+        what is new. Pull: a node asks for it.
 term-version = version
     .text = A dishonest client makes two payments with the same number, to spend its money twice.
         They are version A and version B of this payment.
@@ -62,7 +62,7 @@ term-block = block, chain
     .text = A block is a list of payments that names the block before it. All blocks back to the
         first one are a chain.
 term-fork = fork
-    .text = Two blocks that follow the same block. If a peer changes to the longer chain, this is a
+    .text = Two blocks that follow the same block. If a node changes to the longer chain, this is a
         reorganisation.
 term-confirmation = confirmation
     .text = The block of a payment and each block after it is one confirmation. With enough of them

@@ -5,12 +5,12 @@ inspector-run = The whole run
 inspector-hint =
     { $generals ->
         [true] Select a general or a message to see its details.
-       *[false] Select a peer or a message to see its details.
+       *[false] Select a node or a message to see its details.
     }
 inspector-hide =
     { $generals ->
         [true] Hide the traitors
-       *[false] Hide the faulty peers
+       *[false] Hide the faulty nodes
     }
 inspector-more-nodes = and { $count } more. Select one in the animation.
 inspector-so-far = Counts up to the moment shown.
@@ -24,10 +24,10 @@ inspector-all-messages =
 inspector-not-yet = not yet
 inspector-nothing-yet = nothing yet
 inspector-never = never
-inspector-logs = Logs of the peers
+inspector-logs = Logs of the nodes
     .entry = Entry
     .committed = committed
-    .empty = No peer has an entry in its log yet.
+    .empty = No node has an entry in its log yet.
 
 ## A node.
 
@@ -46,10 +46,10 @@ inspector-role =
         }
     .peer =
         { $status ->
-            [honest] Honest peer
-            [faulty] Faulty peer
-            [crashed] Crashed peer
-           *[hidden] Peer
+            [honest] Honest node
+            [faulty] Faulty node
+            [crashed] Crashed node
+           *[hidden] Node
         }
     .client = Client, does not vote
 inspector-neighbours = Neighbours
@@ -87,7 +87,7 @@ inspector-message =
     .held = Should say
     .lie = A lie: should say { $held }, says { $value }.
     .honest = No lie.
-    .forged = Forged. A peer has changed what the client sent.
+    .forged = Forged. A node has changed what the client sent.
     .truncated = This run is too long to record the fields of all messages.
     .path = Its path
     .contains = Contains
@@ -183,7 +183,7 @@ inspector-path = Messages
 ## Votes.
 
 inspector-votes =
-    .values = Values of the honest peers
+    .values = Values of the honest nodes
     .rounds = Finished rounds
     .tosses = Coins tossed
     .input = Started with
@@ -198,7 +198,7 @@ inspector-votes =
     .proposal = Proposes
     .coin = Coin of the last round
     .faulty =
-        This peer is faulty, so its value does not count. An honest peer would hold this value.
+        This node is faulty, so its value does not count. An honest node would hold this value.
 inspector-received = Heard last
     .phase = { inspector-all-messages } of round { $round }, phase { $phase }
     .neighbours =
@@ -206,9 +206,9 @@ inspector-received = Heard last
             [one] the last message from 1 neighbour
            *[other] the last message from each of { $all } neighbours
         }
-inspector-reports = Heard about each peer
+inspector-reports = Heard about each node
     .help =
-        The numbers say how many messages name a value. For each peer, the most common value counts.
+        The numbers say how many messages name a value. For each node, the most common value counts.
 
 ## Gossip and blockchains.
 
@@ -231,7 +231,7 @@ inspector-network =
             [one] block
            *[other] blocks
         }
-    .fork = { $blocks }, not the chain of most peers
+    .fork = { $blocks }, not the chain of most nodes
     .merchant = merchant
     .region = Place
     .status = State
@@ -252,7 +252,7 @@ inspector-network =
     .received = Received
     .source = from { $node } at { $time }, after { inspector-hops }
     .own = made it itself
-    .faulty = This peer is faulty. It may forge messages or send nothing.
+    .faulty = This node is faulty. It may forge messages or send nothing.
     .partition = From { $from } to { $to } it is in the separate part of the network.
 inspector-traffic = Messages sent
     .type = Type

@@ -31,7 +31,7 @@ map-measure =
     .lost_rounds = rounds in which agreement was lost
     .stuck_period = rounds until the values repeat
     .stuck_since = first round that repeats
-    .wrong_stops = peers that stopped too early
+    .wrong_stops = nodes that stopped too early
     .tosses = coins tossed
     .received = messages received
     .bytes = bytes
@@ -41,14 +41,14 @@ map-measure =
     .false_pm = false versions, per mille
     .none_pm = no version, per mille
     .coverage_pm = payments received, per mille
-    .full_pm = received by all peers, per mille
-    .unanimous_pm = same version at all peers, per mille
-    .holders_true_pm = peers with the true version, per mille
+    .full_pm = received by all nodes, per mille
+    .unanimous_pm = same version at all nodes, per mille
+    .holders_true_pm = nodes with the true version, per mille
     .tampered_pm = forged versions, per mille
     .seen_pm = seen, per mille
     .delay = delay in ticks
     .delay_p95 = delay of 95 %, in ticks
-    .last_heard = delay of the last peer, in ticks
+    .last_heard = delay of the last node, in ticks
     .contested = payments without agreement
     .then_messages = messages for the decision
     .blocks = blocks
@@ -56,7 +56,7 @@ map-measure =
     .forks = forks
     .stale = stale blocks
     .heads = different chains
-    .faulty_blocks = blocks of faulty peers
+    .faulty_blocks = blocks of faulty nodes
     .contradictions = double spends
     .shipped = goods delivered
     .shipped_lost = goods delivered without payment
@@ -73,13 +73,13 @@ map-setting =
     .n = n, number of participants
     .t = t, number of faulty ones
     .m = m, the depth of OM
-    .f = f, faulty peers to tolerate
+    .f = f, faulty nodes to tolerate
 map-axis =
     .n = n generals
     .t = t traitors
     .m = depth m
 map-axis-of-peers =
-    .n = n peers
+    .n = n nodes
     .t = t faulty
     .f = f to tolerate
 map-settings = Settings of the map
@@ -118,8 +118,8 @@ map-bound =
     .n-5f-1 = the bound n = 5f + 1
     .n-3f-1 = the bound n = 3f + 1
     .n-2f-1 = the bound n = 2f + 1
-    .same_to_all = faulty peers say the same to all
-    .honest_power-faulty_power = honest peers have more power
+    .same_to_all = faulty nodes say the same to all
+    .honest_power-faulty_power = honest nodes have more power
 map-property-inline =
     .both = agreement or validity
     .agreement = agreement
@@ -189,7 +189,7 @@ map-progress =
 ## The sweep.
 
 sweep-methods-intro =
-    After gossip the peers have different versions of some payments. Here you can compare algorithms
+    After gossip the nodes have different versions of some payments. Here you can compare algorithms
     that decide which version counts. All of them start with the same versions.
 sweep-methods-columns =
     .valid = Agreement and validity
@@ -197,7 +197,7 @@ sweep-methods-columns =
     .rounds = Rounds or blocks
     .messages = Messages needed
 sweep-algorithm =
-    .majority = Majority of all peers
+    .majority = Majority of all nodes
     .neighbours = Majority of neighbours
     .benor = Ben-Or’s algorithm
     .om = Oral messages (OM)

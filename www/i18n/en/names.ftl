@@ -2,7 +2,7 @@
 
 node-general = General { $name }
 node-commander = the commander
-node-peer = peer { $name }
+node-peer = node { $name }
 node-client = client { $name }
 # What INFLECT($node, "form") gives in any sentence. A language with cases selects on $form, whose
 # names it chooses itself, and on $commander.
@@ -29,8 +29,8 @@ name-generals =
     }
 name-peers =
     { $algorithm }: { $n } { $n ->
-        [one] peer
-       *[other] peers
+        [one] node
+       *[other] nodes
     }, { $faulty ->
         [0] none faulty
        *[other] { $faulty } faulty

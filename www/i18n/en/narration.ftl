@@ -55,7 +55,7 @@ narration-heading =
         { $method ->
             [gossip] Gossip
             [lottery] Blockchain
-            [majority] Majority of all peers
+            [majority] Majority of all nodes
             [neighbours] Majority of neighbours
            *[other] { event-method }
         }
@@ -64,8 +64,8 @@ narration-heading =
 
 narration-peers =
     { $n ->
-        [one] 1 peer
-       *[other] { $n } peers
+        [one] 1 node
+       *[other] { $n } nodes
     }
 narration-participants =
     { $faulty ->
@@ -77,12 +77,12 @@ narration-intro =
         { name-generals }, { inspector-all-messages }. Watch whether the loyal generals decide the
         same.
     .votes =
-        { narration-participants } The honest peers start with { $counts }. Watch whether they agree
+        { narration-participants } The honest nodes start with { $counts }. Watch whether they agree
         on one value.
-    .order = Peer 0 is the commander and starts with { $value }. Watch whether the others agree.
+    .order = Node 0 is the commander and starts with { $value }. Watch whether the others agree.
     .lottery =
-        { narration-participants } Chance decides which peer mines the next block. Watch whether all
-        peers get the same chain.
+        { narration-participants } Chance decides which node mines the next block. Watch whether all
+        nodes get the same chain.
     .gossip =
         { narration-participants } { $clients ->
             [0] No client makes
@@ -91,26 +91,26 @@ narration-intro =
         } { $conflict ->
             [true] payments in two versions, { $a } and { $b }.
            *[false] payments.
-        } Watch which version each peer gets.
+        } Watch which version each node gets.
 
 ## Between important events.
 
 narration-values =
     { $hidden ->
-        [true] The peers hold { $counts }.
-       *[false] The honest peers hold { $counts }.
+        [true] The nodes hold { $counts }.
+       *[false] The honest nodes hold { $counts }.
     }
 narration-broadcast =
     { $complete ->
-        [true] Every peer tells all others its value.
-       *[false] Every peer tells its neighbours its value.
+        [true] Every node tells all others its value.
+       *[false] Every node tells its neighbours its value.
     }
-narration-relays = Every peer tells the others which values it heard.
-narration-proposals = Every peer proposes a value that it heard often enough: { $counts }.
+narration-relays = Every node tells the others which values it heard.
+narration-proposals = Every node proposes a value that it heard often enough: { $counts }.
     .empty =
         { $count ->
-            [one] 1 peer proposes nothing ({ $value }).
-           *[other] { $count } peers propose nothing ({ $value }).
+            [one] 1 node proposes nothing ({ $value }).
+           *[other] { $count } nodes propose nothing ({ $value }).
         }
 narration-turn =
     { CAPITALIZE($node) } heard { $counts }. { $changed ->
@@ -124,26 +124,26 @@ narration-round-end =
         [0] No value changed.
         [one] 1 value changed.
        *[other] { $changed } values changed.
-    } Now the honest peers hold { $counts }.
+    } Now the honest nodes hold { $counts }.
 narration-decided =
     { $count } of { $n } honest { $n ->
-        [one] peer
-       *[other] peers
+        [one] node
+       *[other] nodes
     } { $count ->
         [one] has
        *[other] have
     } decided.
 narration-item =
     { $count ->
-        [0] Payment { $item } has reached no peer yet.
+        [0] Payment { $item } has reached no node yet.
        *[other] Payment { $item } has reached { $count } of { narration-peers }: { $counts }.
     }
-    .decided = The honest peers have decided: { $counts }.
+    .decided = The honest nodes have decided: { $counts }.
     .future = The client has not made payment { $item } yet.
     .none =
         { $links ->
             [0] There are no payments yet.
-           *[other] The peers connect to each other. There are no payments yet.
+           *[other] The nodes connect to each other. There are no payments yet.
         }
 narration-blocks =
     { $height ->
@@ -152,12 +152,12 @@ narration-blocks =
     }
 narration-chains =
     { $all ->
-        [true] All { $peers } honest peers have the same chain of { narration-blocks }.
+        [true] All { $peers } honest nodes have the same chain of { narration-blocks }.
        *[false]
-            { $same } of { $peers } honest peers have the same chain of { narration-blocks }. The
+            { $same } of { $peers } honest nodes have the same chain of { narration-blocks }. The
             others have another one.
     }
-    .hidden = { $same } of { $peers } peers have the same chain of { narration-blocks }.
+    .hidden = { $same } of { $peers } nodes have the same chain of { narration-blocks }.
 
 ## How a run of generals ended. $count loyal generals decide, and $node is the first of them.
 
@@ -222,24 +222,24 @@ ending-since =
        *[other] Since round { $since }
     }
 ending-votes =
-    .nobody = No honest peer takes part.
+    .nobody = No honest node takes part.
     .agreed =
         { $hasRounds ->
-            [true] All honest peers agree on { $value } after { ending-rounds }.
-           *[false] All honest peers agree on { $value }.
+            [true] All honest nodes agree on { $value } after { ending-rounds }.
+           *[false] All honest nodes agree on { $value }.
         }
-    .split = The honest peers do not agree: { $counts }.
+    .split = The honest nodes do not agree: { $counts }.
     .stuck =
-        The honest peers never agree. { $period ->
+        The honest nodes never agree. { $period ->
             [1] { ending-since } no value changes: { $counts }.
            *[other] { ending-since } their values repeat every { $period } rounds. Now: { $counts }.
         }
-    .capped = The honest peers did not agree in { ending-rounds }: { $counts }.
+    .capped = The honest nodes did not agree in { ending-rounds }: { $counts }.
     .undecided =
         { $count ->
-            [all] No honest peer decides.
-            [one] 1 of { $n } honest peers never decides.
-           *[other] { $count } of { $n } honest peers never decide.
+            [all] No honest node decides.
+            [one] 1 of { $n } honest nodes never decides.
+           *[other] { $count } of { $n } honest nodes never decide.
         } At the end they hold { $counts }.
     .lost =
         In { $rounds } later { $rounds ->
@@ -247,8 +247,8 @@ ending-votes =
            *[other] rounds
         } some of them held another value.
     .stopped = { narration-peers } stopped too early, with another value than most.
-ending-inputs = The honest peers started with { $counts }.
-    .sender = Peer 0 started with { $value }.
+ending-inputs = The honest nodes started with { $counts }.
+    .sender = Node 0 started with { $value }.
     .majority =
         { $validity ->
             [violated] This was not the most common value at the start.
@@ -257,7 +257,7 @@ ending-inputs = The honest peers started with { $counts }.
     .unanimous =
         { $validity ->
             [held] All of them started with this value.
-           *[other] The peers started with different values.
+           *[other] The nodes started with different values.
         }
     .unknown = { $value } is not one of the scenario’s values. To allow it, set “Valid decision” to
         “Any value”.
@@ -269,7 +269,7 @@ ending-network =
         { $count ->
             [0] There were no payments.
            *[other]
-                The honest peers received { $share } of the payments. They agreed on { $agreed } of
+                The honest nodes received { $share } of the payments. They agreed on { $agreed } of
                 { event-payments }.
         }
     .vote = Then they used { event-method }. Now they agree on { $agreed } of { event-payments }.

@@ -1,11 +1,11 @@
 ## The settings panel.
 
 settings-algorithm = Algorithm
-    .help = The algorithm with which the generals or peers try to agree.
+    .help = The algorithm with which the generals or nodes try to agree.
 settings-faulty-hidden = Who lies is hidden.
 settings-traitors = Who is a traitor?
     .box = { $node } is a traitor
-settings-faulty = Which peers are faulty?
+settings-faulty = Which nodes are faulty?
     .box = { $node } is faulty
 settings-text = As text
     .hidden = This is hidden, because it would tell who lies.
@@ -65,70 +65,70 @@ condition-depth =
 condition-2f =
     .holds =
         { $left ->
-            [one] 1 peer is
-           *[other] { $left } peers are
+            [one] 1 node is
+           *[other] { $left } nodes are
         } enough to tolerate crashes: n ≥ 2f + 1 = { $right }.
     .broken =
         { $left ->
-            [one] 1 peer is
-           *[other] { $left } peers are
+            [one] 1 node is
+           *[other] { $left } nodes are
         } too few: 2f + 1 = { $right }. They may decide different values or wait for ever.
 condition-3f =
     .holds =
         { $left ->
-            [one] 1 peer is
-           *[other] { $left } peers are
+            [one] 1 node is
+           *[other] { $left } nodes are
         } enough: n ≥ 3f + 1 = { $right }.
     .broken =
         { $left ->
-            [one] 1 peer is
-           *[other] { $left } peers are
+            [one] 1 node is
+           *[other] { $left } nodes are
         } too few: 3f + 1 = { $right }. Nothing is guaranteed.
 condition-5f =
     .holds =
         { $left ->
-            [one] 1 peer is
-           *[other] { $left } peers are
+            [one] 1 node is
+           *[other] { $left } nodes are
         } enough to tolerate lies: n ≥ 5f + 1 = { $right }.
     .broken =
         { $left ->
-            [one] 1 peer is
-           *[other] { $left } peers are
+            [one] 1 node is
+           *[other] { $left } nodes are
         } too few: 5f + 1 = { $right }. They may decide different values or wait for ever.
 condition-faults =
     .holds =
         The protocol tolerates { $left ->
-            [one] 1 faulty peer
-           *[other] { $left } faulty peers
+            [one] 1 faulty node
+           *[other] { $left } faulty nodes
         }. There { $right ->
             [one] is 1
            *[other] are { $right }
         }.
     .broken =
         The protocol tolerates { $left ->
-            [one] 1 faulty peer
-           *[other] { $left } faulty peers
+            [one] 1 faulty node
+           *[other] { $left } faulty nodes
         }, but there { $right ->
             [one] is 1
            *[other] are { $right }
         }. Nothing is guaranteed.
 condition-program =
     The program should tolerate { $left ->
-        [one] 1 faulty peer
-       *[other] { $left } faulty peers
+        [one] 1 faulty node
+       *[other] { $left } faulty nodes
     } (f). In this run { $right ->
-        [one] 1 peer is
-       *[other] { $right } peers are
+        [one] 1 node is
+       *[other] { $right } nodes are
     } faulty.
 condition-no-equivocation =
-    .holds = Every peer votes the same towards all others. So all count the same votes.
+    .holds = Every node votes the same towards all others. So all count the same votes.
     .broken =
-        Faulty peers may tell every peer something else. So peers may count different majorities.
+        Faulty nodes may tell every node something else. So nodes may count different majorities.
 condition-power =
-    .holds = The honest peers have most of the computing power: { $left } to { $below }.
+    .holds = The honest nodes have most of the computing power: { $left } to { $below }.
     .broken =
-        The honest peers do not have most of the computing power: { $left } to { $below }. The
-        faulty peers can make the longest chain.
+        The honest nodes do not have most of the computing power: { $left } to { $below }. The
+        faulty nodes can make the longest chain.
 condition-block-gap =
     .holds =
         There are { $leftMs } ms between two blocks. That is at least ten times the longest delay
@@ -139,7 +139,7 @@ condition-block-gap =
 
 ## The name of each setting, and of its options. Generals use param-generals-KEY where it exists.
 
-param-n = Peers
+param-n = Nodes
 param-m = Depth m
 param-order = Order
 param-rule = Votes needed
@@ -148,10 +148,10 @@ param-rule = Votes needed
     .two_thirds = two thirds
 param-tie = After a tie
     .first = the value heard first
-    .own = the peer’s own value
+    .own = the node’s own value
     .random = a random value
     .lowest = the first value in the alphabet
-param-adv = Faulty peers
+param-adv = Faulty nodes
     .tamper = forge half of the payments
     .withhold = keep their blocks
     .two_blocks = make two blocks
@@ -161,17 +161,17 @@ param-adv = Faulty peers
     .honest = stay honest
     .same = always say the same to all
     .random = tell all the same random value
-    .equivocate = tell every peer something else
+    .equivocate = tell every node something else
     .flip = say another value
-    .alternate = say another value to every second peer
-    .split = tell even and odd peers different values
+    .alternate = say another value to every second node
+    .split = tell even and odd nodes different values
     .crash = crash
     .silent = stay silent
     .scripted = say what the list says
     .cell = as in the notebook
 param-messengers = Messengers
     .none = none
-    .own = one per peer
+    .own = one per node
     .each = one per message
 param-delay = Delay
 param-jitter_pm = Jitter
@@ -181,12 +181,12 @@ param-seed = Seed
 param-title = Title
 param-names = Names
 param-bad = Traitors
-param-t = Number of faulty peers
-param-t_pm = Share of faulty peers
+param-t = Number of faulty nodes
+param-t_pm = Share of faulty nodes
 param-say = List of lies
 param-pick = Faulty are
-    .last = the last peers
-    .random = random peers
+    .last = the last nodes
+    .random = random nodes
 param-receipts = Receipts
 param-gossip = Payments spread by
     .push = push: tell a few
@@ -198,7 +198,7 @@ param-gossip = Payments spread by
     .uniform_push = textbook push: tell one in each round
     .uniform_pull = textbook pull: ask one in each round
     .uniform_push_pull = textbook push-pull: do both
-param-fanout = Peers told at a time
+param-fanout = Nodes told at a time
 param-ttl = Most hops
 param-pull_every = Time between pulls
 param-pull_after = First pull after
@@ -234,16 +234,16 @@ param-mine_sd = Standard deviation
 param-power = Computing power
 param-winners = Blocks per time slot
 param-leader = Who may mine
-    .any = all peers
-    .honest = honest peers only
+    .any = all nodes
+    .honest = honest nodes only
 param-valid = A chain may contain
     .one = one version of a payment
     .any = both versions
 param-block_max = Payments in a block
-param-block_fanout = Peers told about a block
+param-block_fanout = Nodes told about a block
 param-block_ttl = Most hops of a block
 param-confirm = Final after
-param-shop = The merchant is peer
+param-shop = The merchant is node
 param-ship = Goods delivered after
 param-lead = Head start of the attacker
 param-give_up = The attacker stops when behind by
@@ -259,10 +259,10 @@ param-loc = Places
     .course = Ohio, Ireland, Tokyo
     .list = as listed
 param-lat = Round-trip times
-param-places = Place of each peer
+param-places = Place of each node
 param-bandwidth = Bandwidth
 param-bandwidth_sd = Standard deviation
-param-downtime = Peers are offline
+param-downtime = Nodes are offline
     .none = never
     .random = sometimes
     .list = as listed
@@ -273,19 +273,19 @@ param-up_sd = Standard deviation
 param-down = Offline for
 param-down_sd = Standard deviation
 param-down_list = Who is offline when
-param-part = Peers in the separate part
+param-part = Nodes in the separate part
 param-part_from = Network split from
 param-part_to = Network split until
 param-until = Ends at
 param-then = Then decide with
     .none = nothing
-    .majority = majority of all peers
+    .majority = majority of all nodes
     .neighbours = majority of neighbours
     .benor = Ben-Or’s algorithm
     .om = oral messages (OM)
     .lottery = a blockchain
     .program = your own algorithm
-param-then_adv = Faulty peers then
+param-then_adv = Faulty nodes then
 param-then_m = Depth m
 param-then_f = Tolerated faults (f)
 param-then_rounds = Stops after
@@ -299,14 +299,14 @@ param-mode = Protocol
     .seed = as in the notebook
 param-f = Tolerated faults (f)
 param-coin = Coin
-    .local = one for each peer
+    .local = one for each node
     .common = one for all
-param-update = Peers vote
+param-update = Nodes vote
     .in_place = one by one
     .sync = at the same time
 param-stop = Who ends the vote
     .oracle = an observer
-    .local = each peer
+    .local = each node
 param-stable = Rounds without a change
 param-after = Rounds after that
 param-rounds = Most rounds
@@ -324,17 +324,17 @@ param-topo = Network
 param-p_pm = Chance of a connection
 param-p_ppm = The same, more exactly
 param-links = Number of connections
-param-degree = Neighbours of a peer
+param-degree = Neighbours of a node
 param-rewire_pm = Shortcuts
-param-attach = Connections of a new peer
+param-attach = Connections of a new node
 param-edges = List of connections
 param-topo_seed = Seed of the network
 param-order_seed = Seed of the order
 param-miss = Messages that never arrive
 param-promise = Valid decision
     .unanimous = the value that all start with
-    .sender = the value of peer 0
-    .order = the order of peer 0
+    .sender = the value of node 0
+    .order = the order of node 0
     .commit = A only if all start with A
     .any = Any value
 param-domain = Possible values
@@ -343,7 +343,7 @@ param-end = The run ends
     .quiet = when nothing is left to do
     .agreed = when all hold one value
 param-py = Program
-param-copies = Copies of each peer
+param-copies = Copies of each node
 param-disk = Disks at the start
 param-generals-n = Generals
 param-generals-t = Number of traitors

@@ -1,15 +1,15 @@
-## For screen readers. $generals is false where the nodes are peers.
+## For screen readers. $generals is false where the nodes are nodes.
 
 stage-label = Animation
     .keys =
         { $generals ->
             [true] Animation: the arrow keys select a general, Escape leaves it
-           *[false] Animation: the arrow keys select a peer, Escape leaves it
+           *[false] Animation: the arrow keys select a node, Escape leaves it
         }
 stage-node =
     { $generals ->
         [true] General { $name }
-       *[false] Peer { $name }
+       *[false] Node { $name }
     }
     .decided = decided: { $value }
     .holds =
@@ -61,7 +61,7 @@ stage-decided =
 stage-lie =
     { $generals ->
         [true] a lie: not what the general heard
-       *[false] a lie: not what the peer should say
+       *[false] a lie: not what the node should say
     }
     .short = a lie
 stage-missing = a missing message
@@ -142,13 +142,13 @@ stage-many =
     .dots = { stage-messages } on the way, one dot each
     .ribbons = { stage-messages } on the way: a wider band means more messages
     .matrix = { stage-messages } on the way: one row for each sender, one column for each receiver
-stage-many-links = { stage-links }: select a peer to see its own
-stage-squares = { $count } peers, one square each
+stage-many-links = { stage-links }: select a node to see its own
+stage-squares = { $count } nodes, one square each
 stage-hidden =
     .links = not drawn: { stage-links }
     .messages = not drawn: { stage-messages }
     .both = not drawn: { stage-links }, { stage-messages }
-stage-complete = all peers are connected to all
+stage-complete = all nodes are connected to all
 
 ## Behind the nodes
 
@@ -160,20 +160,20 @@ stage-hops =
 stage-ms = { $ms } ms
 stage-region = place { $name }
     .latency = { $name } · { $ms } ms inside
-stage-race = time until payment { $item } reached each peer
+stage-race = time until payment { $item } reached each node
     .never = never
 
 ## Charts
 
 stage-peers =
     { $count ->
-        [one] { $count } peer
-       *[other] { $count } peers
+        [one] { $count } node
+       *[other] { $count } nodes
     }
 stage-honest-peers =
     { $count ->
-        [one] { $count } honest peer
-       *[other] { $count } honest peers
+        [one] { $count } honest node
+       *[other] { $count } honest nodes
     }
 stage-tally =
     .honest = values of the { stage-honest-peers }
@@ -199,19 +199,19 @@ stage-traffic = { stage-messages }/s · { $size }/s
 
 ## The toolbar
 
-stage-arrange = Arrange the peers
+stage-arrange = Arrange the nodes
 stage-arrange-blocks = Blocks
     .title = The block tree: which chain is the longest, and who mines where?
 stage-arrange-network = Network
-    .title = The peers and their messages
+    .title = The nodes and their messages
 stage-arrange-place = Places
-    .title = By place: how far are the peers from each other?
+    .title = By place: how far are the nodes from each other?
 stage-arrange-force = Connections
-    .title = By connection: which peers are connected?
+    .title = By connection: which nodes are connected?
 stage-arrange-hops = Hops
-    .title = By hops: how many hops is each peer from the client?
+    .title = By hops: how many hops is each node from the client?
 stage-arrange-race = Arrival
-    .title = By arrival: which peer received the payment first?
+    .title = By arrival: which node received the payment first?
 stage-follow = Show
     .all = all payments
     .previous = Previous payment

@@ -43,11 +43,11 @@ verdict-coverage =
         [0] Received
        *[other] Received { $share }
     }
-    .help = How many of the payments the honest peers have received.
+    .help = How many of the payments the honest nodes have received.
 verdict-heads = Same chain: { $count } of { $all }
-    .help = How many honest peers have the same last block as most others.
+    .help = How many honest nodes have the same last block as most others.
 verdict-confirmed = Final { $count } of { $all }
-    .help = How many payments are final for all honest peers.
+    .help = How many payments are final for all honest nodes.
 verdict-decided = Decided { $count } of { $all }
 
 ## The definition of a property. A sentence on its status follows: its own attribute, or else that
@@ -66,32 +66,32 @@ property-generals-validity = The loyal generals obey a loyal commander.
     .violated = Here at least one of them disobeyed.
     .vacuous = Here the commander is a traitor, so nobody has to obey.
 property-generals-termination = Every loyal general decides.
-property-agreement = All honest peers decide the same.
-property-termination = Every honest peer decides.
+property-agreement = All honest nodes decide the same.
+property-termination = Every honest node decides.
     .observer = Here a value that all of them hold counts as their decision.
     .order = The commander does not have to decide.
-property-majority = The honest peers decide the value that was most common among them at the start.
+property-majority = The honest nodes decide the value that was most common among them at the start.
     .violated = Here they decided another value.
-property-unanimous = If all honest peers start with the same value, they decide this value.
+property-unanimous = If all honest nodes start with the same value, they decide this value.
     .vacuous = Here they start with different values, so they may decide any of them.
-property-sender = If peer 0 is honest, all honest peers decide the value that it starts with.
-    .vacuous = Here peer 0 is faulty, so they may decide any value.
-property-commit = The honest peers decide { $first } only if all of them start with { $first }.
+property-sender = If node 0 is honest, all honest nodes decide the value that it starts with.
+    .vacuous = Here node 0 is faulty, so they may decide any value.
+property-commit = The honest nodes decide { $first } only if all of them start with { $first }.
     .vacuous = Here all start with { $first }, so they may decide any value.
-property-any = The honest peers may decide any value.
+property-any = The honest nodes may decide any value.
     .vacuous = So validity is not checked.
-property-convergence = All honest peers have the same version of every payment.
+property-convergence = All honest nodes have the same version of every payment.
     .violated = Here two of them have different versions.
     .undecided = Some payments are still on their way.
     .vacuous = There are no payments yet.
-property-payments-agreement = All honest peers decide the same version of every payment.
-property-payments-validity = The honest peers decide a version that one of them had received.
-property-payments-termination = Every honest peer decides about every payment.
-property-chain-agreement = Every payment is final in the same version for all honest peers.
+property-payments-agreement = All honest nodes decide the same version of every payment.
+property-payments-validity = The honest nodes decide a version that one of them had received.
+property-payments-termination = Every honest node decides about every payment.
+property-chain-agreement = Every payment is final in the same version for all honest nodes.
     .undecided = Some payments are not final yet.
     .vacuous = There are no payments yet.
-property-no_double_spend = No honest peer has both versions of a payment in its chain.
-property-finality = A payment that is final for an honest peer stays in its chain.
+property-no_double_spend = No honest node has both versions of a payment in its chain.
+property-finality = A payment that is final for an honest node stays in its chain.
 
 ## The figures beside the verdicts.
 

@@ -27,7 +27,16 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
     return run && arrangementAt(run, state);
   };
   return {
-    reads: ['phase', arrangement, 'followedItem', 'names', 'scenario', 'selection', 'hiddenParts', 'lesson'],
+    reads: [
+      'phase',
+      arrangement,
+      'followedItem',
+      'names',
+      'scenario',
+      'selection',
+      'hiddenParts',
+      'lesson',
+    ],
     render(state) {
       const run = store.run();
       if (!run || state.phase !== 'ready' || !stepShows(state, 'tools')) return nothing;
