@@ -14,7 +14,7 @@ term-traitor = Verräter
     .text = Ein General, der alles tun darf: lügen, jedem etwas anderes sagen oder schweigen. Alle
         anderen Generäle sind loyal.
 term-node = Knoten
-    .text = Ein Knoten eines Netzes. Er stimmt ab und gibt Nachrichten weiter. Er ist ehrlich oder
+    .text = Ein Rechner in einem Netz, auch Peer genannt. Er stimmt ab und gibt Nachrichten weiter. Er ist ehrlich oder
         fehlerhaft. Clients machen nur Zahlungen.
 term-tick = Tick
     .text = Die Zeiteinheit eines Laufs: eine Mikrosekunde.

@@ -13,7 +13,7 @@ term-traitor = traitor
     .text = A general who may do anything: lie, tell everyone something else, or stay silent. All
         other generals are loyal.
 term-node = node
-    .text = A node of a network. It votes and passes messages on. It is honest or faulty. Clients
+    .text = A computer in a network, also called a peer. It votes and passes messages on. It is honest or faulty. Clients
         only make payments.
 term-tick = tick
     .text = The unit of time in a run: one microsecond.
