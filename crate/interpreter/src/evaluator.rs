@@ -121,13 +121,14 @@ impl<'a> Evaluator<'a> {
     /// Counts a statement that begins, and records its line.
     #[inline]
     fn enter(&mut self, statement: &Statement) -> Result<()> {
+        self.spend(1).at(statement.location)?;
         if let Some(lines) = &mut self.lines
             && lines.len() < LINES_MAX
             && self.module == Module::MAIN
         {
             lines.push(statement.location.line);
         }
-        self.spend(1).at(statement.location)
+        Ok(())
     }
 
     /// Each kind has its own function, which keeps the stack frames of a deep recursion small.
