@@ -6,8 +6,9 @@ import { WORKERS_MAX } from './pool.js';
 /** @import { CheckFinding, CheckReport } from '../pkg/types.js' */
 /** @import { Pool } from './pool.js' */
 
-/** Tasks grow until one takes this long. Shorter ones waste time on messages to the workers. */
-const TASK_MS = 100;
+/** Tasks grow until one takes this long, with its time in the queue. Progress is reported as often,
+ * because drawing it takes as long as many runs. */
+const TASK_MS = 500;
 
 /**
  * @param {Pick<Pool, 'run'>} pool @param {string} text a scenario with a fault model
@@ -19,7 +20,7 @@ const TASK_MS = 100;
 export async function runCheck(pool, text, runs, { signal, onProgress } = {}) {
   /** @type {CheckFinding[]} */
   const findings = [];
-  let [next, end, tried] = [0, runs, 0];
+  let [next, end, tried, reported] = [0, runs, 0, -Infinity];
 
   /** Runs are taken in order, so all runs before a finding are finished. */
   async function work() {
@@ -33,7 +34,9 @@ export async function runCheck(pool, text, runs, { signal, onProgress } = {}) {
       if (finding) findings.push(finding);
       if (finding && !finding.is_liveness) end = Math.min(end, finding.run + 1);
       tried += to - from;
-      if (end > 0) onProgress?.({ tried, isShrinking: false });
+      if (end === 0 || performance.now() - reported < TASK_MS) continue;
+      reported = performance.now();
+      onProgress?.({ tried, isShrinking: false });
     }
   }
   await Promise.all(Array.from({ length: WORKERS_MAX }, work)).catch((cause) => {
