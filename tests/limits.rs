@@ -185,6 +185,7 @@ fn the_library_cannot_be_changed() {
     for statement in [
         "KeyError.x = 1",
         "del random.Random.seed",
+        "random.choice = 1",
         "random.x = 1",
         "random._shared",
         "getattr(random, '_shared')",
@@ -192,7 +193,9 @@ fn the_library_cannot_be_changed() {
         "object.__setattr__(KeyError, 'x', 1)",
     ] {
         let error = run(&guarded("import random", statement), 1).expect_err(statement);
-        assert!(matches!(error.problem, Problem::Unsupported { .. }), "{statement}: {error:?}");
+        let is_refused =
+            matches!(error.problem, Problem::Unsupported { .. } | Problem::UnknownExport { .. });
+        assert!(is_refused, "{statement}: {error:?}");
     }
 }
 

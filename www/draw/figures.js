@@ -152,22 +152,6 @@ export function glyph(pen, shape, x, y, r) {
 /** Adds a diagonal cross to the pen's path. @param {Pen} pen @param {number} r */
 export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r);
 
-/** Adds a rectangle with round corners to the pen's path.
- * @param {Pen} pen @param {import('./pen.js').Box} box */
-export function roundedRect(pen, { x, y, width, height }, radius = 8) {
-  const [r, right, bottom] = [Math.min(radius, width / 4, height / 4), x + width, y + height];
-  pen
-    .move(x + r, y)
-    .line(right - r, y)
-    .bend(right, y, right, y + r);
-  pen.line(right, bottom - r).bend(right, bottom, right - r, bottom);
-  pen.line(x + r, bottom).bend(x, bottom, x, bottom - r);
-  return pen
-    .line(x, y + r)
-    .bend(x, y, x + r, y)
-    .close();
-}
-
 /** The sign of a miner, around the origin. @param {Pen} pen */
 export function pickaxe(pen) {
   pen.move(-8, 11).line(4, -7).paint('pole', { width: 2.6 });

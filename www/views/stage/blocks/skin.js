@@ -112,10 +112,14 @@ function drawBlock(pen, tree, position, at) {
   const hasWords = width >= WORDS.width && height >= WORDS.height;
   const data = block ? { block: block.id, kind } : undefined;
   pen.group({ ...at, data }, () => {
-    roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2, height / 2)).paint(`block-${kind}`);
+    roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2, height / 2), width / 8).paint(
+      `block-${kind}`,
+    );
     const highlight = block && highlightOf(scene, 'block', block.id);
     if (highlight)
-      roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2 + 3, height / 2 + 3)).paint(highlight);
+      roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2 + 3, height / 2 + 3), width / 7).paint(
+        highlight,
+      );
     if (height < NUMBER) return;
     const number = chain.heightOf(position);
     const title = hasWords ? t('chain-block', { height: number }) : formatNumber(number);
@@ -180,7 +184,7 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
   const { width, height } = grid.block;
   const kind = hides ? 'attacker' : 'honest';
   if (next) {
-    roundedRect(pen, boxAround(next, width / 2, height / 2)).paint('tally-none');
+    roundedRect(pen, boxAround(next, width / 2, height / 2), width / 8).paint('tally-none');
     const hasWords = width >= WORDS.width && height >= WORDS.height;
     const percent = formatShortPercent(share);
     const size = Math.min(hasWords ? 18 : 13, (1.4 * width) / percent.length);

@@ -310,7 +310,7 @@ function drawBubble(
   pen.move(at.x + 1.3 * r * Math.cos(angle), at.y + 1.3 * r * Math.sin(angle));
   pen.line(x, box.y + box.height / 2).paint('link-related');
   pen.group({ data: { explains: node } }, () => {
-    roundedRect(pen, box).paint('bubble');
+    roundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, x, box.y + 18, 'axis-text', { size: 12 });
     shown.forEach((value, i) =>
       drawVote(pen, value, x + VOTE * (i - (shown.length - 1) / 2), box.y + 37, 11),

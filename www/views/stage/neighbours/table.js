@@ -104,7 +104,7 @@ function drawColumns(pen, scene, { peers, cell, left, top }, rows, focus) {
     if (node % stride === 0) pen.text(name, x + cell.width / 2, top - 5, 'axis-text');
     const style = node === focus?.node ? 'row-chosen' : highlightOf(scene, 'node', node);
     const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
-    if (style) roundedRect(pen, box, 4).paint(style);
+    if (style) roundedRect(pen, box, Math.min(4, box.width / 4, box.height / 4)).paint(style);
   });
 }
 
