@@ -7,7 +7,7 @@ import { expect, test } from './test.js';
  * @typedef {{ select: (node: number) => Promise<unknown>, use: (name: string) => Promise<unknown>,
  *   play: () => Promise<unknown> }} Reader */
 
-/** Peer 0 has just been elected. */
+/** Node 0 has just been elected. */
 const RAFT = 'v=1&alg=raft&n=5&do=1000-fire-0&at=60000';
 const NODES = [0, 1, 2, 3, 4];
 
@@ -64,7 +64,7 @@ async function open(page, url) {
 /** @param {Page} page @param {Reader} reader @param {number} node */
 async function read(page, reader, node) {
   await reader.select(node);
-  await expect(selected(page)).toContainText(`Peer ${node},`);
+  await expect(selected(page)).toContainText(`Node ${node},`);
   return (await selected(page).textContent()) ?? '';
 }
 

@@ -53,9 +53,9 @@ test('a network plays, and an item, a node and a layout can be chosen', async ({
   await page.locator('[data-follow]').selectOption({ label: '26_3' });
   const got = third?.order.filter((kept) => kept.t <= t).length ?? 0;
   await expect(page.locator('.narration-text')).toContainText(
-    `26_3 has reached ${got} of 25 peers`,
+    `26_3 has reached ${got} of 25 nodes`,
   );
-  await expect(page.locator('dt:text("Received by") + dd')).toHaveText(`${got} of 25 peers`);
+  await expect(page.locator('dt:text("Received by") + dd')).toHaveText(`${got} of 25 nodes`);
 
   const canvas = page.locator('canvas.stage-canvas');
   for (const layout of /** @type {const} */ (['race', 'hops', 'place'])) {
@@ -69,7 +69,7 @@ test('a network plays, and an item, a node and a layout can be chosen', async ({
     const holder = third?.order[0].node ?? 0;
     await canvas.click({ position: plan.nodes[holder] });
     await expect(
-      page.getByRole('heading', { name: `Peer ${holder + 1}`, exact: true }),
+      page.getByRole('heading', { name: `Node ${holder + 1}`, exact: true }),
     ).toBeVisible();
     await expect(page.locator('dt:text("Version of") + dd')).toHaveText(/[AB]/);
     await page.keyboard.press('Escape');

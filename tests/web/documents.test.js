@@ -12,8 +12,8 @@ const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'docs/recipes/dask/', 'crate/python/', 'www/embed/npm/'];
 /** This document shows a scenario that is refused on purpose. */
 const REFUSED = 'v=1&alg=om&n=0';
-/** The view and the language that a reader of CONTRIBUTING.md adds. */
-const EXAMPLES = /\/(sent\.\w+|fr)$/;
+/** The view, the language and the workflow that readers of the guides add. */
+const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
 
 /** @param {URL} file @returns {string} */
 const read = (file) => readFileSync(file, 'utf8');

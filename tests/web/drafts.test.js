@@ -146,5 +146,8 @@ test('an algorithm of the library keeps its name until an edited program runs', 
   assert.match((await visit(tab, 'v=1&alg=paxos&n=5')).text(), /^# Paxos/m);
   assert.equal((await visit(tab, raft)).text(), ONE);
   await page.runProgram();
-  assert.match(page.state().scenario, /^v=1&alg=program&n=5&t=2&adv=crash&py=def[^&]*$/);
+  assert.match(
+    page.state().scenario,
+    /^v=1&alg=program&n=5&t=2&adv=crash&timeout=4000000&promise=any&end=quiet&py=def[^&]*$/,
+  );
 });

@@ -76,7 +76,7 @@ test('every message in flight is drawn once, and no other', () => {
 });
 
 test('the bar under the network says how many of the loyal hold each value', () => {
-  const scene = sceneOf('v=1&alg=neighbours&n=25&t=5&values=4');
+  const scene = sceneOf('v=1&alg=majority&n=25&t=5&values=4');
   const { text } = draw(scene);
   const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g), ([, , count]) =>
     Number(count),

@@ -109,7 +109,6 @@ stage-log =
     .committed = festgeschrieben
     .uncommitted = offen
 stage-timer = Restzeit
-stage-lost = verloren
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 

@@ -105,7 +105,6 @@ stage-log =
     .committed = committed
     .uncommitted = not committed
 stage-timer = time left
-stage-lost = lost
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 
