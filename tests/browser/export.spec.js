@@ -93,8 +93,10 @@ for (const [kind, scenario] of sampleOf(Object.entries(RUNS), 3)) {
       .locator('[data-take]')
       .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('data-take') ?? ''));
     const views = takes.flatMap((what) => (what.endsWith('-svg') ? [what.slice(0, -4)] : []));
-    // The block tree of a lottery is its stage, not a further picture.
-    expect(views.length).toBeGreaterThanOrEqual(scenario === RUNS.mined ? 2 : 3);
+    // Payments are a table, and the block tree of a lottery is its stage.
+    expect(views.length).toBeGreaterThanOrEqual(
+      [RUNS.settled, RUNS.mined].includes(scenario) ? 2 : 3,
+    );
     for (const view of views) await readsAsPictures(page, view, digest ?? '');
     const tables = takes.filter((what) => !/-(svg|png)$/.test(what));
     const plain = scenario.replace(/&at=\d+/, '');

@@ -78,6 +78,20 @@ test('a program breaks validity at its first wrong decision, and the page names 
   assert.match(markup(2000), /See node 1\./);
 });
 
+test('a program with properties of its own gets their verdict, and none about decisions', () => {
+  const { shown, markup, narration } = open(
+    program(
+      'def start(me):\n    me.count = 0\n    me.wake_in(2)\n' +
+        'def wake(me, name):\n    me.count = 1\n' +
+        'def invariant_zero(nodes):\n    return nodes[0].count == 0',
+      'n=3&faults=crash&timing=sync&problem=custom',
+    ),
+  );
+  assert.deepEqual([shown(1999), shown(2000)], [{}, { violation: 'violated' }]);
+  assert.match(markup(2000), /Violated: .*zero/);
+  assert.doesNotMatch(JSON.stringify([narration(0), narration(2000)]), /agree|decide/);
+});
+
 test('among generals the heading names the first round that still has a message to come', () => {
   const {
     moments,

@@ -97,7 +97,7 @@ function isTaken(event) {
   if (!(target instanceof Element)) return false;
   if (target.closest(`${TYPED_INTO}, dialog[open]`)) return true;
   const pressed = key === ' ' && target.closest('button, a, summary, input, [role=tab]');
-  const moved = /^(Arrow|Home|End)/.test(key) && target.closest('[role=tablist]');
+  const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
   const closes = key === 'Escape' && target.ownerDocument.querySelector(':popover-open');
   return Boolean(pressed || moved || closes || (/^Page/.test(key) && scrolls(target)));
 }

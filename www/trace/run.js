@@ -11,6 +11,10 @@ import { indexTrace } from './trace-index.js';
 /** @typedef {{ trace: Trace, index: Index, report: Report & Partial<Generals> }} Run where peers
  *   vote, the report lacks the parts about generals */
 
+/** Whether only the program's own properties count, and not its values or decisions.
+ * @param {Trace} trace */
+export const isCustom = ({ header }) => header.settings.problem === 'custom';
+
 /** The run without anything that shows who is faulty. */
 export const concealedRun = memoizeWeak((/** @type {Run} */ { trace, report }) => {
   const hidden = concealedTrace(trace);

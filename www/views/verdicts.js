@@ -1,6 +1,7 @@
 // The verdicts of the core up to the playhead, and a line of key figures.
 
 import { html, nothing } from 'lit';
+import { propertyName, violationText } from '../i18n/core.js';
 import { formatPercent, has, t } from '../i18n/index.js';
 import {
   confirmedAt,
@@ -10,6 +11,7 @@ import {
   madeBy,
   settling,
 } from '../trace/network-counts.js';
+import { isCustom } from '../trace/run.js';
 import { faultyCount, nodeNamesOf } from '../ui/names.js';
 import { plainText } from '../ui/values.js';
 import { sentences } from '../ui/events.js';
@@ -110,6 +112,14 @@ function networkBadges(state, run) {
   return [propertyBadge(state, run, 'convergence'), progress('coverage', 'delivery', cells, all)];
 }
 
+/** The property of the fault model that the run has violated by now, if any.
+ * @param {State} state @param {Run} run @returns {Badge[]} */
+function violationBadges({ t: tick, hideTraitors }, { trace, report: { violation } }) {
+  if (!violation || hideTraitors || tick < Math.min(violation.t, trace.header.ticks)) return [];
+  const label = t('verdict-violation', { property: propertyName(violation) });
+  return [{ name: 'violation', status: 'violated', label, help: violationText(violation) }];
+}
+
 /** @param {State} state @param {Run | null} run @returns {Badge[]} */
 function badges(state, run) {
   if (!run)
@@ -123,6 +133,7 @@ function badges(state, run) {
   }
   const { network, votes, verdict } = run.index;
   if (network) return networkBadges(state, run);
+  if (isCustom(run.trace)) return violationBadges(state, run);
   if (!votes) return CONSENSUS.map((name) => propertyBadge(state, run, name, `generals-${name}`));
   const { observer, valid } = run.trace.header.capabilities;
   const inputs = verdict(state.t, 'validity').status === 'violated' ? inputsText(run, votes) : '';

@@ -66,6 +66,7 @@ narration-participants =
         [0] { narration-peers }, keiner davon fehlerhaft.
        *[other] { narration-peers }, davon { $faulty } fehlerhaft.
     }
+narration-over = Der Lauf ist zu Ende.
 narration-intro =
     .generals =
         { name-generals }, { inspector-all-messages }. Entscheiden die loyalen Generäle am Ende

@@ -1,4 +1,5 @@
 verdict-list = Bisherige Urteile
+verdict-violation = Verletzt: { $property }
 verdict-error = Kein Urteil: Das Programm bricht ab
 verdict-agreement =
     { $status ->

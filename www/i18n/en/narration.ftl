@@ -72,6 +72,7 @@ narration-participants =
         [0] { narration-peers }, none of them faulty.
        *[other] { narration-peers }, { $faulty } of them faulty.
     }
+narration-over = The run is over.
 narration-intro =
     .generals =
         { name-generals }, { inspector-all-messages }. Watch whether the loyal generals decide the

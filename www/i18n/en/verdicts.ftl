@@ -1,6 +1,7 @@
 ## The label of a verdict. $status is held, reached, violated, capped, vacuous or undecided.
 
 verdict-list = Verdicts so far
+verdict-violation = Violated: { $property }
 verdict-error = No verdict: the program fails
 verdict-agreement =
     { $status ->

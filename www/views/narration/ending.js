@@ -1,8 +1,9 @@
 // How a run ended and why, in a few sentences. The verdicts are those of the core.
 
-import { libraryTitle } from '../../i18n/core.js';
+import { libraryTitle, violationText } from '../../i18n/core.js';
 import { formatPercent, t } from '../../i18n/index.js';
 import { confirmedAt, countItems, headsAt, heldAt, settling } from '../../trace/network-counts.js';
+import { isCustom } from '../../trace/run.js';
 import { valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
@@ -16,10 +17,11 @@ import { failureText } from '../../ui/notices.js';
 
 /** @param {Run} run @param {boolean} [compareRules] whether generals mention the other rule */
 export function endingOf(run, compareRules = true) {
-  const { verdict } = run.report;
+  const { verdict, violation } = run.report;
   const { network, votes } = run.index;
   if (!verdict) return failureText(run);
   if (network) return networkEnding(run, network);
+  if (isCustom(run.trace)) return violation ? violationText(violation) : t('narration-over');
   return votes ? voteEnding(run, votes, verdict) : generalsEnding(run, verdict, compareRules);
 }
 

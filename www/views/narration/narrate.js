@@ -12,6 +12,7 @@ import { madeBy, offlineAt, settling } from '../../trace/network-counts.js';
 import { playbackSectionAt, playbackSpeedAt } from '../../trace/playback-speed.js';
 import { settlementOf } from '../../trace/settlement.js';
 import { latestVotes, UNSURE, valueName } from '../../trace/votes.js';
+import { isCustom } from '../../trace/run.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
 import { branchName } from '../../ui/fault-menus.js';
 import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
@@ -123,8 +124,10 @@ function recentChange({ history, t: tick, playing, hideTraitors, speed }, run) {
 }
 
 /** @param {State} state @param {Run} run */
-function introduction(state, { trace: { header, messages }, index: { votes, network } }) {
+function introduction(state, { trace, index: { votes, network } }) {
+  const { header, messages } = trace;
   const nodes = { n: header.n - header.clients, faulty: faultyCount(state) };
+  if (isCustom(trace)) return t('narration-participants', nodes);
   if (network) {
     return t(network.blocksOnly ? 'narration-intro.lottery' : 'narration-intro.gossip', {
       ...nodes,

@@ -5,6 +5,7 @@ import { groupBy } from '../../../trace/binary-search.js';
 import { fieldsOf, programKindOf, shortText } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fieldHistory, itemsOf, statesAt } from '../../../trace/node-state.js';
+import { isCustom } from '../../../trace/run.js';
 import { valueName } from '../../../trace/votes.js';
 
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -75,7 +76,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
     /** With logs, colours stand for epochs. Otherwise they stand for values. */
     hasLog: history.has('log'),
-    hasFoot: history.has('log') || history.has('value'),
+    hasFoot: history.has('log') || (history.has('value') && !isCustom(trace)),
     entryLength: entries.reduce((most, entry) => Math.max(most, entryText(entry).length), 0),
     kinds: trace.header.message_kinds
       .filter((kind) => kind.name && !kind.class)
@@ -102,7 +103,7 @@ export function cardOf({ trace, index, t }, id) {
       value: hasLog ? null : letterIn(trace, fields.get(name)),
       isEpoch: EPOCHS.includes(name),
     })),
-    value: decision !== null || fields.has('value') ? value : null,
+    value: decision !== null || (fields.has('value') && !isCustom(trace)) ? value : null,
     hasDecided: decision !== null,
     log: itemsOf(fields.get('log') ?? []).map(entryOf),
     committed: Number(fields.get('committed')) || 0,

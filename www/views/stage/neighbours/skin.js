@@ -28,6 +28,8 @@ import { drawTable, layOutTable, nodeInTable } from './table.js';
 
 /** A smaller network has a caption above it in place of the bubble. */
 const BUBBLE_FROM = { width: 520, height: 280 };
+/** Among more nodes, the bubble would cover some. */
+const BUBBLE_NODES_MAX = 12;
 /** The distance between two votes in the bubble, and how many it shows. */
 const [VOTE, VOTES_MAX] = [24, 12];
 /** The height of a line of the caption. */
@@ -83,7 +85,8 @@ function layOut(scene, size) {
   const height = size.height - (hasLegend ? LEGEND_HEIGHT : 0);
   const table = layOutTable(scene, { width: size.width, height });
   const rest = scene.isThumbnail ? size : table.rest;
-  const hasBubble = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
+  const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
+  const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
   const lines = hasBubble || scene.isThumbnail ? 0 : size.width < 640 ? 2 : 1;
   const top = Math.max(20, LINE * lines + (hasLegend ? 30 : 14));
   // As in a thumbnail, there are no charts under the network: the table takes their place.
