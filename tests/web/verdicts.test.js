@@ -82,7 +82,7 @@ test('a program with properties of its own gets their verdict, and none about de
   const { shown, markup, narration } = open(
     program(
       'def start(me):\n    me.count = 0\n    me.wake_in(2)\n' +
-        'def wake(me, name):\n    me.count = 1\n' +
+        'def wake(me, name):\n    me.count = 1\n    me.broadcast(None)\n' +
         'def invariant_zero(nodes):\n    return nodes[0].count == 0',
       'n=3&faults=crash&timing=sync&problem=custom',
     ),
