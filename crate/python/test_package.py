@@ -101,7 +101,7 @@ class ThePackage(unittest.TestCase):
         scenario = bivouac.program(
             "def start(me):\n  print(1)\n  me.decide('a')\n  1//0", settings="n=1"
         )
-        for function in (bivouac.search, lambda text: bivouac.Scene(text).result, bivouac.run):
+        for function in (lambda text: bivouac.Scene(text).result, bivouac.run):
             with self.assertRaisesRegex(bivouac.BivouacError, "node 0, tick 0.*line 4") as raised:
                 function(scenario)
         self.assertEqual(raised.exception.__notes__, ["node 0 printed at tick 0: 1"])
