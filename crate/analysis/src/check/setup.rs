@@ -4,6 +4,7 @@ use super::{Case, Checker, swarm};
 use bivouac_protocols::program::ProgramConfig;
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::scenario::scenario;
+use bivouac_protocols::protocol::violation::PropertyKind;
 use bivouac_protocols::protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::with_first_line;
 use bivouac_scenario::schedule::TICKS_MAX;
@@ -176,6 +177,12 @@ impl Checker {
             terminates |= run.terminated().is_some();
             // One tick more lets the longest timer fire after termination, too.
             times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1));
+            // A run that uses up its steps takes seconds. The search will report the error.
+            let violation = self.is_program().then(|| run.violation(&self.base)).flatten();
+            if violation.is_some_and(|it| it.property == PropertyKind::Error) {
+                terminates = false;
+                break;
+            }
         }
         times.sort_unstable();
         let usual = times[times.len() / 2].max(2 * self.base.network.delay);

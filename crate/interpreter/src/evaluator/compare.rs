@@ -111,6 +111,11 @@ impl Evaluator<'_> {
         if let (Value::Int(one), Value::Int(other)) = (left, right) {
             return Ok(one == other);
         }
+        if let (Some(Object::Str(one)), Some(Object::Str(other))) =
+            (self.object(left), self.object(right))
+        {
+            return Ok(one == other);
+        }
         if self.has_instance(left, right) {
             return Ok(left == right || self.instances_equal(left, right)?);
         }
@@ -135,7 +140,6 @@ impl Evaluator<'_> {
             return Ok(true);
         }
         match (self.heap.get(one), self.heap.get(other)) {
-            (Object::Str(one), Object::Str(other)) => Ok(one == other),
             (Object::List(one), Object::List(other))
             | (Object::Tuple(one), Object::Tuple(other)) => {
                 if one.len() != other.len() {
@@ -200,6 +204,9 @@ impl Evaluator<'_> {
         sign: &'static str,
     ) -> Result<Option<Ordering>> {
         self.spend(1)?;
+        if let (Value::Int(one), Value::Int(other)) = (left, right) {
+            return Ok(Some(one.cmp(&other)));
+        }
         if self.has_instance(left, right)
             && let Some(order) = self.instance_order(left, right, sign)?
         {

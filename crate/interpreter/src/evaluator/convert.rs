@@ -55,6 +55,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether a condition with this value holds.
+    #[inline]
     pub(crate) fn truth(&mut self, value: Value) -> Result<bool> {
         Ok(match value {
             Value::None => false,
