@@ -131,8 +131,8 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
     let text = complete(&format!("alg=program&py={}", escape(program)));
     let scenario = match Scenario::parse(&text) {
         Ok(scenario) => scenario,
-        // The only assignment of a variable is left out. That is found before any run.
-        Err(errors) if format!("{errors:?}").contains("NameError") => return Some(0),
+        // The only assignment of a variable, or the only call of a function, is left out.
+        Err(errors) if errors.iter().any(|it| it.code == "E_PROGRAM") => return Some(0),
         Err(errors) => panic!("{program}: {errors:?}"),
     };
     // Most mutants fail without any fault. This one run is quicker than the checker's preparation.
