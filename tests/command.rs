@@ -67,8 +67,81 @@ fn rounds_are_only_printed_for_algorithms_that_have_them() {
         [("raft", false), ("paxos", false), ("floodset", true), ("majority", true), ("benor", true)]
     {
         let out = call(&["run", "--alg", alg, "n=4"], "").out;
-        let verdict = out.lines().find(|line| line.starts_with("agreement")).expect(&out);
-        assert_eq!(verdict.contains(" round"), has_rounds, "{out}");
+        assert_eq!(out.lines().last().expect(alg).contains(" round"), has_rounds, "{out}");
+    }
+}
+
+#[test]
+fn a_table_for_people_has_only_the_columns_of_its_algorithm() {
+    for (words, heading) in [
+        ("om", "general role heard attack heard retreat decides"),
+        ("raft", "node decides"),
+        ("majority t=1", "node role heard decides"),
+        ("gossip topo=complete", "payment honest nodes by version agreement"),
+    ] {
+        let out = call(&Vec::from_iter(["run"].into_iter().chain(words.split(' '))), "").out;
+        let line = out.lines().nth(2).expect(&out).split_whitespace();
+        assert_eq!(Vec::from_iter(line).join(" "), heading, "{out}");
+        assert!(!out.contains('\u{1b}'), "only a terminal gets colours: {out}");
+    }
+}
+
+#[test]
+fn settings_take_units() {
+    for (with_units, plain) in [
+        ("delay=10ms&timeout=1.5s", "delay=10000&timeout=1500000"),
+        ("delay=250us&timeout=2min", "delay=250&timeout=120000000"),
+        ("loss=5%&jitter=0.1%25", "loss_pm=50&jitter_pm=1"),
+        ("loss_pm=100%&t=25%", "loss_pm=1000&t_pm=250"),
+    ] {
+        let text = |settings| Scenario::parse(&format!("alg=om&n=4&{settings}")).unwrap().text();
+        assert_eq!(text(with_units), text(plain));
+    }
+    let replaced = call(&["run", "alg=om&n=4&loss_pm=1", "--loss", "5%"], "").out;
+    assert!(replaced.starts_with("v=1&alg=om&n=4&loss_pm=50\n"), "{replaced}");
+    for (settings, allowed) in [
+        ("loss=0.05%", "in steps of 0.1%"),
+        ("loss=101%", "0% to 100%"),
+        ("loss=5%&loss_pm=50", "only once"),
+        ("delay=3h", "us, ms, s or min"),
+        ("delay=0.5us", "a tick is 1us"),
+        ("delay=99999999999999999min", "from 1 to"),
+        ("delay=ms", "from 1 to"),
+    ] {
+        let said = refused(&format!("alg=om&n=4&{settings}"), 2);
+        assert!(said.contains(allowed), "{settings}: {said}");
+    }
+}
+
+#[test]
+fn each_name_of_the_list_is_a_scenario() {
+    let list = call(&["list"], "").out;
+    let names = list.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+    let names = Vec::from_iter(names);
+    assert!(names.contains(&"raft") && names.contains(&"raft-holds") && names.contains(&"slots"));
+    for name in &names {
+        assert_eq!(names.iter().filter(|it| *it == name).count(), 1, "{name} has two meanings");
+        // This part of a sweep has no run, so the scenario is only read.
+        let answer = call(&["sweep", name, "--seeds=1", "--shard=2/2"], "");
+        assert_eq!(answer.code, 0, "{name}: {}", answer.err);
+    }
+    assert!(call(&["run", "four-one", "n=5"], "").out.starts_with("v=1&alg=om&n=5&t=1&title="));
+    assert!(call(&["run", "raft"], "").out.starts_with("v=1&alg=raft&n=3\n"));
+    assert!(refused("rafft", 2).contains("the most similar is raft."));
+}
+
+#[test]
+fn bash_completes_subcommands_and_names() {
+    let script = call(&["completions", "bash"], "").out;
+    for (words, expected) in [("swe", "sweep\n"), ("open phase-king-h", "phase-king-holds\n")] {
+        let complete = format!(
+            "COMP_WORDS=(bivouac {words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); \
+             _bivouac bivouac ${{COMP_WORDS[COMP_CWORD]}} ${{COMP_WORDS[COMP_CWORD - 1]}}; \
+             echo $COMPREPLY"
+        );
+        let mut bash = std::process::Command::new("bash");
+        let output = bash.args(["-c", &(script.clone() + &complete)]).output().expect("bash");
+        assert_eq!(String::from_utf8_lossy(&output.stdout), expected);
     }
 }
 

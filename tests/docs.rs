@@ -1,5 +1,5 @@
 //! Runs the commands of README.md and the guides, in order and in one folder, and compares their
-//! output with the documented one. `cargo xtask recipes` runs the Python code of the documentation.
+//! output with the documented one. `cargo xtask wheel` runs the Python code of the documentation.
 #![cfg(unix)]
 
 #[path = "support/folder.rs"]
@@ -30,20 +30,19 @@ fn printed(folder: &Folder, commands: &str) -> String {
 }
 
 #[test]
-fn the_commands_of_the_page_about_sweeps_print_its_output() {
-    let folder = Folder::new("docs");
-    let mut output = String::new();
-    let (mut commands, mut shown) = (0, 0);
-    for (language, block) in blocks(include_str!("../docs/sweeps.md"), &["sh", "text"]) {
-        if language == "text" {
-            assert!(output.starts_with(block), "said:\n{block}printed:\n{output}");
-            shown += 1;
-            continue;
+fn the_commands_of_the_guides_print_their_output() {
+    for guide in [include_str!("../docs/sweeps.md"), include_str!("../docs/command.md")] {
+        let (folder, mut output) = (Folder::new("docs"), String::new());
+        let blocks = blocks(guide, &["sh", "text"]);
+        assert!(blocks.iter().any(|(language, _)| *language == "text"));
+        for (language, block) in blocks {
+            if language == "text" {
+                assert!(output.starts_with(block), "said:\n{block}printed:\n{output}");
+            } else {
+                output = printed(&folder, block);
+            }
         }
-        output = printed(&folder, block);
-        commands += block.lines().filter(|line| line.starts_with("bivouac ")).count();
     }
-    assert!(commands >= 10 && shown >= 3, "{commands} commands, {shown} outputs");
 }
 
 #[test]

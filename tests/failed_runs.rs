@@ -28,7 +28,7 @@ fn sometimes() -> String {
 fn the_command_prints_the_output_and_then_the_error() {
     let run = call(&["run", &alone(ALWAYS)], "");
     assert_eq!(run.code, 1);
-    assert_eq!(run.out.lines().skip(1).collect::<Vec<_>>(), ["node 0, tick 0: 1"]);
+    assert_eq!(run.out.lines().skip(1).collect::<Vec<_>>(), ["node 0, 0 ms: 1"]);
     assert!(run.err.contains("node 0, tick 0: ") && run.err.contains("line 4"), "{}", run.err);
     assert_eq!(call(&["run", &alone(ALWAYS), "--format=csv"], "").code, 1);
 }

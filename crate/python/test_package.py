@@ -1,17 +1,24 @@
 """The functions and the widget of the package. Its tables must be those of the command."""
 
 import io
+import os
 import re
+import signal
 import subprocess
 import sys
+import tempfile
+import tomllib
 import unittest
+from concurrent.futures import ProcessPoolExecutor
+from datetime import timedelta
 from pathlib import Path
 from unittest.mock import patch
 from xml.etree import ElementTree
 
 import bivouac
+import numpy
 import pandas
-from bivouac._command import _executable
+from bivouac._command import executable
 
 README = Path(__file__).parent / "README.md"
 SPLIT = "v=1&alg=benor&n=6&adv=split&rounds=40"
@@ -28,17 +35,81 @@ class Check(unittest.TestCase):
         text = "# bivouac: n=3 faults=crash timing=sync\ndef start(me): me.decide('a')"
         scenario = bivouac.program(text)
         found = bivouac.check(scenario, problem="consensus")
-        self.assertEqual((found["property"], found["model"]["n"]), ("validity", 3))
-        self.assertEqual(bivouac.run(found["scenario"]).report["violation"], found["violation"])
-        self.assertEqual(bivouac.check(scenario, 50, problem="agreement")["result"], "not_found")
+        self.assertEqual((found.violation.property, found.report["model"]["n"]), ("validity", 3))
+        self.assertEqual(bivouac.run(found).violation, found.violation)
+        self.assertEqual(bivouac.Scene(found).scenario, found.scenario)
+        self.assertRegex(repr(found), "^Violated: validity")
+        nothing = bivouac.check(scenario, runs=50, problem="agreement")
+        self.assertEqual(nothing.result, "not_found")
+        with self.assertRaisesRegex(ValueError, "nothing was found"):
+            bivouac.run(nothing, n=3)
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
             bivouac.check(scenario)
+
+
+class Settings(unittest.TestCase):
+    def test_values_of_python_are_those_of_the_text(self):
+        for settings, text in [
+            ({"n": numpy.int64(7), "t": numpy.float64(2), "seed": None}, "n=7&t=2"),
+            ({"n": 7, "bad": numpy.array([5, 6])}, "n=7&bad=5.6"),
+            ({"n": 4, "delay": timedelta(seconds=1), "loss": "5%"}, "n=4&delay=1000000&loss_pm=50"),
+            (
+                {"n": 2, "title": "A & B", "names": ["A.", "B"]},
+                "n=2&title=A%20%26%20B&names=A%2E.B",
+            ),
+        ]:
+            self.assertEqual(bivouac.run(alg="om", **settings).scenario, f"v=1&alg=om&{text}")
+        vote = bivouac.run(
+            "neighbours", n=3, topo="edges", edges=[(0, 1), (1, 2)], inputs=list("aab")
+        )
+        self.assertIn("inputs=a.a.b&topo=edges&edges=0-1.1-2", vote.scenario)
+        self.assertIn("sign=off", bivouac.run("gossip", topo="complete", sign=False).scenario)
+        with self.assertRaisesRegex(TypeError, "n: got <object"):
+            bivouac.run(alg="om", n=object())
+
+    def test_a_program_may_be_a_path_and_decides_values_of_python(self):
+        path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "n=2.py"
+        path.write_text("def start(me): me.decide(me.input)")
+        for inputs in ([-3, numpy.int64(7)], [(1.5, "x"), (2, "y")], ["3", "a"]):
+            self.assertEqual(bivouac.run(path, n=2, inputs=inputs).decisions, inputs)
+        self.assertEqual(bivouac.run(alg="program", n=4, py=path), bivouac.run(path))
+
+    def test_a_scenario_may_be_longer_than_a_command_line(self):
+        text = "def start(me): me.decide('a')\n#".ljust(16_000, "\U00020000")
+        self.assertEqual(bivouac.run(bivouac.program(text, n=1)).decisions, ["a"])
+
+    def test_the_version_is_that_of_the_project(self):
+        project = tomllib.loads((README.parents[2] / "Cargo.toml").read_text())
+        self.assertEqual(bivouac.__version__, project["workspace"]["package"]["version"])
+
+
+class LongWork(unittest.TestCase):
+    def test_an_executor_gives_the_same_table(self):
+        executor = self.enterContext(ProcessPoolExecutor(2))
+        for each in ("cell", "run"):
+            grid = {"vary": {"loss": ["0%", "2.5%"]}, "seeds": 150, "each": each, "t": 1}
+            spread = bivouac.sweep(SPLIT, **grid, executor=executor, tasks=4)
+            pandas.testing.assert_frame_equal(spread, bivouac.sweep(SPLIT, **grid))
+        with self.assertRaisesRegex(bivouac.BivouacError, "traitors"):
+            bivouac.sweep(SPLIT, traitors=1, executor=executor)
+
+    @unittest.skipUnless(sys.platform == "linux", "it looks for processes in /proc")
+    def test_it_shows_progress_and_ctrl_c_ends_the_command(self):
+        for work in ("sweep('om', n=7, t=2, loss='1%', seeds=10**9)", "check('paxos', runs=10**9)"):
+            script = [sys.executable, "-c", f"import bivouac; bivouac.{work}"]
+            with subprocess.Popen(script, stderr=subprocess.PIPE) as python:
+                self.addCleanup(python.kill)
+                self.assertIn(b"0%|", python.stderr.read(8))
+                command = Path(f"/proc/{python.pid}/task/{python.pid}/children").read_text()
+                python.send_signal(signal.SIGINT)
+                self.assertIn(b"KeyboardInterrupt", python.stderr.read())
+            self.assertRaises(ProcessLookupError, os.kill, int(command), 0)
 
 
 class ThePackage(unittest.TestCase):
     def test_a_sweep_is_the_commands_table(self):
         words = ["sweep", SPLIT, "--vary", "t=0.1.2", "--seeds", "20", "--format", "csv"]
-        printed = subprocess.run([_executable(), *words], capture_output=True, check=True).stdout
+        printed = subprocess.run([executable(), *words], capture_output=True, check=True).stdout
         table = bivouac.sweep(SPLIT, vary={"t": range(3)}, seeds=20)
         pandas.testing.assert_frame_equal(table, pandas.read_csv(io.BytesIO(printed)))
         runs = bivouac.sweep(SPLIT, vary={"t": range(3)}, seeds=20, each="run")
@@ -57,8 +128,20 @@ class ThePackage(unittest.TestCase):
 
     def test_a_run_has_its_verdict_and_its_trace(self):
         run = bivouac.run("v=1&alg=om&n=4&t=1")
-        self.assertEqual(run.verdict["agreement"], "held")
-        self.assertEqual((run.trace.kind == "send").sum(), run.report["messages"]["sent"])
+        self.assertEqual(run.verdict, bivouac.Verdict("held", "held", "reached"))
+        self.assertEqual(((run.trace.kind == "send").sum(), run.messages), (9, 9))
+        self.assertRegex(repr(run), r"^Run\(scenario='v=1&.*, rounds=2, messages=9\)$")
+
+    def test_a_trace_has_integer_ids_and_the_fields_of_messages(self):
+        def start(me):
+            if me.id == 1:
+                me.send(0, 7, kind="ask", term=2, tip=(1, {"x"}), time="late")
+
+        trace = bivouac.run(bivouac.program(start, n=2)).trace
+        [sent] = trace[trace.kind == "send"].itertuples()
+        self.assertEqual((sent.node, sent.peer, sent.value, sent.message_kind), (1, 0, 7, "ask"))
+        self.assertEqual((sent.term, sent.tip, sent.message_time), (2, (1, {"x"}), "late"))
+        self.assertEqual({str(trace[name].dtype) for name in ("node", "peer", "term")}, {"Int64"})
 
     def test_the_examples_of_the_readme_run(self):
         blocks = re.findall(r"```python\n(.*?)```", README.read_text(), re.DOTALL)
@@ -69,15 +152,15 @@ class ThePackage(unittest.TestCase):
         def start(me):
             me.decide(me.input)
 
-        scenario = bivouac.program(start, settings="n=2&inputs=a.b")
+        scenario = bivouac.program(start, n=2, inputs=["a", "b"])
         text = "def start(me):\n    me.decide(me.input)\n"
-        self.assertEqual(scenario, bivouac.program(text, settings="n=2&inputs=a.b"))
+        self.assertEqual(scenario, bivouac.program(text, n=2, inputs=["a", "b"]))
         self.assertEqual(bivouac.run(scenario).decisions, ["a", "b"])
         self.assertEqual(bivouac.sweep(scenario, seeds=5).disagreed.tolist(), [5])
         model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
-        found = bivouac.check(bivouac.program(start, settings="n=2"), **model)
-        self.assertEqual(found["property"], "agreement")
-        after = bivouac.run(bivouac.program(start, settings="alg=gossip&n=7&produce_count=1"))
+        found = bivouac.check(bivouac.program(start, n=2), **model)
+        self.assertEqual(found.violation.property, "agreement")
+        after = bivouac.run(bivouac.program(start, alg="gossip", n=7, produce_count=1))
         [payment] = after.report["instances"]
         self.assertEqual(payment["decisions"], payment["inputs"])
 
@@ -98,9 +181,7 @@ class ThePackage(unittest.TestCase):
                 ElementTree.fromstring(outputs_of(scene)[0]["image/svg+xml"])
 
     def test_a_program_that_fails_has_no_verdict(self):
-        scenario = bivouac.program(
-            "def start(me):\n  print(1)\n  me.decide('a')\n  1//0", settings="n=1"
-        )
+        scenario = bivouac.program("def start(me):\n  print(1)\n  me.decide('a')\n  1//0", n=1)
         for function in (lambda text: bivouac.Scene(text).result, bivouac.run):
             with self.assertRaisesRegex(bivouac.BivouacError, "node 0, tick 0.*line 4") as raised:
                 function(scenario)
@@ -125,17 +206,18 @@ class ThePackage(unittest.TestCase):
         for function in (bivouac.run, bivouac.sweep, bivouac.search, bivouac.Scene):
             with self.assertRaisesRegex(bivouac.BivouacError, r"traitors: .* key is t\."):
                 function("alg=om&n=3&traitors=1")
-        with self.assertWarnsRegex(UserWarning, "part_from: this setting changes nothing"):
+        with self.assertWarnsRegex(bivouac.BivouacWarning, "part_from: .* changes nothing") as said:
             bivouac.run("alg=gossip&n=5&part_from=5")
+        self.assertEqual(said.filename, __file__)
         with self.assertRaisesRegex(TypeError, "hieght"):
             bivouac.Scene("alg=om&n=3", hieght=300)
 
     def test_no_repr_contains_the_program(self):
-        scenario = bivouac.program("def start(me): me.decide(me.input)", settings="n=2&inputs=a.b")
+        scenario = bivouac.program("def start(me): me.decide(me.input)", n=2, inputs=["a", "b"])
         run = bivouac.run(scenario)
         model = {"faults": "crash", "timing": "sync", "problem": "consensus"}
         found = bivouac.check(scenario, **model)
-        for one in (scenario, run, run.report, found, bivouac.Scene(scenario)):
+        for one in (scenario, run, run.report, found.report, bivouac.Scene(scenario)):
             self.assertRegex(repr(one), "^[^%]*py=…[^%]*$")
         self.assertEqual(bivouac.run(run.scenario), run)
 

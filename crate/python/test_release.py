@@ -1,7 +1,12 @@
-"""The files of a release: the notebook of docs/, a scene in JupyterLab, and the zip of the site."""
+"""The files of a release: the wheel by itself, on Dask and in JupyterLab, and the zip of the site."""
 
+import io
+import logging
 import os
+import re
+import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import sysconfig
@@ -9,10 +14,15 @@ import tempfile
 import time
 import unittest
 import urllib.request
+import venv
 import zipfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import bivouac
 import nbformat
+import pandas
+from distributed import Client
 from nbclient import NotebookClient
 from playwright.sync_api import expect, sync_playwright
 
@@ -22,6 +32,73 @@ SCRIPTS = Path(sysconfig.get_path("scripts"))
 PORT = 8920
 ADDRESS = f"http://127.0.0.1:{PORT}"
 SERVER = ["lab", "--no-browser", "--allow-root", "--ip=127.0.0.1", "--IdentityProvider.token="]
+
+
+def new_page(test):
+    playwright = test.enterContext(sync_playwright())
+    program = os.environ.get("CHROMIUM") or shutil.which("chromium")
+    flags = ["--disable-background-networking", "--disable-component-update"]
+    browser = playwright.chromium.launch(executable_path=program, args=flags)
+    test.addCleanup(browser.close)
+    page = browser.new_page()
+    page.set_default_timeout(60_000)
+    return page
+
+
+class TheWheelAlone(unittest.TestCase):
+    def test_it_checks_a_wrong_program_and_opens_the_counterexample(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        venv.create(folder, with_pip=True)
+        [wheel] = Path(os.environ["RELEASE"]).glob("*.whl")
+        subprocess.run([folder / "bin/pip", "install", "-q", "--no-compile", wheel], check=True)
+        shutil.copy(ROOT / "tests/corpus/wrong-paxos-own-value.py", folder / "paxos.py")
+        # Neither Rust nor Node is on this path. The browser writes down which address it gets.
+        browser = folder / "browser"
+        browser.write_text('#!/bin/sh\necho "$1" > address.tmp && /bin/mv address.tmp address\n')
+        browser.chmod(0o755)
+        env = {"PATH": str(folder / "bin"), "BROWSER": str(browser)}
+        within = {"cwd": folder, "env": env, "stdout": subprocess.PIPE, "text": True}
+        script = "import bivouac; print(bivouac.check('paxos.py').violation.property)"
+        self.assertEqual(subprocess.run(["python", "-c", script], **within).stdout, "agreement\n")
+        checked = subprocess.run(["bivouac", "check", "paxos.py"], **within)
+        command = shlex.split(re.search("To watch it: (.*)", checked.stdout)[1])
+        server = self.enterContext(subprocess.Popen(command, **within))
+        self.addCleanup(server.terminate)
+        while server.poll() is None and not (folder / "address").exists():
+            time.sleep(0.05)
+        page = new_page(self)
+        page.goto((folder / "address").read_text().strip())
+        page.get_by_role("button", name="To the end").click()
+        page.locator("[data-verdict-name=agreement][data-verdict=violated]").first.wait_for()
+
+
+class OnDask(unittest.TestCase):
+    def test_the_table_is_that_of_the_command_although_a_worker_is_killed(self):
+        options = {"dashboard_address": None, "silence_logs": logging.CRITICAL}
+        client = self.enterContext(Client(n_workers=2, threads_per_worker=1, **options))
+        words = ["sweep", "benor", "n=9", "adv=split", "--vary", "t=0..1", "--seeds", "20000"]
+        csv = subprocess.run([SCRIPTS / "bivouac", *words], capture_output=True, check=True).stdout
+        grid = {"n": 9, "adv": "split", "vary": {"t": [0, 1]}, "seeds": 20_000}
+        workers = client.run(os.getpid)
+        client_thread = self.enterContext(ThreadPoolExecutor())
+        table = client_thread.submit(bivouac.sweep, "benor", **grid, executor=client.get_executor())
+        while not (busy := [worker for worker, tasks in client.processing().items() if tasks]):
+            self.assertFalse(table.done(), "no worker was seen at work")
+        os.kill(workers[busy[0]], signal.SIGKILL)
+        pandas.testing.assert_frame_equal(table.result(), pandas.read_csv(io.BytesIO(csv)))
+        self.assertNotIn(workers[busy[0]], client.run(os.getpid).values())
+
+
+class TheGuideToSweeps(unittest.TestCase):
+    def test_its_python_reads_what_its_commands_wrote(self):
+        guide = (ROOT / "docs/sweeps.md").read_text()
+        blocks = re.findall(r"```(sh|python)\n(.*?)```", guide, re.DOTALL)
+        self.assertGreaterEqual([language for language, _ in blocks].count("python"), 3)
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        env = {**os.environ, "PATH": f"{SCRIPTS}{os.pathsep}{os.environ['PATH']}"}
+        for language, block in blocks:
+            program = ["sh", "-ec"] if language == "sh" else [sys.executable, "-c"]
+            subprocess.run([*program, block], cwd=folder, env=env, check=True, capture_output=True)
 
 
 class TheZipOfTheSite(unittest.TestCase):
@@ -57,7 +134,7 @@ class InJupyterLab(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         cells = [
             "import bivouac\nscene = bivouac.Scene('v=1&alg=om&n=7&t=2', selection=3)\nscene",
-            "print(scene.result.verdict['agreement'], scene.t > 0, scene.selection)",
+            "print(scene.result.verdict.agreement, scene.t > 0, scene.selection)",
         ]
         notebook = nbformat.v4.new_notebook(
             cells=[nbformat.v4.new_code_cell(cell) for cell in cells]
@@ -88,19 +165,9 @@ class InJupyterLab(unittest.TestCase):
                 time.sleep(0.2)
         self.fail("JupyterLab ended before it answered")
 
-    def new_page(self):
-        playwright = self.enterContext(sync_playwright())
-        program = os.environ.get("CHROMIUM") or shutil.which("chromium")
-        flags = ["--disable-background-networking", "--disable-component-update"]
-        browser = playwright.chromium.launch(executable_path=program, args=flags)
-        self.addCleanup(browser.close)
-        page = browser.new_page()
-        page.set_default_timeout(60_000)
-        return page
-
     def test_a_saved_notebook_shows_the_picture_without_its_kernel(self):
         nbformat.write(NotebookClient(self.notebook).execute(), self.folder / "saved.ipynb")
-        page = self.new_page()
+        page = new_page(self)
         for is_trusted in (False, True):
             if is_trusted:
                 subprocess.run(
@@ -116,7 +183,7 @@ class InJupyterLab(unittest.TestCase):
             expect(picture).to_have_js_property("naturalWidth", 720)
 
     def test_a_scene_plays_and_python_knows_where_it_stands(self):
-        page = self.new_page()
+        page = new_page(self)
         page.goto(f"{ADDRESS}/lab/tree/scene.ipynb")
         page.get_by_text("Python 3 (ipykernel) | Idle").wait_for()
         first, second = (page.locator(".jp-Notebook .jp-Cell").nth(place) for place in (0, 1))

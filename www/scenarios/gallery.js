@@ -32,7 +32,7 @@ const GROUPS = [
     'crash-gossip push-waves two-places partition tampering-relays then-majority ' +
       'then-neighbours then-benor then-om then-lottery',
   ],
-  ['lottery', 'lottery lottery-forks slots double-spend no-rule'],
+  ['lottery', 'blockchain lottery-forks slots double-spend no-rule'],
 ];
 
 /** @param {GalleryEntry['group']} group @param {string} file @returns {GalleryEntry[]} */

@@ -1,6 +1,7 @@
 //! The table of a sweep's cells for people: the columns that matter most, with small bars.
 
 use crate::sentences::{filled, text};
+use crate::style::{BOLD, DIM, align, paint};
 use bivouac::rounding::{decimal, scaled};
 use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;
@@ -29,8 +30,8 @@ pub(crate) fn write(
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());
     let errors = rows.iter().any(|row| row.errors > 0).then(|| "errors".to_owned());
     let head = keys.iter().cloned().chain([String::from("runs")]).chain(refused.clone());
-    let mut lines =
-        vec![head.chain(errors.clone()).chain(names.iter().cloned()).collect::<Vec<_>>()];
+    let head = head.chain(errors.clone()).chain(names.iter().cloned());
+    let mut lines = vec![head.map(|name| paint(BOLD, name)).collect::<Vec<_>>()];
     for row in rows {
         let mut line: Vec<String> = keys.iter().map(|key| row.cell[key].clone()).collect();
         line.push(row.runs.to_string());
@@ -43,7 +44,7 @@ pub(crate) fn write(
     let shares = names.iter().any(|name| is_verdict(name)).then_some("shares");
     let spreads = names.iter().any(|name| !is_verdict(name)).then_some("spreads");
     let notes = shares.into_iter().chain(spreads).chain(["more"]);
-    notes.into_iter().try_for_each(|note| writeln!(out, "{}", text("sweep", note)))
+    notes.into_iter().try_for_each(|note| writeln!(out, "{}", paint(DIM, text("sweep", note))))
 }
 
 fn is_verdict(name: &str) -> bool {
@@ -77,15 +78,4 @@ fn mean(summary: Option<&Summary>) -> String {
         }
         _ => MISSING.into(),
     }
-}
-
-/// Writes lines with aligned columns.
-fn align(lines: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
-    let width = |column: usize| lines.iter().map(|line| line[column].chars().count()).max();
-    let widths: Vec<usize> = (0..lines[0].len()).filter_map(width).collect();
-    for line in lines {
-        let cells = line.iter().zip(&widths).map(|(cell, &width)| format!("{cell:<width$}"));
-        writeln!(out, "{}", cells.collect::<Vec<_>>().join("  ").trim_end())?;
-    }
-    Ok(())
 }

@@ -2,11 +2,12 @@
 
 use crate::input::{self, Input};
 use crate::output::{EXIT_INPUT, EXIT_VIOLATED, invalid_input};
+use crate::progress;
 use crate::sentences::{self, filled, milliseconds, visible};
+use crate::style::{BAD, BOLD, paint};
 use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
 use bivouac::{Notice, Source, preview};
 use clap::{ValueEnum, value_parser};
-use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 use std::io::{self, Write};
 use std::num::NonZero;
@@ -52,7 +53,7 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
     if arguments.exhaustive {
         return Err(invalid_input("--exhaustive: this version has only the random search."));
     }
-    let (mut out, mut worst) = (io::stdout(), 0);
+    let (mut out, mut worst) = (anstream::stdout(), 0);
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
         let mut line = match check_one(&input, arguments) {
@@ -75,9 +76,11 @@ pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
         if let Format::Json = arguments.format {
             writeln!(out, "{line}")?;
         } else if let Some(text) = line["text"].as_str() {
-            writeln!(out, "{label}{text}")?;
+            let (result, rest) = text.split_once('\n').unwrap_or((text, ""));
+            let style = if line["property"].is_null() { BOLD } else { BAD };
+            writeln!(out, "{label}{}\n{rest}", paint(style, result))?;
             if let Some(scenario) = line["scenario"].as_str() {
-                writeln!(out, "To replay it: bivouac run {}", input.replay(scenario))?;
+                writeln!(out, "To watch it: bivouac open {}", input.replay(scenario))?;
             }
         }
     }
@@ -104,8 +107,7 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
 
 /// Threads take the runs in order, so all runs before a finding are finished.
 fn search(checker: &Checker, arguments: &Arguments) -> Option<Finding> {
-    let style = ProgressStyle::with_template("{wide_bar} {human_pos} runs, {eta} left");
-    let bar = ProgressBar::new(arguments.runs.into()).with_style(style.expect("a valid template"));
+    let bar = progress::bar(arguments.runs.into(), "{wide_bar} {human_pos} runs, {eta} left");
     let (next, end) = (AtomicU32::new(0), AtomicU32::new(arguments.runs));
     let try_run = |run| {
         bar.inc(1);

@@ -1,7 +1,7 @@
 //! `bivouac describe`: everything that a scenario can contain, and the columns of a sweep's tables.
 
 use crate::runs::{Column, ColumnType, identity_columns, result_columns};
-use crate::sentences;
+use crate::{list, sentences};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -74,10 +74,8 @@ const VERDICTS: [Family; 10] = [
 pub(crate) fn describe() -> io::Result<u8> {
     let described = bivouac::describe();
     let mut json = json!(described);
-    for (index, algorithm) in described.algorithms.iter().enumerate() {
-        let title = described.library.get(algorithm.name).copied();
-        json["algorithms"][index]["title"] =
-            title.unwrap_or_else(|| sentences::text("algorithms", algorithm.name)).into();
+    for (index, (_, title)) in list::algorithms().into_iter().enumerate() {
+        json["algorithms"][index]["title"] = title.into();
     }
     for (index, param) in described.params.iter().enumerate() {
         explain(&mut json["params"][index], sentences::help(param), param.unit);

@@ -2,9 +2,11 @@
 //! check them in the same way.
 
 use crate::output::{file_error, invalid_input};
-use crate::sentences;
+use crate::{list, sentences};
+use bivouac::check::complete;
+use bivouac::protocols::PARAMS;
 use bivouac::scenario::model::with_first_line;
-use bivouac::scenario::{Allowed, Reason, SCENARIO, escape};
+use bivouac::scenario::{Allowed, Reason, SCENARIO, escape, nearest};
 use bivouac::{InputError, Notice, Preview, Scenario};
 use std::borrow::Cow;
 use std::ffi::OsString;
@@ -12,11 +14,14 @@ use std::fs;
 use std::io::{self, BufRead};
 use std::path::Path;
 
+/// The number of nodes of a program, or of an algorithm by its name, if nothing gives one.
+const DEFAULT_N: &str = "n=4";
+
 /// A scenario, a program and settings. Each of them is optional.
 #[derive(clap::Args)]
 pub(crate) struct Input {
-    /// Settings such as alg=om n=7 t=2, or --n 7 --t 2. A scenario such as 'alg=om&n=7' or a share
-    /// link can come first; the settings replace its own.
+    /// Settings such as alg=om n=7 delay=10ms loss=5%, or --n 7. First may come a name of `bivouac
+    /// list`, a scenario such as 'alg=om&n=7', or a share link; the settings replace its own.
     ///
     /// NAME.py is a program in Python, which every node runs. Without n there are four nodes.
     #[arg(required = true, value_name = "SCENARIO")]
@@ -88,8 +93,32 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> io::Result<String> {
         return Err(invalid_input(advice));
     }
     let mut others = others.into_iter().peekable();
-    let scenario = others.next_if(|word| word.contains(['&', '#', '?'])).unwrap_or_default();
-    combined(scenario, others.chain(programs))
+    let is_scenario = |word: &&str| word.contains(['&', '#', '?']) || is_name(word);
+    let scenario = others.next_if(is_scenario).unwrap_or_default();
+    if !is_name(scenario) {
+        return combined(scenario, others.chain(programs));
+    }
+    if let Some((.., text)) = list::GALLERY.iter().find(|(name, ..)| *name == scenario) {
+        return combined(text, others.chain(programs));
+    }
+    if list::names().all(|name| name != scenario) {
+        let nearest = nearest(scenario, list::names());
+        return Err(invalid_input(format!(
+            "“{scenario}” is no algorithm and no scenario; the most similar is {nearest}. \
+             `bivouac list` has all names."
+        )));
+    }
+    let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
+    // A program of the library has a number of nodes in its first line.
+    let completed = complete(&text);
+    let n = completed.split('&').find(|pair| key(pair) == "n").unwrap_or(DEFAULT_N);
+    Ok(if has(&text, "n") { text } else { format!("{text}&{n}") })
+}
+
+/// Whether a word can be the name of an algorithm or a scenario.
+fn is_name(word: &str) -> bool {
+    word.starts_with(char::is_alphabetic)
+        && word.chars().all(|it| it.is_alphanumeric() || it == '-')
 }
 
 /// A scenario or a link with further settings, and with a program if one of the words is its file.
@@ -117,7 +146,7 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     if !follows {
         text = with_first_line(&text, &program);
     }
-    for default in [if follows { "then=program" } else { "alg=program" }, "n=4"] {
+    for default in [if follows { "then=program" } else { "alg=program" }, DEFAULT_N] {
         if !has(&text, key(default)) {
             text = format!("{text}&{default}");
         }
@@ -141,8 +170,9 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     unpacked.split('&').filter(is_unchanged).chain([settings]).collect::<Vec<_>>().join("&")
 }
 
+/// The key that a pair sets.
 fn key(pair: &str) -> &str {
-    pair.split_once('=').map_or(pair, |(key, _)| key)
+    pair.split_once('=').map_or(pair, |(key, value)| PARAMS.key_of(key, value))
 }
 
 fn has(text: &str, wanted: &str) -> bool {
@@ -159,7 +189,8 @@ fn is_program(word: &str) -> bool {
 /// of a scenario.
 pub(crate) fn with_options_as_settings(mut words: impl Iterator<Item = OsString>) -> Vec<OsString> {
     let is_setting = |option: &&str| {
-        bivouac::protocols::PARAMS.all().iter().any(|param| param.key == key(option))
+        let mut keys = PARAMS.all().iter().flat_map(|it| [it.key, it.key.trim_end_matches("_pm")]);
+        keys.any(|known| known == key(option))
     };
     let mut result = Vec::new();
     while let Some(word) = words.next() {

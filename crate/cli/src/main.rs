@@ -6,20 +6,28 @@ mod check;
 mod describe;
 mod grade;
 mod input;
+mod list;
+mod open;
 mod output;
 mod pool;
+mod progress;
 mod report;
 mod run;
 mod runs;
 mod search;
 mod sentences;
 mod shard;
+mod style;
 mod sweep;
 mod table;
 
-use clap::{Parser, Subcommand};
-use std::io::ErrorKind;
+use clap::builder::PossibleValuesParser;
+use clap::{CommandFactory, Parser, Subcommand, ValueHint};
+use clap_complete::Shell;
+use std::ffi::OsString;
+use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
+use std::sync::atomic::Ordering::Relaxed;
 
 /// The meaning of the exit codes, for the help.
 const EXIT_CODES: &str = "\
@@ -37,6 +45,10 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
+    /// Open the page in a browser: its first lesson, or the run of a scenario or a program.
+    Open(open::Arguments),
+    /// Print the names of the algorithms, and of the scenarios in the gallery.
+    List,
     /// Run one scenario, or with - in its place each line of standard input.
     #[command(after_help = EXIT_CODES)]
     Run(run::Arguments),
@@ -54,19 +66,51 @@ enum Command {
     Search(search::Arguments),
     /// Print the parameters, the measures and the columns of tables as JSON.
     Describe,
+    /// Print a script with which a shell completes this command.
+    #[command(after_help = "For example, in ~/.bashrc: source <(bivouac completions bash)")]
+    Completions { shell: Shell },
+}
+
+/// The words of the command line. The Python package gives only `--from-python`, and writes them to
+/// standard input as a JSON list, because a scenario can be longer than a command line.
+fn words() -> io::Result<Vec<OsString>> {
+    let mut words: Vec<OsString> = std::env::args_os().collect();
+    if words.len() == 2 && words.pop_if(|word| word == "--from-python").is_some() {
+        progress::AS_LINES.store(true, Relaxed);
+        let given: Vec<String> = serde_json::from_reader(io::stdin().lock())?;
+        words.extend(given.into_iter().map(OsString::from));
+    }
+    Ok(input::with_options_as_settings(words.into_iter()))
+}
+
+/// Bash offers files if no name fits. The other shells would not, so there only files are offered.
+fn completions(shell: Shell) -> io::Result<u8> {
+    let complete = |argument: clap::Arg| match argument.get_id().as_str() {
+        "words" if shell == Shell::Bash => {
+            argument.value_parser(PossibleValuesParser::new(list::names()))
+        }
+        "words" => argument.value_hint(ValueHint::FilePath),
+        _ => argument,
+    };
+    let mut command = Arguments::command().mut_subcommands(|it| it.mut_args(complete));
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut command, "bivouac", &mut script);
+    io::stdout().write_all(&script).map(|()| 0)
 }
 
 fn main() -> ExitCode {
-    let result =
-        match Arguments::parse_from(input::with_options_as_settings(std::env::args_os())).command {
-            Command::Run(arguments) => run::run(&arguments),
-            Command::Check(arguments) => check::check(&arguments),
-            Command::Grade(arguments) => grade::grade(&arguments),
-            Command::Sweep(arguments) => sweep::sweep(&arguments),
-            Command::Merge(arguments) => shard::merge(&arguments),
-            Command::Search(arguments) => search::search(&arguments),
-            Command::Describe => describe::describe(),
-        };
+    let result = words().and_then(|words| match Arguments::parse_from(words).command {
+        Command::Open(arguments) => open::open(&arguments),
+        Command::List => list::list(),
+        Command::Run(arguments) => run::run(&arguments),
+        Command::Check(arguments) => check::check(&arguments),
+        Command::Grade(arguments) => grade::grade(&arguments),
+        Command::Sweep(arguments) => sweep::sweep(&arguments),
+        Command::Merge(arguments) => shard::merge(&arguments),
+        Command::Search(arguments) => search::search(&arguments),
+        Command::Describe => describe::describe(),
+        Command::Completions { shell } => completions(shell),
+    });
     ExitCode::from(result.unwrap_or_else(|error| {
         // The reader of the output may stop early.
         if error.kind() == ErrorKind::BrokenPipe {

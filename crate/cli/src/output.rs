@@ -1,6 +1,7 @@
 //! The output of a subcommand: standard output, or a file that gets its name when it is complete.
 //! Also its errors and exit codes.
 
+use anstream::{AutoStream, ColorChoice, StripStream};
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Write};
@@ -32,6 +33,7 @@ pub(crate) fn file_error(path: &Path, error: &io::Error) -> io::Error {
 pub(crate) struct Output {
     sink: BufWriter<Box<dyn Write>>,
     temp: Option<TempFile>,
+    has_colours: bool,
 }
 
 /// An incomplete file. It is beside the one that was asked for, and its name says that it is
@@ -48,7 +50,9 @@ impl Output {
     /// The file cannot be written; the message names it.
     pub(crate) fn open(path: Option<&Path>) -> io::Result<Self> {
         let Some(path) = path else {
-            return Ok(Self { sink: BufWriter::new(Box::new(io::stdout().lock())), temp: None });
+            let has_colours = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
+            let sink = BufWriter::new(Box::new(io::stdout().lock()) as Box<dyn Write>);
+            return Ok(Self { sink, temp: None, has_colours });
         };
         let named = |error| file_error(path, &error);
         // A device or a pipe must not be replaced by a file, nor a symbolic link by its target.
@@ -60,7 +64,18 @@ impl Output {
                 (file, Some(TempFile { temp, path: target }))
             }
         };
-        Ok(Self { sink: BufWriter::new(Box::new(file)), temp })
+        Ok(Self { sink: BufWriter::new(Box::new(file)), temp, has_colours: false })
+    }
+
+    /// Writes a text for people. Its colours are removed, unless a terminal shows them.
+    pub(crate) fn styled(
+        &mut self,
+        write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    ) -> io::Result<()> {
+        if self.has_colours {
+            return write(self);
+        }
+        write(&mut StripStream::new(self as &mut dyn Write))
     }
 
     /// Gives the complete file its name.

@@ -2,8 +2,9 @@
 //! are returned in the order of the blocks. Ctrl+C stops the work.
 
 use crate::output::EXIT_STOPPED;
+use crate::progress;
 use bivouac::sweep::{Block, Grid};
-use indicatif::{HumanCount, ProgressBar, ProgressDrawTarget, ProgressStyle};
+use indicatif::HumanCount;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
 use std::collections::BTreeMap;
@@ -148,7 +149,7 @@ impl Pool<'_> {
         let queue = BlockQueue { state: Mutex::new(state), changed: Condvar::new() };
         let stop = stop_flag()?;
         let block = |number| self.grid.block(self.first + number * self.step);
-        let progress_bar = progress_bar(all);
+        let progress_bar = progress::bar(all, "{wide_bar} {percent}%, {msg} runs, {eta} left");
         let worker = || {
             let worker = Worker(&queue);
             while let Some(number) = worker.0.next(all, &stop) {
@@ -186,11 +187,4 @@ fn stop_flag() -> io::Result<Arc<AtomicBool>> {
         flag::register(signal, Arc::clone(&stop))?;
     }
     Ok(stop)
-}
-
-/// A progress bar, drawn where standard error is a terminal.
-fn progress_bar(blocks: u64) -> ProgressBar {
-    let style = ProgressStyle::with_template("{wide_bar} {percent}%, {msg} runs, {eta} left");
-    ProgressBar::with_draw_target(Some(blocks), ProgressDrawTarget::stderr())
-        .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
 }

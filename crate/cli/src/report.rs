@@ -1,8 +1,13 @@
 //! Prints a run: its result as text for people, or its trace as CSV.
 
-use crate::sentences::{self, visible};
+use crate::sentences::{self, milliseconds, visible};
+use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
+use bivouac::scenario::model::ProblemKind;
 use bivouac::trace::{CHANGE_NAMES, Changes, EVENT_NAMES, NO_VALUE, NONE};
-use bivouac::{Answer, Generals, NodeReport, Preview, Printed, Report, Run, Value, Verdict};
+use bivouac::{Answer, Generals, MEASURES, NodeReport, Preview, Printed, Report, Run, Value};
+use serde::Serialize;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 /// Prints a finished run below a heading. If its program failed, there is only what that printed.
@@ -12,24 +17,52 @@ pub(crate) fn text(
     run: &Run,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    writeln!(out, "{heading}")?;
+    writeln!(out, "{}", paint(BOLD, heading))?;
     for Printed { node, t, text } in report.output.iter().flat_map(|output| &output.printed) {
-        writeln!(out, "node {node}, tick {t}: {}", visible(text))?;
+        writeln!(out, "node {node}, {} ms: {}", milliseconds(*t), visible(text))?;
     }
     let Some(verdict) = report.verdict else { return Ok(()) };
+    faults(report, run, out)?;
     match &report.generals {
-        Some(generals) => of_generals(report, generals, out)?,
-        None => of_voters(report, verdict, run, out)?,
+        Some(_) => generals(report, out)?,
+        None if run.scenario().capabilities().payments => payments(report, out)?,
+        None => nodes(report, out)?,
     }
-    for one in report.interventions.iter().filter(|one| one.missed.is_none()) {
-        let (row, tick) = (one.row.unwrap_or(0), one.tick.unwrap_or(0));
-        writeln!(out, "{} done at tick {tick}, row {row}", one.text)?;
+    let measures = MEASURES.iter().filter(|_| report.generals.is_none());
+    let row = |it: &bivouac::Measure| {
+        Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it.unit)])
+    };
+    style::table(&["measure", "value"], &measures.filter_map(row).collect::<Vec<_>>(), out)?;
+    let [agreement, validity] = [word(verdict.agreement), word(verdict.validity)];
+    let termination = word(verdict.termination);
+    writeln!(out, "\nagreement {agreement}, validity {validity}, termination {termination}")?;
+    if let Some(Generals { recursive, flat, .. }) = &report.generals
+        && recursive.decisions != flat.decisions
+    {
+        answer("by OM(m)", recursive, out)?;
+        answer("by a flat count", flat, out)?;
     }
     if let Some(violation) = &report.violation {
-        let (property, how) = (sentences::property(violation), sentences::violation(violation));
-        writeln!(out, "{property} is violated. {}", visible(&how))?;
+        let property = paint(BAD, sentences::property(violation) + " is violated.");
+        writeln!(out, "{property} {}", visible(&sentences::violation(violation)))?;
     }
-    writeln!(out, "ends at tick {}, digest {}", report.ticks, report.digest)
+    writeln!(out, "{}", paint(DIM, totals(report, run)))
+}
+
+/// The rounds, the messages, the duration and the digest.
+fn totals(report: &Report, run: &Run) -> String {
+    // The rounds of a network have no periods in the trace, but its report counts them.
+    let is_network = run.scenario().capabilities().payments;
+    let has_rounds = if is_network { report.rounds > 0 } else { !run.rounds().is_empty() };
+    let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
+    format!(
+        "{}{} sent, {} delivered, {} ms, digest {}",
+        if has_rounds { &rounds } else { "" },
+        counted(report.messages.sent.into(), "message", "messages"),
+        report.messages.delivered,
+        milliseconds(report.ticks),
+        report.digest,
+    )
 }
 
 /// A count with its noun.
@@ -37,79 +70,96 @@ fn counted(count: u64, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 
-fn of_generals(report: &Report, generals: &Generals, out: &mut dyn Write) -> io::Result<()> {
-    let total = |value: &str| report.nodes.iter().map(|node| node.heard[value]).sum::<u32>();
-    writeln!(
-        out,
-        "plan {}, heard {} attack and {} retreat, {} sent, {} delivered, {}",
-        order_name(generals.plan),
-        total("a"),
-        total("r"),
-        counted(report.messages.sent.into(), "message", "messages"),
-        report.messages.delivered,
-        counted(report.rounds.into(), "round", "rounds"),
-    )?;
-    writeln!(out, "general  loyal    attack  retreat  decides  OM(m)    flat")?;
-    for node in &report.nodes {
-        let index = node.id as usize;
-        writeln!(
-            out,
-            "{:>7}  {:<7}  {:>6}  {:>7}  {:<7}  {:<7}  {}",
-            node.id,
-            loyalty(node),
-            node.heard["a"],
-            node.heard["r"],
-            order_name(node.decision.as_deref()),
-            order_name(generals.recursive.decisions[index]),
-            order_name(generals.flat.decisions[index]),
-        )?;
+/// The value of a measure. A count needs no unit: the name of its measure says what it counts.
+fn quantity(value: u64, unit: &str) -> String {
+    match unit {
+        "ticks" => format!("{} ms", milliseconds(value)),
+        "per_mille" => format!("{} %", value as f64 / 10.0),
+        "thousandths" => (value as f64 / 1e3).to_string(),
+        _ => value.to_string(),
     }
-    answer("OM(m)", &generals.recursive, out)?;
-    answer("flat count", &generals.flat, out)
 }
 
-fn of_voters(report: &Report, verdict: Verdict, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    // The rounds of a network have no periods in the trace, but its report counts them.
-    let is_network = run.scenario().capabilities().payments;
-    let has_rounds = if is_network { report.rounds > 0 } else { !run.rounds().is_empty() };
-    let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
-    let plain = |verdict: String| verdict.to_lowercase();
-    writeln!(
-        out,
-        "agreement {}, validity {}, termination {}, {}{} sent, {} delivered",
-        plain(format!("{:?}", verdict.agreement)),
-        plain(format!("{:?}", verdict.validity)),
-        plain(format!("{:?}", verdict.termination)),
-        if has_rounds { &rounds } else { "" },
-        counted(report.messages.sent.into(), "message", "messages"),
-        report.messages.delivered
-    )?;
-    for (name, value) in &report.measures {
-        writeln!(out, "{name} {value}")?;
-    }
-    writeln!(out, "node  loyal    decides  heard")?;
-    for node in &report.nodes {
-        let heard = node.heard.iter().map(|(value, count)| {
-            format!(
-                "{value}{} {count}",
-                if value.starts_with(char::is_lowercase) { "" } else { ":" }
-            )
-        });
-        let heard = heard.collect::<Vec<_>>().join(", ");
-        let decision = node.decision.as_deref().unwrap_or("-");
-        writeln!(out, "{:>4}  {:<7}  {decision:<7}  {heard}", node.id, loyalty(node))?;
-    }
-    Ok(())
+/// A verdict, in its colour.
+fn word(verdict: impl Serialize) -> String {
+    let word = json!(verdict);
+    let word = word.as_str().expect("a verdict is a word");
+    let style = match word {
+        "held" | "reached" => GOOD,
+        "violated" => BAD,
+        "vacuous" => DIM,
+        _ => OPEN,
+    };
+    paint(style, word)
 }
 
-fn loyalty(node: &NodeReport) -> &'static str {
-    if node.loyal { "loyal" } else { "faulty" }
+/// The entries of the schedule that had an effect. The requests of a model's client are none.
+fn faults(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    let problem = run.scenario().model.as_ref().and_then(|model| model.problem);
+    let is_shown = |text: &str| problem != Some(ProblemKind::Log) || !text.contains("-request-");
+    let done = report.interventions.iter().filter(|it| it.missed.is_none() && is_shown(&it.text));
+    let rows = done.map(|it| vec![quantity(it.tick.unwrap_or(0), "ticks"), visible(&it.text)]);
+    style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
+}
+
+fn generals(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    let row = |node: &NodeReport| {
+        let role = match (node.id, node.loyal) {
+            (0, true) => "commander".into(),
+            (0, false) => paint(BAD, "commander, faulty"),
+            _ => fault(node),
+        };
+        let [attack, retreat] = ["a", "r"].map(|value| node.heard[value].to_string());
+        vec![
+            node.id.to_string(),
+            role,
+            attack,
+            retreat,
+            order_name(node.decision.as_deref()).into(),
+        ]
+    };
+    let heading = ["general", "role", "heard attack", "heard retreat", "decides"];
+    style::table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
+}
+
+fn nodes(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    let row = |node: &NodeReport| {
+        let heard = node.heard.iter().map(|(value, &count)| (&**value, count));
+        let decision = node.decision.as_deref().unwrap_or_default();
+        vec![node.id.to_string(), fault(node), counts(heard), decision.into()]
+    };
+    let rows: Vec<_> = report.nodes.iter().map(row).collect();
+    style::table(&["node", "role", "heard", "decides"], &rows, out)
+}
+
+/// How many honest nodes end with each version of each payment.
+fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+    let honest: BTreeSet<usize> =
+        report.nodes.iter().filter(|node| node.loyal).map(|node| node.id as usize).collect();
+    let row = |payment: &bivouac::InstanceReport| {
+        let mut holders = BTreeMap::new();
+        for version in honest.iter().filter_map(|&node| *payment.decisions.get(node)?) {
+            *holders.entry(version).or_default() += 1;
+        }
+        let agreement = payment.verdict.map(|verdict| word(verdict.agreement));
+        vec![payment.id.clone(), counts(holders), agreement.unwrap_or_default()]
+    };
+    let rows: Vec<_> = report.instances.iter().map(row).collect();
+    style::table(&["payment", "honest nodes by version", "agreement"], &rows, out)
+}
+
+/// Such as `a: 3, b: 1`.
+fn counts<'a>(counts: impl IntoIterator<Item = (&'a str, u32)>) -> String {
+    let counts = counts.into_iter().filter(|(_, count)| *count > 0);
+    counts.map(|(value, count)| format!("{value}: {count}")).collect::<Vec<_>>().join(", ")
+}
+
+fn fault(node: &NodeReport) -> String {
+    if node.loyal { String::new() } else { paint(BAD, "faulty") }
 }
 
 fn answer(rule: &str, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
-    let plain = |verdict: String| verdict.to_lowercase();
-    let agreement = plain(format!("{:?}", answer.agreement));
-    let validity = plain(format!("{:?}", answer.validity));
+    let [agreement, validity] = [word(answer.agreement), word(answer.validity)];
     writeln!(out, "{rule}: agreement {agreement}, validity {validity}")
 }
 

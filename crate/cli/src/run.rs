@@ -86,7 +86,7 @@ fn run_one(
     text: &str,
     line: Option<usize>,
     arguments: &Arguments,
-    out: &mut dyn Write,
+    out: &mut Output,
 ) -> io::Result<u8> {
     let label = line.map_or_else(String::new, |line| format!("line {line}: "));
     let preview = preview(text, Source::File);
@@ -116,7 +116,7 @@ fn run_one(
     if !only_cost || !is_accepted {
         return Ok(EXIT_INPUT);
     }
-    report::forecast(&preview, &mut io::stderr())?;
+    report::forecast(&preview, &mut anstream::stderr())?;
     Ok(EXIT_COST)
 }
 
@@ -158,10 +158,13 @@ fn write_run(
     run: &Run,
     report: &Report,
     arguments: &Arguments,
-    out: &mut dyn Write,
+    out: &mut Output,
 ) -> io::Result<()> {
     match arguments.format {
-        Format::Text => report::text(&arguments.input.display(&report.scenario), report, run, out),
+        Format::Text => {
+            let heading = arguments.input.display(&report.scenario);
+            out.styled(|out| report::text(&heading, report, run, out))
+        }
         Format::Json => {
             serde_json::to_writer(&mut *out, report)?;
             writeln!(out)

@@ -136,7 +136,7 @@ impl<'a> Table<'a> {
             columns = columns.only(measures);
         }
         match self.format {
-            Format::Table => cells::write(&columns, &rows, measures, &mut self.out),
+            Format::Table => self.out.styled(|out| cells::write(&columns, &rows, measures, out)),
             Format::Csv => self.out.write_all(csv(&columns, &rows).as_bytes()),
             Format::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
         }

@@ -1,21 +1,40 @@
 """Runs consensus algorithms, one or thousands of times, and plays them in a notebook.
 
-A scenario is the text of a link of the page, such as "v=1&alg=om&n=7&t=2". The same text gives the
-same run here, on the command line and on the page.
+    run(alg="om", n=7, t=2).verdict
+
+The same settings give the same run here, on the command line and on the page.
 """
 
-from ._command import BivouacError, ProgramError, Run, check, describe, run, search, sweep
+from ._command import BivouacError, BivouacWarning, describe
+from ._command import version as _version
 from ._node import Message, Node
 from ._program import program
+from ._run import (
+    CheckResult,
+    ProgramError,
+    Run,
+    SearchResult,
+    Verdict,
+    Violation,
+    check,
+    run,
+    search,
+)
 from ._scene import Scene
+from ._sweep import sweep
 
 __all__ = [
     "BivouacError",
+    "BivouacWarning",
+    "CheckResult",
     "Message",
     "Node",
     "ProgramError",
     "Run",
     "Scene",
+    "SearchResult",
+    "Verdict",
+    "Violation",
     "check",
     "describe",
     "program",
@@ -23,3 +42,4 @@ __all__ = [
     "search",
     "sweep",
 ]
+__version__: str = _version()

@@ -10,8 +10,10 @@ import anywidget
 import traitlets
 from IPython.display import display
 
-from ._command import BivouacError, ProgramError, ScenarioText, run
+from ._command import BivouacError
 from ._picture import picture
+from ._run import ProgramError, run
+from ._settings import ScenarioText
 
 _PARTS = Path(__file__).parent / "pkg"
 
@@ -30,7 +32,7 @@ def _report(scenario):
 
 
 class Scene(anywidget.AnyWidget):
-    """Plays a scenario, with the controls of the page.
+    """Plays a scenario, or the run of a result, with the controls of the page.
 
     `scenario`, `t` (the moment, in ticks), `selection` (the id of a node, or None) and `playing`
     follow what the reader does, and can be set. The other settings hold for scenes that are shown
@@ -56,7 +58,12 @@ class Scene(anywidget.AnyWidget):
     def __init__(self, scenario, **settings):
         known = [name for name in Scene.class_traits(sync=True) if not name.startswith("_")]
         if unknown := [name for name in settings if name not in known]:
-            raise TypeError(f"a scene has no setting {unknown[0]}; allowed are {', '.join(known)}")
+            raise TypeError(
+                f"a scene has no setting {unknown[0]}; allowed are {', '.join(known)}. "
+                "The settings of a run go into Scene(run(alg='om', n=4))"
+            )
+        if not isinstance(scenario, str):
+            scenario = _report(scenario)["scenario"]
         super().__init__(scenario=scenario, _picture_class=f"bivouac-{uuid4().hex}", **settings)
         self.on_msg(self._answer)
 

@@ -17,6 +17,23 @@ pub enum Allowed {
         /// How the greatest follows from other parameters, such as `n - 2`.
         formula: &'static str,
     },
+    /// A time in ticks, or with a unit.
+    Time {
+        /// The fewest ticks.
+        #[cfg_attr(feature = "types", ts(type = "number"))]
+        min: u64,
+        /// The most, as text.
+        max: String,
+    },
+    /// A percentage. Its numbers are decimal.
+    Percentage {
+        /// The least.
+        min: String,
+        /// The greatest.
+        max: String,
+        /// The distance between two.
+        step: String,
+    },
     /// An even number from 0.
     EvenUpTo {
         /// The greatest.
@@ -211,6 +228,6 @@ impl Allowed {
 }
 
 /// The name that is most similar to what was given: the one with the fewest letters to change.
-pub(crate) fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> &'static str {
+pub fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> &'static str {
     names.min_by_key(|name| strsim::osa_distance(got, name)).unwrap_or_default()
 }

@@ -18,10 +18,11 @@ mod script;
 mod settings;
 mod text;
 pub mod unicode;
+mod units;
 mod value_table;
 mod values;
 
-pub use allowed::Allowed;
+pub use allowed::{Allowed, nearest};
 pub use choices::{Location, Offline, Pick, Topology};
 pub use error::{InputError, Notice, Reason, SCENARIO};
 pub use param_reader::{ParamReader, random_ids};

@@ -181,6 +181,13 @@ impl ParamTable {
         self.entry(key, algorithm).map(|(param, _)| param)
     }
 
+    /// The key that a pair sets. With a percentage, `loss` stands for `loss_pm`.
+    pub fn key_of<'a>(&self, key: &'a str, raw: &str) -> &'a str {
+        let mut keys = self.params.iter().map(|param| param.key);
+        let share = |_| keys.find(|it| it.strip_suffix("_pm") == Some(key));
+        crate::units::percentage(raw).and_then(share).unwrap_or(key)
+    }
+
     pub(super) fn default(&self, key: &str, algorithm: &str) -> Option<&ParamValue> {
         self.entry(key, algorithm)?.1.as_ref()
     }

@@ -6,6 +6,7 @@ use crate::packed;
 use crate::param_types::ParamValue;
 use crate::params::{Fallback, Param, ParamTable};
 use crate::text::{self, Pair, Source, checksum, escaped_again};
+use crate::units;
 use bivouac_sim::NodeId;
 use std::collections::BTreeMap;
 
@@ -99,14 +100,18 @@ impl Settings {
     }
 
     fn take(&mut self, index: usize, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
-        let Some(param) = self.table.find(key, self.algorithm) else {
+        let Some(param) = self.table.find(self.table.key_of(key, raw), self.algorithm) else {
             return self.take_unknown(key, raw);
         };
+        if self.has(param.key) {
+            return Err(InputError::value(key, raw, Allowed::Once));
+        }
         if key == "v" && index != 0 {
             return Err(InputError::value(key, raw, Allowed::First));
         }
         let newer = || InputError::new(Reason::Newer, key, raw, param.kind.allowed(""));
-        let setting = param.kind.read(key, raw).map_err(|error| match key {
+        let setting = units::read(param, key, raw).unwrap_or_else(|| param.kind.read(key, raw));
+        let setting = setting.map_err(|error| match key {
             "v" if is_number(raw) => newer(),
             _ => error,
         })?;

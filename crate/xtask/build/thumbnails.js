@@ -34,7 +34,7 @@ const MOMENTS = {
   'push-waves': 0.36,
   partition: 0.5,
   'double-spend': 0.13,
-  lottery: 0.2,
+  blockchain: 0.2,
   'lottery-forks': 0.315,
   'no-rule': 0.555,
   'tampering-relays': 0.345,

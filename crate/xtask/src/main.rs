@@ -6,8 +6,8 @@ mod browsers;
 mod build;
 mod fuzz;
 mod notices;
+mod package;
 mod python;
-mod recipes;
 mod release;
 mod setup;
 mod shell;
@@ -30,10 +30,10 @@ cargo xtask dev [--port N]       serves the page on this machine, and reloads it
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
 cargo xtask test [--long]        runs all checks and tests, in three browsers too; --long adds the
-                                 recipes, and all cases of tests that else use a sample
+                                 wheel, and all cases of tests that else use a sample
 cargo xtask release              packs the site, the command, and packages for Python and npm into
                                  target/release-files/
-cargo xtask recipes              tests docs/recipes/ and the wheel of the Python package
+cargo xtask wheel                builds the Python package, and tests it as people install it
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
 cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery
 cargo xtask deny                 checks the licences and origins of all crates
@@ -64,7 +64,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["test"] => run_steps(|tally| test::everything(tally, false)),
         ["test", "--long"] => run_steps(|tally| test::everything(tally, true)),
         ["release"] => release::files().map(drop),
-        ["recipes"] => run_steps(recipes::all),
+        ["wheel"] => run_steps(package::wheel),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
         ["sabotage"] => bindings::sabotaged().map(drop),

@@ -46,7 +46,7 @@ fn platform() -> Result<String> {
     Ok(host.context("rustc does not name its platform")?.to_owned())
 }
 
-/// Builds the command without paths of this machine in it. Returns its path.
+/// Builds the command with the page in it, and without paths of this machine. Returns its path.
 fn program() -> Result<PathBuf> {
     let words = ["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"];
     run(&mut shell::command(&words))?;
@@ -83,6 +83,7 @@ fn target() -> Result<PathBuf> {
 /// once.
 fn run(command: &mut Command) -> Result<()> {
     command.env("CARGO_ENCODED_RUSTFLAGS", bindings::remaps().join("\u{1f}"));
+    command.env("BIVOUAC_SITE", shell::root().join("dist"));
     command.env("CARGO_TARGET_DIR", target()?).env("SOURCE_DATE_EPOCH", MADE);
     let status = command.status().context("cannot start the build of the command")?;
     ensure!(status.success(), "the command does not build");

@@ -8,10 +8,10 @@ use anyhow::Result;
 use crate::bindings::{self, Profile};
 use crate::browsers::{self, CHROMIUM, FIREFOX, WEBKIT};
 use crate::tally::{self, Counts, Tally};
-use crate::{build, python, recipes, shell, style};
+use crate::{build, package, python, shell, style};
 
 /// Runs every step, also after a failure. Without `long` some tests run a sample of their cases,
-/// and the recipes are left out. Steps that use one core run in pairs.
+/// and the wheel is left out. Steps that use one core run in pairs.
 pub(crate) fn everything(tally: &mut Tally, long: bool) {
     tally.parallel(
         |tally| {
@@ -30,14 +30,14 @@ pub(crate) fn everything(tally: &mut Tally, long: bool) {
         |tally| {
             tally.count("tests in WebKit", || webkit(long));
             match python::missing() {
-                None => tally.count("the Python package", recipes::package),
+                None => tally.count("the Python package", package::sources),
                 Some(reason) => tally.skip("tests in Python", &reason),
             }
         },
     );
     tally.count("tests in Chromium and Firefox", || playwright(long));
     if long && python::missing().is_none() {
-        recipes::all(tally);
+        package::wheel(tally);
     }
 }
 

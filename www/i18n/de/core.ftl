@@ -61,6 +61,9 @@ core-allowed =
     .int = eine ganze Zahl von { $min } bis { $max }
     .int_or = eine ganze Zahl von { $min } bis { $max } oder { $word }
     .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
+    .time = eine ganze Zahl von { $min } bis { $max } Ticks oder eine solche Zeit mit der Einheit
+        us, ms, s oder min; ein Tick ist 1us
+    .percentage = { $min }% bis { $max }%, in Schritten von { $step }%
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = { $values }
     .nearest = { $values }; am ähnlichsten ist { $nearest }

@@ -100,7 +100,7 @@ card-then-om = Gossip, dann mündliche Nachrichten
 card-then-lottery = Gossip, dann eine Blockchain
     .text = Nach dem Gossip entscheidet eine Blockchain. Der Knoten, der einen Block schürft, schreibt
         seine Versionen hinein. Nach sechs Blöcken sind die Zahlungen endgültig.
-card-lottery = Eine Blockchain ordnet Zahlungen
+card-blockchain = Eine Blockchain ordnet Zahlungen
     .text = Der Zufall entscheidet, welcher Knoten den nächsten Block schürft. Wenn zwei Knoten
         gleichzeitig schürfen, hat die Kette einen Fork.
 card-lottery-forks = Blockchain: zu viele Blöcke

@@ -57,6 +57,9 @@ core-allowed =
     .int = a whole number from { $min } to { $max }
     .int_or = a whole number from { $min } to { $max }, or { $word }
     .int_up_to = a whole number from { $min } to { $max }, which is { $formula }
+    .time = a whole number of ticks from { $min } to { $max }, or such a time with the unit us, ms,
+        s or min; a tick is 1us
+    .percentage = { $min }% to { $max }%, in steps of { $step }%
     .even_up_to = an even number from 0 to { $max }
     .choice = { $values }
     .nearest = { $values }; the most similar is { $nearest }

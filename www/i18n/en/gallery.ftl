@@ -97,7 +97,7 @@ card-then-om = Gossip, then oral messages
 card-then-lottery = Gossip, then a blockchain
     .text = After gossip a blockchain decides. The node that mines a block writes its versions into
         it. After six blocks the payments are final.
-card-lottery = A blockchain orders payments
+card-blockchain = A blockchain orders payments
     .text = Chance decides which node mines the next block. When two nodes mine at the same time,
         the chain has a fork.
 card-lottery-forks = Blockchain: too many blocks

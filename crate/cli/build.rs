@@ -1,0 +1,71 @@
+//! Puts files into the command: the scenarios of the gallery, and for a release the built page.
+
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+/// The variable that names the folder of the built page.
+const SITE: &str = "BIVOUAC_SITE";
+
+fn main() {
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo names a folder"));
+    for (name, code) in [("gallery.rs", gallery()), ("site.rs", site())] {
+        fs::write(out.join(name), code).expect("a new file");
+    }
+}
+
+/// The files below a folder, sorted. The script runs again when one of them changes.
+fn files(folder: &Path) -> Vec<PathBuf> {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    let entries = fs::read_dir(folder).unwrap_or_else(|it| panic!("{}: {it}", folder.display()));
+    let paths = entries.map(|entry| entry.expect("an entry of a folder").path());
+    let below = |path: PathBuf| if path.is_dir() { files(&path) } else { vec![path] };
+    let mut all: Vec<PathBuf> = paths.flat_map(below).collect();
+    all.sort();
+    all
+}
+
+/// The name, the English title and the text of each scenario that has a card.
+fn gallery() -> String {
+    const CARDS: &str = "www/i18n/en/gallery.ftl";
+    println!("cargo::rerun-if-changed={CARDS}");
+    let read = |path: &Path| fs::read_to_string(path).expect("a text");
+    let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+    let (mut sentences, mut texts) = (read(Path::new(CARDS)), BTreeMap::new());
+    for path in ["www/scenarios", "www/programs"].map(Path::new).into_iter().flat_map(files) {
+        if path.extension().is_some_and(|end| end == "bivouac") {
+            texts.insert(stem(&path), read(&path).trim().to_owned());
+        } else if path.ends_with("en.ftl") {
+            sentences += &read(&path);
+        } else if path.ends_with("algorithm.json") {
+            let algorithm = stem(path.parent().expect("a folder"));
+            let json: Value = serde_json::from_str(&read(&path)).expect("JSON");
+            for (key, scenario) in json["scenarios"].as_object().into_iter().flatten() {
+                let settings = scenario["settings"].as_str().expect("a scenario has settings");
+                texts.insert(
+                    format!("{algorithm}-{key}"),
+                    format!("v=1&alg={algorithm}&{settings}"),
+                );
+            }
+        }
+    }
+    let cards = sentences.lines().filter_map(|line| line.strip_prefix("card-")?.split_once(" = "));
+    let entries = cards.map(|(name, title)| (name, title, &texts[name]));
+    format!("&{:?}", entries.collect::<Vec<_>>())
+}
+
+/// The expression for the page: its files, or else the folder in which it is built.
+fn site() -> String {
+    println!("cargo::rerun-if-env-changed={SITE}");
+    let Some(folder) = env::var_os(SITE).map(PathBuf::from) else {
+        let folder = env::current_dir().expect("the package has a folder").join("dist");
+        return format!("Site {{ files: &[], folder: Some({:?}) }}", folder.to_string_lossy());
+    };
+    let entry = |path: &PathBuf| {
+        let name = path.strip_prefix(&folder).expect("a file of the page").to_string_lossy();
+        format!("({:?}, include_bytes!({:?}))", name.replace('\\', "/"), path.to_string_lossy())
+    };
+    let entries: Vec<String> = files(&folder).iter().map(entry).collect();
+    format!("Site {{ files: &[{}], folder: None }}", entries.join(", "))
+}

@@ -1,0 +1,34 @@
+//! `bivouac list`: the algorithms and the scenarios that have a name.
+
+use crate::sentences;
+use crate::style::{self, BOLD, paint};
+use std::io::{self, Write};
+
+/// The scenarios of the gallery: name, title and text.
+pub(crate) const GALLERY: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/gallery.rs"));
+
+/// The name and the title of each algorithm.
+pub(crate) fn algorithms() -> Vec<(&'static str, &'static str)> {
+    let described = bivouac::describe();
+    let title = |name| described.library.get(name).copied();
+    let names = described.algorithms.iter().map(|algorithm| algorithm.name);
+    names.map(|it| (it, title(it).unwrap_or_else(|| sentences::text("algorithms", it)))).collect()
+}
+
+/// The names of all algorithms and scenarios.
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
+    algorithms().into_iter().map(|(name, _)| name).chain(GALLERY.iter().map(|(name, ..)| *name))
+}
+
+/// Prints both lists.
+pub(crate) fn list() -> io::Result<u8> {
+    let mut out = anstream::stdout();
+    let scenarios = GALLERY.iter().map(|&(name, title, _)| (name, title)).collect();
+    for (heading, entries) in [("Algorithms", algorithms()), ("Scenarios", scenarios)] {
+        writeln!(out, "{}", paint(BOLD, heading))?;
+        let rows = entries.iter().map(|(name, title)| vec![format!("  {name}"), (*title).into()]);
+        style::align(&rows.collect::<Vec<_>>(), &mut out)?;
+        writeln!(out)?;
+    }
+    writeln!(out, "For example: bivouac open four-one, or bivouac run raft n=5 loss=5%").map(|()| 0)
+}

@@ -1,0 +1,200 @@
+"""One run, and the searches for one."""
+
+import ast
+import io
+import json
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Literal
+
+import pandas
+
+from ._command import BivouacError, call
+from ._settings import ScenarioText, words
+
+
+class ProgramError(BivouacError):
+    """The program of a scenario failed. The `scenario` of `report` repeats the run."""
+
+    report: dict
+
+
+@dataclass(frozen=True)
+class Verdict:
+    """Whether the correct nodes agree, on a valid value, and all decide."""
+
+    agreement: Literal["held", "violated", "undecided"]
+    validity: Literal["held", "violated", "vacuous"]
+    termination: Literal["reached", "capped"]
+
+
+@dataclass(frozen=True)
+class Violation:
+    """The first violation of a property in a run that has a fault model."""
+
+    property: str
+    """Such as 'agreement' or 'invariant'."""
+    name: str | None
+    """The name of a property of the algorithm's own."""
+    t: int
+    """When it is violated, in ticks."""
+    nodes: list[int]
+    """The nodes that show it."""
+
+
+@dataclass(frozen=True)
+class Run:
+    """One run. Times are in ticks: microseconds of simulated time."""
+
+    scenario: str
+    verdict: Verdict
+    decisions: list
+    """What each node decided, or None."""
+    rounds: int
+    messages: int
+    """How many were sent."""
+    ticks: int = field(repr=False)
+    digest: str = field(repr=False)
+    measures: dict[str, int] = field(repr=False)
+    """`describe()["measures"]` explains them."""
+    violation: Violation | None = field(repr=False)
+    report: dict = field(repr=False)
+    """All that the command reports."""
+
+    @cached_property
+    def trace(self) -> pandas.DataFrame:
+        """A row for each event. Each field of a message has a column.
+
+        If the name of a field is taken, its column begins with `message_`.
+        """
+        csv = io.BytesIO(call("run", self.scenario, "--format", "csv").output)
+        ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
+        texts = {"kind": "category", "message_kind": "category", "value": object, "fields": object}
+        trace = pandas.read_csv(csv, dtype=ids | texts, keep_default_na=False, na_values=[""])
+        trace["value"] = pandas.Series([_value(name) for name in trace.value], dtype=object)
+        fields = [_fields(text) for text in trace.pop("fields")]
+        for name in dict.fromkeys(name for row in fields for name in row):
+            values = pandas.Series([row.get(name) for row in fields], dtype=object)
+            column = f"message_{name}" if name in trace else name
+            if column not in trace:
+                trace[column] = values.convert_dtypes()
+        return trace
+
+
+@dataclass(frozen=True)
+class CheckResult:
+    """The result of `check`. It prints as sentences."""
+
+    result: Literal["violated", "holds", "not_found"]
+    runs: int
+    violation: Violation | None
+    scenario: str | None
+    """The counterexample."""
+    faults: list[str]
+    """The entries of its schedule."""
+    report: dict
+    """All that the command reports."""
+
+    def __repr__(self):
+        return self.report["text"]
+
+
+@dataclass(frozen=True)
+class SearchResult:
+    """The result of `search`."""
+
+    scenario: str | None
+    """The run with the lies, if some reach the goal."""
+    lies: int
+    harm: int
+    """How many loyal lieutenants they mislead."""
+    exhausted: bool
+    """Whether all lies were considered."""
+    report: dict = field(repr=False)
+    """All that the command reports."""
+
+
+def _value(name):
+    """The value with a name, which is a letter or a literal."""
+    if not isinstance(name, str):
+        return None
+    try:
+        return ast.literal_eval(name)
+    except (ValueError, SyntaxError):
+        return name
+
+
+def _data(value):
+    """The value of a field from its JSON, in which `{"tuple": [1, 2]}` is a tuple."""
+    match value:
+        case list():
+            return [_data(item) for item in value]
+        case {"tuple": items}:
+            return tuple(_data(items))
+        case {"set": items}:
+            return set(_data(items))
+        case {"dict": entries} | {"record": entries}:
+            return dict(_data(entries))
+        case {"repr": text}:
+            return _value(text)
+    return value
+
+
+def _fields(text):
+    fields = json.loads(text) if isinstance(text, str) else {}
+    return {name: _data(value) for name, value in fields.items()}
+
+
+def _report(answer):
+    report = json.loads(answer.output)
+    return {**report, "scenario": report["scenario"] and ScenarioText(report["scenario"])}
+
+
+def _violation(report):
+    found = report.get("violation")
+    return found and Violation(found["property"], found["name"], found["t"], found["nodes"])
+
+
+def run(scenario=None, /, **settings) -> Run:
+    """Runs one scenario, as in `run(alg="om", n=7, t=2)`.
+
+    `scenario` is a text, a name such as "raft", the path of a program, or an earlier result.
+    Settings replace its own. Raises `BivouacError` if they are wrong, and `ProgramError` if the
+    program fails.
+    """
+    answer = call("run", *words(scenario, settings), "--format", "json")
+    report = _report(answer)
+    if answer.code:
+        error = ProgramError("\n".join(answer.notes))
+        error.report = report
+        for printed in report["output"]["printed"]:
+            error.add_note("node {node} printed at tick {t}: {text}".format(**printed))
+        raise error
+    answer.warn()
+    return Run(
+        **{key: report[key] for key in ("scenario", "rounds", "ticks", "digest", "measures")},
+        verdict=Verdict(**report["verdict"]),
+        decisions=[_value(name) for name in report["decisions"]],
+        messages=report["messages"]["sent"],
+        violation=_violation(report),
+        report=report,
+    )
+
+
+def check(scenario=None, /, *, runs=20_000, progress=True, **settings) -> CheckResult:
+    """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
+
+    `run` and `Scene` take the result, and repeat its counterexample.
+    """
+    given = [*words(scenario, settings), "--runs", runs, "--format", "json"]
+    report = _report(call("check", *given, progress=progress).warn())
+    known = {key: report[key] for key in ("result", "runs", "scenario", "faults")}
+    return CheckResult(**known, violation=_violation(report), report=report)
+
+
+def search(scenario=None, /, *, goal="most", budget=10_000_000, **settings) -> SearchResult:
+    """Finds the lies that do the most harm to OM(m), or break "agreement" or "validity"."""
+    given = [*words(scenario, settings), "--goal", goal, "--budget", budget, "--format", "json"]
+    report = _report(call("search", *given).warn())
+    known = {key: report[key] for key in ("scenario", "lies", "harm", "exhausted")}
+    return SearchResult(**known, report=report)
