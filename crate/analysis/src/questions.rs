@@ -6,6 +6,8 @@
 //!          | "less"                    than without the changes
 //! subject  = "decision of " node       what a node decides: a, r, …, or none
 //!          | "agreement" | "validity"  the verdict on the run: held, violated, …
+//!          | "termination" | property  the same for the algorithm's other properties, such as
+//!                                      finality, or invariant_NAME of a program with a fault model
 //!          | "rounds" | "messages"     a number of the run; also a measure, such as tampered_pm
 //!          | "percent of " n " runs where " verdict or number "=" answer
 //!                                      of 100 runs with different seeds, how many have this answer
@@ -26,6 +28,7 @@
 //! needs, its answer is `error`, with that run.
 
 mod facts;
+mod properties;
 
 use crate::check::{self, Checker};
 use crate::map::{self, Finding, Ground};
@@ -58,6 +61,7 @@ const SUBJECTS: &[&str] = &[
     "decision of",
     "agreement",
     "validity",
+    "termination",
     "rounds",
     "messages",
     "percent of",

@@ -143,6 +143,10 @@ impl Protocol for InPython {
         self.title
     }
 
+    fn monitored_properties(&self, scenario: &Scenario) -> Vec<String> {
+        properties::names(scenario)
+    }
+
     fn params(&self) -> Vec<Param> {
         let mut params = params::params();
         for &(key, value) in self.defaults {

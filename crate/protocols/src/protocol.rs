@@ -113,6 +113,12 @@ pub trait Protocol: Sync {
         violation::OF_CONSENSUS
     }
 
+    /// The names of the properties that a fault model checks while a program runs, beside agreement
+    /// and validity. Those in Python have the names of their functions.
+    fn monitored_properties(&self, _scenario: &Scenario) -> Vec<String> {
+        Vec::new()
+    }
+
     /// The commander with his order, where there is one.
     fn command(&self, _scenario: &Scenario) -> Option<Command> {
         None

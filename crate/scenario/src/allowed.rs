@@ -29,6 +29,11 @@ pub enum Allowed {
         /// The one that is most similar to what was given.
         nearest: &'static str,
     },
+    /// One of several names that depend on the scenario.
+    OneOf {
+        /// The names.
+        values: Vec<String>,
+    },
     /// Ids from 0.
     IdsUpTo {
         /// The greatest.

@@ -63,6 +63,7 @@ core-allowed =
     .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
     .even_up_to = eine gerade Zahl von 0 bis { $max }
     .choice = { $values }
+    .one_of = { $values }
     .nearest = { $values }; am ähnlichsten ist { $nearest }
     .ids = Ids mit Punkten dazwischen, jede nur einmal, zum Beispiel 5.6
     .ids_up_to = Ids von 0 bis { $max }

@@ -59,6 +59,7 @@ core-allowed =
     .int_up_to = a whole number from { $min } to { $max }, which is { $formula }
     .even_up_to = an even number from 0 to { $max }
     .choice = { $values }
+    .one_of = { $values }
     .nearest = { $values }; the most similar is { $nearest }
     .ids = ids separated by dots, each only once, such as 5.6
     .ids_up_to = ids from 0 to { $max }

@@ -1,13 +1,13 @@
 //! Facts about one run, and how often they hold in many runs.
 
-use super::{ERROR, QuestionAnswer, RunSet, no_question};
-use crate::sweep::{Block, Grid, results};
+use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question, properties};
+use crate::sweep::Grid;
 use bivouac_protocols::payments::formulas::formula;
-use bivouac_protocols::protocol::properties::{Agreement, Validity};
+use bivouac_protocols::protocol::properties::{Agreement, Termination, Validity};
 use bivouac_protocols::protocol::run::refusal;
 use bivouac_protocols::protocol::run_result::RunResult;
 use bivouac_protocols::protocol::{Scenario, rounding};
-use bivouac_scenario::InputError;
+use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::trace::Record;
 
 /// The most runs that one question may take.
@@ -19,8 +19,23 @@ pub(super) fn of_run(name: &str, text: &str) -> Result<QuestionAnswer, Vec<Input
     if let Some(error) = refusal(&scenario, Record::Sums) {
         return Err(vec![error]);
     }
-    let found = RunResult::of(scenario).and_then(|result| fact(&result, name));
-    Ok(QuestionAnswer::new(found.ok_or_else(|| no_question(name))?, text))
+    let found = fact_of(&scenario, name).map_err(|error| vec![error])?;
+    Ok(QuestionAnswer::new(found.ok_or_else(|| unknown(&scenario, name))?, text))
+}
+
+/// `None` if the run has no such fact.
+fn fact_of(scenario: &Scenario, name: &str) -> Result<Option<String>, InputError> {
+    let status = properties::status(scenario, name)?.map(String::from);
+    Ok(status.or_else(|| fact(&RunResult::of(scenario.clone())?, name)))
+}
+
+/// The error that lists all that can be asked about this scenario.
+fn unknown(scenario: &Scenario, got: &str) -> Vec<InputError> {
+    let measures = RunResult::of(scenario.clone()).map(|it| it.measures).unwrap_or_default();
+    let own = properties::names(scenario).into_iter().filter(|it| !SUBJECTS.contains(&&**it));
+    let subjects = SUBJECTS.iter().copied().map(String::from);
+    let values = subjects.chain(own).chain(measures.into_keys().map(String::from)).collect();
+    vec![InputError::value("question", got, Allowed::OneOf { values })]
 }
 
 /// In how many of 100 runs a fact is as given: `200 runs where agreement=held`. The run that is
@@ -85,11 +100,11 @@ impl RunSet {
         of_run(name, text)?;
         let grid = Grid::new(text, &[], indices.end).map_err(|error| vec![error])?;
         let cell = &grid.cells()[0];
-        let found = results(&grid, &Block { cell: 0, seeds: indices.clone() });
+        let scenarios = grid.scenarios(0, indices.clone());
         let (seeds, values): (Vec<_>, Vec<_>) = indices
-            .zip(found)
-            .filter_map(|(index, result)| {
-                Some((grid.seed(cell, index).to_string(), fact(&result?, name)?))
+            .zip(scenarios)
+            .filter_map(|(index, scenario)| {
+                Some((grid.seed(cell, index).to_string(), fact_of(&scenario?, name).ok()??))
             })
             .unzip();
         if values.is_empty() {
@@ -132,6 +147,10 @@ fn fact(result: &RunResult, name: &str) -> Option<String> {
             Validity::Held => "held".into(),
             Validity::Violated => "violated".into(),
             Validity::Vacuous => "vacuous".into(),
+        },
+        "termination" => match verdict.termination {
+            Termination::Reached => "held".into(),
+            Termination::Capped => "violated".into(),
         },
         "rounds" => result.rounds.to_string(),
         "messages" => result.sent.to_string(),

@@ -23,7 +23,7 @@ const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
 #[derive(Debug)]
 pub(super) struct GivenProperties {
     text: String,
-    program: Arc<Program>,
+    pub(super) program: Arc<Program>,
     /// How often each word stands in the text.
     words: BTreeMap<String, usize>,
 }

@@ -4,7 +4,7 @@
 //! also the beginning of one in which it never does.
 
 use super::given::GivenMonitor;
-use super::params::KEY;
+use super::params::{KEY, ProgramConfig};
 use super::run::Shared;
 use super::{COMMIT, SENDER};
 use crate::protocol::report::RunFault;
@@ -28,9 +28,25 @@ const GRACE_ROUNDS: Round = 2;
 /// The commands of the client of a replicated log.
 const COMMANDS: [&str; 3] = ["x", "y", "z"];
 
+fn is_property(function: &str) -> bool {
+    function.starts_with(INVARIANT) || function.starts_with(EVENTUALLY)
+}
+
 /// Whether a program has properties of its own.
 pub(super) fn has_own(program: &Program) -> bool {
-    program.function_names().any(|name| name.starts_with(INVARIANT) || name.starts_with(EVENTUALLY))
+    program.function_names().any(is_property)
+}
+
+/// The properties that are checked beside agreement and validity.
+pub(super) fn names(scenario: &Scenario) -> Vec<String> {
+    let config = scenario.config::<ProgramConfig>();
+    let program = config.properties.as_ref().map_or(&config.program, |given| &given.program);
+    let built_in: &[&str] = match scenario.model.as_ref().and_then(|model| model.problem) {
+        Some(ProblemKind::Custom) => &["integrity"],
+        _ => &["termination", "integrity", "log_agreement"],
+    };
+    let own = program.function_names().filter(|name| is_property(name));
+    built_in.iter().copied().chain(own).map(String::from).collect()
 }
 
 /// What properties read of a node, as it was after its last handler.
