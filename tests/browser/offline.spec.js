@@ -50,6 +50,8 @@ test('programs and lessons can be written offline', async ({ page }) => {
   await host.goOffline();
   await visit(page, 'one', '?theme=dark');
   await useEditors(page);
+  await page.keyboard.type('$n > 3f$');
+  await expect(page.locator('#lesson math')).toHaveText('n>3f');
 });
 
 test('after a deployment the open page works on, and the new one works offline', async ({

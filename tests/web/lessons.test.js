@@ -14,7 +14,7 @@ import { SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { readPresentation } from '../../www/embed/parameters.js';
 import { lessonAddress, lessonIn } from '../../www/store/link.js';
-import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
+import { problemsOfAnswers, problemsOfRuns, typeset } from '../../www/lessons/check.js';
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
 import { LessonError, parseLesson } from '../../www/lessons/parse.js';
 import { createProgress } from '../../www/lessons/progress.js';
@@ -59,6 +59,7 @@ const core = { preview: parse, ask };
 
 for (const { language, file, lesson } of ALL) {
   test(`${language}/${file}: it runs, has its answers, and its goals can be reached`, async () => {
+    assert.deepEqual(await typeset(lesson), []);
     assert.deepEqual(await problemsOfRuns(lesson, core), []);
     assert.deepEqual(await problemsOfAnswers(lesson, core), []);
   });
@@ -179,6 +180,9 @@ const SLOW = {
     Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'),
     /^10: /,
   ],
+  'a deep quote': [`${'>'.repeat(90)} a`, /^7: .* too deeply/],
+  'formulas that are not closed': ['\\$$'.repeat(1400), /^7: .* 2,800 of/],
+  'notes in a quote': ['> :::notes\n> Secret', /^7: .* a quote/],
   'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4,500 list items/],
   'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1,901 lines/],
   'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1,800 of/],
@@ -249,8 +253,8 @@ What?
   );
 });
 
-test('markup, links and pictures in a lesson stay plain text', () => {
-  const text = '<img src=x onerror=alert(1)> [a](https://example.org) ![b](https://example.org/c)';
+test('HTML in a lesson stays plain text', () => {
+  const text = '<img src=x onerror=alert(1)> <script>alert(1)</script>';
   const {
     steps: [step],
   } = parseLesson(BEGIN + text);
@@ -411,6 +415,7 @@ const blocksOf = (language) =>
 test('the lesson and every question in the guide for lecturers work', async () => {
   const lessons = blocksOf('markdown').map(parseLesson);
   for (const one of lessons) {
+    assert.deepEqual(await typeset(one), []);
     assert.deepEqual(await problemsOfRuns(one, core), []);
     assert.deepEqual(await problemsOfAnswers(one, core), []);
   }
@@ -420,7 +425,7 @@ test('the lesson and every question in the guide for lecturers work', async () =
     table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
     ([, one]) => one,
   );
-  assert.equal(questions.length, 11);
+  assert.equal(questions.length, 12);
   for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
 });
 

@@ -33,8 +33,10 @@ export function mount(el, store, { commands, announce }) {
   /** @param {DragEvent} event */
   function drop(event) {
     if (!carriesFiles(event)) return;
-    event.preventDefault();
     show(false);
+    // The lesson editor takes pictures.
+    if (event.defaultPrevented) return;
+    event.preventDefault();
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (file && others.length === 0) openFile(file, store, commands);
     else store.dispatch(showNotice('E_FILE', t('file-only-one')));

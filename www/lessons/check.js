@@ -99,10 +99,17 @@ async function unpacked(scenario, { preview }) {
   return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });
 }
 
+/** Gives the formulas of a lesson their MathML. @param {Lesson} lesson
+ * @returns {Promise<Problem[]>} what is wrong with them */
+export const typeset = async ({ formulas }) =>
+  formulas.length > 0 ? formulas.flatMap((await import('./formulas.js')).typesetFormula) : [];
+
 /** @param {string} text @param {Core} core @returns {Promise<Reading>} */
 export async function readLesson(text, core) {
   const read = tryLesson(text);
-  const problems = read.lesson ? await problemsOfRuns(read.lesson, core) : read.problems;
+  const problems = read.lesson
+    ? [...(await typeset(read.lesson)), ...(await problemsOfRuns(read.lesson, core))]
+    : read.problems;
   if (!read.lesson || problems.length > 0) return { lesson: null, problems };
   for (const step of read.lesson.steps) step.scenario = await unpacked(step.scenario, core);
   return read;
@@ -159,7 +166,7 @@ export async function problemsOfAnswers({ steps }, core) {
   for (const { question, goal, scenario: text } of steps) {
     const scenario = withoutMoment(text).plain;
     const asked = question ?? goal;
-    if (!asked) continue;
+    if (!asked || question?.right) continue;
     try {
       const problem = question
         ? await problemOfQuestion(question, scenario, core)

@@ -115,7 +115,7 @@ function notes(store, control, openedAt) {
   return html`<p class="kicker">${title} ·
       ${t('lesson-step', { step: lesson.step + 1, steps: steps.length })}</p>
     <h1>${step.heading}</h1>
-    ${step.notes.length > 0 ? drawText(step.notes) : noNotes}
+    ${step.notes.length > 0 ? html`<div class="lesson-text">${drawText(step.notes)}</div>` : noNotes}
     <p>${next ? t('presenter-next-step', { heading: next.heading }) : t('presenter-last-step')}</p>
     <p class="quiet">${t('presenter-minutes', { minutes })}</p>
     <p class="quiet small">${t('presenter-keys')}</p>`;

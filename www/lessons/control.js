@@ -6,10 +6,18 @@ import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { hasPart, INITIAL_STATE, showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds/facts.js';
-import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
+import { fewestLies, readLesson, reasonOf, solutionOf, typeset } from './check.js';
 import { worldScenario } from './show.js';
 import { withoutNotes } from './source.js';
-import { isRight, lessonId, settingsText, tasksOf, withSettings } from './tasks.js';
+import {
+  answerTo,
+  isAnswer,
+  isRight,
+  lessonId,
+  settingsText,
+  tasksOf,
+  withSettings,
+} from './tasks.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -123,7 +131,9 @@ export function createOpener(store, services) {
 
   /** Opens one of the page's lessons. @param {string} name @param {number} at */
   async function open(name, at) {
-    lesson = await loadLesson(name);
+    const loaded = await loadLesson(name);
+    await typeset(loaded);
+    lesson = loaded;
     await go(at, {
       name,
       packed: '',
@@ -278,9 +288,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
     update({ guess, phase: 'playing', problem: '' });
     const [asked, { t }] = [state(), store.state()];
     record(progress, asked, { given: guess, right: guess === null ? false : null });
-    const found = await commands.ask(question.ask, scenario).catch(reasonOf);
+    const found = await answerTo(question, scenario, commands).catch(reasonOf);
     if (typeof found !== 'string') {
-      record(progress, asked, { given: guess, right: guess === found.answer });
+      record(progress, asked, { given: guess, right: isAnswer(question, guess, found.answer) });
       opener.markPending();
     }
     if (hasMovedOn(asked)) return;

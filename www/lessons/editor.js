@@ -11,16 +11,19 @@ import { draftsButton } from '../ui/drafts.js';
 import { fileName, copyText, download } from '../platform/browser.js';
 import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
+import { drawHomework, homeworkTable } from './homework-table.js';
+import { pictureAddress } from './pictures.js';
 import { problemList } from './templates.js';
 import { lessonPackage } from './scorm.js';
 import { withoutNotes } from './source.js';
+import { tasksOf } from './tasks.js';
 import { atTick } from '../trace/scenario.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Draft, DraftEditor } from '../platform/documents.js' */
 /** @import { LessonControl } from './control.js' */
-/** @import { Row } from './homework.js' */
+/** @import { HomeworkTable } from './homework-table.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
 /** @import { Lesson } from './parse.js' */
 
@@ -58,6 +61,16 @@ ${t('lesson-template-question.text')}
 
   ${t('lesson-template-question.why')}
 :::`,
+  quiz: () => `:::question
+${t('lesson-template-quiz.text')}
+
+- [x] ${t('lesson-template-quiz.right')}
+- [ ] ${t('lesson-template-quiz.wrong')}
+
+---
+
+${t('lesson-template-quiz.why')}
+:::`,
   goal: () => `:::goal{want="unbreakable" solution="n=7"}
 ${t('lesson-template-goal.text')}
 
@@ -85,12 +98,11 @@ function draftOf(drafts, text, packed, isPreview) {
 }
 
 /** @param {Lesson | null} lesson @param {string} codes @param {Commands} commands */
-const checkHomework = async (lesson, codes, commands) => ({
-  homework: lesson && (await readHomework(codes, lesson, commands)),
-  tasks: (lesson?.steps ?? [])
-    .filter(({ question, goal }) => question ?? goal)
-    .map(({ heading }) => heading),
-});
+async function checkHomework(lesson, codes, commands) {
+  if (!lesson) return null;
+  const tasks = tasksOf(lesson).map(({ step }) => lesson.steps[step].heading);
+  return homeworkTable(lesson.title, tasks, await readHomework(codes, lesson, commands));
+}
 
 /**
  * Shows the step that is being written, and asks the core whether its answers are right.
@@ -127,7 +139,8 @@ function createPreview(store, { control, commands, drafts }, field, report) {
 function stepOf({ value, selectionStart }) {
   const end = value.indexOf('\n', selectionStart);
   const before = value.slice(0, end < 0 ? undefined : end);
-  return Math.max([...before.matchAll(/^#{2,6}\s/gm)].length - 1, 0);
+  const outsideCode = before.replace(/^(```|~~~)[^]*?(?:^\1|(?![^]))/gm, '');
+  return Math.max([...outsideCode.matchAll(/^##\s/gm)].length - 1, 0);
 }
 
 /** @param {HTMLTextAreaElement} field @param {string} part */
@@ -138,6 +151,39 @@ function insert(field, part) {
   if (field.ownerDocument.execCommand('insertText', false, text)) return;
   field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
   field.dispatchEvent(new Event('input'));
+}
+
+/** Puts a picture where the cursor is. Its data goes to the end of the text, out of the way.
+ * @param {HTMLTextAreaElement} field @param {string} address */
+function insertPicture(field, address) {
+  const { value, selectionEnd: cursor, scrollTop } = field;
+  let number = 1;
+  while (value.includes(`[picture-${number}]`)) number += 1;
+  field.setSelectionRange(value.length, value.length);
+  insert(field, `[picture-${number}]: ${address}`);
+  field.setSelectionRange(cursor, cursor);
+  const description = t('lesson-template-picture.text');
+  insert(field, `![${description}][picture-${number}]`);
+  const start = field.value.indexOf(description, cursor);
+  field.setSelectionRange(start, start + description.length);
+  field.scrollTop = scrollTop;
+}
+
+/** Takes the pictures that are dropped onto the page or pasted into the text.
+ * @param {HTMLElement} el @param {Store} store @param {(file: File) => void} add */
+function takePictures(el, store, add) {
+  /** @param {Event} event @param {DataTransfer | null} data */
+  function take(event, data) {
+    const pictures = [...(data?.files ?? [])].filter(({ type }) => type.startsWith('image/'));
+    if (pictures.length === 0 || !store.state().lesson?.editing) return;
+    event.preventDefault();
+    for (const picture of pictures) add(picture);
+  }
+  el.ownerDocument.addEventListener('drop', (event) => take(event, event.dataTransfer), true);
+  el.addEventListener('paste', (event) => {
+    // Office programs add a picture of the text that is copied.
+    if (!event.clipboardData?.types.includes('text/plain')) take(event, event.clipboardData);
+  });
 }
 
 /**
@@ -202,8 +248,7 @@ export function createEditor(el, store, services) {
     problems: /** @type {readonly Problem[]} */ ([]),
     status: '',
     run: RUN,
-    homework: /** @type {Row[] | null} */ (null),
-    tasks: /** @type {string[]} */ ([]),
+    homework: /** @type {HomeworkTable | null} */ (null),
   };
   let timer = 0;
 
@@ -216,6 +261,7 @@ export function createEditor(el, store, services) {
         begin: () => load(null),
         exportAs,
         field,
+        addPicture,
         check,
       }),
       el,
@@ -242,8 +288,19 @@ export function createEditor(el, store, services) {
     draw();
   }
 
+  /** @param {File} file */
+  async function addPicture(file) {
+    const into = field();
+    const address = await pictureAddress(file);
+    if (into !== field()) return;
+    if (address) insertPicture(into, address);
+    else view.status = t('lesson-editor-no-picture', { name: file.name });
+    draw();
+  }
+  takePictures(el, store, addPicture);
+
   const check = latest(async (_, /** @type {string} */ codes) => {
-    Object.assign(view, await checkHomework(control.lesson(), codes, commands));
+    view.homework = await checkHomework(control.lesson(), codes, commands);
     draw();
   });
 
@@ -279,33 +336,22 @@ export function createEditor(el, store, services) {
   return { open };
 }
 
-/** @param {Row[]} rows @param {string[]} tasks */
-const homeworkTable = (rows, tasks) =>
-  rows.length === 0
-    ? html`<p>${t('homework-no-codes')}</p>`
-    : html`<table role="status"><tr><td></td>${tasks.map(
-        (one) => html`<th scope="col">${one}</th>`,
-      )}</tr>${rows.map(
-        ({ who, problem, marks }) => html`<tr>
-    <th scope="row">${who}</th>${
-      problem
-        ? html`<td colspan="9">${t(`homework-problem.${problem}`)}</td>`
-        : marks.map((mark) => html`<td class="mark-${mark}">${t(`homework-mark.${mark}`)}</td>`)
-    }</tr>`,
-      )}
-    </table>`;
-
 /**
  * The template does not set the text, so drawing it again does not change what was typed.
- * @param {{ problems: readonly Problem[], status: string, run: string, homework: Row[] | null,
- *   tasks: string[] }} view
+ * @param {{ problems: readonly Problem[], status: string, run: string,
+ *   homework: HomeworkTable | null }} view
  * @param {Store} store
  * @param {{ onInput: () => void, schedulePreview: () => void, begin: () => void,
  *   field: () => HTMLTextAreaElement, exportAs: (form: ExportForm) => void,
- *   check: (codes: string) => void }} actions
+ *   addPicture: (file: File) => void, check: (codes: string) => void }} actions
  */
-function template({ problems, status, run, homework, tasks }, store, actions) {
-  const { onInput, schedulePreview, begin, field, exportAs, check } = actions;
+function template({ problems, status, run, homework }, store, actions) {
+  const { onInput, schedulePreview, begin, field, exportAs, addPicture, check } = actions;
+  const choose = (/** @type {Event} */ { target }) => {
+    const input = /** @type {HTMLInputElement} */ (target);
+    for (const file of input.files ?? []) addPicture(file);
+    input.value = '';
+  };
   const close = () => store.dispatch({ type: 'lesson', change: { editing: false } });
   const part = (/** @type {keyof typeof PARTS} */ name) => html`<button class="ghost"
     data-part=${name} @click=${() => insert(field(), PARTS[name](run))}>
@@ -321,7 +367,9 @@ function template({ problems, status, run, homework, tasks }, store, actions) {
       </button></header>
     <div class="editor-row" role="group" aria-label=${t('lesson-editor-add')}>
       ${t('lesson-editor-add')}
-      ${part('step')}${part('question')}${part('goal')}${part('notes')}</div>
+      ${part('step')}${part('question')}${part('quiz')}${part('goal')}${part('notes')}
+      <label class="file-choice"><span>${t('lesson-template-picture')}</span>
+        <input type="file" accept="image/*" @change=${choose}></label></div>
     <textarea class="field" spellcheck="true" aria-label=${t('lesson-editor-text')}
       @input=${onInput} @keyup=${schedulePreview} @click=${schedulePreview}></textarea>
     <div role="status">${problems.length > 0 ? problemList(problems) : nothing}</div>
@@ -336,5 +384,5 @@ function template({ problems, status, run, homework, tasks }, store, actions) {
       <textarea class="field" rows="3" aria-label=${t('homework-codes')}
         @input=${(/** @type {Event} */ { target }) =>
           check(/** @type {HTMLTextAreaElement} */ (target).value)}></textarea>
-      ${homework ? homeworkTable(homework, tasks) : nothing}</details>`;
+      ${homework ? drawHomework(homework) : nothing}</details>`;
 }

@@ -1,5 +1,5 @@
-// Homework: the student's answers as a code to send, and the lecturer's table of such codes. The
-// core computes every answer again, so a code cannot claim a goal that its settings do not reach.
+// Homework: the student's answers as a code to send, and the lecturer's table of such codes. Every
+// answer is marked again, so a code cannot claim a goal that its settings do not reach.
 // It cannot tell who gave the answers.
 
 import { base64url } from '../platform/packed-text.js';
@@ -12,13 +12,24 @@ import { isRight, lessonId, tasksOf } from './tasks.js';
 
 /** @typedef {{ name: string, who: string, results: Results }} Homework  `name` is the lesson's */
 /** @typedef {'right' | 'wrong' | 'shown' | 'missing' | 'unchecked'} Mark */
-/** @typedef {{ who: string, problem: 'damaged' | 'other' | null, marks: Mark[] }} Row  a mark for
- *   each step that has a question or a goal */
+/** @typedef {{ who: string, problem: 'damaged' | 'other' | 'copy' | null, marks: Mark[] }} Row  a
+ *   mark for each step that has a question or a goal; a `copy` is a code that came before */
 
 const BEGIN = 'bivouac-homework.';
 const CODE = /^([\w-]+)\.([0-9a-f]{4})/;
 /** Characters that mail programs add to long lines. */
 const BREAKS = /[\s>]+/g;
+const NAME_MAX = 80;
+
+/** A student can put any text into a code. @param {string} who @returns {string} one short line
+ * without invisible characters */
+const plainName = (who) =>
+  who
+    .normalize('NFKC')
+    .replace(/\p{Cf}/gu, '')
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+    .slice(0, NAME_MAX);
 
 /** @param {Homework} homework @returns {string} */
 export function homeworkCode({ name, who, results }) {
@@ -38,7 +49,7 @@ function decoded(body) {
       typeof who === 'string' &&
       typeof results === 'object' &&
       results !== null;
-    return isValid ? { name, who, results } : null;
+    return isValid ? { name, who: plainName(who), results } : null;
   } catch {
     return null;
   }
@@ -62,10 +73,18 @@ export async function readHomework(text, lesson, core) {
   const known = new Map();
   /** @type {Row[]} */
   const rows = [];
+  const seen = new Set();
   for (const code of text.split(BEGIN).slice(1)) {
     const [, body = '', sum] = CODE.exec(code.replace(BREAKS, '')) ?? [];
     const homework = checksum(body) === sum ? decoded(body) : null;
-    const problem = !homework ? 'damaged' : homework.name !== name ? 'other' : null;
+    const problem = !homework
+      ? 'damaged'
+      : homework.name !== name
+        ? 'other'
+        : seen.has(body)
+          ? 'copy'
+          : null;
+    if (homework) seen.add(body);
     /** @type {Mark[]} */
     const marks = [];
     for (const { id, step } of problem ? [] : tasks) {

@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { t } from '../i18n/index.js';
+import { formatNumber, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
@@ -10,7 +10,7 @@ import { stepShows } from '../store/lesson-state.js';
 import { hasPart } from '../store/state.js';
 import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
-import { aroundGap, MISSING_LINE } from './tasks.js';
+import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { accusePart, createLies } from './games.js';
 import { homeworkCode } from './homework.js';
 import { answerButton, drawText, outcome, problemList } from './templates.js';
@@ -96,15 +96,43 @@ function guessButton({ value, label }, { guess, phase, answer }, control) {
   );
 }
 
+/** @param {LessonState} lesson @param {LessonControl} control */
+function numberField({ name, step, guess, phase }, control) {
+  // This is no form, because a frame in a sandbox cannot submit one.
+  const send = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    const field = /** @type {HTMLElement} */ (event.target).closest('p')?.querySelector('input');
+    if (field?.reportValidity()) control.answer(field.value.trim());
+  };
+  return keyed(
+    `${name} ${step}`,
+    html`<p class="number-answer"><input class="field" required pattern=${NUMBER} autocomplete="off"
+      aria-labelledby="lesson-question" title=${t('lesson-number.hint')} .value=${guess ?? ''}
+      ?readonly=${phase !== 'asking'}
+      @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && send(event)}>
+    <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
+      @click=${send}>${t('lesson-number.send')}</button></p>`,
+  );
+}
+
+/** @param {Question} question @returns {string} */
+function rightNumber({ right, tolerance }) {
+  const [number, margin] = [Number(right), tolerance].map((one) =>
+    formatNumber(one, { maximumFractionDigits: 15, useGrouping: false }),
+  );
+  return t('lesson-number.right', { number: tolerance > 0 ? `${number} ± ${margin}` : number });
+}
+
 /** The explanation of the answer, after the run has shown it.
  * @param {Question} question @param {LessonState} lesson */
-function verdictOn({ answers }, { guess, answer }) {
-  const chosen = answers.find(({ value }) => value === (guess ?? answer));
-  const explanation = drawText(chosen?.explanation ?? []);
-  if (guess === answer) return outcome(true, t('lesson-right'), explanation);
-  if (guess !== null) return outcome(false, t('lesson-wrong'), explanation);
-  const label = html`<p><b>${drawText(chosen?.label ?? [])}</b></p>`;
-  return outcome(true, t('lesson-answer-is'), [label, explanation]);
+function verdictOn(question, { guess, answer }) {
+  const chosen = question.answers.find(({ value }) => value === (guess ?? answer));
+  const explanation = drawText([...(chosen?.explanation ?? []), ...question.explanation]);
+  const label = html`<p><b>${question.answers.length > 0 ? drawText(chosen?.label ?? []) : rightNumber(question)}</b></p>`;
+  if (guess === null) return outcome(true, t('lesson-answer-is'), [label, explanation]);
+  const isRight = isAnswer(question, guess, answer);
+  const body = chosen ? explanation : [label, explanation];
+  return outcome(isRight, isRight ? t('lesson-right') : t('lesson-wrong'), body);
 }
 
 /** Small screens have no timeline to play a run with.
@@ -130,11 +158,17 @@ function watchPart(store) {
  * @param {Store} store */
 function questionPart(question, lesson, control, store) {
   const { phase } = lesson;
+  const hasChoices = question.answers.length > 0;
+  const hint = hasChoices ? t('lesson-choose') : t('lesson-number');
   return html`<div class="lesson-question" id="lesson-question">${drawText(question.text)}</div>
-    <ul class="answers" aria-labelledby="lesson-question">${question.answers.map((one) =>
-      guessButton(one, lesson, control),
-    )}</ul>
-    ${phase === 'asking' ? html`<p class="quiet small">${t('lesson-choose')}</p>` : nothing}
+    ${
+      hasChoices
+        ? html`<ul class="answers" aria-labelledby="lesson-question">${question.answers.map((one) =>
+            guessButton(one, lesson, control),
+          )}</ul>`
+        : numberField(lesson, control)
+    }
+    ${phase === 'asking' ? html`<p class="quiet small">${hint}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
 }
@@ -147,14 +181,15 @@ function earlierResult(question, { tasks, results, step, phase, guess }) {
   if (!result || (!isOpen && result.given !== null && (!question || result.given === guess))) {
     return nothing;
   }
-  const label = question?.answers.find(({ value }) => value === result.given)?.label ?? [];
+  const label = question?.answers.find(({ value }) => value === result.given)?.label;
+  const given = label ? drawText(label) : question && result.given;
   return html`<p class="quiet small" data-figure="earlier">${
     result.given === null
       ? t('lesson-was-shown')
       : question
         ? t('lesson-first-counts')
         : t('lesson-was-reached')
-  }${drawText(label)}</p>`;
+  } ${given}</p>`;
 }
 
 /** @param {Setting} setting @param {string} now @param {LessonControl} control */

@@ -1,24 +1,25 @@
 // Reads a lesson from its text: Markdown with directives for runs, questions and goals. The result
-// is plain data. Markup in the text stays text.
+// is plain data.
 
-import { fromMarkdown } from 'mdast-util-from-markdown';
-import { directiveFromMarkdown } from 'mdast-util-directive';
-import { directive } from 'micromark-extension-directive';
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { SHOW_ALL } from '../store/lesson-state.js';
+import { lineOf, readMarkdown, shortened } from './markdown.js';
 import { withDirective } from './show.js';
 import { readSource } from './source.js';
+import { numberIn } from './tasks.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
 /** @import { Problem, Show } from '../store/lesson-state.js' */
+/** @import { Formula, Positioned, Report } from './markdown.js' */
 
 /**
  * @typedef {object} Lesson
  * @property {string} title
  * @property {string} hook one or two sentences for the list of lessons
  * @property {Step[]} steps
+ * @property {Formula[]} formulas all that are in its texts
  */
 /**
  * The page shows one step at a time.
@@ -37,12 +38,15 @@ import { readSource } from './source.js';
  * @property {RootContent[]} notes only for whoever presents the lesson
  */
 /**
- * A question that the core answers on the step's run.
+ * A question that the core answers on the step's run, or whose answer the author gives.
  * @typedef {object} Question
- * @property {string} ask in the core's grammar of questions
+ * @property {string} ask in the core's grammar of questions; empty if the author gives the answer
+ * @property {string} right the author's answer: a number, or the place of a choice, from 1
+ * @property {number} tolerance by how much a number may differ from it
  * @property {number} line
  * @property {RootContent[]} text
- * @property {Choice[]} answers
+ * @property {Choice[]} answers none if the reader types a number
+ * @property {RootContent[]} explanation shown after any answer
  */
 /** @typedef {{ value: string, label: PhrasingContent[], explanation: RootContent[] }} Choice */
 /**
@@ -86,40 +90,19 @@ export class LessonError extends Error {
 
 const STEPS_MAX = 99;
 
-/** Links, pictures, quotes and HTML stay plain text. */
-const PLAIN = {
-  disable: {
-    null: [
-      'autolink',
-      'blockQuote',
-      'codeIndented',
-      'definition',
-      'htmlFlow',
-      'htmlText',
-      'labelEnd',
-      'labelStartImage',
-      'labelStartLink',
-      'setextUnderline',
-    ],
-  },
-};
-
 /** @param {string} text @returns {Lesson} @throws {LessonError} */
 export function parseLesson(text) {
-  const { markdown, scenarios, problems } = readSource(text);
+  const { markdown, scenarios, pictures, problems } = readSource(text);
   if (problems.length > 0) throw new LessonError(problems);
-  const tree = fromMarkdown(markdown, {
-    extensions: [directive(), PLAIN],
-    mdastExtensions: [directiveFromMarkdown()],
-  });
   const report = (/** @type {Positioned} */ node, /** @type {string} */ problem) =>
     problems.push({ line: lineOf(node), problem });
+  const { tree, formulas } = readMarkdown(markdown, pictures, report);
   /** @type {Lesson} */
-  const lesson = { title: '', hook: '', steps: [] };
+  const lesson = { title: '', hook: '', steps: [], formulas };
   for (const node of tree.children) {
     const step = lesson.steps.at(-1);
     if (node.type === 'heading' && node.depth === 1) lesson.title = toString(node);
-    else if (node.type === 'heading') lesson.steps.push(emptyStep(node, step));
+    else if (node.type === 'heading' && node.depth === 2) lesson.steps.push(emptyStep(node, step));
     else if (step) addToStep(step, node, report);
     else if (node.type.endsWith('Directive')) report(node, t('lesson-problem-outside-step'));
     else lesson.hook = toString(node);
@@ -138,11 +121,6 @@ export function parseLesson(text) {
   return lesson;
 }
 
-/** @typedef {{ position?: import('unist').Position }} Positioned */
-
-/** @param {Positioned} node */
-const lineOf = ({ position }) => position?.start.line ?? 1;
-
 /** A step shows the run of the step before it, unless it names one.
  * @param {Heading} node @param {Step} [before] @returns {Step} */
 const emptyStep = (node, before) => ({
@@ -159,8 +137,6 @@ const emptyStep = (node, before) => ({
   homework: false,
   notes: [],
 });
-
-/** @typedef {(node: Positioned, problem: string) => void} Report */
 
 /** Parts that give the reader something to do. */
 const TASKS = ['question', 'goal', 'lies', 'accuse', 'try'];
@@ -221,17 +197,57 @@ function attribute(node, name, report) {
 
 /** @param {ContainerDirective} node @param {Report} report @returns {Question} */
 function questionOf(node, report) {
-  const answers = choicesIn(node, report);
-  if (answers.length < 2) report(node, t('lesson-problem-answers'));
-  for (const { value, explanation } of answers) {
-    if (explanation.length === 0) report(node, t('lesson-problem-explanation', { value }));
+  const given = node.attributes ?? {};
+  const known = 'answer' in given ? ['answer', 'tolerance'] : ['ask'];
+  for (const got of Object.keys(given).filter((name) => !known.includes(name))) {
+    const allowed = 'ask | answer | answer, tolerance';
+    report(node, t('lesson-problem-value', { name: ':::question', got, allowed }));
   }
-  return {
-    ask: attribute(node, 'ask', report),
-    line: lineOf(node),
-    text: beforeList(node),
-    answers,
-  };
+  const { text, reached: explanation } = textsOf(node);
+  const question = { ask: '', right: '', tolerance: 0, line: lineOf(node), explanation };
+  if ('answer' in given) {
+    if (explanation.length === 0) report(node, t('lesson-problem-number-explanation'));
+    const right = String(numberAttribute(node, 'answer', report));
+    const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
+    return { ...question, text, answers: [], right, tolerance };
+  }
+  const chosen =
+    'ask' in given
+      ? { ask: attribute(node, 'ask', report), answers: choicesIn(node, report) }
+      : markedChoicesIn(node, report);
+  if (chosen.answers.length < 2) report(node, t('lesson-problem-answers'));
+  for (const { value, label, explanation: own } of chosen.answers) {
+    const name = 'ask' in given ? value : toString(label);
+    if (own.length + explanation.length === 0)
+      report(node, t('lesson-problem-explanation', { value: name }));
+  }
+  return { ...question, ...chosen, text: beforeList(node) };
+}
+
+/** @param {ContainerDirective} node @param {string} name @param {Report} report
+ * @returns {number} 0 if it is not given */
+function numberAttribute(node, name, report) {
+  const got = node.attributes?.[name] ?? '0';
+  const number = numberIn(got);
+  if (number === null) report(node, t('lesson-problem-number', { name, got }));
+  return number ?? 0;
+}
+
+/** The choices of a question whose answer the author gives: `[x]` marks it, `[ ]` the others.
+ * @param {ContainerDirective} node @param {Report} report */
+function markedChoicesIn(node, report) {
+  const items = (listOf(node)?.children ?? []).map((item, index) => {
+    const [first, ...explanation] = item.children;
+    const [start, ...rest] = first?.type === 'paragraph' ? first.children : [];
+    const [, mark, value = ''] = /^\[([ x])\]\s*(.*)$/is.exec(toString(start)) ?? [];
+    if (!mark) report(item, t('lesson-problem-mark', { got: shortened(toString(first)) }));
+    const label = [{ type: /** @type {const} */ ('text'), value }, ...rest];
+    return { mark, choice: { value: String(index + 1), label, explanation } };
+  });
+  const right = items.filter(({ mark }) => mark?.trim());
+  if (right.length !== 1 && items.length > 0 && items.every(({ mark }) => mark))
+    report(node, t('lesson-problem-marks', { got: right.length }));
+  return { answers: items.map(({ choice }) => choice), right: right[0]?.choice.value ?? '' };
 }
 
 /** @param {ContainerDirective} node @param {Report} report @returns {Goal} */
@@ -259,22 +275,23 @@ function textsOf({ children }) {
     : { text: children.slice(0, end), reached: children.slice(end + 1) };
 }
 
-/** @param {ContainerDirective} node @returns {RootContent[]} */
-const beforeList = ({ children }) =>
-  children.slice(
-    0,
-    Math.max(
-      children.findIndex(({ type }) => type === 'list'),
-      0,
-    ),
-  );
+/** The choices of a task are its last list before the line `---`.
+ * @param {ContainerDirective} node @returns {List | undefined} */
+const listOf = (node) =>
+  textsOf(node)
+    .text.filter((child) => child.type === 'list')
+    .at(-1);
 
-/** The items of the directive's first list. Each begins with a value in backticks.
- * @param {ContainerDirective} node @param {Report} report @returns {Choice[]} */
-function choicesIn({ children }, report) {
-  const list = /** @type {List | undefined} */ (children.find(({ type }) => type === 'list'));
-  return (list?.children ?? []).flatMap((item) => choiceOf(item, report));
+/** @param {ContainerDirective} node @returns {RootContent[]} */
+function beforeList(node) {
+  const list = listOf(node);
+  return node.children.slice(0, list ? node.children.indexOf(list) : 0);
 }
+
+/** Each choice begins with a value in backticks.
+ * @param {ContainerDirective} node @param {Report} report @returns {Choice[]} */
+const choicesIn = (node, report) =>
+  (listOf(node)?.children ?? []).flatMap((item) => choiceOf(item, report));
 
 /** @param {ListItem} item @param {Report} report @returns {Choice[]} */
 function choiceOf(item, report) {

@@ -8,16 +8,19 @@ import { t } from '../i18n/index.js';
 
 /** The most characters of a lesson with all its runs. */
 const LESSON_MAX = 750_000;
-/** These limits are for the Markdown, which does not include long scenarios. */
+/** These limits are for the Markdown, which does not include long scenarios and pictures. */
 const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000 };
 const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };
-/** The last column in which a list marker may end. This limits the depth of lists. */
+/** The last column in which the marker of a list or a quote may end. This limits their depth. */
 const LIST_COLUMN_MAX = 12;
 
 const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
+/** The data of a picture, as the address of `![…](…)` or of a definition `[…]: …`. */
+const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{100}[a-z\d+/=]*)/gi;
+const PICTURE_DEFINITION = /^\[([^\]]+)\]: *data:/;
 
-/** @param {string} line @returns {string} its start, up to the last list marker */
-const markersOf = (line) => /^(?:[ \t]*(?:[-+*]|\d+[.)])(?![^ \t]))*/.exec(line)?.[0] ?? '';
+/** @param {string} line @returns {string} its start, up to the last marker of a list or a quote */
+const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
 
 /** @param {string} text */
 const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
@@ -32,8 +35,8 @@ function problemsOfSize(lines, limits, what, line) {
   const size = {
     characters: text.length,
     lines: lines.length,
-    items: lines.flatMap((one) => markersOf(one).match(/\S+/g) ?? []).length,
-    markup: text.replace(/[^*_`[{]+/g, '').length,
+    items: lines.flatMap((one) => markersOf(one).match(/>|[^\s>]+/g) ?? []).length,
+    markup: text.replace(/[^*_`[{$]+/g, '').length,
   };
   return /** @type {(keyof typeof size)[]} */ (Object.keys(size))
     .filter((unit) => size[unit] > limits[unit])
@@ -91,21 +94,28 @@ function problemsOfNesting(lines) {
 }
 
 /**
- * Takes the long scenarios out of a text, and checks the limits of the rest.
+ * Takes the long scenarios and the pictures out of a text, and checks the limits of the rest.
  * @param {string} text
- * @returns {{ markdown: string, scenarios: Map<number, string>, problems: Problem[] }} the
- *   scenarios are listed by their line
+ * @returns {{ markdown: string, scenarios: Map<number, string>, pictures: Map<string, string>,
+ *   problems: Problem[] }} the scenarios are listed by their line, and the addresses of pictures by
+ *   what stands in their place
  */
 export function readSource(text) {
-  const scenarios = new Map();
+  const [scenarios, pictures] = [new Map(), new Map()];
+  /** @type {(all: string, before: string, type: string, data: string) => string} */
+  const shorten = (_, before, type, data) => {
+    const short = `${type}…${pictures.size}`;
+    pictures.set(short, type + data);
+    return before + short;
+  };
   if (text.length > LESSON_MAX) {
     const problem = t('lesson-problem-long', { got: text.length, most: LESSON_MAX });
-    return { markdown: '', scenarios, problems: [{ line: 1, problem }] };
+    return { markdown: '', scenarios, pictures, problems: [{ line: 1, problem }] };
   }
   const lines = linesOf(text).map((content, index) => {
     const [, scenario] = LONG_RUN.exec(content) ?? [];
     // Pandoc and Quarto allow a space before the name of a part. The parser does not.
-    if (!scenario) return content.replace(/^(:{3,})[ \t]+/, '$1');
+    if (!scenario) return content.replace(/^(:{3,})[ \t]+/, '$1').replace(LONG_PICTURE, shorten);
     scenarios.set(index + 1, scenario.replaceAll('&amp;', '&'));
     return content.replace(scenario, '…');
   });
@@ -113,6 +123,7 @@ export function readSource(text) {
   return {
     markdown: lines.join('\n'),
     scenarios,
+    pictures,
     problems:
       tooLarge.length > 0
         ? tooLarge
@@ -120,17 +131,27 @@ export function readSource(text) {
   };
 }
 
+/** Leaves out the definitions of pictures that no line names. @param {string[]} lines */
+function withoutUnusedPictures(lines) {
+  const nameOf = (/** @type {string} */ label) => label.replace(/[\s[\]]/g, '').toLowerCase();
+  const others = lines.filter((line) => !PICTURE_DEFINITION.test(line)).join('\n');
+  const named = new Set(others.match(/\[[^[\]]+\]/g)?.map(nameOf));
+  return lines.filter((line) => {
+    const [, label] = PICTURE_DEFINITION.exec(line) ?? [];
+    return !label || named.has(nameOf(label));
+  });
+}
+
 /** The text that students get. This also works for a text with mistakes. @param {string} text */
 export function withoutNotes(text) {
   let fence = '';
-  return linesOf(text)
-    .flatMap((line) => {
-      if (fence) {
-        if (closes(line.trimStart(), fence)) fence = '';
-        return [];
-      }
-      fence = /^\s*(:{3,})\s*notes\b/i.exec(line)?.[1] ?? '';
-      return fence ? '' : line;
-    })
-    .join('\n');
+  const lines = linesOf(text).flatMap((line) => {
+    if (fence) {
+      if (closes(line.trimStart(), fence)) fence = '';
+      return [];
+    }
+    fence = /^\s*(:{3,})\s*notes\b/i.exec(line)?.[1] ?? '';
+    return fence ? '' : line;
+  });
+  return withoutUnusedPictures(lines).join('\n');
 }

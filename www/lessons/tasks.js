@@ -1,11 +1,13 @@
 // The tasks of a lesson: which there are, and whether an answer is right.
 
+import { toString } from 'mdast-util-to-string';
 import { runKey, withoutMoment, withParams, paramsOf } from '../trace/scenario.js';
 import { programIn } from '../programs/index.js';
 import { fnv1a } from '../store/share-link.js';
 
+/** @import { QuestionAnswer } from '../pkg/types.js' */
 /** @import { Task } from '../store/lesson-state.js' */
-/** @import { Goal, Lesson, Step } from './parse.js' */
+/** @import { Goal, Lesson, Question, Step } from './parse.js' */
 /** @import { Core } from './check.js' */
 
 // The settings that a reader changes to reach a goal, as text such as `n=7&m=2`, and the run with
@@ -52,7 +54,7 @@ export function isWithinReach({ solution, settings, against }) {
 
 // The tasks of a lesson: its questions and goals. A task is identified by what it asks about which
 // run, and a lesson by its tasks. So answers stay valid when sentences, notes, the language or the
-// order of the steps change.
+// order of the steps change. Where the author gives the answer, only the words say what is asked.
 
 /** @param {unknown} value */
 const hash = (value) => fnv1a(JSON.stringify(value)).toString(36);
@@ -65,7 +67,9 @@ export function tasksOf({ steps }) {
     if (!question && !goal) return [];
     const offered =
       question?.answers.map(({ value }) => value) ?? goal?.settings.map(({ key }) => key);
-    const id = hash([question?.ask, goal?.want, offered?.sort(), runKey(scenario)]);
+    const words = question?.right && [question.text, ...question.answers.map(({ label }) => label)];
+    const asked = words ? words.map((nodes) => toString(nodes).replace(/\s/g, '')) : question?.ask;
+    const id = hash([asked, goal?.want, offered?.sort(), runKey(scenario)]);
     const repeats = hashes.filter((other) => other === id).length;
     hashes.push(id);
     return [{ id: repeats > 0 ? `${id}-${repeats}` : id, step }];
@@ -80,6 +84,28 @@ export function lessonId(lesson) {
   return `text-${hash(ids.length > 0 ? ids : lesson.steps.map(({ scenario }) => scenario))}`;
 }
 
+/** A number with a decimal point or a decimal comma. It is also the `pattern` of a field. */
+export const NUMBER = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
+
+/** @param {string} text @returns {number | null} */
+export const numberIn = (text) =>
+  new RegExp(`^${NUMBER}$`).test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
+
+/** The author's answer, or else the core's.
+ * @param {Question} question @param {string} scenario @param {Pick<Core, 'ask'>} core
+ * @returns {Promise<QuestionAnswer>} */
+export const answerTo = async ({ ask, right }, scenario, core) =>
+  right ? { answer: right, scenario, runs: [] } : core.ask(ask, scenario);
+
+/** @param {Question} question @param {string | null} given @param {string | null} answer */
+export function isAnswer({ answers, tolerance }, given, answer) {
+  if (answers.length > 0) return given === answer;
+  const number = numberIn(given ?? '');
+  // In binary, 0.4 - 0.3 is a little more than 0.1.
+  const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
+  return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
+}
+
 /**
  * @param {Step} step @param {string} given an answer, or the settings for a goal
  * @param {Pick<Core, 'ask'>} core
@@ -88,7 +114,8 @@ export function lessonId(lesson) {
 export async function isRight({ question, goal, scenario: text }, given, core) {
   const scenario = withoutMoment(text).plain;
   try {
-    if (question) return (await core.ask(question.ask, scenario)).answer === given;
+    if (question)
+      return isAnswer(question, given, (await answerTo(question, scenario, core)).answer);
     if (!goal || !isWithinReach({ ...goal, solution: given })) return false;
     return (await core.ask(goal.want, withSettings(scenario, paramsOf(given)))).answer === 'yes';
   } catch {

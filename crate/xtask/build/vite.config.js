@@ -15,6 +15,14 @@ const target = 'es2022';
 const entities = 'decode-named-character-reference';
 const resolve = { alias: { [entities]: fileURLToPath(import.meta.resolve(entities)) } };
 
+/** The page loads no fonts. Temml's style sheet names one for the letters of `\mathscr`. */
+const withoutFonts = {
+  postcssPlugin: 'bivouac-without-fonts',
+  /** @param {import('postcss').Root} sheet */
+  Once: (sheet) => void sheet.walkAtRules('font-face', (rule) => void rule.remove()),
+};
+const css = { postcss: { plugins: [withoutFonts] } };
+
 /** Loads the page's script at the same time as the sentences of its language, for which it waits.
  * @type {import('vite').Plugin} */
 const preloadPage = {
@@ -39,6 +47,7 @@ export const page = {
   base: './',
   publicDir: false,
   resolve,
+  css,
   plugins: [catalogs, preloadPage, pagePolicy()],
   build: {
     outDir: '../dist',
@@ -83,6 +92,7 @@ export const embed = {
   base: './',
   publicDir: false,
   resolve,
+  css,
   plugins: [catalogs, leaveOut, oneFile('embed.html')],
   build: {
     emptyOutDir: false,

@@ -18,6 +18,8 @@ lesson-editor-no-package = Das Paket konnte nicht geladen werden. Öffne die Sei
     Webadresse und versuche es noch einmal.
 lesson-editor-no-tasks = Füge zuerst eine Frage oder ein Ziel ein: Ein Paket meldet, was davon
     erledigt ist.
+lesson-editor-no-picture = { $name } ist kein Bild, das dieser Browser zeigen kann. Erlaubt: PNG,
+    JPEG, GIF, WebP und SVG.
 lesson-editor-new = Neue Lektion
 
 ## The texts that the editor inserts.
@@ -34,6 +36,13 @@ lesson-template-question = Frage
     .yes = Ja
     .no = Nein
     .why = Sag, warum das richtig oder falsch ist.
+lesson-template-quiz = Quiz
+    .text = Stelle eine Frage, deren Antwort du selbst vorgibst.
+    .right = Die richtige Antwort
+    .wrong = Eine falsche Antwort
+    .why = Sag, warum.
+lesson-template-picture = Bild
+    .text = Sag, was das Bild zeigt
 lesson-template-goal = Ziel
     .text = Ändere die Zahl der Generäle, bis keine Lüge mehr schaden kann.
     .setting = Generäle
@@ -44,12 +53,12 @@ lesson-template-notes = Notizen
 ## Mistakes in the text of a lesson.
 
 lesson-problem-long = Der Text hat { $got } Zeichen. Eine Lektion darf höchstens { $most } haben.
-lesson-problem-deep-list = Diese Liste ist zu tief verschachtelt. Ihr Aufzählungszeichen steht in
-    Spalte { $got }. Erlaubt ist höchstens Spalte { $most }.
+lesson-problem-deep-list = Diese Liste oder dieses Zitat ist zu tief verschachtelt. Das letzte
+    Zeichen dafür steht in Spalte { $got }. Erlaubt ist höchstens Spalte { $most }.
 lesson-problem-not-closed = Dieser Teil ist nicht abgeschlossen. Schreibe { $fence } in eine eigene
     Zeile, wo er endet.
 lesson-problem-indented = Schreibe ::: an den Anfang der Zeile. Ein Teil kann nicht in einer Liste
-    stehen.
+    oder einem Zitat stehen.
 lesson-problem-outside-step = Dieser Teil gehört zu keinem Schritt. Setze ihn unter eine Zeile wie:
     ## Erster Schritt
 lesson-problem-no-title = Die Lektion hat keinen Titel. Beginne den Text mit einer Zeile wie: #
@@ -66,12 +75,33 @@ lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die n�
 lesson-problem-attribute = Zu { $part } gehört { $name }="…".
 lesson-problem-answers = Eine Frage braucht eine Liste mit mindestens zwei Antworten.
 lesson-problem-explanation = Die Antwort „{ $value }“ hat keine Erklärung. Schreibe sie darunter, um
-    zwei Leerzeichen eingerückt.
+    zwei Leerzeichen eingerückt, oder eine für alle Antworten unter eine Zeile mit ---.
 lesson-problem-settings = Ein Ziel braucht eine Liste von Einstellungen, die man ändern kann.
 lesson-problem-reached = Ein Ziel braucht eine Zeile mit --- und darunter, was gesagt wird, wenn es
     erreicht ist.
 lesson-problem-backticks = Jeder Punkt dieser Liste beginnt mit einem Wert in Backticks, zum
     Beispiel `a`.
+lesson-problem-inside = ::{ $name } steht in einer Liste, einem Zitat oder einem anderen Teil. Setze
+    es außerhalb davon an den Anfang einer Zeile.
+lesson-problem-address =
+    .link = Ein Link kann nicht zu „{ $got }“ führen. Erlaubt: eine Adresse, die mit https://, http://
+        oder mailto: beginnt.
+    .image = Ein Bild kann nicht von „{ $got }“ kommen. Erlaubt: PNG, JPEG, GIF, WebP oder SVG, in der
+        Lektion gespeichert als data:image/png;base64,… Die Schaltfläche „Bild“ speichert eines.
+lesson-problem-formula = Die Formel „{ $got }“ ist nicht lesbar ({ $reason }). Erlaubt: die Mathematik
+    von LaTeX. Schreibe \$ für ein Dollarzeichen.
+    .syntax = Syntaxfehler
+    .command = Eine Formel darf { $command } nicht enthalten. Erlaubt: die Mathematik von LaTeX, ohne
+        neue Befehle, Links, Labels, Bilder und einige seltene Befehle.
+    .characters = Diese Formel hat { $got } Zeichen. Erlaubt sind höchstens { $most }.
+    .depth = Die geschweiften Klammern dieser Formel sind { $got }-fach verschachtelt. Erlaubt:
+        höchstens { $most }-fach.
+lesson-problem-mark = Die Antwort „{ $got }“ ist nicht markiert. Beginne die richtige Antwort mit [x]
+    und die anderen mit [ ], oder lass die Seite sie mit ask="…" berechnen.
+lesson-problem-marks = { $got } Antworten sind mit [x] markiert. Markiere genau eine.
+lesson-problem-number = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: eine Zahl wie 7 oder 0,25.
+lesson-problem-number-explanation = Eine Frage nach einer Zahl braucht eine Zeile mit --- und darunter
+    die Erklärung.
 lesson-problem-large-run = Dieser Lauf ist zu groß für eine Lektion. Nimm weniger Teilnehmer.
 lesson-problem-answer-missing = Die richtige Antwort ist „{ $answer }“, aber zur Wahl stehen
     { $choices }.
@@ -81,7 +111,7 @@ lesson-problem-no-lies = Keine Lügen dieser Verräter erreichen dieses Ziel.
 lesson-problem-reached-before = Das Ziel ist erreicht, bevor etwas geändert wurde.
 lesson-problem-not-reached = Die Lösung { $solution } erreicht das Ziel nicht.
 lesson-problem-large-text = Der Text hat { $got } { lesson-problem-unit }. Erlaubt sind höchstens
-    { $most }. Lange Läufe zählen nicht.
+    { $most }. Lange Läufe und Bilder zählen nicht.
 lesson-problem-large-paragraph = Dieser Absatz hat { $got } { lesson-problem-unit }. Erlaubt sind
     höchstens { $most }. Teile ihn mit einer Leerzeile.
 lesson-problem-unit =
@@ -89,7 +119,7 @@ lesson-problem-unit =
         [characters] Zeichen
         [lines] Zeilen
         [items] Listenpunkte
-       *[markup] der Zeichen * _ ` [ { "{" }
+       *[markup] der Zeichen * _ ` $ [ { "{" }
     }
 
 ## The window with the notes.

@@ -16,6 +16,8 @@ lesson-editor-save-scorm = Save as a SCORM package
 lesson-editor-no-package = The package could not be loaded. Open the page on its web address, and
     try again.
 lesson-editor-no-tasks = Add a question or a goal first: a package reports which of them are done.
+lesson-editor-no-picture = { $name } is no picture that this browser can show. Allowed: PNG, JPEG,
+    GIF, WebP and SVG.
 lesson-editor-new = New lesson
 
 ## The texts that the editor inserts.
@@ -32,6 +34,13 @@ lesson-template-question = Question
     .yes = Yes
     .no = No
     .why = Say why this is right or wrong.
+lesson-template-quiz = Quiz
+    .text = Ask a question whose answer you give yourself.
+    .right = The right answer
+    .wrong = A wrong answer
+    .why = Say why.
+lesson-template-picture = Picture
+    .text = Say what the picture shows
 lesson-template-goal = Goal
     .text = Change the number of generals until no lie can do harm.
     .setting = Generals
@@ -42,11 +51,12 @@ lesson-template-notes = Notes
 ## Mistakes in the text of a lesson.
 
 lesson-problem-long = The text has { $got } characters. A lesson may have at most { $most }.
-lesson-problem-deep-list = This list is nested too deeply. Its marker is in column { $got }. The
-    last allowed column is { $most }.
+lesson-problem-deep-list = This list or quote is nested too deeply. Its marker is in column
+    { $got }. The last allowed column is { $most }.
 lesson-problem-not-closed = This part is not closed. Write { $fence } on a line of its own where it
     ends.
-lesson-problem-indented = Write ::: at the start of the line. A part cannot be inside a list.
+lesson-problem-indented = Write ::: at the start of the line. A part cannot be inside a list or
+    a quote.
 lesson-problem-outside-step = This part is in no step. Move it below a line such as: ## First step
 lesson-problem-no-title = The lesson has no title. Begin the text with a line such as: # My lesson
 lesson-problem-no-steps = The lesson has no step. A step begins with a line such as: ## First step
@@ -59,11 +69,31 @@ lesson-problem-both = This step has a task already. Begin a new step for the nex
 lesson-problem-attribute = The { $part } needs { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.
 lesson-problem-explanation = The answer "{ $value }" has no explanation. Write one below it,
-    indented by two spaces.
+    indented by two spaces, or one for all answers below a line with ---.
 lesson-problem-settings = A goal needs a list of settings that the student can change.
 lesson-problem-reached = A goal needs a line with --- and, below it, what is said once it is
     reached.
 lesson-problem-backticks = Each item of this list begins with a value in backticks, such as `a`.
+lesson-problem-inside = ::{ $name } stands inside a list, a quote or another part. Move it out of
+    there, to the start of a line.
+lesson-problem-address =
+    .link = A link cannot lead to “{ $got }”. Allowed: an address that begins with https://, http://
+        or mailto:.
+    .image = A picture cannot come from “{ $got }”. Allowed: PNG, JPEG, GIF, WebP or SVG that is
+        stored in the lesson, as data:image/png;base64,… The button “Picture” stores one.
+lesson-problem-formula = The formula “{ $got }” cannot be read ({ $reason }). Allowed: the mathematics
+    of LaTeX. Write \$ for a dollar sign.
+    .syntax = syntax error
+    .command = A formula cannot have { $command }. Allowed: the mathematics of LaTeX, without new
+        commands, links, labels, pictures and a few rare commands.
+    .characters = This formula has { $got } characters. It may have at most { $most }.
+    .depth = The braces of this formula are nested { $got } deep. Allowed: at most { $most }.
+lesson-problem-mark = The answer “{ $got }” has no mark. Begin the right answer with [x] and the others
+    with [ ], or let the page compute it with ask="…".
+lesson-problem-marks = { $got } answers are marked with [x]. Mark exactly one.
+lesson-problem-number = { $name } cannot be “{ $got }”. Allowed: a number such as 7 or 0.25.
+lesson-problem-number-explanation = A question for a number needs a line with --- and, below it, the
+    explanation.
 lesson-problem-large-run = This run is too large for a lesson. Use fewer participants.
 lesson-problem-answer-missing = The correct answer is "{ $answer }", but the answers to choose from
     are { $choices }.
@@ -73,7 +103,7 @@ lesson-problem-no-lies = No lies of these traitors reach this goal.
 lesson-problem-reached-before = The goal is reached before the student has changed anything.
 lesson-problem-not-reached = The solution { $solution } does not reach the goal.
 lesson-problem-large-text = The text has { $got } { lesson-problem-unit }. It may have at most
-    { $most }. Long runs do not count.
+    { $most }. Long runs and pictures do not count.
 lesson-problem-large-paragraph = This paragraph has { $got } { lesson-problem-unit }. It may have at
     most { $most }. Divide it with an empty line.
 lesson-problem-unit =
@@ -81,7 +111,7 @@ lesson-problem-unit =
         [characters] characters
         [lines] lines
         [items] list items
-       *[markup] of the characters * _ ` [ { "{" }
+       *[markup] of the characters * _ ` $ [ { "{" }
     }
 
 ## The window with the notes.

@@ -1,0 +1,105 @@
+// The Markdown of lessons: CommonMark with tables, formulas and directives. HTML stays text. A link
+// leads to a web page or a mail address, and a picture is stored in the lesson.
+
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { directiveFromMarkdown } from 'mdast-util-directive';
+import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
+import { mathFromMarkdown } from 'mdast-util-math';
+import { directive } from 'micromark-extension-directive';
+import { gfmTable } from 'micromark-extension-gfm-table';
+import { math } from 'micromark-extension-math';
+import { t } from '../i18n/index.js';
+
+/** @import { Definition, Nodes, Root, RootContent } from 'mdast' */
+
+/**
+ * @typedef {object} Formula
+ * @property {'formula'} type
+ * @property {string} value in TeX
+ * @property {boolean} isDisplayed it has a line of its own
+ * @property {number} line
+ * @property {import('./formulas.js').MathElement} [mathml] once `typeset` has run
+ */
+/** @typedef {{ position?: import('unist').Position }} Positioned */
+/** @typedef {(node: Positioned, problem: string) => void} Report */
+
+/** Indentation belongs to lists, and `---` divides a task. */
+const PLAIN = { disable: { null: ['codeIndented', 'htmlFlow', 'htmlText', 'setextUnderline'] } };
+
+const LINK = /^(?:https?:\/\/|mailto:)\S/i;
+export const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
+/** A value in its colour: `:a[attack]`. Any other colon before a word, as in 3:1, is text. */
+const VALUE = /^:[a-hr]\[/;
+/** As in Pandoc, a formula has no space just inside its signs. So "$5 and $10" is text. */
+const DOLLARS = /^\$\s|\s\$$/;
+const OF_A_STEP = ['run', 'show', 'world', 'homework'];
+const SHOWN_MAX = 60;
+
+/** @param {Positioned} node */
+export const lineOf = ({ position }) => position?.start.line ?? 1;
+
+/** @param {string} text @returns {string} short enough for an error */
+export const shortened = (text) =>
+  text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
+
+/** @param {Nodes} node @returns {Definition[]} */
+const definitionsIn = (node) =>
+  node.type === 'definition'
+    ? [node]
+    : 'children' in node
+      ? node.children.flatMap(definitionsIn)
+      : [];
+
+/**
+ * Reads Markdown. In the tree, each link and picture has its address, and each formula is a
+ * `Formula`.
+ * @param {string} markdown
+ * @param {Map<string, string>} pictures the addresses that `readSource` has shortened
+ * @param {Report} report
+ * @returns {{ tree: Root, formulas: Formula[] }}
+ */
+export function readMarkdown(markdown, pictures, report) {
+  const tree = fromMarkdown(markdown, {
+    extensions: [directive(), gfmTable(), math(), PLAIN],
+    mdastExtensions: [directiveFromMarkdown(), gfmTableFromMarkdown(), mathFromMarkdown()],
+  });
+  // The first definition of a name counts.
+  const definitions = new Map(
+    definitionsIn(tree)
+      .reverse()
+      .map((one) => [one.identifier, one]),
+  );
+  /** @type {Formula[]} */
+  const formulas = [];
+
+  /** @param {RootContent} node @param {Nodes} parent @returns {object | never[]} */
+  function resolved(node, parent) {
+    const source = markdown.slice(node.position?.start.offset, node.position?.end.offset);
+    const asText = { type: 'text', value: source };
+    if (node.type === 'definition') return [];
+    if (node.type === 'textDirective' && !VALUE.test(source)) return asText;
+    if (node.type === 'inlineMath' && DOLLARS.test(source)) return asText;
+    if (node.type === 'inlineMath' || node.type === 'math') {
+      const isDisplayed = source.startsWith('$$');
+      formulas.push({ type: 'formula', value: node.value, isDisplayed, line: lineOf(node) });
+      return /** @type {Formula} */ (formulas.at(-1));
+    }
+    if (node.type === 'leafDirective' && parent !== tree && OF_A_STEP.includes(node.name))
+      report(node, t('lesson-problem-inside', { name: node.name }));
+    resolveChildren(node);
+    const target = 'identifier' in node ? definitions.get(node.identifier) : node;
+    if (!target || !('url' in target)) return node;
+    const url = pictures.get(target.url) ?? target.url;
+    const type = 'alt' in node ? 'image' : 'link';
+    if (!(type === 'image' ? PICTURE : LINK).test(url))
+      report(target, t(`lesson-problem-address.${type}`, { got: shortened(url) }));
+    return { ...node, type, url };
+  }
+  /** @param {Nodes} node */
+  function resolveChildren(node) {
+    if (!('children' in node)) return;
+    Object.assign(node, { children: node.children.flatMap((child) => resolved(child, node)) });
+  }
+  resolveChildren(tree);
+  return { tree, formulas };
+}
