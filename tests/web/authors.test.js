@@ -160,12 +160,12 @@ test('two logs that differ violate log agreement', () => {
 });
 
 test('a question can be about the properties of a built-in algorithm', () => {
-  /** @param {string} name */
-  const scenario = (name) =>
-    readFileSync(new URL(`../../www/scenarios/${name}.bivouac`, import.meta.url), 'utf8').trim();
+  const file = new URL('../../www/scenarios/double-spend.bivouac', import.meta.url);
+  const attack = `${readFileSync(file, 'utf8').trim()}&confirm=1`;
   assert.equal(ask('termination', 'v=1&alg=om&n=4&t=1').answer, 'held');
-  // Gossip alone does not resolve a double spend.
-  assert.equal(ask('convergence', scenario('double-spend')).answer, 'violated');
+  // The attacker's longer chain replaces a payment that was final after one block.
+  assert.equal(ask('finality', attack).answer, 'violated');
+  assert.equal(ask('finality with adv=honest', attack).answer, 'held');
   assert.equal(ask('delivery', 'v=1&alg=gossip&n=5&topo=complete').answer, 'held');
 });
 

@@ -44,7 +44,7 @@ export const searchText = (report) =>
 const TICKS_PER_MS = 1000;
 
 /** The properties of a program keep the names that it gives them. @param {string} name */
-const titleOfProperty = (name) =>
+export const titleOfProperty = (name) =>
   has(`core-property.${name}`) ? t(`core-property.${name}`) : name;
 
 /** @param {ModelReport} model @returns {string} the fault model of a check */

@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { titleOfProperty } from '../i18n/core.js';
 import { formatNumber, formatPercent, has, t } from '../i18n/index.js';
 import { changedKeys, paramsOf, sameRun, withParams } from '../trace/scenario.js';
 
@@ -12,12 +13,15 @@ import { changedKeys, paramsOf, sameRun, withParams } from '../trace/scenario.js
 const decimal = (value) => formatNumber(value, { maximumFractionDigits: 1 });
 
 /** @param {RunSet} runs */
-const factName = ({ fact }) => (has(`map-measure.${fact}`) ? t(`map-measure.${fact}`) : fact);
+const factName = ({ fact }) =>
+  has(`map-measure.${fact}`) ? t(`map-measure.${fact}`) : titleOfProperty(fact);
 
 /** @param {RunSet} runs @param {string} value @returns {string} what happened in a run */
 function resultText(runs, value) {
   const own = `runs-result.${runs.fact}-${value}`;
-  return has(own) ? t(own) : t('runs-result', { fact: factName(runs), value });
+  if (has(own)) return t(own);
+  const status = `runs-status.${value}`;
+  return t('runs-result', { fact: factName(runs), value: has(status) ? t(status) : value });
 }
 
 /** @param {RunSet} runs @returns {[string, string]} the figure, and what it is */

@@ -61,7 +61,7 @@ homework-start-again = Diese Antworten löschen und neu anfangen
 homework-code-note = Der Code enthält deinen Namen und deine Antworten. Die Seite sendet nichts:
     Schicke den Code selbst.
 homework-check = Hausaufgaben prüfen
-homework-check-note = Füge die Codes der Studierenden ein. Die Seite berechnet jede Antwort neu. Sie
+homework-check-note = Füge die Codes der Studierenden ein. Die Seite bewertet jede Antwort neu. Sie
     kann nicht erkennen, wer geantwortet oder geholfen hat.
 homework-codes = Codes
 homework-no-codes = In diesem Text ist kein Code.
@@ -142,6 +142,11 @@ runs-result = { $fact }: { $value }
     .validity-held = Gültigkeit
     .validity-violated = Gültigkeit verletzt
     .validity-vacuous = jeder Wert ist gültig
+runs-status =
+    .held = erfüllt
+    .violated = verletzt
+    .undecided = offen
+    .vacuous = verlangt nichts
 runs-count = { $count } von { $all }
 runs-statistic =
     .mean = { $fact }, im Mittel

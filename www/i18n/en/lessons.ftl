@@ -60,7 +60,7 @@ homework-start-again = Delete these answers and start again
 homework-code-note = The code holds your name and your answers. Nothing is sent: send the code
     yourself.
 homework-check = Check homework
-homework-check-note = Paste the codes of your students. The page computes every answer again. It
+homework-check-note = Paste the codes of your students. The page marks every answer again. It
     cannot see who gave the answers, or who helped.
 homework-codes = Codes
 homework-no-codes = There is no code in this text.
@@ -139,6 +139,11 @@ runs-result = { $fact }: { $value }
     .validity-held = validity
     .validity-violated = validity broken
     .validity-vacuous = any value is valid
+runs-status =
+    .held = held
+    .violated = violated
+    .undecided = undecided
+    .vacuous = demands nothing
 runs-count = { $count } of { $all }
 runs-statistic =
     .mean = { $fact }, on average
