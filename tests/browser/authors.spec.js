@@ -114,10 +114,13 @@ test('the editor stores a chosen picture, and makes a dropped large one smaller'
     for (let x = 0; x < 4000; x += 200) context.strokeRect(x, x / 2, 900, 900);
     const file = new File([await canvas.convertToBlob()], 'a.png', { type: 'image/png' });
     const dataTransfer = { types: ['Files'], files: [file] };
-    const drop = new Event('drop', { bubbles: true, cancelable: true });
-    document.body.dispatchEvent(Object.assign(drop, { dataTransfer }));
+    for (const type of ['dragover', 'drop']) {
+      const event = new Event(type, { bubbles: true, cancelable: true });
+      document.body.dispatchEvent(Object.assign(event, { dataTransfer }));
+    }
   });
   await expectPicture(page, 960);
+  await expect(page.locator('.file-drop-over')).toHaveCount(0);
   expect((await text.inputValue()).length).toBeLessThan(73_000);
 });
 

@@ -33,9 +33,6 @@ export function mount(el, store, { commands, announce }) {
   /** @param {DragEvent} event */
   function drop(event) {
     if (!carriesFiles(event)) return;
-    show(false);
-    // The lesson editor takes pictures.
-    if (event.defaultPrevented) return;
     event.preventDefault();
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (file && others.length === 0) openFile(file, store, commands);
@@ -49,5 +46,7 @@ export function mount(el, store, { commands, announce }) {
 
   document.addEventListener('dragover', over);
   document.addEventListener('dragleave', leave);
+  // The lesson editor takes pictures, and stops their event.
+  document.addEventListener('drop', () => show(false), true);
   document.addEventListener('drop', drop);
 }

@@ -177,6 +177,7 @@ function takePictures(el, store, add) {
     const pictures = [...(data?.files ?? [])].filter(({ type }) => type.startsWith('image/'));
     if (pictures.length === 0 || !store.state().lesson?.editing) return;
     event.preventDefault();
+    event.stopPropagation();
     for (const picture of pictures) add(picture);
   }
   el.ownerDocument.addEventListener('drop', (event) => take(event, event.dataTransfer), true);
