@@ -62,6 +62,7 @@ core-allowed =
     .percentage = { $min }% to { $max }%, in steps of { $step }%
     .even_up_to = an even number from 0 to { $max }
     .choice = { $values }
+    .one_of = { $values }
     .nearest = { $values }; the most similar is { $nearest }
     .ids = ids separated by dots, each only once, such as 5.6
     .ids_up_to = ids from 0 to { $max }
