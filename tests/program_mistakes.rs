@@ -125,8 +125,8 @@ fn a_single_raft_server_is_a_majority() {
     assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b".into())]);
 }
 
-/// The election is wrong on purpose. With the default seed two leaders are elected before either
-/// entry arrives, so it gets a seed with one leader.
+/// The election is wrong on purpose: a vote does not reset the timer, and an entry is decided when it
+/// arrives. With the default seed the leaders of two terms propose different values, so it gets another.
 #[test]
 fn programs_in_ordinary_python_decide() {
     for file in std::fs::read_dir(program::path("tests/program/ordinary")).expect("a folder") {

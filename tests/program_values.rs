@@ -1,10 +1,12 @@
-//! Numbers, strings and tuples as the values of programs. Expected texts are those of Python.
+//! The values of programs and of their messages. Expected texts are those of Python.
 
 #[allow(dead_code, reason = "no program here is a file")]
 #[path = "support/program.rs"]
 mod program;
 
+use bivouac::check::{Checker, complete};
 use bivouac::properties::{Agreement, Validity};
+use bivouac::scenario::escape;
 use bivouac::{Report, Run, Scenario};
 use program::scenario;
 
@@ -65,6 +67,13 @@ fn equal_values_agree_and_keep_their_types_in_messages() {
         |list: &str| report(&format!("me.decide({list}[me.id])"), "n=2").verdict.unwrap().agreement;
     assert_eq!(agreement("[(1, -0.0), (True, 0)]"), Agreement::Held);
     assert_eq!(agreement("[1, '1']"), Agreement::Violated);
+    assert_eq!(
+        agreement("[{1: [2], 3: {.5, 4}}, {3: frozenset([4, .5]), 1: [2.0]}]"),
+        Agreement::Held
+    );
+    assert_eq!(agreement("[[1], (1,)]"), Agreement::Violated);
+    assert_eq!(agreement("[None, None]"), Agreement::Held);
+    assert_eq!(agreement("[None, 'a']"), Agreement::Violated);
     assert_eq!(agreement("[2**53 + 1, float(2**53)]"), Agreement::Violated);
     let sent = report("for one in (1, 1.0, True): me.send(0, one)", "n=2&jitter_pm=0");
     assert_eq!(printed(sent), ["1", "1.0", "True"]);
@@ -83,17 +92,20 @@ fn among_letters_another_decision_is_invalid_unless_any_is_allowed() {
     }
     let validity = |line| report(line, "n=2&inputs=7.7").verdict.unwrap().validity;
     assert_eq!(validity("me.decide(7.0)"), Validity::Held);
+    assert_eq!(validity("import enum; me.decide(enum.IntEnum('N', {'A': 7}).A)"), Validity::Held);
     assert_eq!(validity("me.decide(8)"), Validity::Violated);
 }
 
 #[test]
 fn values_have_limits_and_visible_names() {
-    let full = report("for i in range(248): me.send(0, i)", "n=2");
-    assert_eq!((full.fault(), full.nodes[0].heard["247"]), (None, 1));
+    let many =
+        report("for i in range(300): me.send(0, i)\n me.decide(-1)", "n=2&jitter_pm=0&end=quiet");
+    assert_eq!(decisions(&many), ["-1"; 2]);
+    assert_eq!(printed(many), (0..300).map(|number| number.to_string()).collect::<Vec<_>>());
     for (line, problem) in [
         ("for i in range(249): me.value = i", "TooManyValues"),
         ("me.decide('x' * 199)", "ValueType"),
-        ("me.decide((1, [2]))", "ValueType"),
+        ("me.decide([me.sign(1)])", "ValueType"),
     ] {
         assert!(format!("{:?}", report(line, "n=2").fault()).contains(problem), "{line}");
     }
@@ -106,7 +118,7 @@ fn liars_and_faults_change_values() {
         ("bad=1&adv=flip", &["4"][..]),
         ("bad=1&say=1-1-1-0-v10", &["10"]),
         ("do=alter-1-0-1-v9", &["9"]),
-        ("do=alter-1-0-1(value=(2.5, 'x'))", &["(2.5, 'x')"]),
+        ("do=alter-1-0-1(value=2.5)", &["2.5"]),
         ("do=9000-inject-1-2-1-0-u(value=99)", &["3", "99"]),
     ] {
         let settings = format!("n=2&domain=1.2.3.4.5.6.7.8.9.10&inputs=3.3&{faults}");
@@ -114,6 +126,92 @@ fn liars_and_faults_change_values() {
         assert!(values.iter().all(|&value| report.nodes[0].heard[value] == 1), "{faults}");
         assert_eq!(printed(report), values);
     }
+}
+
+/// Node 1 sends this value to node 0, which prints it.
+fn received(value: &str, settings: &str) -> Vec<String> {
+    let program = format!(
+        "import dataclasses, enum, fractions
+@dataclasses.dataclass
+class Vote: term: int; choice: str
+class Seen(enum.Flag): ECHO = 1; READY = 2
+def start(me):
+    if me.id == 1: me.send(0, {value})
+def receive(me, message): print(repr(message.value))"
+    );
+    printed(run(&scenario(&program, &format!("n=2&{settings}"))).report())
+}
+
+#[test]
+fn the_value_of_a_message_is_any_data() {
+    for value in [
+        "['a', 1]",
+        "{'b'}",
+        "frozenset({1})",
+        "{1: (None, True)}",
+        "Vote(term=1, choice='a')",
+        "range(0, 3)",
+        "170141183460469231731687303715884105727",
+        &format!("'{}'", "x".repeat(300)),
+    ] {
+        assert_eq!(received(value, ""), [value]);
+    }
+    assert_eq!(received("Seen.ECHO | Seen.READY", ""), ["<Seen.ECHO|READY: 3>"]);
+    assert_eq!(received("fractions.Fraction(2, 6)", ""), ["Fraction(1, 3)"]);
+    assert_eq!(received("me.sign(['a'])", ""), ["['a']"]);
+}
+
+#[test]
+fn liars_change_the_values_within_data() {
+    for (value, faults, lie) in [
+        ("Vote(1, 'a')", "bad=1&adv=flip", "Vote(term=1, choice='b')"),
+        ("('echo', ['b'])", "bad=1&adv=flip", "('echo', ['a'])"),
+        ("[1, 2]", "bad=1&adv=flip", "[1, 2]"),
+        ("{'a', 'b'}", "do=alter-1-0-1-b", "{'b'}"),
+        ("[1, 2]", "do=alter-1-0-1(value=[3])", "[3]"),
+        ("[1, 2]", "do=alter-1-0-1(value='b')", "'b'"),
+        ("'a'", "do=alter-1-0-1(value=(2.5, 'x'))", "(2.5, 'x')"),
+    ] {
+        assert_eq!(received(value, faults), [lie], "{value} {faults}");
+    }
+    assert_eq!(received("[1]", "do=50000-inject-1-2-1-0-u(value={2})"), ["[1]", "{2}"]);
+}
+
+#[test]
+fn the_checker_lies_within_data_and_keeps_its_type() {
+    let breaks = |claim: &str| {
+        let program = format!(
+            "# bivouac: n=3 t=1 faults=byzantine timing=sync problem=consensus
+def start(me): me.broadcast({{'term': 1}})
+def receive(me, message): assert {claim}
+def end_round(me, round): me.decide(me.input)"
+        );
+        let text = format!("alg=program&inputs=a.a.a&py={}", escape(&program));
+        Checker::new(&text).unwrap().search(0..200).is_some()
+    };
+    assert!(breaks("message.value['term'] == 1"));
+    assert!(!breaks("isinstance(message.value['term'], int)"));
+}
+
+#[test]
+fn a_wrong_program_keeps_the_settings_of_its_first_line() {
+    let program = "# bivouac: n=3 t=1 faults=crash timing=sync problem=consensus\nunknown()";
+    let errors = Scenario::parse(&complete(&format!("alg=program&py={}", escape(program))));
+    assert_eq!(errors.unwrap_err().iter().map(|error| &*error.key).collect::<Vec<_>>(), ["py"]);
+}
+
+#[test]
+fn the_clock_and_identifiers_come_from_the_simulation() {
+    let program = "import random, time, uuid
+def start(me):
+    random.seed(1)
+    me.wake_in(1500, uuid.uuid4())
+def wake(me, name): print(time.time(), str(name)[14], name)";
+    let lines = printed(run(&scenario(program, "n=2")).report());
+    assert!(
+        lines[0] != lines[1] && lines.iter().all(|line| line.starts_with("1.5 4 ")),
+        "{lines:?}"
+    );
 }
 
 #[test]

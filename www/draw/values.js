@@ -1,8 +1,8 @@
 // How a value looks. Each has a letter and a shape as well as a colour, so that nobody needs to
 // tell colours apart. Generals choose attack or retreat; votes are about a to h, and a proposal can
-// be empty. The numbers, strings and tuples of programs use the colours of a to h in turn.
+// be empty. Other values of programs use the colours of a to h in turn.
 
-import { clipped, programKindOf } from '../trace/fields.js';
+import { clipped, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
 import { isolateName } from '../i18n/given-name.js';
 
@@ -138,7 +138,9 @@ export const KIND_MAX = 24;
  * @returns {string} the kind that a program gave it, the letter of its value, or both
  */
 export function messageLabel(trace, id, value = trace.messages.value[id]) {
-  const [kind, name] = [programKindOf(trace, id), valueName(trace.header, value) ?? 'u'];
+  const [kind, data] = [programKindOf(trace, id), valueFieldOf(trace, id)];
+  const isData = data && value === trace.messages.value[id];
+  const name = isData ? `u:${data}` : (valueName(trace.header, value) ?? 'u');
   return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 

@@ -30,6 +30,14 @@ export function fieldsOf(trace, id) {
   return fields.filter(([name, data]) => name !== 'kind' || data !== kindOf(trace, id));
 }
 
+/** The value of a program's message, if it is data such as a list and so stands among the fields.
+ * @param {Trace} trace @param {number | null} id @returns {string} empty if it is not */
+export function valueFieldOf(trace, id) {
+  if (id === null || !trace.header.capabilities.editable) return '';
+  const field = fieldsOf(trace, id).find(([name]) => name === 'value');
+  return field ? shortText(field[1]) : '';
+}
+
 /** @param {Field[]} fields @returns {string} such as `term=2, last=(1, 3)` */
 export function fieldsText(fields) {
   return fields.map(([name, data]) => `${name}=${dataText(data)}`).join(', ');

@@ -6,7 +6,7 @@ import { libraryTitle } from '../i18n/core.js';
 import { has, t } from '../i18n/index.js';
 import { upperBound } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
-import { clipped, fieldsOf, fieldsText, programKindOf } from '../trace/fields.js';
+import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { itemsIn, messageTypeOf } from '../trace/message-types.js';
 import { valueName } from '../trace/votes.js';
@@ -68,7 +68,7 @@ function variantsOf(run, event) {
     generals && lie && (relay ? 'false-relay' : 'false-order'),
     relay && 'relay',
     message !== null && programKindOf(trace, message) && 'named',
-    proposal && (letter === 'u' ? 'no-proposal' : 'proposal'),
+    proposal && !valueFieldOf(trace, message) && (letter === 'u' ? 'no-proposal' : 'proposal'),
     type,
     index.votes && trace.rows.round[row] === 0 && 'start',
     index.votes?.hasRounds && 'round',
@@ -129,7 +129,8 @@ export function argumentsOf(run, event) {
   const { row, kind, node, peer, message, held } = event;
   const { name } = nodeNamesOf(trace.header);
   const letter = kind === 'withhold' ? held : event.letter;
-  const value = markedValue(trace.header, letter);
+  const data = ['send', 'depart', 'arrive'].includes(kind) && valueFieldOf(trace, message);
+  const value = markedValue(trace.header, data ? `${letter?.[0] ?? 'u'}:${data}` : letter);
   const sources = sourcesOf(run, event).map(name);
   const detail = index.faults.detail(row);
   return {

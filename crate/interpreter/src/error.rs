@@ -447,13 +447,22 @@ impl Problem {
                 ("AttributeError", format!("'me' has no attribute '{name}'"))
             }
             Self::NotFound { value } => ("ValueError", format!("{value} is not in list")),
-            Self::NotANumber { text } => ("ValueError", format!("invalid literal: '{text}'")),
+            Self::NotANumber { text } => {
+                ("ValueError", format!("invalid literal for int() with base 10: '{text}'"))
+            }
             Self::Empty { function } => {
                 ("ValueError", format!("{function}() arg is an empty sequence"))
             }
-            Self::Unpack { names, values } => {
-                ("ValueError", format!("expected {names} values to unpack, got {values}"))
+            Self::Unpack { names, values } if values > names => {
+                ("ValueError", format!("too many values to unpack (expected {names})"))
             }
+            Self::Unpack { names, values } => (
+                "ValueError",
+                format!("not enough values to unpack (expected {names}, got {values})"),
+            ),
+            Self::Operation { sign: sign @ ("<" | "<=" | ">" | ">="), left, right } => type_error(
+                format!("'{sign}' not supported between instances of '{left}' and '{right}'"),
+            ),
             Self::Operation { sign, left, right } => type_error(format!(
                 "unsupported operand type(s) for {sign}: '{left}' and '{right}'"
             )),

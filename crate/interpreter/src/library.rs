@@ -2,7 +2,7 @@
 //!
 //! A module is parsed and run once in a process, when it is first needed. Its objects are then
 //! frozen and shared by all machines. So an import takes none of a machine's steps or memory, and a
-//! module has no mutable state. Names that begin with `_` are private to the library.
+//! module has no mutable state but `_storage()`. Names that begin with `_` are private to the library.
 
 use crate::ast::Program;
 use crate::error::{Problem, Result};
@@ -17,8 +17,8 @@ macro_rules! sources {
 
 const SOURCES: &[(&str, &str)] = sources! {
     "builtins" "collections" "abc" "bisect" "bivouac" "collections.abc" "contextlib" "copy" "dataclasses"
-    "enum" "functools" "hashlib" "heapq" "itertools" "json" "math" "operator" "random" "statistics"
-    "string" "types" "typing"
+    "enum" "fractions" "functools" "hashlib" "heapq" "hmac" "itertools" "json" "logging" "math"
+    "operator" "random" "secrets" "statistics" "string" "sys" "time" "types" "typing" "uuid" "warnings"
 };
 
 static PROGRAMS: [OnceLock<Arc<Program>>; SOURCES.len()] = [const { OnceLock::new() }; _];

@@ -31,7 +31,7 @@ impl fmt::Display for Arguments {
 /// Whether a name looks like that of a class. Only the program that gets the data can tell.
 fn is_class_name(name: &str) -> bool {
     name.starts_with(char::is_uppercase)
-        || ["bytes", "defaultdict", "deque", "frozenset"].contains(&name)
+        || ["bytes", "defaultdict", "deque", "frozenset", "int"].contains(&name)
 }
 
 impl Program {

@@ -24,6 +24,12 @@ pub trait Host {
         Err(Problem::UnknownName { name: method.into() })
     }
 
+    /// Whether a method only compares its arguments. Then it gets the built-in value inside an
+    /// instance: `'a'` for a member of a `StrEnum`. So does [`Self::set`].
+    fn compares(&self, _method: &str) -> bool {
+        false
+    }
+
     /// Whether a program may only read this field of `me`.
     fn is_read_only(&self, _field: &str) -> bool {
         false

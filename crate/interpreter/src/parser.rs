@@ -26,9 +26,9 @@ const KEYWORDS: [&str; 35] = [
 const MISSING: [&str; 3] = ["yield", "async", "await"];
 /// Special methods that Python would call, and this interpreter would not.
 #[rustfmt::skip]
-const MISSING_METHODS: [&str; 12] = [
+const MISSING_METHODS: [&str; 11] = [
     "__del__", "__delattr__", "__delete__", "__divmod__", "__getattribute__", "__getstate__",
-    "__index__", "__reduce__", "__round__", "__set_name__", "__setstate__", "__trunc__",
+    "__index__", "__reduce__", "__set_name__", "__setstate__", "__trunc__",
 ];
 
 /// What messages show for the end of a line.
@@ -41,8 +41,11 @@ const DEPTH_MAX: u32 = 40;
 struct Scope {
     is_function: bool,
     loops: u32,
-    /// How many `try` and `with` statements are open. A generator cannot pause within them.
+    /// How many `try` and `with` statements are open. A generator cannot pause within them, because
+    /// CPython leaves them when it frees the generator.
     guards: u32,
+    /// Whether `contextmanager` decorates it. Then it always ends, and may pause in the body of `try`.
+    is_manager: bool,
     yields: bool,
     /// The innermost class around it.
     class: Option<Arc<str>>,
@@ -278,12 +281,39 @@ impl Parser {
 
     /// What follows `if`.
     fn branches(&mut self) -> Result<StatementKind> {
-        let mut branches = vec![(self.expression()?, self.block()?)];
+        let (start, condition) = (self.next, self.expression()?);
+        let never_runs = match &self.tokens[start..self.next] {
+            [(Token::Name(name), _), (Token::Symbol("=="), _), (Token::Str(text), _)] => {
+                (&**name, &**text) == ("__name__", "__main__")
+            }
+            _ => is_named(&condition, "TYPE_CHECKING"),
+        };
+        let skips = never_runs && self.depth == 1 && self.skip_block();
+        let mut branches = vec![(condition, if skips { Block::new() } else { self.block()? })];
         while self.eat("elif") {
             branches.push((self.expression()?, self.block()?));
         }
         let orelse = self.block_after("else")?;
         Ok(StatementKind::If(branches, orelse))
+    }
+
+    /// Skips an indented block, if one comes next. It may use what this interpreter lacks.
+    fn skip_block(&mut self) -> bool {
+        let [(Token::Symbol(":"), _), (Token::Newline, _), (Token::Indent, _), ..] =
+            self.tokens[self.next..]
+        else {
+            return false;
+        };
+        self.next += 3;
+        let mut open = 1;
+        while open > 0 {
+            match self.advance() {
+                Token::Indent => open += 1,
+                Token::Dedent | Token::End => open -= 1,
+                _ => {}
+            }
+        }
+        true
     }
 
     /// The block of a loop, and the one that runs when the loop was not left by `break`.
@@ -469,6 +499,11 @@ fn variable(location: Location, name: Arc<str>) -> Result<Expression> {
     Expression::new(location, ExpressionKind::Name(name, crate::ast::Binding::Unresolved))
 }
 
+/// Whether it is `name` or `module.name`.
+fn is_named(expression: &Expression, wanted: &str) -> bool {
+    matches!(&expression.kind, ExpressionKind::Name(name, _) | ExpressionKind::Attribute(_, name) if **name == *wanted)
+}
+
 fn assignable(target: &Expression) -> Result<()> {
     match &target.kind {
         ExpressionKind::Name(..)
@@ -532,7 +567,11 @@ impl Parser {
         if self.eat("->") {
             self.annotation()?;
         }
-        let (body, variables) = self.function_body(Self::def_block)?;
+        let is_manager = decorators.last().is_some_and(|it| is_named(it, "contextmanager"));
+        let (body, variables) = self.function_body(|inner| {
+            inner.scope.is_manager = is_manager;
+            inner.def_block()
+        })?;
         let number =
             self.function(Function { name: name.clone(), parameters, body, decorators, variables });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
@@ -548,7 +587,10 @@ impl Parser {
     }
 
     /// Reads the body of a function in a scope of its own. Returns it with the declared variables.
-    fn function_body<T>(&mut self, read: fn(&mut Self) -> Result<T>) -> Result<(T, Vec<Arc<str>>)> {
+    fn function_body<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> Result<T>,
+    ) -> Result<(T, Vec<Arc<str>>)> {
         let inner =
             Scope { is_function: true, class: self.scope.class.clone(), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
@@ -560,9 +602,15 @@ impl Parser {
 
     fn class(&mut self, location: Location, decorators: Vec<Expression>) -> Result<StatementKind> {
         let name = self.name()?;
-        let (bases, keywords) = if self.eat("(") { self.arguments()? } else { Default::default() };
-        if keywords.iter().any(|(keyword, _)| **keyword == *"metaclass") {
-            return error(location, unsupported("metaclass"));
+        let (mut bases, mut keywords) =
+            if self.eat("(") { self.arguments()? } else { Default::default() };
+        if let Some(index) = keywords.iter().position(|(keyword, _)| **keyword == *"metaclass") {
+            // In the library, `ABCMeta` is another name of the base class `ABC`.
+            let (_, metaclass) = keywords.remove(index);
+            if !is_named(&metaclass, "ABCMeta") {
+                return error(location, unsupported("metaclass"));
+            }
+            bases.push(metaclass);
         }
         let inner = Scope { class: Some(name.clone()), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
@@ -580,7 +628,10 @@ impl Parser {
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {
+        let exempt = u32::from(self.scope.is_manager);
+        self.scope.guards -= exempt;
         let (body, mut handlers) = (self.block()?, Vec::<Except>::new());
+        self.scope.guards += exempt;
         while handlers.last().is_none_or(|last| last.class.is_some()) && self.eat("except") {
             if self.check("*") {
                 return error(self.location(), unsupported("except*"));

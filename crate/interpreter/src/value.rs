@@ -66,8 +66,10 @@ builtins! {
     Constant { Ellipsis "Ellipsis", NotImplemented "NotImplemented", }
     Intrinsic {
         Annotated "_annotated", Attributes "_attributes", Bind "_bind", Clone "_clone",
-        Identity "_identity", Libm "_libm", New "_new", Plain "_plain", Random "_random",
-        Seed "_seed", Select "_select", Send "_send", Sha256 "_sha256", Store "_store",
+        Identity "_identity", Libm "_libm", New "_new", Node "_node",
+        Plain "_plain", Random "_random",
+        Seed "_seed", Select "_select", Send "_send", Sha256 "_sha256", Storage "_storage",
+        Store "_store", Throw "_throw",
         Unsupported "_unsupported", Utf8 "_utf8",
     }
 }

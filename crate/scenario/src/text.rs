@@ -73,7 +73,7 @@ fn check(key: &str, value: &str, before: &[Pair]) -> Result<(), InputError> {
 }
 
 /// Undoes percent-encoding; `None` if a `%` escapes nothing or the bytes are not UTF-8.
-pub(crate) fn unescape(raw: &str) -> Option<String> {
+pub fn unescape(raw: &str) -> Option<String> {
     let mut bytes = Vec::with_capacity(raw.len());
     let mut rest = raw.as_bytes();
     while let [first, tail @ ..] = rest {

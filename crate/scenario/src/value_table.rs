@@ -1,16 +1,19 @@
-//! The values of a program: numbers, strings and tuples. To the engine each is its index in a table.
-//! The table starts with the scenario's values, and grows when the program uses a new one.
+//! The values of a program. To the engine each is its index in a table. The table starts with the
+//! scenario's values, and grows when the program holds, decides or signs a new one. Of the values
+//! of messages it takes only numbers and strings, and only while it has much room.
 
 use crate::{Allowed, Alphabet, ParamReader, ParamType, labels};
 use bivouac_interpreter::{Arguments, Data, Problem};
 use bivouac_sim::rng::{Purpose, Stream};
-use bivouac_sim::{NO_PROPOSAL, TAMPERED, VALUES_MAX, Value};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, TAMPERED, VALUES_MAX, Value};
 use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 /// The most different values of a run. The engine reserves the greatest indices.
 pub(crate) const TABLE_MAX: usize = 250;
+/// With so many values the table takes no more from messages. The rest is for decisions.
+const SENT_MAX: usize = 125;
 /// The most characters of a value, as Python writes it.
 const LENGTH_MAX: usize = 200;
 /// In place of a list: the numbers from 1 to n, in random order.
@@ -24,6 +27,8 @@ pub type ValueName = Cow<'static, str>;
 pub struct ValueTable {
     values: Vec<Data>,
     by_key: BTreeMap<String, Value>,
+    /// How many of them are the scenario's.
+    given: usize,
     /// Whether it refuses new values.
     closed: bool,
 }
@@ -35,7 +40,8 @@ impl ValueTable {
     /// The first `count` letters.
     pub fn letters(count: u8) -> Self {
         let letters = Alphabet::Letters.names()[..count.into()].iter();
-        Self { values: letters.map(|&letter| letter.into()).collect(), ..Self::default() }
+        let values = letters.map(|&letter| letter.into()).collect();
+        Self { values, given: count.into(), ..Self::default() }
     }
 
     /// The same table, which takes no new values.
@@ -53,7 +59,7 @@ impl ValueTable {
     pub fn data(&self, value: Value) -> Data {
         match self.values.get(usize::from(value.0)) {
             Some(data) => data.clone(),
-            None if value == NO_PROPOSAL => Data::None,
+            None if value == NO_PROPOSAL || value == NOTHING => Data::None,
             None => Alphabet::Letters.name(value).into(),
         }
     }
@@ -68,24 +74,38 @@ impl ValueTable {
         self.values.iter().map(name).collect()
     }
 
+    /// The index of a value, if it has one. `None` is no proposal.
+    pub fn find(&self, data: &Data) -> Option<Value> {
+        match data {
+            Data::None => Some(NO_PROPOSAL),
+            Data::Text(_) => match self.values.iter().position(|known| known == data) {
+                Some(index) => Some(Value(index as u8)),
+                None => (self.closed && *data == self.data(TAMPERED)).then_some(TAMPERED),
+            },
+            _ => self.by_key.get(&key(data)?).copied(),
+        }
+    }
+
     /// The index of a value, which is added if it is new. `None` is no proposal.
     ///
     /// # Errors
-    /// If it has another type or is too long, or if the table is full or closed.
+    /// If it is too long or contains NaN or a message, or if the table is full or closed.
     pub fn intern(&mut self, data: &Data) -> Result<Value, Problem> {
-        match data {
-            Data::None => return Ok(NO_PROPOSAL),
-            Data::Text(_) => {
-                if let Some(index) = self.values.iter().position(|known| known == data) {
-                    return Ok(Value(index as u8));
-                }
-            }
-            _ => {}
-        }
+        self.find(data).map_or_else(|| self.add(data), Ok)
+    }
+
+    /// The same for a decision. There `None` is a value like any other.
+    ///
+    /// # Errors
+    /// As for [`Self::intern`].
+    pub fn intern_decision(&mut self, data: &Data) -> Result<Value, Problem> {
+        if *data == Data::None { self.add(data) } else { self.intern(data) }
+    }
+
+    fn add(&mut self, data: &Data) -> Result<Value, Problem> {
         let found = || labels::shown(&data.to_string(), 40);
         if self.closed {
-            let unknown = || Problem::NotAValue { found: found(), values: self.names().join(", ") };
-            return (*data == self.data(TAMPERED)).then_some(TAMPERED).ok_or_else(unknown);
+            return Err(Problem::NotAValue { found: found(), values: self.names().join(", ") });
         }
         let key = key(data)
             .ok_or_else(|| Problem::ValueType { found: found(), most: LENGTH_MAX as u32 })?;
@@ -100,6 +120,48 @@ impl ValueTable {
         self.by_key.insert(key, value);
         Ok(value)
     }
+
+    /// The index of the value of a message; `None` if the message has to carry the data itself.
+    pub fn intern_sent(&mut self, data: &Data) -> Option<Value> {
+        if !is_scalar(data) {
+            return self.given_index(data);
+        }
+        self.find(data).or_else(|| (self.values.len() < SENT_MAX).then(|| self.add(data).ok())?)
+    }
+
+    fn given_index(&self, data: &Data) -> Option<Value> {
+        self.values[..self.given].iter().position(|known| known == data).map(|it| Value(it as u8))
+    }
+
+    /// What the engine takes for the value of such data: the one value of the scenario within it.
+    /// With several it is no proposal, and without any it is nothing that a strategy could change.
+    pub fn within(&self, data: &mut Data) -> Value {
+        let mut found = if is_scalar(data) { NO_PROPOSAL } else { NOTHING };
+        self.each_given(data, &mut |value, _| {
+            found = if found == NOTHING || found == value { value } else { NO_PROPOSAL };
+        });
+        found
+    }
+
+    /// Puts a value in place of all values of the scenario within the data, or of a number or string.
+    pub fn replace_within(&self, data: &mut Data, value: Value) {
+        if is_scalar(data) {
+            *data = self.data(value);
+        }
+        self.each_given(data, &mut |_, part| *part = self.data(value));
+    }
+
+    /// It leaves out what is signed, and drops the elements of a set that have become equal.
+    fn each_given(&self, data: &mut Data, visit: &mut dyn FnMut(Value, &mut Data)) {
+        if let Some(value) = self.given_index(data) {
+            visit(value, data);
+        } else if !matches!(data, Data::Record(..)) {
+            data.parts_mut().into_iter().for_each(|part| self.each_given(part, visit));
+            if let Data::Set(items) = data {
+                items.dedup_by(|one, two| one == two && is_plain(one));
+            }
+        }
+    }
 }
 
 /// A text that equal values share; `None` if this cannot be a value.
@@ -107,7 +169,7 @@ fn key(data: &Data) -> Option<String> {
     Some(normalized(data)?.to_string()).filter(|key| key.chars().count() <= LENGTH_MAX)
 }
 
-/// An equal value in which all whole numbers are integers.
+/// An equal value in which all whole numbers are integers, and all that has no order is sorted.
 fn normalized(data: &Data) -> Option<Data> {
     let integers = i64::MIN as f64..i64::MAX as f64;
     Some(match data {
@@ -116,10 +178,41 @@ fn normalized(data: &Data) -> Option<Data> {
         Data::Float(number) if number.fract() == 0.0 && integers.contains(number) => {
             Data::Int(*number as i64)
         }
-        Data::None | Data::Int(_) | Data::Float(_) | Data::Text(_) => data.clone(),
+        Data::None | Data::Int(_) | Data::Float(_) | Data::Text(_) | Data::Name(_) => data.clone(),
         Data::Tuple(items) => Data::Tuple(items.iter().map(normalized).collect::<Option<_>>()?),
-        _ => return None,
+        Data::List(items) => Data::List(items.iter().map(normalized).collect::<Option<_>>()?),
+        Data::Set(items) => Data::Set(sorted(items.iter().map(normalized), Data::to_string)?),
+        Data::Dict(pairs) => {
+            let pair = |(key, value): &(Data, Data)| normalized(key).zip(normalized(value));
+            Data::Dict(sorted(pairs.iter().map(pair), |(key, _)| key.to_string())?)
+        }
+        Data::Instance(class, state) if class == "frozenset" => normalized(state.values.first()?)?,
+        Data::Instance(class, state) => {
+            let field = |(name, data): &(String, Data)| Some((name.clone(), normalized(data)?));
+            let values = state.values.iter().map(normalized).collect::<Option<_>>()?;
+            let named = sorted(state.named.iter().map(field), |(name, _)| name.clone())?;
+            Data::Instance(class.clone(), Box::new(Arguments { values, named }))
+        }
+        Data::Record(..) => return None,
     })
+}
+
+fn sorted<T>(items: impl Iterator<Item = Option<T>>, key: fn(&T) -> String) -> Option<Vec<T>> {
+    let mut items: Vec<T> = items.collect::<Option<_>>()?;
+    items.sort_by_cached_key(key);
+    Some(items)
+}
+
+/// Whether it is a number, a string, or a tuple of these. Only such values have an order.
+fn is_plain(data: &Data) -> bool {
+    match data {
+        Data::Tuple(items) => items.iter().all(is_plain),
+        _ => is_scalar(data),
+    }
+}
+
+fn is_scalar(data: &Data) -> bool {
+    matches!(data, Data::None | Data::Bool(_) | Data::Int(_) | Data::Float(_) | Data::Text(_))
 }
 
 fn letter(data: &Data) -> Option<Value> {
@@ -186,7 +279,7 @@ pub(crate) fn parse_list(text: &str) -> Option<Vec<Data>> {
     }
     let Arguments { values, named } = Arguments::parse(text)?;
     let Ok([Data::List(items)]) = <[Data; 1]>::try_from(values) else { return None };
-    let is_value = |item: &Data| *item != Data::None && key(item).is_some();
+    let is_value = |item: &Data| *item != Data::None && is_plain(item) && key(item).is_some();
     (named.is_empty() && !items.is_empty() && items.iter().all(is_value)).then_some(items)
 }
 
@@ -209,6 +302,7 @@ fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<V
     for data in &domain {
         table.intern(data).ok()?;
     }
+    table.given = table.values.len();
     let inputs = inputs.iter().map(|data| table.intern(data).ok()).collect::<Option<_>>()?;
     Some((table, inputs))
 }

@@ -76,6 +76,8 @@ pub struct MessageMeta {
     pub forged: bool,
     /// Whether it reaches a node that has no link to its sender.
     pub skips_links: bool,
+    /// Whether no other value can take the place of its value. It can still be withheld.
+    pub fixed_value: bool,
 }
 
 /// What the engine and the adversary see of a message.

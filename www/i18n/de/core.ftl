@@ -149,6 +149,7 @@ core-allowed =
     .unsupported =
         Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->
             [yield] Schreibe „yield x“ oder „y = yield x“ als Anweisung, außerhalb von try und with
+            [sleep] Nimm stattdessen me.wake_in
             [async] Nimm stattdessen receive und me.wake_in
             [await] Nimm stattdessen receive und me.wake_in
             [metaclass] Nimm __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC
@@ -168,14 +169,9 @@ core-allowed =
            *[other] Die Anleitung „Your own algorithm“ nennt, was du verwenden kannst
         }
     .unknown_module = Bivouac hat das Modul „{ $name }“ nicht. { $name ->
-            [time] Nimm stattdessen me.now und me.wake_in
             [datetime] Nimm stattdessen me.now und me.wake_in
             [asyncio] Nimm stattdessen receive und me.wake_in
             [threading] Nimm stattdessen receive und me.wake_in
-            [logging] Nimm stattdessen print
-            [secrets] Nimm stattdessen random
-            [uuid] Nimm stattdessen me.id und einen Zähler
-            [hmac] Nimm stattdessen me.sign oder hashlib.sha256
             [pickle] Sende und speichere Objekte, wie sie sind, oder nimm copy.deepcopy
            *[other] Diese kannst du importieren: { $known }
         }
@@ -247,12 +243,12 @@ core-allowed =
     .not_a_node = { $found } ist kein Nachbar. Die Ids gehen von 0 bis { $most }
     .not_signed = die Knoten { $signers } haben { $value } nicht signiert. Niemand kann eine Signatur
         erfinden oder ändern
-    .value_type = { $found } kann kein Wert sein. Werte sind Zahlen, Strings und Tupel daraus, mit
-        höchstens { $most } Zeichen. Sende andere Daten als Feld, etwa log=[1, 2]
-    .too_many_values = Ein Lauf kann höchstens { $most } verschiedene Werte haben. Sende andere
-        Daten als Feld, etwa count=3, und speichere sie in einer anderen Variablen als me.value
-    .not_a_value = { $found } ist keiner der Werte { $values }. Sende andere Daten mit einem Namen,
-        etwa count=3
+    .value_type = Ein Knoten kann { $found } nicht halten, entscheiden oder signieren. Ein solcher
+        Wert hat höchstens { $most } Zeichen und enthält keine Nachricht, keine Signatur und kein
+        NaN. Nimm statt langer Daten einen Hash
+    .too_many_values = Die Knoten können in einem Lauf höchstens { $most } verschiedene Werte halten,
+        entscheiden und signieren. Speichere andere Daten in einer anderen Variablen als me.value
+    .not_a_value = { $found } ist keiner der Werte { $values }
     .decided = Dieser Knoten hat sich schon für „{ $before }“ entschieden und kann sich nicht für
         „{ $now }“ entscheiden
     .range = „{ $name }“ braucht eine Zahl von { $least } bis { $most }

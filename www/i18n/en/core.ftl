@@ -138,6 +138,7 @@ core-allowed =
     .open_text = SyntaxError: this text has no closing quote
     .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->
             [yield] Write “yield x” or “y = yield x” as a statement, outside try and with
+            [sleep] Use me.wake_in instead
             [async] Use receive and me.wake_in instead
             [await] Use receive and me.wake_in instead
             [metaclass] Use __init_subclass__ or a decorator instead, or inherit from abc.ABC
@@ -157,14 +158,9 @@ core-allowed =
            *[other] The guide “Your own algorithm” lists what you can use
         }
     .unknown_module = Bivouac does not have the module “{ $name }”. { $name ->
-            [time] Use me.now and me.wake_in instead
             [datetime] Use me.now and me.wake_in instead
             [asyncio] Use receive and me.wake_in instead
             [threading] Use receive and me.wake_in instead
-            [logging] Use print instead
-            [secrets] Use random instead
-            [uuid] Use me.id and a counter instead
-            [hmac] Use me.sign or hashlib.sha256 instead
             [pickle] Send and store objects as they are, or use copy.deepcopy
            *[other] You can import { $known }
         }
@@ -228,12 +224,11 @@ core-allowed =
     .not_a_node = { $found } is not a neighbour. Ids go from 0 to { $most }
     .not_signed = the nodes { $signers } have not signed { $value }. Nobody can invent or change a
         signature
-    .value_type = { $found } cannot be a value. Values are numbers, strings and tuples of these,
-        with at most { $most } characters. Send other data as a field, such as log=[1, 2]
-    .too_many_values = a run can have at most { $most } different values. Send other data as a
-        field, such as count=3, and keep it in another variable than me.value
-    .not_a_value = { $found } is not one of the values { $values }. Send other data by name, such as
-        count=3
+    .value_type = a node cannot hold, decide or sign { $found }. Such a value has at most { $most }
+        characters, and contains no message, signature or NaN. Use a hash in place of long data
+    .too_many_values = nodes can hold, decide and sign at most { $most } different values in a run.
+        Keep other data in another variable than me.value
+    .not_a_value = { $found } is not one of the values { $values }
     .decided = this node has already decided “{ $before }” and cannot decide “{ $now }”
     .range = “{ $name }” needs a number from { $least } to { $most }
 

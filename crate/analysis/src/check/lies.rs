@@ -266,7 +266,11 @@ impl Liars {
                 self.claim(claimed, data);
             }
         }
-        if can_sign && self.random.chance(self.strengths.value) {
+        if let Some((_, data)) = content.fields.iter_mut().find(|(name, _)| name == "value") {
+            if self.random.chance(self.strengths.value) {
+                self.change(data);
+            }
+        } else if can_sign && self.random.chance(self.strengths.value) {
             if content.value == Data::None {
                 content.value = self.alike(&content).map_or(Data::None, |other| other.value);
             }

@@ -7,7 +7,7 @@ use bivouac_protocols::protocol::scenario::scenario;
 use bivouac_protocols::protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::with_first_line;
 use bivouac_scenario::schedule::TICKS_MAX;
-use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source};
+use bivouac_scenario::{Allowed, InputError, ParamType, ParamValue, Settings, Source, unescape};
 use bivouac_sim::network::topology::Graph;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -44,7 +44,9 @@ pub fn complete(text: &str) -> String {
     if algorithm.capabilities.editable {
         let is_packed = text.split('&').any(|pair| pair.starts_with("z="));
         let unpacked = Scenario::parse(text).ok().filter(|_| is_packed).map(|it| it.text());
-        let program = &scenario.config::<ProgramConfig>().text;
+        // In the scenario, another program has taken the place of a wrong one.
+        let given = text.split('&').find_map(|pair| unescape(pair.strip_prefix("py=")?));
+        let program = given.as_ref().unwrap_or(&scenario.config::<ProgramConfig>().text);
         return with_first_line(unpacked.as_deref().unwrap_or(text), program);
     }
     let key = algorithm.tolerance.filter(|&key| key == "f" || !scenario.settings.has(key));

@@ -12,6 +12,8 @@ use std::sync::Arc;
 /// Attributes are searched one by one, so their number and the length of their names are limited.
 pub(super) const ATTRIBUTES_MAX: usize = 256;
 const NAME_BYTES_MAX: usize = 256;
+/// The attribute of a `__dict__` that has the object whose attributes it shows.
+pub(super) const OWNER: &str = "_owner_";
 
 /// The methods of a type that are in Rust, and those that it has only in `CPython`.
 #[rustfmt::skip]
@@ -182,18 +184,41 @@ impl Evaluator<'_> {
                 return Err(unsupported(&format!("{type_name}.{name}")).into());
             }
             "__class__" => self.type_of(of)?,
-            "__dict__" if self.has_attributes(of) => self.call_library("_Namespace", &[of])?,
+            "__dict__" if self.has_attributes(of) && !self.has_only_slots(of) => {
+                self.call_library("_Namespace", &[of])?
+            }
             "__name__" if let Some(name) = self.defined_name(of) => {
                 self.new_str(name.to_owned())?
             }
             "__mro__" if self.class(of).is_some() => self.mro_tuple(of),
-            "__bases__" | "__context__" | "__doc__" | "__module__" | "__qualname__"
-            | "__subclasses__" | "__traceback__" => return Err(unsupported(name).into()),
+            "__annotations__" | "__bases__" | "__context__" | "__doc__" | "__module__"
+            | "__qualname__" | "__subclasses__" | "__traceback__" => {
+                return Err(unsupported(name).into());
+            }
             _ if let Some(method) = self.library_method(type_name, name) => {
                 self.bind(method, of, name)?
             }
             _ => return Ok(None),
         }))
+    }
+
+    /// Whether it is an instance, and all its classes have `__slots__`. In CPython these bases have.
+    fn has_only_slots(&self, value: Value) -> bool {
+        let has_slots = |class: Value| {
+            self.own_attribute(class, "__slots__").is_some()
+                || class.as_handle().is_some_and(|it| self.heap.is_frozen(it))
+                    && matches!(self.defined_name(class), Some("ABC" | "Generic" | "Protocol"))
+        };
+        let class = self.instance(value).and_then(|instance| instance.class);
+        class.is_some_and(|class| self.mro(Value::Object(class)).all(has_slots))
+    }
+
+    /// The built-in value of a mapping. That of a `__dict__` is made from the attributes of now.
+    pub(super) fn plain_mapping(&mut self, value: Value) -> Result<Value> {
+        match self.instance(value).and_then(|_| self.own_attribute(value, OWNER)) {
+            Some(owner) => self.new_namespace(self.own_attributes(owner).to_vec()),
+            None => Ok(self.plain(value)),
+        }
     }
 
     fn has_attributes(&self, value: Value) -> bool {
@@ -228,8 +253,14 @@ impl Evaluator<'_> {
         }
         let handle = self.check_writable(of, name)?;
         if handle == self.me && self.host.watches(name) {
-            let data = self.export(value)?;
+            let data = self.export(self.plain(value))?;
             self.host.set(name, &data)?;
+        } else if handle != self.me
+            && self.has_only_slots(of)
+            && self.own_attribute(of, name).is_none()
+        {
+            let name = self.new_str(name.clone())?;
+            self.call_library("_check_slot", &[of, name])?;
         }
         self.set_field(handle, name, value);
         if self.own_attributes(of).len() > ATTRIBUTES_MAX {

@@ -92,6 +92,7 @@ impl Evaluator<'_> {
             Builtin::Int if has_keywords || args.len() == 2 => "_int_with_base",
             Builtin::Iter if args.len() == 2 => "_CallIterator",
             Builtin::Map if args.len() > 2 => "_map_several",
+            Builtin::Print if keywords.iter().any(|(name, _)| **name == *"file") => "_print_to",
             Builtin::Zip if has_keywords => "_zip_strict",
             Builtin::Reversed
                 if self
@@ -257,7 +258,12 @@ impl Evaluator<'_> {
             return number.float().map(Value::Float);
         }
         let text = self.str_argument("float", &[value], 0)?;
-        text.trim().parse().map(Value::Float).map_err(|_| Problem::NotANumber { text }.into())
+        text.trim().parse().map(Value::Float).or_else(|_| {
+            raise(
+                "ValueError",
+                &format!("could not convert string to float: {}", self.preview(value)),
+            )
+        })
     }
 
     fn variadic_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
@@ -300,6 +306,9 @@ impl Evaluator<'_> {
                 let quotient = self.binary(Operator::FloorDivide, first, second)?;
                 let rest = self.binary(Operator::Modulo, first, second)?;
                 Ok(self.add(Object::Tuple(vec![quotient, rest])))
+            }
+            _ if let Some(result) = self.call_special(first, "__round__", &args[1..])? => {
+                Ok(result)
             }
             _ => self
                 .round(self.plain(first), args.get(1).copied().filter(|&one| one != Value::None)),

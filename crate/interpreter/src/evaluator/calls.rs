@@ -230,7 +230,9 @@ impl Evaluator<'_> {
         arguments: Vec<Value>,
         keywords: Keywords,
     ) -> Result<Value> {
-        let values = arguments.into_iter().map(|value| self.export(value));
+        let compares = self.host.compares(name);
+        let values =
+            arguments.into_iter().map(|it| self.export(if compares { self.plain(it) } else { it }));
         let values = values.collect::<Result<Vec<_>>>()?;
         let keywords = keywords.into_iter();
         let keywords =

@@ -218,7 +218,7 @@ impl Evaluator<'_> {
                 .iter()
                 .map(|(name, source)| Ok((name.clone(), self.new_str(&**source)?)));
             let annotations = annotations.collect::<Result<_>>()?;
-            attributes.push(("__annotations__".into(), self.new_namespace(annotations)?));
+            attributes.push(("_annotations_".into(), self.new_namespace(annotations)?));
         }
         let class = self.new_class(code.name.clone(), &bases, attributes)?;
         *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));

@@ -332,7 +332,8 @@ impl Evaluator<'_> {
 
     /// Adds the entries of another dictionary, or pairs. An iterator sees those that it has added.
     pub(super) fn update(&mut self, dict: Handle, more: Value) -> Result<()> {
-        if let Some(Object::Dict(more)) = self.object(self.plain(more)) {
+        let plain = self.plain_mapping(more)?;
+        if let Some(Object::Dict(more)) = self.object(plain) {
             let entries: Vec<_> = more.entries().collect();
             return entries.into_iter().try_for_each(|(key, value)| self.insert(dict, key, value));
         }
@@ -351,7 +352,8 @@ impl Evaluator<'_> {
 
     /// The entries of the operand of `**`.
     pub(super) fn mapping_entries(&mut self, of: Value) -> Result<Vec<(Value, Value)>> {
-        let Some(Object::Dict(dict)) = self.object(self.plain(of)) else {
+        let plain = self.plain_mapping(of)?;
+        let Some(Object::Dict(dict)) = self.object(plain) else {
             return self.type_error("**", of);
         };
         let entries: Vec<_> = dict.entries().collect();

@@ -103,18 +103,24 @@ impl Evaluator<'_> {
     /// The key under which a dictionary or a set has a value, or would add it.
     pub(super) fn key_in(&mut self, dict: Handle, value: Value) -> Result<Key> {
         let key = self.key(value)?;
-        if !key.needs_eq() {
+        let needs_eq = key.needs_eq();
+        if !needs_eq && !self.dict(dict).has_buckets() {
             return Ok(key);
         }
         let hash = key.hash();
-        let bucket = self.dict(dict).bucket(hash);
+        let mut bucket = self.dict(dict).bucket(hash);
+        // An instance may equal a built-in value, as `Fraction(2)` does.
+        for other in if needs_eq { self.dict(dict).plain_keys() } else { Vec::new() } {
+            self.spend(other.0.steps())?;
+            bucket.extend(Some(other).filter(|(key, _)| key.hash() == hash));
+        }
         self.spend(bucket.len())?;
         for (key, other) in bucket {
             if self.nested(|inner| inner.equal(other, value))? {
                 return Ok(key);
             }
         }
-        Ok(Key::Bucket(hash, self.dict(dict).version()))
+        Ok(if needs_eq { Key::Bucket(hash, self.dict(dict).version()) } else { key })
     }
 
     fn instance_key(&mut self, handle: Handle) -> Result<Key> {
@@ -124,7 +130,10 @@ impl Evaluator<'_> {
         }
         match self.call_special(value, "__hash__", &[])? {
             Some(hash) if ["int", "bool"].contains(&self.type_name(hash)) => {
-                Ok(Key::Hash(self.key(hash)?.hash()))
+                Ok(Key::Hash(match self.key(hash)? {
+                    Key::Int(hash) => hash,
+                    big => big.hash(),
+                }))
             }
             Some(other) => self.type_error("__hash__", other),
             None if self.plain(value) == value => Ok(Key::Object(handle)),

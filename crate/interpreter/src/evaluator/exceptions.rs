@@ -36,7 +36,11 @@ impl Evaluator<'_> {
         if let Some(&cause) = parts.get(1) {
             self.store_attribute(exception, &"__cause__".into(), cause)?;
         }
-        // `finish` adds the message, because `__str__` must not run for an exception that is caught.
+        self.raise_exception(exception)
+    }
+
+    /// `finish` adds the message, because `__str__` must not run for an exception that is caught.
+    pub(super) fn raise_exception<T>(&self, exception: Value) -> Result<T> {
         let mut error: Box<Error> =
             Problem::Exception { name: self.class_name(exception), message: String::new() }.into();
         error.exception = Some(exception);
@@ -44,7 +48,18 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn try_statement(&mut self, statement: &Try, frame: Handle) -> Result<Flow> {
-        let result = match self.block(&statement.body, frame) {
+        let result = self.block(&statement.body, frame);
+        self.after_try(result, statement, frame)
+    }
+
+    /// Runs the blocks that follow the body of `try`.
+    pub(super) fn after_try(
+        &mut self,
+        body: Result<Flow>,
+        statement: &Try,
+        frame: Handle,
+    ) -> Result<Flow> {
+        let result = match body {
             Ok(Flow::Next) => self.block(&statement.orelse, frame),
             Err(error) => self.handle(error, &statement.handlers, frame),
             jump => jump,

@@ -17,6 +17,9 @@ type Step = ControlFlow<Value, Value>;
 /// In a path, it stands for the `else` block of a loop.
 const LOOP_ELSE: Value = Value::Bool(false);
 
+/// What a paused `yield` gets: a value, or an exception to raise.
+type Sent = std::result::Result<Value, Value>;
+
 /// A generator while it runs.
 struct Resumption<'p> {
     frame: Handle,
@@ -24,7 +27,7 @@ struct Resumption<'p> {
     /// know, such as the number of a branch or the iterator of a loop. It is empty once the generator
     /// is back at its `yield`.
     path: &'p mut Vec<Value>,
-    sent: Value,
+    sent: Sent,
     paused: bool,
 }
 
@@ -35,7 +38,7 @@ fn index_of(value: Value) -> usize {
 impl Evaluator<'_> {
     /// `next(iterator)` and `generator.send(value)`.
     pub(super) fn send_or_stop(&mut self, iterator: Handle, sent: Value) -> Result<Value> {
-        let result = match self.send(iterator, sent)? {
+        let result = match self.send(iterator, Ok(sent))? {
             Continue(value) => return Ok(value),
             Break(result) => result,
         };
@@ -45,14 +48,20 @@ impl Evaluator<'_> {
         Err(error)
     }
 
-    fn send(&mut self, iterator: Handle, sent: Value) -> Result<Step> {
+    /// Raises an exception where a generator has paused. Says whether it yields again.
+    pub(super) fn throw(&mut self, generator: Handle, exception: Value) -> Result<Value> {
+        Ok(Value::Bool(self.send(generator, Err(exception))?.is_continue()))
+    }
+
+    fn send(&mut self, iterator: Handle, sent: Sent) -> Result<Step> {
         let Object::Iterator(state) = self.heap.get_mut(iterator) else {
             unreachable!("only an iterator has a next value")
         };
         let Iter::Function(function, frame, ref mut path) = *state else {
+            sent.or_else(|exception| self.raise_exception(exception))?;
             return Ok(self.next(iterator)?.map_or(Break(Value::None), Continue));
         };
-        if path.is_empty() && sent != Value::None {
+        if path.is_empty() && sent != Ok(Value::None) {
             return raise("TypeError", "can't send non-None value to a just-started generator");
         }
         let mut path = std::mem::take(path);
@@ -71,7 +80,7 @@ impl Evaluator<'_> {
         (module, number): (Module, usize),
         frame: Handle,
         path: &mut Vec<Value>,
-        sent: Value,
+        sent: Sent,
     ) -> Result<Step> {
         let function = &self.code(module).functions[number];
         let StatementKind::Generator(_, body) = &function.body[0].kind else {
@@ -114,11 +123,11 @@ impl Evaluator<'_> {
     }
 
     fn resume_statement(&mut self, statement: &Statement, at: &mut Resumption) -> Result<Flow> {
-        use StatementKind::{For, If, Match, While};
+        use StatementKind::{For, If, Match, Try, While};
         let (frame, note) = (at.frame, at.path.pop());
         if !matches!(
             statement.kind,
-            If(..) | Match(..) | While(..) | For(..) | StatementKind::Yield(_)
+            If(..) | Match(..) | While(..) | For(..) | Try(_) | StatementKind::Yield(_)
         ) {
             return self.block(std::slice::from_ref(statement), frame);
         }
@@ -161,6 +170,10 @@ impl Evaluator<'_> {
                     item.map_or(Ok(false), |item| inner.assign(target, item, frame).map(|()| true))
                 })
             }
+            Try(statement) => {
+                let result = self.resume_block(Value::None, &statement.body, at);
+                if at.paused { result } else { self.after_try(result, statement, frame) }
+            }
             StatementKind::Yield(statement) => self.resume_yield(statement, note, at),
             _ => unreachable!("other statements cannot pause"),
         }
@@ -192,11 +205,11 @@ impl Evaluator<'_> {
     ) -> Result<Flow> {
         let (note, step) = match note {
             Some(Value::Object(source)) => (Value::Object(source), self.send(source, at.sent)?),
-            Some(_) => (Value::None, Break(at.sent)),
+            Some(_) => (Value::None, Break(at.sent.or_else(|it| self.raise_exception(it))?)),
             None if statement.delegates => {
                 let source = self.eval(&statement.value, at.frame)?;
                 let source = self.iterator(source)?;
-                (Value::Object(source), self.send(source, Value::None)?)
+                (Value::Object(source), self.send(source, Ok(Value::None))?)
             }
             None => (Value::None, Continue(self.eval(&statement.value, at.frame)?)),
         };

@@ -3,7 +3,7 @@
 
 use super::Evaluator;
 use crate::error::{Result, unsupported};
-use crate::heap::{Handle, Instance, Object};
+use crate::heap::{Dict, Handle, Instance, Object};
 use crate::value::{Builtin, Value};
 use sha2::{Digest, Sha256};
 
@@ -25,8 +25,10 @@ impl Evaluator<'_> {
             (Builtin::New, &[class, ref plain @ ..]) => {
                 self.new_instance(class, plain.first().copied())
             }
+            (Builtin::Node, []) => Ok(Value::Object(self.me)),
             (Builtin::Plain, &[value]) => Ok(self.plain(value)),
             (Builtin::Random, &[Value::Int(state)]) => Ok(random_bits(split_mix(state))),
+            (Builtin::Random, [Value::None]) => Ok(random_bits(self.host.random()?)),
             (Builtin::Random, []) => match self.seed {
                 Some(state) => {
                     *state = state.wrapping_add(1);
@@ -52,9 +54,13 @@ impl Evaluator<'_> {
                 let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
                 self.new_str(format!("{:x}", Sha256::digest(bytes)))
             }
+            (Builtin::Storage, []) => Ok(self.storage()),
             (Builtin::Store, &[of, name, value]) => self
                 .store_attribute(of, &self.identifier("setattr", name)?, value)
                 .map(|()| Value::None),
+            (Builtin::Throw, &[generator, exception]) => {
+                self.as_iterator("throw", generator).and_then(|it| self.throw(it, exception))
+            }
             (Builtin::Unsupported, &[feature]) => Err(unsupported(&self.str(feature)?).into()),
             (Builtin::Utf8, &[text]) => {
                 let bytes: String = self.str(text)?.bytes().map(char::from).collect();
@@ -62,6 +68,20 @@ impl Evaluator<'_> {
             }
             _ => self.type_error(function.name(), args.last().copied().unwrap_or(Value::None)),
         }
+    }
+
+    /// A dictionary for the library's state on this node. It follows the program's global variables.
+    fn storage(&mut self) -> Value {
+        if let Object::Frame(slots, _) = self.heap.get(self.globals)
+            && let Some(&Some(storage)) = slots.get(self.program.globals().len())
+        {
+            return storage;
+        }
+        let storage = self.add(Object::Dict(Dict::default()));
+        if let Object::Frame(slots, _) = self.heap.get_mut(self.globals) {
+            slots.push(Some(storage));
+        }
+        storage
     }
 
     /// The class that the first annotation of a function names, for `singledispatch`.

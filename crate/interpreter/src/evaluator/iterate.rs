@@ -104,7 +104,7 @@ impl Evaluator<'_> {
                 self.in_module(code.module, |inner| inner.next_element(code, *frame, open))
             }
             Iter::Function(function, frame, path) => {
-                Ok(self.resume(*function, *frame, path, Value::None)?.continue_value())
+                Ok(self.resume(*function, *frame, path, Ok(Value::None))?.continue_value())
             }
             Iter::Set(of, version, _) if self.dict(*of).version() != *version => {
                 Err(Problem::Changed.into())

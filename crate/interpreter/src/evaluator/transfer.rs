@@ -1,8 +1,8 @@
 //! Copies values out of the heap as [`Data`], and back. A class is named, not copied: it must be a
-//! global variable of the program or a collection of the library.
+//! global variable of the program or of a module that it imports, or a collection.
 
 use super::Evaluator;
-use super::attributes::ATTRIBUTES_MAX;
+use super::attributes::{ATTRIBUTES_MAX, OWNER};
 use crate::data::Data;
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Attributes, Dict, Object};
@@ -11,6 +11,11 @@ use crate::machine::Arguments;
 use crate::value::{Builtin, Value};
 use num_traits::ToPrimitive;
 use std::sync::Arc;
+
+/// A built-in value that is made by a call of its type.
+fn call_of(class: &str, values: Vec<Data>) -> Data {
+    Data::Instance(class.into(), Box::new(Arguments { values, named: Vec::new() }))
+}
 
 impl Evaluator<'_> {
     /// The value as [`Data`]. Functions and the node itself cannot leave the program.
@@ -44,14 +49,7 @@ impl Evaluator<'_> {
             Object::Set(set) => {
                 let immutable = set.immutable;
                 let set = Data::Set(self.export_all(set.elements(set.len()))?);
-                Ok(if immutable {
-                    Data::Instance(
-                        "frozenset".into(),
-                        Box::new(Arguments { values: vec![set], named: Vec::new() }),
-                    )
-                } else {
-                    set
-                })
+                Ok(if immutable { call_of("frozenset", vec![set]) } else { set })
             }
             Object::Instance(_) => self.nested(|inner| inner.export_instance(value)),
             Object::Dict(dict) => {
@@ -64,8 +62,9 @@ impl Evaluator<'_> {
             }
             Object::Big(int) => match int.to_i64() {
                 Some(small) => Ok(Data::Int(small)),
-                None => Err(Problem::TooLarge.into()),
+                None => Ok(call_of("int", vec![Data::Text(self.repr(value)?)])),
             },
+            Object::Range(range) => Ok(call_of("range", range.map(Data::Int).into())),
             _ => self.type_error("send", value),
         }
     }
@@ -97,8 +96,11 @@ impl Evaluator<'_> {
     }
 
     fn export_instance(&mut self, value: Value) -> Result<Data> {
-        if self.type_of(value)? == library::builtin("_Namespace") {
-            return self.export(self.plain(value));
+        if let Some(owner) = self.own_attribute(value, OWNER) {
+            let entries = self.export_attributes(self.own_attributes(owner).to_vec())?;
+            return Ok(Data::Dict(
+                entries.into_iter().map(|(name, it)| (Data::Text(name), it)).collect(),
+            ));
         }
         let class = self.export_class(self.type_of(value)?)?;
         if let Some(member) = self.member_name(value) {
@@ -143,8 +145,13 @@ impl Evaluator<'_> {
         let Object::Frame(globals, _) = self.heap.get(self.globals) else {
             unreachable!("variables are in frames")
         };
+        let imported = globals.iter().flatten().filter_map(|&one| match self.object(one)? {
+            Object::Module(module) => Some(*module),
+            _ => None,
+        });
         let library = [Module::BUILTINS, Module::COLLECTIONS]
             .into_iter()
+            .chain(imported)
             .filter(|_| !library::is_private(name))
             .filter_map(|module| Some(module.value(module.slot(name)?)));
         let mut candidates = globals

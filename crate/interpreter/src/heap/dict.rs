@@ -3,6 +3,8 @@
 use super::Handle;
 use crate::value::{Builtin, Value};
 use num_bigint::BigInt;
+use num_traits::ToPrimitive;
+use num_traits::float::FloatCore;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
@@ -43,21 +45,31 @@ impl Key {
         }
     }
 
-    /// The result of `hash`. It does not depend on where an object is in the heap.
+    /// The result of `hash`. For numbers, and tuples and sets of them, it is that of CPython with 64
+    /// bits. Others are random there. Here they do not depend on where an object is in the heap.
     pub(crate) fn hash(&self) -> i64 {
-        fn fnv(parts: impl Iterator<Item = i64>) -> i64 {
-            parts.fold(0x4bf2_9ce4_8422_2325, |hash, part| {
-                (hash ^ part).wrapping_mul(0x100_0000_01b3)
-            })
-        }
-        match self {
-            Self::None | Self::Object(_) | Self::Builtin(_) => 0,
-            Self::Int(int) | Self::Hash(int) | Self::Bucket(int, _) => *int,
-            Self::Big(int) => fnv(int.iter_u32_digits().map(i64::from)),
-            Self::Float(bits) => *bits as i64,
-            Self::Str(text) => fnv(text.bytes().map(i64::from)),
-            Self::Tuple(keys) => fnv(keys.iter().map(Self::hash)),
-            Self::Set(keys) => keys.iter().map(Self::hash).fold(1, i64::wrapping_add),
+        let hash = match self {
+            Self::None | Self::Object(_) | Self::Builtin(_) => 0x2545_f491,
+            Self::Hash(hash) | Self::Bucket(hash, _) => *hash,
+            Self::Int(int) => int % MODULUS,
+            Self::Big(int) => (int % MODULUS).to_i64().unwrap_or_default(),
+            Self::Float(bits) => float_hash(f64::from_bits(*bits)),
+            Self::Str(text) => text.bytes().fold(0x4bf2_9ce4_8422_2325, |hash: i64, byte| {
+                (hash ^ i64::from(byte)).wrapping_mul(0x100_0000_01b3)
+            }),
+            Self::Tuple(keys) => tuple_hash(keys),
+            Self::Set(keys) => set_hash(keys),
+        };
+        if hash == -1 { -2 } else { hash }
+    }
+
+    /// The steps that its hash takes.
+    pub(crate) fn steps(&self) -> usize {
+        1 + match self {
+            Self::Str(text) => text.len() / 64,
+            Self::Big(int) => int.bits() as usize / 128,
+            Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::steps).sum(),
+            _ => 0,
         }
     }
 
@@ -69,6 +81,33 @@ impl Key {
             _ => 0,
         }
     }
+}
+
+/// The hash of a number is the number modulo this prime.
+const MODULUS: i64 = (1 << 61) - 1;
+
+fn float_hash(number: f64) -> i64 {
+    let (mantissa, exponent, sign) = number.integer_decode();
+    let hash = (i128::from(mantissa) << exponent.rem_euclid(61)) % i128::from(MODULUS);
+    i64::from(sign) * if number.is_finite() { hash as i64 } else { 314_159 }
+}
+
+/// CPython takes its rounds from xxHash.
+fn tuple_hash(keys: &[Key]) -> i64 {
+    const PRIMES: [u64; 3] =
+        [11_400_714_785_074_694_791, 14_029_467_366_897_019_727, 2_870_177_450_012_600_261];
+    let hash = keys.iter().fold(PRIMES[2], |hash, key| {
+        let hash = hash.wrapping_add((key.hash() as u64).wrapping_mul(PRIMES[1]));
+        hash.rotate_left(31).wrapping_mul(PRIMES[0])
+    });
+    hash.wrapping_add(keys.len() as u64 ^ PRIMES[2] ^ 3_527_539) as i64
+}
+
+fn set_hash(keys: &[Key]) -> i64 {
+    let shuffled = |hash: u64| (hash ^ 89_869_747 ^ (hash << 16)).wrapping_mul(3_644_798_167);
+    let length = (keys.len() as u64 + 1).wrapping_mul(1_927_868_237);
+    let hash = keys.iter().fold(length, |hash, key| hash ^ shuffled(key.hash() as u64));
+    (hash ^ (hash >> 11) ^ (hash >> 25)).wrapping_mul(69_069).wrapping_add(907_133_923) as i64
 }
 
 impl From<Builtin> for Key {
@@ -140,6 +179,17 @@ impl Dict {
     pub(crate) fn bucket(&self, hash: i64) -> Vec<(Key, Value)> {
         let bucket = self.indices.range(Key::Bucket(hash, 0)..=Key::Bucket(hash, u64::MAX));
         bucket.filter_map(|(key, &index)| Some((key.clone(), self.entry(index)?.0))).collect()
+    }
+
+    /// Whether any key needs `__eq__`.
+    pub(crate) fn has_buckets(&self) -> bool {
+        self.unsortable > 0 && matches!(self.indices.last_key_value(), Some((Key::Bucket(..), _)))
+    }
+
+    /// The other keys, each with the value from which it was made.
+    pub(crate) fn plain_keys(&self) -> Vec<(Key, Value)> {
+        let plain = self.indices.range(..Key::Bucket(i64::MIN, 0));
+        plain.filter_map(|(key, &index)| Some((key.clone(), self.entry(index)?.0))).collect()
     }
 
     /// The first elements of a set: ascending if all are `None`, integers, strings or tuples of

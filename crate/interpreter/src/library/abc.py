@@ -32,3 +32,6 @@ class ABC:
         if names := ", ".join(cls.__abstractmethods__):
             raise TypeError(f"Can't instantiate abstract class {cls.__name__} without {names}")
         return super().__new__(cls, *args, **keywords)
+
+
+ABCMeta = ABC

@@ -65,6 +65,26 @@ class Exception(BaseException):
     pass
 
 
+class SystemExit(BaseException):
+    pass
+
+
+class KeyboardInterrupt(BaseException):
+    pass
+
+
+class Warning(Exception):
+    pass
+
+
+class RuntimeWarning(Warning):
+    pass
+
+
+class UserWarning(Warning):
+    pass
+
+
 class ArithmeticError(Exception):
     pass
 
@@ -131,6 +151,10 @@ class OverflowError(ArithmeticError):
     pass
 
 
+class PermissionError(OSError):
+    pass
+
+
 class RecursionError(RuntimeError):
     pass
 
@@ -176,6 +200,8 @@ def hex(number):
 
 
 def vars(instance):
+    if not hasattr(instance, "__dict__"):
+        raise TypeError("vars() argument must have __dict__ attribute")
     return instance.__dict__
 
 
@@ -183,11 +209,21 @@ def pow(base, exp, mod=None):
     if mod is None:
         return base**exp
     if exp < 0:
-        _unsupported("pow(…, -1, …)")
+        base, exp = _inverse(base, mod), -exp
     result = 1
     for bit in format(exp, "b"):
         result = result * result * (base if bit == "1" else 1) % mod
     return result
+
+
+# The extended Euclidean algorithm.
+def _inverse(number, mod):
+    a, b, x, y = number % abs(mod), abs(mod), 1, 0
+    while b:
+        a, b, x, y = b, a % b, y, x - a // b * y
+    if a != 1:
+        raise ValueError("base is not invertible for the given modulus")
+    return x
 
 
 # As much of bytes as hashing needs. `_text` has one character for each byte.
@@ -618,6 +654,22 @@ def _dict_with_keywords(other=(), /, **keywords):
     return dict(other) | keywords
 
 
+def _print_to(*args, file, sep=" ", end="\n", flush=False):
+    if file is None:
+        print(*args, sep=sep, end=end)
+    else:
+        file.write((" " if sep is None else sep).join(map(str, args)))
+        file.write("\n" if end is None else end)
+
+
+def _check_slot(instance, name):
+    for cls in type(instance).__mro__:
+        slots = _attributes(cls).get("__slots__", ())
+        if {name, "__dict__"} & ({slots} if isinstance(slots, str) else set(slots)):
+            return
+    raise AttributeError(f"{type(instance).__name__!r} object has no attribute {name!r}")
+
+
 def _map_several(function, *sources):
     return map(lambda args: function(*args), zip(*sources))
 
@@ -713,14 +765,34 @@ class _IndexIterator:
             raise StopIteration
 
 
-# `__dict__`: a copy of the attributes that passes changes on to their owner.
+# A method of `__dict__` that reads the attributes as they are now.
+def _current(read):
+    def method(self, *args):
+        plain, attributes = _plain(self), _attributes(self._owner_)
+        if list(plain) != list(attributes):
+            plain.clear()
+        plain.update(attributes)
+        return read(plain, *args)
+
+    return method
+
+
+# `__dict__`: a copy of the attributes that follows their owner, and passes changes on to it.
 class _Namespace(dict):
     def __init__(self, owner):
         super().__init__(_attributes(owner))
-        self._owner = owner
+        self._owner_ = owner
+
+    __iter__, __len__, __repr__ = _current(iter), _current(len), _current(repr)
+    __reversed__, __eq__ = _current(reversed), _current(lambda plain, other: plain == other)
+    __contains__, __getitem__ = _current(lambda a, b: b in a), _current(lambda a, b: a[b])
+    __or__, __ror__ = _current(lambda a, b: a | b), _current(lambda a, b: b | a)
+    keys, values = _current(lambda a: a.keys()), _current(lambda a: a.values())
+    items, get = _current(lambda a: a.items()), _current(lambda a, *args: a.get(*args))
+    copy = __copy__ = _current(dict)
 
     def __setitem__(self, name, value):
-        _store(self._owner, name, value)
+        _store(self._owner_, name, value)
         _plain(self)[name] = value
 
     def update(self, /, *args, **keywords):
@@ -730,9 +802,6 @@ class _Namespace(dict):
     def setdefault(self, name, default=None):
         self[name] = self.get(name, default)
         return self[name]
-
-    def __copy__(self):
-        return dict(self)
 
     def pop(self, *args):
         _unsupported("del __dict__[…]")

@@ -12,6 +12,11 @@ class FrozenInstanceError(AttributeError):
 class Field:
     default = default_factory = kw_only = MISSING
     init = repr = compare = True
+    hash = None
+
+    @property
+    def type(self):
+        _unsupported("Field.type")
 
 
 def field(**options):
@@ -27,7 +32,7 @@ def _collect_fields(cls, kw_only):
     found = {}
     for base in reversed(cls.__mro__):
         found |= getattr(base, "__dataclass_fields__", {})
-    for name, annotation in _attributes(cls).get("__annotations__", {}).items():
+    for name, annotation in _attributes(cls).get("_annotations_", {}).items():
         if "ClassVar" in annotation:
             continue
         one = getattr(cls, name, MISSING)
@@ -39,7 +44,7 @@ def _collect_fields(cls, kw_only):
             setattr(cls, name, one.default)
         if isinstance(one.default, (list, dict, set)) or one.default.__hash__ is None:
             raise ValueError(f"mutable default for field {name}: use default_factory")
-        one.name, one.type = name, annotation
+        one.name = name
         one.kw_only = kw_only if one.kw_only is MISSING else one.kw_only
         found[name] = one
     return found
@@ -85,7 +90,7 @@ _gt, _ge = _comparison(lambda a, b: a > b), _comparison(lambda a, b: a >= b)
 
 
 def _hash(self):
-    return hash(_select(self, self._compared_))
+    return hash(_select(self, self._hashed_))
 
 
 def _refuse(self, name, value):
@@ -113,8 +118,13 @@ def dataclass(
     def decorate(cls):
         cls.__dataclass_fields__ = _collect_fields(cls, kw_only)
         own, defined = fields(cls), _attributes(cls)
+        if slots:
+            cls.__slots__ = tuple(one.name for one in own)
         if eq or unsafe_hash:
             cls._compared_ = tuple(one.name for one in own if one.compare)
+            cls._hashed_ = tuple(
+                one.name for one in own if one.hash or one.hash is None and one.compare
+            )
             if defined.get("__hash__") is None:
                 cls.__hash__ = _hash if frozen or unsafe_hash else None
         for wanted, name, method in (

@@ -2,7 +2,10 @@
 
 
 class auto:
-    pass
+    def __or__(self, other):
+        _unsupported("auto() | …")
+
+    __ror__ = __or__
 
 
 # The special methods of the classes themselves.
@@ -120,7 +123,81 @@ class StrEnum(str, Enum):
         return self._value_
 
 
+class _FlagType(_EnumType):
+    def __iter__(cls):
+        return (one for one in _EnumType.__iter__(cls) if one.value.bit_count() == 1)
+
+    # A message names a combination, which its receiver may not have made yet.
+    def __getattr__(cls, name):
+        if name != "0" and "|" not in name:
+            raise AttributeError(name)
+        return cls(sum(cls[part].value for part in name.split("|") if part != "0"))
+
+
+def _flag_operator(combine):
+    def method(self, other):
+        if isinstance(other, type(self)):
+            return type(self)(combine(self.value, other.value))
+        if isinstance(self, int) and isinstance(other, int):
+            return type(self)(combine(self.value, other))
+        return NotImplemented
+
+    return method
+
+
+class Flag(Enum):
+    _metaclass_ = _FlagType
+
+    def _generate_next_value_(name, start, count, values):
+        return 1 << max(values, default=0).bit_length()
+
+    @classmethod
+    def _missing_(cls, value):
+        for member in _members(cls).values():
+            if member.value == value:
+                return member
+        parts = [one for one in cls if isinstance(value, int) and one.value & value]
+        if sum(one.value for one in parts) != value:
+            if isinstance(value, int) and (value < 0 or issubclass(cls, int)):
+                _unsupported(f"{cls.__name__}({value})")
+            return None
+        name = "|".join(one.name for one in parts) or "0"
+        if name not in _attributes(cls):
+            setattr(cls, name, _member(cls, name, value))
+        return getattr(cls, name)
+
+    @property
+    def name(self):
+        return None if self._name_ == "0" else self._name_
+
+    def __iter__(self):
+        return (one for one in type(self) if one.value & self.value)
+
+    def __len__(self):
+        return self.value.bit_count()
+
+    def __contains__(self, other):
+        return other & self is other
+
+    def __invert__(self):
+        return type(self)(sum(one.value for one in type(self)) & ~self.value)
+
+    def __repr__(self):
+        return super().__repr__() if self.name else f"<{type(self).__name__}: 0>"
+
+    def __str__(self):
+        return super().__str__() if self.name else f"{type(self).__name__}(0)"
+
+    __or__ = __ror__ = _flag_operator(lambda a, b: a | b)
+    __and__ = __rand__ = _flag_operator(lambda a, b: a & b)
+    __xor__ = __rxor__ = _flag_operator(lambda a, b: a ^ b)
+
+
+class IntFlag(IntEnum, Flag):
+    pass
+
+
 def unique(cls):
-    if len(cls) < len(_members(cls)):
+    if any(one.name != name for name, one in _members(cls).items()):
         raise ValueError(f"duplicate values found in {cls!r}")
     return cls

@@ -127,7 +127,7 @@ def isqrt(n):
 def _exact(numbers):
     numbers, scale = list(numbers), 1
     for x in numbers:
-        if not isfinite(x):
+        if not isfinite(x) or not isinstance(x, (int, float)):
             _unsupported(f"fsum([{x}])")
         while x * scale % 1:
             scale <<= 16

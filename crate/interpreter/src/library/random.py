@@ -1,5 +1,6 @@
 # Random numbers. `_random()` is 53 bits from the host, or from the state that `_seed` has set.
 # `_random(state)` is 53 bits that depend only on the state.
+# `_random(None)` always asks the host.
 
 import math as _math
 
@@ -95,6 +96,11 @@ class Random:
         return mu + sigma * radius * _math.cos(_math.tau * self.random())
 
     normalvariate = gauss
+
+
+class SystemRandom(Random):
+    def _bits(self):
+        return _random(None)
 
 
 def seed(a=None):

@@ -3,7 +3,7 @@
 from collections import Counter as _Counter
 from math import _exact
 from math import fsum as _fsum
-from math import sqrt as _sqrt
+from math import isqrt as _isqrt
 
 
 class StatisticsError(ValueError):
@@ -21,11 +21,22 @@ def _divide(a, b, data):
     return a // b if a % b == 0 and all(isinstance(x, int) for x in data) else a / b
 
 
-def _variance(data, lost):
-    integers, scale = _exact(data := _points(data, 1 + lost))
+# The variance as a numerator and a denominator.
+def _spread(data, lost):
+    integers, scale = _exact(data)
     n = len(data)
-    spread = n * sum(x * x for x in integers) - sum(integers) ** 2
-    return _divide(spread, n * (n - lost) * scale * scale, data)
+    return n * sum(x * x for x in integers) - sum(integers) ** 2, n * (n - lost) * scale * scale
+
+
+def _variance(data, lost):
+    return _divide(*_spread(data := _points(data, 1 + lost), lost), data)
+
+
+# The square root of a / b. The last bit says whether it is inexact, so it is rounded only once.
+def _root(a, b):
+    shift = 64 + b.bit_length()
+    root = _isqrt((a << 2 * shift) // b)
+    return (root | (root * root * b != a << 2 * shift)) / (1 << shift)
 
 
 def mean(data):
@@ -69,8 +80,8 @@ def pvariance(data):
 
 
 def stdev(data):
-    return _sqrt(variance(data))
+    return _root(*_spread(_points(data, 2), 1))
 
 
 def pstdev(data):
-    return _sqrt(pvariance(data))
+    return _root(*_spread(_points(data), 0))

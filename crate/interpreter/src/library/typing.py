@@ -1,12 +1,13 @@
 # Annotations are never evaluated. These names serve for imports, aliases and base classes.
 
-from collections import Counter, _name_items, _NamedTuple
+from collections import Counter, OrderedDict, _name_items, _NamedTuple
 from collections import defaultdict as DefaultDict
 from collections import deque as Deque
 from collections import namedtuple as _namedtuple
 
 TYPE_CHECKING = False
 Dict, FrozenSet, List, Set, Tuple, Type = dict, frozenset, list, set, tuple, type
+Text = str
 
 
 class _Hint:
@@ -30,6 +31,9 @@ def TypeVar(name, *constraints, **options):
     return Any
 
 
+ParamSpec = TypeVar
+
+
 def NewType(name, base):
     return lambda value: value
 
@@ -40,6 +44,9 @@ def cast(hint, value):
 
 def final(definition):
     return definition
+
+
+overload = final
 
 
 class Generic:
@@ -63,7 +70,7 @@ class NamedTuple(_NamedTuple):
     def __init_subclass__(cls):
         if not hasattr(cls, "_fields"):
             own = _attributes(cls)
-            names = list(own.get("__annotations__", ()))
+            names = list(own.get("_annotations_", ()))
             _name_items(cls, names, {name: own[name] for name in names if name in own})
 
     def __new__(cls, /, *args, **keywords):

@@ -14,7 +14,7 @@ const RECORDS: [(&str, &str); 2] = [("message", "Message_"), ("signed value", "S
 /// What a program has put into a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Content {
-    /// Its value.
+    /// Its value. One that the table of values does not take is the field `value` instead.
     pub value: Data,
     /// Who signed the value.
     pub signers: Vec<NodeId>,

@@ -1,6 +1,6 @@
 //! The functions that a program can call on `me`, and what they ask the engine to do.
 
-use super::node::{Fields, ProgramMessage, QUEUED_BYTES};
+use super::node::{Fields, ProgramMessage, QUEUED_BYTES, place_value};
 use super::run::Shared;
 use super::signatures::{Signatures, Signers, signers_of};
 use super::{ProgramConfig, Promise, SENDER};
@@ -11,7 +11,7 @@ use bivouac_scenario::ValueTable;
 use bivouac_sim::message_key::Step;
 use bivouac_sim::network::latency::ticks;
 use bivouac_sim::node::{Context, Effect};
-use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Value};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Value};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -168,19 +168,17 @@ impl Outbox {
         self.table.borrow().data(value)
     }
 
-    /// The value that a program names, and who signed it. A message or a signed value has both.
-    fn signed(&self, data: &Data) -> Result<(Value, Signers), Problem> {
-        let Data::Record(_, fields) = data else {
-            return Ok((self.value(data)?, Signers::default()));
-        };
+    /// A value, and who signed it. A message or a signed value has both.
+    fn signed(&self, data: Data) -> Result<(Data, Signers), Problem> {
+        let Data::Record(_, fields) = data else { return Ok((data, Signers::default())) };
         let field = |name: &str| fields.iter().find(|(known, _)| known == name);
         let field = |name| field(name).map_or(&Data::None, |(_, data)| data);
-        let (value, names) = (self.value(field("value"))?, field("signers"));
-        let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, value);
+        let (value, names) = (field("value"), field("signers"));
+        let index = self.table.borrow().find(value).unwrap_or(NOTHING);
+        let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, index);
         let signers = signers_of(names).filter(genuine);
-        let forged =
-            || Problem::NotSigned { value: field("value").to_string(), signers: names.to_string() };
-        signers.map(|signers| (value, signers)).ok_or_else(forged)
+        let forged = || Problem::NotSigned { value: value.to_string(), signers: names.to_string() };
+        signers.map(|signers| (value.clone(), signers)).ok_or_else(forged)
     }
 }
 
@@ -201,12 +199,16 @@ impl Host for NodeHost<'_> {
         METHODS
     }
 
+    fn compares(&self, method: &str) -> bool {
+        method == "decide"
+    }
+
     fn is_read_only(&self, field: &str) -> bool {
         READ_ONLY.contains(&field)
     }
 
     fn call(&mut self, method: &str, mut arguments: Arguments) -> Result<Data, Problem> {
-        self.check_model(method, &arguments)?;
+        self.check_model(method)?;
         match method {
             "send" => {
                 let to = arguments.take(method, "to")?;
@@ -236,7 +238,7 @@ impl Host for NodeHost<'_> {
             "sign" => {
                 let value = arguments.take(method, "value")?;
                 arguments.end(method)?;
-                return self.sign(&value);
+                return self.sign(value);
             }
             "silent" => {
                 let round = arguments.take(method, "round")?;
@@ -304,22 +306,17 @@ impl NodeHost<'_> {
         self.shared.borrow().budget.clone()
     }
 
-    /// Refuses a call that the fault model forbids.
-    fn check_model(&self, method: &str, arguments: &Arguments) -> Result<(), Problem> {
+    /// Refuses a method that the fault model forbids, or to `forward` a message within another one.
+    fn check_model(&self, feature: &str) -> Result<(), Problem> {
+        let needs = |feature, needs| Err(Problem::NeedsModel { feature, needs });
         let Some(model) = &self.shared.borrow().model else { return Ok(()) };
-        let forwards = |(name, data): &(String, Data)| {
-            name != "value" && data.any(&|part| matches!(part, Data::Record(..)))
-        };
-        let (feature, needs) = match method {
-            "silent" if model.asynchronous => ("me.silent", "timing=sync"),
-            _ if model.signatures => return Ok(()),
-            "sign" => ("me.sign", "signatures=on"),
-            "send" | "broadcast" if arguments.named.iter().any(forwards) => {
-                ("me.send(…, field=message)", "signatures=on")
-            }
-            _ => return Ok(()),
-        };
-        Err(Problem::NeedsModel { feature, needs })
+        match feature {
+            "silent" if model.asynchronous => needs("me.silent", "timing=sync"),
+            _ if model.signatures => Ok(()),
+            "sign" => needs("me.sign", "signatures=on"),
+            "forward" => needs("me.send(…, field=message)", "signatures=on"),
+            _ => Ok(()),
+        }
     }
 
     fn receiver(&self, to: &Data) -> Result<NodeId, Problem> {
@@ -337,18 +334,20 @@ impl NodeHost<'_> {
         mut arguments: Arguments,
     ) -> Result<(), Problem> {
         let data = arguments.take(method, "value").unwrap_or(Data::None);
-        let (value, signers) = self.outbox.signed(&data)?;
-        let fields = std::mem::take(&mut arguments.named);
+        let (data, signers) = self.outbox.signed(data)?;
+        let mut fields = std::mem::take(&mut arguments.named);
         arguments.end(method)?;
         if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
         }
+        let (value, exact) =
+            place_value(data, !signers.is_empty(), &mut fields, &self.outbox.table)?;
+        if fields.iter().any(|(_, data)| data.any(&|part| matches!(part, Data::Record(..)))) {
+            self.check_model("forward")?;
+        }
         let budget = self.budget();
         let fields = Fields::new(fields, receivers.len(), budget.clone())?;
-        let differs =
-            !matches!(data, Data::Text(_) | Data::Record(..)) && data != self.outbox.data(value);
-        budget.allocate(if differs { data.bytes() } else { 0 })?;
-        let exact = differs.then(|| Rc::new(data));
+        budget.allocate(exact.as_deref().map_or(0, Data::bytes))?;
         for &to in receivers {
             budget.allocate(16 * signers.len() as u64)?;
             if to == self.outbox.me {
@@ -378,11 +377,12 @@ impl NodeHost<'_> {
         Ok(())
     }
 
-    fn sign(&mut self, data: &Data) -> Result<Data, Problem> {
-        let (value, before) = self.outbox.signed(data)?;
+    fn sign(&mut self, data: Data) -> Result<Data, Problem> {
+        let (data, before) = self.outbox.signed(data)?;
+        let value = self.outbox.value(&data)?;
         let signers = self.outbox.signatures.borrow_mut().sign(self.outbox.me, value, &before);
         self.budget().allocate(ROW_BYTES + 4 * signers.len() as u64)?;
-        let fields = [("value", self.outbox.data(value)), ("signers", names_of(&signers))];
+        let fields = [("value", data), ("signers", names_of(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
         Ok(Data::Record("signed value", fields.into()))
     }
@@ -397,11 +397,7 @@ impl NodeHost<'_> {
     }
 
     fn decide(&mut self, data: &Data) -> Result<(), Problem> {
-        let value = self.outbox.value(data)?;
-        if value == NO_PROPOSAL {
-            let values = self.outbox.table.borrow().names().join(", ");
-            return Err(Problem::NotAValue { found: data.to_string(), values });
-        }
+        let value = self.outbox.table.borrow_mut().intern_decision(data)?;
         match self.outbox.decided {
             Some(before) if before == value => {}
             Some(before) => {

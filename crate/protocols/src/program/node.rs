@@ -14,7 +14,7 @@ use bivouac_scenario::ValueTable;
 use bivouac_sim::fields::{self, MessageKind};
 use bivouac_sim::message_key::{MessageKey, Step};
 use bivouac_sim::node::{Context, Effect, Message, MessageMeta, Node, Timer};
-use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Tick, Value};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -58,6 +58,7 @@ impl Drop for Fields {
 #[derive(Clone, Debug)]
 pub(super) struct ProgramMessage {
     pub(super) step: Step,
+    /// Its index in the table, or else [`ValueTable::within`] of the field [`VALUE`].
     pub(super) value: Value,
     /// What the sender wrote, if the table has an equal value of another type: `1.0` for `1`.
     pub(super) exact: Option<Rc<Data>>,
@@ -71,21 +72,42 @@ pub(super) struct ProgramMessage {
     pub(super) forged_field: bool,
 }
 
-/// Removes `value=…` from the fields of a fault, and returns it. `None` if it cannot be a value.
-fn take_value(
+/// The field with the value of a message, if the table of values does not take it.
+pub(super) const VALUE: &str = "value";
+
+/// What the engine knows of the value of a message, and [`ProgramMessage::exact`]. Data that the
+/// table does not take is added to the fields. A signature needs a value in the table.
+pub(super) fn place_value(
+    mut data: Data,
+    is_signed: bool,
     named: &mut Vec<(String, Data)>,
-    default: Value,
     table: &RefCell<ValueTable>,
-) -> Option<Value> {
-    match named.iter().position(|(name, _)| name == "value") {
-        Some(index) => table.borrow_mut().intern(&named.remove(index).1).ok(),
-        None => Some(default),
-    }
+) -> Result<(Value, Option<Rc<Data>>), Problem> {
+    let mut table = table.borrow_mut();
+    let index = if is_signed { Some(table.intern(&data)?) } else { table.intern_sent(&data) };
+    let Some(value) = index else {
+        let value = table.within(&mut data);
+        named.push((VALUE.into(), data));
+        return Ok((value, None));
+    };
+    let differs = !matches!(data, Data::Text(_)) && data != table.data(value);
+    Ok((value, differs.then(|| Rc::new(data))))
+}
+
+fn take(named: &mut Vec<(String, Data)>, name: &str) -> Option<Data> {
+    named.iter().position(|(known, _)| known == name).map(|index| named.remove(index).1)
 }
 
 impl ProgramMessage {
-    /// Its value as a program sees it.
+    fn has_value_field(&self) -> bool {
+        self.fields.named.iter().any(|(name, _)| name == VALUE)
+    }
+
+    /// Its value as a program sees it; `None` if that is among the fields.
     pub(super) fn data(&self) -> Data {
+        if self.has_value_field() {
+            return Data::None;
+        }
         self.exact.as_deref().map_or_else(|| self.table.borrow().data(self.value), Data::clone)
     }
 
@@ -101,32 +123,52 @@ impl Message for ProgramMessage {
     }
 
     fn value(&self) -> Value {
-        self.value
+        if self.value == NOTHING { NO_PROPOSAL } else { self.value }
     }
 
     fn with_value(&self, value: Value) -> Self {
         let forged = !self.signatures.borrow().are_genuine(&self.signers, value);
         let exact = self.exact.clone().filter(|_| value == self.value);
-        Self { value, exact, forged, ..self.clone() }
+        let mut message = Self { value, exact, forged, ..self.clone() };
+        if value != self.value && self.has_value_field() {
+            let mut named = self.fields.named.clone();
+            for (_, data) in named.iter_mut().filter(|(name, _)| name == VALUE) {
+                self.table.borrow().replace_within(data, value);
+            }
+            // Without memory for the lie, the run ends at its next step.
+            message.fields =
+                Fields::new(named, 1, self.fields.budget.clone()).unwrap_or(message.fields);
+        }
+        message
     }
 
     fn alter_fields(&mut self, fields: &str) -> Option<bool> {
         let mut named = self.fields.named.clone();
         let mut given = read_fields(fields)?;
-        let value = take_value(&mut given, self.value, &self.table)?;
         let forges = self.forges(&given);
+        let (mut value, mut exact) = (self.value, self.exact.clone());
+        if let Some(data) = take(&mut given, VALUE) {
+            take(&mut named, VALUE);
+            (value, exact) =
+                place_value(data, !self.signers.is_empty(), &mut named, &self.table).ok()?;
+        }
         for (name, data) in given {
             named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
         }
         let changed = named != self.fields.named || value != self.value;
         self.fields = Fields::new(named, 1, self.fields.budget.clone()).ok()?;
         self.forged_field |= forges;
+        (self.value, self.exact) = (value, exact);
         *self = self.with_value(value);
         Some(changed)
     }
 
     fn meta(&self) -> MessageMeta {
-        MessageMeta { forged: self.forged || self.forged_field, ..MessageMeta::default() }
+        MessageMeta {
+            forged: self.forged || self.forged_field,
+            fixed_value: self.value == NOTHING,
+            ..MessageMeta::default()
+        }
     }
 
     fn signers(&self) -> Vec<NodeId> {
@@ -272,20 +314,22 @@ impl Node for ProgramNode {
     fn forge(&self, key: MessageKey, value: Value, fields: &str) -> Option<ProgramMessage> {
         let MessageKey::Step(step) = key else { return None };
         let (mut named, table) = (read_fields(fields)?, self.outbox.table.clone());
-        let value = take_value(&mut named, value, &table)?;
-        let signers = match named.iter().position(|(name, _)| name == "signers") {
-            Some(index) => signers_of(&named.remove(index).1)?,
-            None => Signers::default(),
-        };
+        let signers =
+            take(&mut named, "signers").map_or(Some(Signers::default()), |it| signers_of(&it))?;
+        let data = take(&mut named, VALUE);
         if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return None;
         }
+        let (value, exact) = match data {
+            Some(data) => place_value(data, !signers.is_empty(), &mut named, &table).ok()?,
+            None => (value, None),
+        };
         let fields = Fields::new(named, 1, self.shared.borrow().budget.clone()).ok()?;
         let signatures = self.outbox.signatures.clone();
         let message = ProgramMessage {
             step,
             value,
-            exact: None,
+            exact,
             table,
             fields,
             signers,

@@ -1,11 +1,11 @@
 //! Signatures. Nobody can sign in the name of a loyal node, and everybody sees whether a signature
 //! is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
 
-use super::node::{Fields, ProgramMessage};
+use super::node::{Fields, ProgramMessage, VALUE};
 use bivouac_interpreter::Data;
 use bivouac_scenario::ValueTable;
 use bivouac_sim::message_key::Step;
-use bivouac_sim::{NodeId, Value};
+use bivouac_sim::{NOTHING, NodeId, Value};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -59,7 +59,7 @@ impl Signatures {
     /// Whether a record is genuine; `None` if it is neither a signed value nor a message.
     fn verify(&self, fields: &[(String, Data)], table: &RefCell<ValueTable>) -> Option<bool> {
         let field = |name: &str| fields.iter().find(|it| it.0 == name).map(|(_, data)| data);
-        let value = table.borrow_mut().intern(field("value")?).ok()?;
+        let value = table.borrow().find(field(VALUE)?).unwrap_or(NOTHING);
         let is_signed = self.are_genuine(&signers_of(field("signers")?)?, value);
         let Some(sender) = field("sender") else { return Some(is_signed) };
         let sender = number(sender)?;
@@ -71,7 +71,8 @@ impl Signatures {
                 "phase" => number(data) == Some(step.phase.into()),
                 name => super::host::OWN_FIELDS.contains(&name),
             };
-            (step.from, *sent) == (sender, value)
+            step.from == sender
+                && (*sent == value || given.named.iter().any(|(name, _)| name == VALUE))
                 && given.named.iter().all(|(name, data)| field(name) == Some(data))
                 && fields.iter().all(is_true)
         });

@@ -278,7 +278,8 @@ impl Engine {
     fn value_sent(&self, it: usize, from: NodeId, to: NodeId, view: &MessageView) -> Option<Value> {
         let adversary = &self.instances[it].adversary;
         if self.is_faulty(it, from, view.key.sender()) {
-            adversary.faulty_value(&view.key, to, view.value)
+            let value = adversary.faulty_value(&view.key, to, view.value)?;
+            Some(if view.meta.fixed_value { view.value } else { value })
         } else {
             Some(view.value)
         }

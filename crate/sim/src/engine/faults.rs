@@ -624,8 +624,9 @@ impl Engine {
         value: Option<Value>,
         fields: &str,
     ) -> Result<u32, Missed> {
-        let before = self.nodes.view(delivery.slot).value;
-        require(value.is_none() || before != NOTHING, Missed::NoValue)?;
+        let view = self.nodes.view(delivery.slot);
+        let before = view.value;
+        require(value.is_none() || (before != NOTHING && !view.meta.fixed_value), Missed::NoValue)?;
         let value = value.filter(|&value| value != before);
         let changed = !fields.is_empty()
             && self.nodes.alter_fields(delivery.slot, fields).ok_or(Missed::NoField)?;

@@ -6,7 +6,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { programKindOf } from '../../../trace/fields.js';
+import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
 import { carriedBy } from '../../../trace/message-types.js';
 import { literalOf, valueName } from '../../../trace/votes.js';
 import { nodeName } from '../../../ui/names.js';
@@ -45,6 +45,10 @@ export const dots = {
   legend,
 };
 
+/** @param {Scene['trace']} trace @param {number} id @param {string} value */
+const isTag = (trace, id, value) =>
+  programKindOf(trace, id) || literalOf(value) || valueFieldOf(trace, id);
+
 /** @param {DotLayout} layout */
 const flagScale = ({ r }) => Math.min(0.72, Math.max(0.5, r / 26));
 
@@ -56,7 +60,7 @@ function messageBox({ trace }, layout, { id, x, y, content, value }) {
     const box = boxAround({ x, y }, 4.5 + 4.5 * Math.min(ITEMS_MAX, length), 4.5);
     return length > ITEMS_MAX ? { ...box, width: box.width + 16 } : box;
   }
-  if (programKindOf(trace, id) || literalOf(value)) {
+  if (isTag(trace, id, value)) {
     const width = textWidth(messageLabel(trace, id), TEXT_SIZE, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
     return { x: left, y: y - 14, width, height: 17 };
@@ -73,7 +77,7 @@ function drawMessage(pen, frame, message, box) {
     pen.ellipse(center, box.y + box.height / 2, box.width / 2 + 10, 17).paint('halo');
   if (content === 'block') pen.group({ x, y }, () => drawBlock(pen));
   else if (content === 'items') pen.group({ x, y }, () => drawItems(pen, frame, id));
-  else if (programKindOf(frame.trace, id) || literalOf(value)) {
+  else if (isTag(frame.trace, id, value)) {
     for (const style of ['flag-rim', `flag.${value}`, ...(isLie ? ['flag-lie'] : [])]) {
       pen.rect(box.x, box.y, box.width, box.height).paint(style);
     }
