@@ -178,6 +178,14 @@ fn liars_change_the_values_within_data() {
 }
 
 #[test]
+fn a_run_records_the_lie_within_data() {
+    for faults in ["bad=1&adv=flip", "do=alter-1-0-1-b", "do=alter-1-0-1(value=['b'])"] {
+        let report = report("if me.id == 1: me.send(0, ['a'])", &format!("n=2&{faults}"));
+        assert_eq!(report.output.unwrap().fields, [r#"{"value":["b"]}"#], "{faults}");
+    }
+}
+
+#[test]
 fn the_checker_lies_within_data_and_keeps_its_type() {
     let breaks = |claim: &str| {
         let program = format!(
@@ -189,8 +197,8 @@ def end_round(me, round): me.decide(me.input)"
         let text = format!("alg=program&inputs=a.a.a&py={}", escape(&program));
         Checker::new(&text).unwrap().search(0..200).is_some()
     };
-    assert!(breaks("message.value['term'] == 1"));
-    assert!(!breaks("isinstance(message.value['term'], int)"));
+    assert!(breaks("message.value.get('term', 1) == 1"));
+    assert!(!breaks("isinstance(message.value.get('term', 1), int)"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-// Numbers, strings and tuples as the values of programs, in pictures, sentences, exports and faults.
+// The values of programs, in pictures, sentences, exports and faults.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -35,7 +35,7 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
 test('a string is never read as markup, and a long one is cut', () => {
   const { run } = open(`v=1&alg=floodset&n=2&inputs=['}{r}','${'x'.repeat(150)}']`);
   const log = Array.from(run.trace.rows.kind, (_, row) => plainText(eventText(run, row))).join();
-  assert.ok(log.includes(String.raw`'\x7d\x7br\x7d'`));
+  assert.ok(log.includes("'}{r}'"));
   assert.match(log, /'x{22}…/);
 });
 

@@ -58,8 +58,8 @@ export function letterLabel(letter, otherwise = '—') {
  * its letter. @param {{ commander: number | null }} header @param {string | null} letter */
 export function markedValue({ commander }, letter) {
   if (letter === null) return t('value-none');
-  // Braces would end the markup. Only strings have them, where Python allows these escapes.
-  const name = letter.replaceAll('{', '\\x7b').replaceAll('}', '\\x7d');
+  // Braces would end the markup. Python escapes these two noncharacters, so no value has them.
+  const name = letter.replaceAll('{', '\ufffe').replaceAll('}', '\uffff');
   const text =
     commander === null ? valueStyle(name, LITERAL_MAX).letter : t(`value-${letter}.inline`);
   return `{${letter[0]}:${text}}`;
@@ -117,7 +117,8 @@ function segments(sentence) {
   for (let hit = MARK.exec(rest); hit; hit = MARK.exec(rest)) {
     const letter = hit[1];
     found.push({ text: rest.slice(0, hit.index), letter: null });
-    found.push({ text: hit[2] ?? ('ar'.includes(letter) ? t(`value-${letter}`) : hit[0]), letter });
+    const own = hit[2]?.replaceAll('\ufffe', '{').replaceAll('\uffff', '}');
+    found.push({ text: own ?? ('ar'.includes(letter) ? t(`value-${letter}`) : hit[0]), letter });
     rest = rest.slice(hit.index + hit[0].length);
   }
   return [...found, { text: rest, letter: null }].filter((piece) => piece.text);

@@ -136,7 +136,10 @@ impl ValueTable {
     /// What the engine takes for the value of such data: the one value of the scenario within it.
     /// With several it is no proposal, and without any it is nothing that a strategy could change.
     pub fn within(&self, data: &mut Data) -> Value {
-        let mut found = if is_scalar(data) { NO_PROPOSAL } else { NOTHING };
+        if is_scalar(data) {
+            return self.given_index(data).unwrap_or(NO_PROPOSAL);
+        }
+        let mut found = NOTHING;
         self.each_given(data, &mut |value, _| {
             found = if found == NOTHING || found == value { value } else { NO_PROPOSAL };
         });

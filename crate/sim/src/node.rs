@@ -78,6 +78,8 @@ pub struct MessageMeta {
     pub skips_links: bool,
     /// Whether no other value can take the place of its value. It can still be withheld.
     pub fixed_value: bool,
+    /// Whether another value changes its fields, too.
+    pub value_in_fields: bool,
 }
 
 /// What the engine and the adversary see of a message.

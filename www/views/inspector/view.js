@@ -5,7 +5,14 @@ import { html } from 'lit';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { present } from '../../trace/decode.js';
-import { clipped, dataText, fieldsOf, kindOf, programKindOf, valueFieldOf } from '../../trace/fields.js';
+import {
+  clipped,
+  dataText,
+  fieldsOf,
+  kindOf,
+  programKindOf,
+  valueFieldOf,
+} from '../../trace/fields.js';
 import { messageTypeOf } from '../../trace/message-types.js';
 import { hasLogs, hasStates, logOf, statesAt } from '../../trace/node-state.js';
 import { valueName } from '../../trace/votes.js';
@@ -191,7 +198,8 @@ function messageValue({ state, run: { trace, index } }, id) {
   const letters = [messages.value[id], messages.held[id]].map((one) => valueName(header, one));
   const isLie = index.isLie(id);
   if (index.network && messageTypeOf(trace, id) !== 'vote') return null;
-  if (!isLie && letters[0] === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id))) return null;
+  if (!isLie && letters[0] === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id)))
+    return null;
   const says = fact(t('inspector-message.value'), valueLabel(header, messages.value[id]));
   if (state.hideTraitors) return facts([says]);
   const both = facts([

@@ -149,7 +149,7 @@ impl Message for GossipMessage {
             invalid: matches!(&self.content, Content::Item(payment, _) if payment.balance < 0),
             forged: false,
             skips_links: matches!(self.content, Content::Hello),
-            fixed_value: false,
+            ..MessageMeta::default()
         }
     }
 

@@ -99,8 +99,9 @@ fn take(named: &mut Vec<(String, Data)>, name: &str) -> Option<Data> {
 }
 
 impl ProgramMessage {
+    /// That field is always the last one.
     fn has_value_field(&self) -> bool {
-        self.fields.named.iter().any(|(name, _)| name == VALUE)
+        self.fields.named.last().is_some_and(|(name, _)| name == VALUE)
     }
 
     /// Its value as a program sees it; `None` if that is among the fields.
@@ -147,10 +148,16 @@ impl Message for ProgramMessage {
         let mut given = read_fields(fields)?;
         let forges = self.forges(&given);
         let (mut value, mut exact) = (self.value, self.exact.clone());
-        if let Some(data) = take(&mut given, VALUE) {
-            take(&mut named, VALUE);
-            (value, exact) =
-                place_value(data, !self.signers.is_empty(), &mut named, &self.table).ok()?;
+        match take(&mut given, VALUE) {
+            Some(mut data) if self.has_value_field() => {
+                value = self.table.borrow().within(&mut data);
+                given.push((VALUE.into(), data));
+            }
+            Some(data) => {
+                (value, exact) =
+                    place_value(data, !self.signers.is_empty(), &mut named, &self.table).ok()?;
+            }
+            None => {}
         }
         for (name, data) in given {
             named.iter_mut().find(|(known, _)| *known == name)?.1 = data;
@@ -167,6 +174,7 @@ impl Message for ProgramMessage {
         MessageMeta {
             forged: self.forged || self.forged_field,
             fixed_value: self.value == NOTHING,
+            value_in_fields: self.has_value_field(),
             ..MessageMeta::default()
         }
     }

@@ -211,12 +211,22 @@ impl Engine {
             self.record_send((from, receiver), (slot, &view), Some((value, route)), cause);
         if value != *held {
             self.nodes.alter(slot, value);
+            if view.meta.value_in_fields {
+                self.describe_again(delivery);
+            }
         }
         for index in entries {
             self.change_message(it, index, &mut delivery, &mut route);
         }
         self.launch(it, delivery, route);
         true
+    }
+
+    /// Records the fields of a message that a fault has changed.
+    pub(super) fn describe_again(&mut self, Delivery { sequence, slot, .. }: Delivery) {
+        if self.world.trace.observes() {
+            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
+        }
     }
 
     /// The way of a message through the network. `local` is its receiver's id in the instance.

@@ -638,9 +638,8 @@ impl Engine {
         if after != before {
             self.world.trace.say(delivery.number(&self.world.trace), after);
         }
-        if changed && self.world.trace.observes() {
-            let Delivery { sequence, slot, .. } = delivery;
-            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
+        if changed || view.meta.value_in_fields {
+            self.describe_again(delivery);
         }
         Ok(self.message_row(EventKind::ALTER, delivery, fields))
     }
