@@ -42,7 +42,7 @@ struct Scope {
     is_function: bool,
     loops: u32,
     /// How many `try` and `with` statements are open. A generator cannot pause within them, because
-    /// CPython leaves them when it frees the generator.
+    /// `CPython` leaves them when it frees the generator.
     guards: u32,
     /// Whether `contextmanager` decorates it. Then it always ends, and may pause in the body of `try`.
     is_manager: bool,

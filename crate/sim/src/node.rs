@@ -63,6 +63,7 @@ pub enum Validated {
 
 /// The size and subject of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[allow(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub struct MessageMeta {
     /// The subject that it is about, if it is about one.
     pub subject_id: Option<SubjectId>,

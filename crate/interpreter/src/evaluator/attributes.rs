@@ -202,7 +202,7 @@ impl Evaluator<'_> {
         }))
     }
 
-    /// Whether it is an instance, and all its classes have `__slots__`. In CPython these bases have.
+    /// Whether it is an instance, and all its classes have `__slots__`. In `CPython` these bases have.
     fn has_only_slots(&self, value: Value) -> bool {
         let has_slots = |class: Value| {
             self.own_attribute(class, "__slots__").is_some()

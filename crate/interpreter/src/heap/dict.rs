@@ -45,7 +45,7 @@ impl Key {
         }
     }
 
-    /// The result of `hash`. For numbers, and tuples and sets of them, it is that of CPython with 64
+    /// The result of `hash`. For numbers, and tuples and sets of them, it is that of `CPython` with 64
     /// bits. Others are random there. Here they do not depend on where an object is in the heap.
     pub(crate) fn hash(&self) -> i64 {
         let hash = match self {
@@ -92,7 +92,7 @@ fn float_hash(number: f64) -> i64 {
     i64::from(sign) * if number.is_finite() { hash as i64 } else { 314_159 }
 }
 
-/// CPython takes its rounds from xxHash.
+/// `CPython` takes its rounds from xxHash.
 fn tuple_hash(keys: &[Key]) -> i64 {
     const PRIMES: [u64; 3] =
         [11_400_714_785_074_694_791, 14_029_467_366_897_019_727, 2_870_177_450_012_600_261];
@@ -100,11 +100,11 @@ fn tuple_hash(keys: &[Key]) -> i64 {
         let hash = hash.wrapping_add((key.hash() as u64).wrapping_mul(PRIMES[1]));
         hash.rotate_left(31).wrapping_mul(PRIMES[0])
     });
-    hash.wrapping_add(keys.len() as u64 ^ PRIMES[2] ^ 3_527_539) as i64
+    hash.wrapping_add(keys.len() as u64 ^ PRIMES[2] ^ 0x35_d373) as i64
 }
 
 fn set_hash(keys: &[Key]) -> i64 {
-    let shuffled = |hash: u64| (hash ^ 89_869_747 ^ (hash << 16)).wrapping_mul(3_644_798_167);
+    let shuffled = |hash: u64| (hash ^ 0x55b_4db3 ^ (hash << 16)).wrapping_mul(3_644_798_167);
     let length = (keys.len() as u64 + 1).wrapping_mul(1_927_868_237);
     let hash = keys.iter().fold(length, |hash, key| hash ^ shuffled(key.hash() as u64));
     (hash ^ (hash >> 11) ^ (hash >> 25)).wrapping_mul(69_069).wrapping_add(907_133_923) as i64
