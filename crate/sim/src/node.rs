@@ -63,6 +63,7 @@ pub enum Validated {
 
 /// The size and subject of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[allow(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub struct MessageMeta {
     /// The subject that it is about, if it is about one.
     pub subject_id: Option<SubjectId>,
@@ -76,6 +77,10 @@ pub struct MessageMeta {
     pub forged: bool,
     /// Whether it reaches a node that has no link to its sender.
     pub skips_links: bool,
+    /// Whether no other value can take the place of its value. It can still be withheld.
+    pub fixed_value: bool,
+    /// Whether another value changes its fields, too.
+    pub value_in_fields: bool,
 }
 
 /// What the engine and the adversary see of a message.

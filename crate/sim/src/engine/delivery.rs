@@ -211,12 +211,22 @@ impl Engine {
             self.record_send((from, receiver), (slot, &view), Some((value, route)), cause);
         if value != *held {
             self.nodes.alter(slot, value);
+            if view.meta.value_in_fields {
+                self.describe_again(delivery);
+            }
         }
         for index in entries {
             self.change_message(it, index, &mut delivery, &mut route);
         }
         self.launch(it, delivery, route);
         true
+    }
+
+    /// Records the fields of a message that a fault has changed.
+    pub(super) fn describe_again(&mut self, Delivery { sequence, slot, .. }: Delivery) {
+        if self.world.trace.observes() {
+            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
+        }
     }
 
     /// The way of a message through the network. `local` is its receiver's id in the instance.
@@ -278,7 +288,8 @@ impl Engine {
     fn value_sent(&self, it: usize, from: NodeId, to: NodeId, view: &MessageView) -> Option<Value> {
         let adversary = &self.instances[it].adversary;
         if self.is_faulty(it, from, view.key.sender()) {
-            adversary.faulty_value(&view.key, to, view.value)
+            let value = adversary.faulty_value(&view.key, to, view.value)?;
+            Some(if view.meta.fixed_value { view.value } else { value })
         } else {
             Some(view.value)
         }

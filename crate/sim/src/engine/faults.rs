@@ -624,8 +624,9 @@ impl Engine {
         value: Option<Value>,
         fields: &str,
     ) -> Result<u32, Missed> {
-        let before = self.nodes.view(delivery.slot).value;
-        require(value.is_none() || before != NOTHING, Missed::NoValue)?;
+        let view = self.nodes.view(delivery.slot);
+        let before = view.value;
+        require(value.is_none() || (before != NOTHING && !view.meta.fixed_value), Missed::NoValue)?;
         let value = value.filter(|&value| value != before);
         let changed = !fields.is_empty()
             && self.nodes.alter_fields(delivery.slot, fields).ok_or(Missed::NoField)?;
@@ -637,9 +638,8 @@ impl Engine {
         if after != before {
             self.world.trace.say(delivery.number(&self.world.trace), after);
         }
-        if changed && self.world.trace.observes() {
-            let Delivery { sequence, slot, .. } = delivery;
-            self.world.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
+        if changed || view.meta.value_in_fields {
+            self.describe_again(delivery);
         }
         Ok(self.message_row(EventKind::ALTER, delivery, fields))
     }
