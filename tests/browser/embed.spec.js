@@ -55,6 +55,25 @@ for (const from of ['a server', 'a disk']) {
   });
 }
 
+test('in a sandbox, Enter submits a form', async ({ page }) => {
+  await page.goto('./hosts/empty.html');
+  await page.evaluate(() => {
+    const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 700 });
+    frame.setAttribute('sandbox', 'allow-scripts');
+    frame.src = '../embed.html?controls=full&view=log#v=1&alg=om&n=4&t=1';
+    document.body.append(frame);
+  });
+  const frame = page.frameLocator('iframe');
+  await expect(shown(frame)).toBeAttached();
+  await frame.locator('[data-action=settings]').first().click();
+  const nodes = frame.locator('.settings-form [name=n]');
+  await nodes.fill('7');
+  await expect(frame.locator('[data-action=run]')).toBeEnabled();
+  await nodes.press('Enter');
+  await expect(frame.locator('.settings-form')).toBeHidden();
+  await expect(frame.getByText('General 6').first()).toBeAttached();
+});
+
 test('every example shows its run', async ({ page }) => {
   const wrong = troubles(page);
   for (const { file, expected } of examples()) {

@@ -15,6 +15,7 @@ import { followSlide, loopSection, playInView } from './playback.js';
 import { hiddenParts, readPresentation, WHOLE_PAGE, withSeedLocked } from './parameters.js';
 import { commandsFor } from './commands.js';
 import { followHeight, emitEvents } from './events.js';
+import { submitFormsByScript } from './forms.js';
 import { openPort } from './port.js';
 import { setTimer } from '../platform/browser.js';
 
@@ -155,6 +156,7 @@ export function startEmbed(engine, request) {
     ...(options.graded === 'on' ? ['practice'] : []),
   ];
   applyAppearance(document.documentElement, options);
+  submitFormsByScript(document);
   const { store, commands, lessons, mount } = createPage({
     engine,
     requestFrame,
