@@ -2,5 +2,4 @@
 // this text before you upload the package.
 
 globalThis.BIVOUAC_SCENARIO =
-  'v=1&alg=om&n=4&t=2&rule=flat&tie=first' +
-  '&title=The%20notebook%3A%20four%20generals%2C%20two%20traitors';
+  'v=1&alg=om&n=4&t=2&rule=flat&tie=first' + '&title=Four%20generals%2C%20two%20traitors';

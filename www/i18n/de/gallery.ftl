@@ -32,10 +32,10 @@ card-three-m = 3m Generäle: einer zu wenig
 card-three-m-plus-one = 3m + 1 Generäle: gerade genug
     .text = Sieben Generäle werden mit zwei Verrätern fertig. Alle loyalen Generäle entscheiden
         gleich, egal was die Verräter sagen.
-card-notebook-4-2 = Das Notebook: vier Generäle, zwei Verräter
+card-notebook-4-2 = Vier Generäle, zwei Verräter
     .text = Zwei von vier Generälen sind Verräter. Der Befehl ist Angriff. Nach 15 Nachrichten zieht
         sich der loyale General L zurück.
-card-notebook-9-3 = Das Notebook: neun Generäle, drei Verräter
+card-notebook-9-3 = Neun Generäle, drei Verräter
     .text = Die Generäle senden etwa 2.000 Nachrichten, und jede Nachricht zählt als eine Stimme.
         Jeder loyale General hört 41-mal „Angriff“ und 219-mal „Rückzug“.
 card-seven-five = Sieben Generäle, davon fünf Verräter
@@ -50,7 +50,7 @@ card-majority-same = Mehrheit aller Knoten
 card-majority-equivocate = Mehrheit aller Knoten: verschiedene Lügen
     .text = Hier sagt jeder fehlerhafte Knoten jedem etwas anderes. Die ehrlichen Knoten brauchen drei
         Runden, bis sie denselben Wert halten.
-card-neighbours-cell = Das Notebook: Mehrheit der Nachbarn
+card-neighbours-cell = Mehrheit der Nachbarn: nacheinander
     .text = Jeder Knoten hört nur seine Nachbarn. Die Knoten stimmen nacheinander ab. Darum hören
         spätere Knoten die neuen Werte der früheren. Zwei Runden reichen.
 card-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
@@ -60,7 +60,7 @@ card-own-plans = Interaktive Konsistenz
     .text = Jeder Knoten hat einen eigenen Wert. Knoten 3 lügt: Er sagt Knoten 1 einen anderen Wert als
         den anderen. Die ehrlichen Knoten sagen einander, was sie gehört haben. So entscheiden sich
         alle für B.
-card-benor-cell = Das Notebook: Ben-Or
+card-benor-cell = Ben-Or: Münzen werfen
     .text = Kein Wert hat genug Stimmen. Darum schlägt jeder Knoten nichts vor („?“) und wirft eine
         Münze. Das wiederholt sich, bis genug Münzen denselben Wert zeigen.
 card-benor-b = Ben-Or: zwei fehlerhafte Knoten

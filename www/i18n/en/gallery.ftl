@@ -31,10 +31,10 @@ card-three-m = 3m generals: one too few
 card-three-m-plus-one = 3m + 1 generals: just enough
     .text = Seven generals tolerate two traitors. All loyal generals decide the same, whatever the
         traitors say.
-card-notebook-4-2 = The notebook: four generals, two traitors
+card-notebook-4-2 = Four generals, two traitors
     .text = Two of four generals are traitors. The order is to attack. After 15 messages the loyal
         general L retreats.
-card-notebook-9-3 = The notebook: nine generals, three traitors
+card-notebook-9-3 = Nine generals, three traitors
     .text = The generals send about 2,000 messages, and every message counts as a vote. Each loyal
         general hears “attack” 41 times and “retreat” 219 times.
 card-seven-five = Seven generals, five of them traitors
@@ -49,7 +49,7 @@ card-majority-same = Majority of all nodes
 card-majority-equivocate = Majority of all nodes: different lies
     .text = Here each faulty node tells every node something else. The honest nodes need three
         rounds until they hold the same value.
-card-neighbours-cell = The notebook: majority of neighbours
+card-neighbours-cell = Majority of neighbours: one by one
     .text = Each node hears only its neighbours. The nodes vote one by one, so later nodes hear the
         new values of earlier ones. Two rounds are enough.
 card-neighbours-sync = Majority of neighbours: all at once
@@ -58,7 +58,7 @@ card-neighbours-sync = Majority of neighbours: all at once
 card-own-plans = Interactive consistency
     .text = Every node has a value of its own. Node 3 lies: it tells node 1 another value than the
         others. The honest nodes tell each other what they heard. So all of them decide B.
-card-benor-cell = The notebook: Ben-Or
+card-benor-cell = Ben-Or: tossing coins
     .text = No value has enough votes. So every node proposes nothing (“?”) and tosses a coin. This
         repeats until enough coins show the same value.
 card-benor-b = Ben-Or: two faulty nodes
