@@ -112,6 +112,10 @@ const STATES = {
     await page.locator('[data-action=to-end]').click();
     await page.locator('.inbox-total .value-r').nth(1).waitFor();
   },
+  'in a lesson with tables of votes': async (page) => {
+    await page.goto('./?lesson#lesson=own-plans.4');
+    await page.locator('.inbox-reports .order-chip').first().waitFor();
+  },
   'on a first visit': async (page) => {
     await page.goto('./?first');
     await page.locator('#lesson .answer').first().waitFor();

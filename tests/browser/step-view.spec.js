@@ -34,7 +34,8 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
 });
 
 test('the inbox is that of the selected general, and closes with the lesson', async ({ page }) => {
-  await page.goto('./#lesson=three-generals.8');
+  const text = `# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=7&t=2&at=last-decision"}\n\n::show{follow="1"}`;
+  await page.goto(`./#lesson-text=${pack(text)}.1`);
   const inbox = page.getByRole('group', { name: 'Inbox' });
   await expect(inbox).toContainText('so it attacks');
   for (let i = 0; i < 3; i++) await page.locator('.stage-canvas').press('ArrowRight');
@@ -43,6 +44,22 @@ test('the inbox is that of the selected general, and closes with the lesson', as
   await expect(inbox).toContainText('0 × attack, 0 × retreat');
   await page.locator('[data-action=close-lesson]').click();
   await expect(inbox).toBeHidden();
+});
+
+test('the table of votes and the remark appear after the answer, and follow the playhead', async ({
+  page,
+}) => {
+  await page.goto('./#lesson=crash-or-lie.1');
+  const row = page.getByRole('group', { name: 'Table of votes' }).getByRole('row').last();
+  await expect(row).toHaveText('Node 2');
+  await page.getByRole('button', { name: 'In all' }).click();
+  await expect(page.locator('.lesson-runs')).toBeVisible();
+  await page.locator('#timeline [role=slider]').press('End');
+  await expect(row).toContainText('3×B');
+  await expect(page.locator('#narration')).toContainText('Crashed nodes say nothing wrong');
+  await page.locator('#timeline [role=slider]').press('Home');
+  await expect(row).toHaveText('Node 2');
+  await expect(page.locator('#narration')).not.toContainText('Crashed nodes say nothing wrong');
 });
 
 test('a step shows its view in place of the animation, and hides the program', async ({ page }) => {
@@ -65,6 +82,7 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     await page.setViewportSize({ width, height });
     for (const [step, part] of [
       [3, '.world'],
+      [7, '.inbox'],
       [8, '.inbox'],
     ]) {
       await page.goto(`./${address}#lesson=three-generals.${step}`);

@@ -111,10 +111,11 @@ function wordsInView({ heading, text, question, goal, trial }) {
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
-    remarks: remarks.map(({ node, settings, from }) => [node, settings, from]),
+    remarks: remarks.map(({ node, rows, settings, from }) => [node, rows, settings, from]),
     show: [
       show.view,
       show.follow,
+      show.table,
       show.parts,
       show.worlds.map((one) => [one.changes, one.groupSize]),
     ],

@@ -8,10 +8,12 @@ import { readLesson } from '../../www/lessons/check.js';
 import { liesText } from '../../www/lessons/games.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
-import { SHOW_ALL } from '../../www/store/lesson-state.js';
+import { withSettings } from '../../www/lessons/tasks.js';
+import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
 import { inboxTable } from '../../www/views/inbox.js';
+import { voteTable, votesOf } from '../../www/views/vote-tables.js';
 import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
 import { ask, parse, reportTree } from './core.js';
 import { draw, sceneAt } from './stage.js';
@@ -59,11 +61,14 @@ function inboxOf(scenario, share = 1) {
   const run = load(withoutMoment(scenario).plain);
   const { ticks, settings } = run.trace.header;
   const tree = reportTree(Math.round(share * ticks), 1);
-  const markup = markupOf(
-    inboxTable({ state: INITIAL_STATE, run, tree, isFlat: settings.rule === 'flat' }),
-  );
-  return markup.replace(/<[^>]*>/g, '').replace(/\s+/g, ' ');
+  return wordsOf(inboxTable({ state: INITIAL_STATE, run, tree, isFlat: settings.rule === 'flat' }));
 }
+
+/** @param {unknown} template */
+const wordsOf = (template) =>
+  markupOf(template)
+    .replace(/<[^>]*>/g, '')
+    .replace(/\s+/g, ' ');
 
 test('the inbox has the counts that the lessons name, and no result before it is known', () => {
   const six = inboxOf(SIX.scenario);
@@ -76,6 +81,90 @@ test('the inbox has the counts that the lessons name, and no result before it is
   const [flat, , ten] = stepsOf('count-sources');
   assert.match(inboxOf(flat.scenario), /10 × attack, 16 × retreat/);
   assert.match(inboxOf(ten.scenario), /86 × attack, 315 × retreat/);
+});
+
+test('after three rounds of passing on, the inbox opens a true answer that is outvoted', () => {
+  assert.match(
+    inboxOf(`${OM}&n=6&t=2&m=3`),
+    /loyal General 3 say about General 2\? 3: Aattack4 , traitor: Rretreat, a lie5 , traitor: Rretreat, a lie 1 : 2/,
+  );
+  assert.doesNotMatch(inboxOf(`${OM}&n=8&t=2&m=3`), /marked cell/);
+});
+
+/** How many votes a node counts for each value. @param {string} scenario */
+function countedIn(scenario) {
+  const run = load(scenario);
+  const { votes, decision } = run.index;
+  assert.ok(votes);
+  return votes.loyal.map((node) => {
+    const all = votesOf({ run, votes, tick: run.trace.header.ticks }, node);
+    const counts = run.trace.header.values.map(
+      (_, i) => all.filter(({ value }) => value === i).length,
+    );
+    return { counts, decided: decision(Infinity, node) ?? -1 };
+  });
+}
+
+test('the table of inboxes has the votes by which the core has decided', () => {
+  for (let seed = 1; seed <= 10; seed++) {
+    // Ben-Or (1983): more than f proposals in protocol A, and more than (n + f) / 2 in protocol B.
+    for (const [settings, least] of Object.entries({
+      'n=5&t=2&mode=a&adv=crash': 3,
+      'n=6&t=1&adv=split': 4,
+      'n=11&t=2&adv=split': 7,
+    })) {
+      for (const { counts, decided } of countedIn(`v=1&alg=benor&${settings}&seed=${seed}`))
+        assert.ok(counts[decided] >= least, `${settings}, seed ${seed}`);
+    }
+    for (const f of [0, 1]) {
+      const all = countedIn(
+        `v=1&alg=consistency&n=4&t=1&f=${f}&values=3&adv=equivocate&seed=${seed}`,
+      );
+      for (const { counts, decided } of all) {
+        const most = Math.max(...counts);
+        assert.equal(
+          decided,
+          counts.indexOf(most) === counts.lastIndexOf(most) ? counts.indexOf(most) : 0,
+        );
+        if (f === 1) assert.deepEqual(counts, all[0].counts);
+      }
+    }
+  }
+});
+
+test('the table of rounds grows with the playhead, up to the last decision', () => {
+  const run = load('v=1&alg=benor&n=11&t=2&adv=split&coin=common&seed=4');
+  const at = (/** @type {number} */ tick) => wordsOf(voteTable('rounds', run, tick));
+  assert.doesNotMatch(at(0), /coins|decide/);
+  assert.match(at(run.trace.header.ticks), /9 coins ?2(A ?){9} ?9×A 9 decide Circle/);
+});
+
+test('each remark of the lessons on generals and votes fits a run that its step shows', () => {
+  const names = [
+    'three-generals',
+    'two-generals',
+    'count-sources',
+    'three-m-plus-one',
+    'own-plans',
+    'signatures',
+    'crash-or-lie',
+    'chance',
+    'neighbours',
+  ];
+  for (const { scenario, show, remarks, question, goal } of names.flatMap(stepsOf)) {
+    if (remarks.length === 0) continue;
+    const { plain } = withoutMoment(scenario);
+    const solved = withSettings(plain, paramsOf(goal?.solution ?? ''));
+    const asked = question?.ask ?? goal?.want;
+    const texts = show.worlds.map((world) => worldScenario(plain, world));
+    if (texts.length === 0) texts.push(plain, (asked && ask(asked, solved).scenario) || plain);
+    const state = /** @type {any} */ ({ lesson: { remarks, phase: 'done' }, t: Infinity });
+    const fitting = texts.flatMap((text) => remarksOn(state, load(text)));
+    assert.deepEqual(
+      remarks.filter((remark) => !fitting.includes(remark)),
+      [],
+    );
+  }
 });
 
 test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
@@ -101,7 +190,7 @@ test('only the messages to the followed node are drawn, whatever the algorithm',
 });
 
 test('a step hides charts and ids unless it names them', () => {
-  const run = load(stepsOf('signatures')[0].scenario);
+  const run = load('v=1&alg=gossip&n=25&loc=course&until=1000000');
   const has = (/** @type {string[]} */ parts) => {
     const { text } = draw(sceneAt(run, showing({ parts })));
     return [text.includes('over time'), text.includes('>24<')];
@@ -202,12 +291,14 @@ test('mistakes in what a step shows are named', async () => {
     ['::show{view="film"}', /“film”. Allowed: stage, /],
     ['::show{view="chain"}', /does not have the view “chain”/],
     ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
-    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, parts/],
+    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, table, parts/],
     ['::show{parts="ids all"}', /“all”. Allowed: charts, /],
     ['::world[A]{with="n=2000"}', /2000/],
     ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
     ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
     ['::remark[A]{with="rule=dice"}', /dice/],
+    ['::remark[A]{rows="2"}', /Follow a general/],
+    ['::show{table="rounds"}', /alg=benor or alg=consistency/],
     ['::world[A]{groups-of="2"}', /Groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],

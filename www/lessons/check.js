@@ -47,19 +47,32 @@ export async function problemsOfRuns({ steps }, { preview }) {
   return problems;
 }
 
-/** Whether the settings and the node that a remark names exist.
+/** @param {Preview['valid']} valid @returns {number} with the clients */
+const nodesIn = (valid) => (valid ? valid.n + Number(valid.values.clients ?? 0) : 0);
+
+/** Whether the settings and the nodes that a remark names exist, in the step's run or in a world.
  * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
-async function problemsOfRemarks({ scenario, remarks }, preview) {
+async function problemsOfRemarks({ scenario, remarks, show }, preview) {
   /** @type {Problem[]} */
   const problems = [];
-  for (const { node, settings, line } of remarks) {
+  for (const { node, rows, settings, line } of remarks) {
     const changes = withParams('', settings);
     const plain = await unpacked(scenario, { preview });
-    const { errors, valid } = await preview(worldScenario(plain, { changes }));
+    const runs = show.worlds.map((world) => worldScenario(plain, world));
+    const found = await Promise.all(
+      [plain, ...runs].map((text) => preview(worldScenario(text, { changes }))),
+    );
+    const { errors, valid } = found.find((one) => one.errors.length === 0) ?? found[0];
     for (const error of errors) problems.push({ line, problem: errorText(error) });
-    const n = valid ? valid.n + Number(valid.values.clients ?? 0) : Infinity;
-    if (node !== null && node >= n) {
-      const wrong = { name: 'node', got: String(node), allowed: `0 … ${n - 1}` };
+    const n = Math.max(...found.map((one) => nodesIn(one.valid)));
+    if (rows.length > 0 && (show.follow === null || !valid?.capabilities.commander))
+      problems.push({ line, problem: t('lesson-problem-rows') });
+    for (const id of [node ?? 0, ...rows].filter((one) => valid && one >= n)) {
+      const wrong = {
+        name: id === node ? 'node' : 'rows',
+        got: String(id),
+        allowed: `0 … ${n - 1}`,
+      };
       problems.push({ line, problem: t('lesson-problem-value', wrong) });
     }
   }
@@ -69,7 +82,7 @@ async function problemsOfRemarks({ scenario, remarks }, preview) {
 /** Whether the run has the view and the node that a step names, and its worlds can be drawn.
  * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
 async function problemsOfShow({ scenario, show, trial }, preview) {
-  const { view, follow, worlds, line } = show;
+  const { view, follow, table, worlds, line } = show;
   if (line === 0) return [];
   const plain = await unpacked(scenario, { preview });
   const { valid } = await preview(withoutMoment(plain).plain);
@@ -78,6 +91,9 @@ async function problemsOfShow({ scenario, show, trial }, preview) {
   const problems = [];
   if (!viewNamed(view).applies(valid.capabilities, valid.values))
     problems.push({ line, problem: t('lesson-problem-view', { view }) });
+  const { relays, proposals, editable } = valid.capabilities;
+  if (table && (editable || !(relays || proposals)))
+    problems.push({ line, problem: t('lesson-problem-table') });
   if (follow !== null && follow >= valid.n) {
     const wrong = { name: 'follow', got: String(follow), allowed: `0 … ${valid.n - 1}` };
     problems.push({ line, problem: t('lesson-problem-value', wrong) });

@@ -2,7 +2,7 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
-import { SHOW_ALL, STEP_PARTS } from '../store/lesson-state.js';
+import { SHOW_ALL, STEP_PARTS, STEP_TABLES } from '../store/lesson-state.js';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { VIEWS } from '../views/index.js';
 import { withSettings } from './tasks.js';
@@ -21,9 +21,9 @@ const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').m
 
 /** @type {Record<string, string[]>} */
 const ATTRIBUTES = {
-  show: ['view', 'follow', 'parts'],
+  show: ['view', 'follow', 'table', 'parts'],
   world: ['with', 'groups-of'],
-  remark: ['node', 'with', 'from'],
+  remark: ['node', 'rows', 'with', 'from'],
 };
 
 /** The attributes of a directive, and functions that check their values.
@@ -56,6 +56,7 @@ export function remarkOf(node, report) {
   return {
     text,
     node: given.node ? number('node', given.node) : null,
+    rows: given.rows?.split(' ').map((row) => number('rows', row)) ?? [],
     settings: paramsOf(given.with ?? ''),
     from: given.from ? number('from', given.from) : null,
     line: node.position?.start.line ?? 1,
@@ -78,6 +79,7 @@ export function withDirective(step, node, report) {
       ...show,
       view: oneOf('view', given.view ?? 'stage', STEP_VIEWS),
       follow: given.follow ? number('follow', given.follow) : null,
+      table: given.table ? oneOf('table', given.table, STEP_TABLES) : '',
       parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
     };
   }

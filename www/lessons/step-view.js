@@ -1,11 +1,12 @@
-// Shows what a step chooses: its worlds or its view in place of the animation, or the inbox of the
-// followed general beside it.
+// Shows what a step chooses: its worlds or its view in place of the animation, or beside it the
+// inbox of the followed general or a table of votes.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { defineView } from '../ui/view.js';
 import * as inbox from '../views/inbox.js';
 import { viewNamed, viewTitle } from '../views/index.js';
+import * as table from '../views/vote-tables.js';
 import * as worlds from '../views/worlds/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -18,12 +19,13 @@ function chosenView({ lesson, preview }) {
   const { view, follow, worlds: all } = lesson.show;
   if (all.length > 0) return 'worlds';
   if (view !== 'stage' && lesson.phase !== 'asking') return view;
+  if (lesson.show.table) return 'table-of-votes';
   const { capabilities, values } = preview?.valid ?? {};
   return follow !== null && capabilities?.commander && !Number(values?.receipts) ? 'inbox' : '';
 }
 
 /** @type {Record<string, { mount: Mount<any> } | undefined>} */
-const OWN_VIEWS = { worlds, inbox };
+const OWN_VIEWS = { worlds, inbox, 'table-of-votes': table };
 
 /** @type {Mount<Commands>} */
 export const mount = defineView(({ el, store, signal }, commands) => {

@@ -11,6 +11,7 @@
  * @typedef {object} Show
  * @property {string} view the name of a view; the stage shows a question until it is answered
  * @property {number | null} follow the node whose messages are shown
+ * @property {string} table one of `STEP_TABLES`, or empty
  * @property {readonly string[]} parts those of `STEP_PARTS` that are not hidden
  * @property {readonly World[]} worlds runs side by side, in place of the view
  * @property {number} line where the lesson says so
@@ -28,6 +29,7 @@
  * @typedef {object} Remark
  * @property {string} text
  * @property {number | null} node at which it points; null: it is the sentence above the picture
+ * @property {number[]} rows of the inbox that it marks, by general; it then stands in the inbox
  * @property {Record<string, string>} settings it is only about runs with these
  * @property {number | null} from the tick from which it is shown; null: the end of the run
  * @property {number} line
@@ -36,8 +38,18 @@
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['charts', 'ids', 'program', 'tools'];
 
+/** The tables that may stand beside a vote. */
+export const STEP_TABLES = ['inboxes', 'rounds'];
+
 /** A step that does not say what it shows. @type {Show} */
-export const SHOW_ALL = { view: 'stage', follow: null, parts: STEP_PARTS, worlds: [], line: 0 };
+export const SHOW_ALL = {
+  view: 'stage',
+  follow: null,
+  table: '',
+  parts: STEP_PARTS,
+  worlds: [],
+  line: 0,
+};
 
 /**
  * @typedef {object} LessonState

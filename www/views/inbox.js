@@ -5,10 +5,10 @@
 import { html, noChange, nothing } from 'lit';
 import { valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
-import { followedNode } from '../store/lesson-state.js';
+import { followedNode, remarksOn } from '../store/lesson-state.js';
 import * as icons from '../ui/icons.js';
 import { fullName } from '../ui/names.js';
-import { coloredText, markedValue } from '../ui/values.js';
+import { coloredText, markedOrders } from '../ui/values.js';
 import { defineView } from '../ui/view.js';
 
 /** @import { Level, ReportTree } from '../pkg/types.js' */
@@ -56,17 +56,54 @@ const withRole = ({ run, tree }, node, name) =>
 
 /** Where orders are passed on at most once, each message is a vote. @param {Inbox} inbox */
 function messageList(inbox) {
+  const marked = remarksOn(inbox.state, inbox.run).flatMap((remark) => remark.rows);
   const rows = inbox.tree.levels.flatMap((level) =>
     level.from.map(
       (
         from,
         i,
-      ) => html`<tr><th scope="row">${withRole(inbox, from, fullName(inbox.state, from))}</th>
+      ) => html`<tr ?data-marked=${marked.includes(from)}><th scope="row">${withRole(inbox, from, fullName(inbox.state, from))}</th>
         <td>${reportChip(inbox, level, i, true)}</td></tr>`,
     ),
   );
   return html`<tbody>${rows}</tbody>`;
 }
+
+/** The first true answer of a loyal general about a loyal one that the reports of the fourth level
+ * turn into its opposite, if that level is the last. @param {Inbox} inbox */
+function outvoted({ run, tree, isFlat }) {
+  if (isFlat || tree.levels.length !== 4) return null;
+  const [, direct, level] = tree.levels;
+  const aboutOf = (/** @type {number} */ i) => direct.from[Math.floor(i / direct.relays)];
+  const cell = level.from.findIndex(
+    (from, i) =>
+      ![from, aboutOf(i)].some((node) => run.index.faults.byzantine(tree.t, node)) &&
+      ![null, level.heard[i]].includes(majorityOf(level, i)),
+  );
+  return cell < 0 ? null : { cell, about: aboutOf(cell), from: level.from[cell] };
+}
+
+/** The messages behind the cell of an answer that is outvoted. @param {Inbox} inbox */
+function openedCell(inbox) {
+  const found = outvoted(inbox);
+  if (!found) return nothing;
+  const { cell, about, from } = found;
+  const [, , level, last] = inbox.tree.levels;
+  /** @param {Level} of @param {number} i */
+  const report = (of, i) =>
+    html`<span>${withRole(inbox, of.from[i], of.from[i])}: ${reportChip(inbox, of, i)}</span>`;
+  const others = Array.from({ length: level.relays }, (_, k) =>
+    report(last, cell * level.relays + k),
+  );
+  const [a, r] = [level.attack[cell], level.retreat[cell]];
+  const names = { from: fullName(inbox.state, from), about: fullName(inbox.state, about) };
+  return html`<div class="inbox-opened" data-opened><p>${t('inbox-opened', names)}</p>
+    <p>${report(level, cell)}${others}
+      <span>${scoreText(a, r)} → ${valueChip(majorityOf(level, cell))}</span></p></div>`;
+}
+
+/** @param {number} a @param {number} r */
+const scoreText = (a, r) => (a === r ? t('inbox-tie', { count: a }) : `${a} : ${r}`);
 
 /** A report of the third level. If there are further levels, it stands for them too: as their
  * majority, or where each message is a vote, as their counts.
@@ -77,7 +114,8 @@ function relayedCell(inbox, i) {
   if (!inbox.isFlat) {
     const value = majorityOf(level, i);
     const count = value ? `${level.attack[i]}:${level.retreat[i]}` : '…';
-    return html`${valueChip(value)}<small class="inbox-further">${count}</small>`;
+    return html`<div ?data-opened=${i === outvoted(inbox)?.cell}>${valueChip(value)}<small
+      class="inbox-further">${count}</small></div>`;
   }
   const heard = [level, ...deeper].flatMap(({ heard: all }) => {
     const each = all.length / level.heard.length;
@@ -96,6 +134,7 @@ function reportTable(inbox) {
   const { state, tree, isFlat } = inbox;
   const [order, direct, relayed] = tree.levels;
   const others = direct.from;
+  const marked = remarksOn(state, inbox.run).flatMap((remark) => remark.rows);
   /** @param {string | null} value @param {string} count */
   const vote = (value, count) =>
     isFlat ? nothing : html`<td class="inbox-count">${count}</td><td>${valueChip(value)}</td>`;
@@ -106,17 +145,16 @@ function reportTable(inbox) {
         : relayedCell(inbox, relayed.from.indexOf(from, i * direct.relays)),
     );
     const [a, r, value] = [direct.attack[i], direct.retreat[i], majorityOf(direct, i)];
-    const count = a === r ? t('inbox-tie', { count: a }) : `${a} : ${r}`;
-    return html`<tr><th scope="row">${withRole(inbox, about, fullName(state, about))}</th>
-      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(value, value ? count : '')}</tr>`;
+    return html`<tr ?data-marked=${marked.includes(about)}><th scope="row">${withRole(inbox, about, fullName(state, about))}</th>
+      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(value, value ? scoreText(a, r) : '')}</tr>`;
   });
   return html`<thead>
-      <tr><th scope="col" rowspan="2">${t('inbox-order-to')}</th>
-        <th scope="colgroup" colspan=${others.length}>${t('inbox-according-to')}</th>
+      <tr><th scope="col" rowspan="2">${t('inbox-asked-about')}</th>
+        <th scope="colgroup" colspan=${others.length}>${t('inbox-answer-from')}</th>
         ${isFlat ? nothing : html`<th scope="col" rowspan="2" colspan="2">${t('inbox-vote')}</th>`}</tr>
       <tr>${others.map((from) => html`<th scope="col">${withRole(inbox, from, from)}</th>`)}</tr>
     </thead>
-    <tbody><tr><th scope="row">${fullName(state, tree.node)}</th>
+    <tbody><tr ?data-marked=${marked.includes(tree.node)}><th scope="row">${t('inbox-own.row')}</th>
       <td colspan=${others.length} class="inbox-own">${reportChip(inbox, order, 0)}
         ${withRole(inbox, 0, t('inbox-own'))}</td>
       ${vote(order.heard === 's' ? 'r' : order.heard, '')}</tr>${rows}</tbody>`;
@@ -131,21 +169,29 @@ function total({ run, tree, isFlat }) {
     votes.filter((vote) => vote !== null && values.includes(vote)).length;
   const [a, r] = isFlat ? [tree.flat.attack, tree.flat.retreat] : [count('a'), count('r', 's')];
   const decision = header.values[run.index.decision(tree.t, tree.node) ?? -1];
-  const [attack, retreat] = ['a', 'r'].map((value) => markedValue(header, value));
-  return html`<p class="inbox-total"><span>${coloredText(t('inbox-votes', { a, r, attack, retreat }))}</span>
+  return totalText(a, r, decision);
+}
+
+/** @param {number} a votes for attack @param {number} r for retreat @param {string} [decision] */
+export const totalText = (a, r, decision) =>
+  html`<p class="inbox-total"><span>${coloredText(t('inbox-votes', { a, r, ...markedOrders() }))}</span>
     <span>${decision && a === r ? t('inbox-so.tie') : nothing}
       ${decision ? decisionText(decision) : nothing}</span></p>`;
-}
 
 /** @param {Inbox} inbox */
 export function inboxTable(inbox) {
   const { state, run, tree, isFlat } = inbox;
   const depth = tree.levels.length;
   const body = run.trace.header.n > GENERALS_MAX ? null : depth > 2 ? reportTable : messageList;
+  const remarks = remarksOn(state, run)
+    .filter(({ rows }) => rows.length > 0)
+    .map(({ text }) => html`<p class="inbox-remark">${text}</p>`);
   const note = `inbox-note.${isFlat ? 'flat' : 'recursive'}${depth > 3 ? '-deep' : ''}`;
   return html`<div class="inbox" ?data-deep=${depth > 2}><table>
-      <caption>${t('inbox-of', { node: fullName(state, tree.node) })}</caption>${body?.(inbox)}</table>
-    ${total(inbox)}${depth > 2 ? html`<p class="inbox-note">${t(note)}</p>` : nothing}</div>`;
+      <caption>${t('inbox-of', { node: fullName(state, tree.node) })}
+        ${body === reportTable ? html`<span>${t('inbox-question')}</span>` : nothing}</caption>
+      ${body?.(inbox)}</table>
+    ${body ? openedCell(inbox) : nothing}${remarks}${total(inbox)}${depth > 2 ? html`<p class="inbox-note">${t(note)}</p>` : nothing}</div>`;
 }
 
 /** @type {Mount<{ commands: Commands }>} */

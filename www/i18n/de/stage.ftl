@@ -68,6 +68,8 @@ stage-lie =
        *[false] eine Lüge: nicht das, was der Knoten sagen müsste
     }
     .short = eine Lüge
+stage-mixed = Nachrichten mit beiden Befehlen
+    .short = A und R
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-undelivered = verloren, ignoriert oder verpasst
@@ -140,6 +142,7 @@ stage-links =
        *[other] { $links } Verbindungen
     }
 stage-bricks = 1 Block = { stage-messages }
+    .each = Blöcke: gehörte Nachrichten
     .deep = Blöcke: Nachrichten, dann Stimmen
 stage-many =
     .dots = { stage-messages } unterwegs, jede ist ein Punkt
@@ -182,6 +185,7 @@ stage-tally =
     .honest = Werte von { stage-honest-peers }
     .all = Werte von { stage-peers }
     .item = { $item } bei { stage-honest-peers }
+    .versions = Versionen der Zahlung bei { stage-honest-peers }
     .items = alle Zahlungen bei { stage-honest-peers }
     .chains =
         { $count ->

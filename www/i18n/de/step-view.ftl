@@ -3,6 +3,7 @@
 lesson-view =
     .worlds = Läufe nebeneinander
     .inbox = Posteingang
+    .table-of-votes = Tabelle der Stimmen
 lesson-right-answer = die richtige Antwort
 lesson-trial = Du hast alle ausprobiert
     .fails = versagt
@@ -24,6 +25,11 @@ worlds-agreement =
             [held] Die loyalen Generäle tun dasselbe.
            *[other] Einer greift an, einer zieht ab.
         }
+    .nodes =
+        { $status ->
+            [held] Die ehrlichen Knoten entscheiden gleich.
+           *[other] Ehrliche Knoten entscheiden verschieden.
+        }
 worlds-validity =
     { $status ->
         [held] Gültigkeit gilt.
@@ -34,16 +40,26 @@ worlds-validity =
             [held] Der Befehl wird befolgt.
            *[other] Der Befehl wird nicht befolgt.
         }
+    .nodes =
+        { $status ->
+            [held] Die Entscheidung ist erlaubt.
+           *[other] Die Entscheidung ist nicht erlaubt.
+        }
+worlds-votes = Was { $node } zählt
 worlds-two-orders = ungleiche Befehle
 worlds-no-rule = Ein Verräter folgt keiner Regel.
 worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang
     .why = { CAPITALIZE($node) } kann Welt { $one } und Welt { $other } nicht unterscheiden.
+    .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 
 inbox-of = Posteingang von { $node }
-inbox-order-to = Befehl an
-inbox-according-to = laut
+inbox-question = Er fragt die anderen: „Welchen Befehl bekam dieser General?“
+inbox-asked-about = Frage nach
+inbox-answer-from = Antwort von General
 inbox-own = vom Befehlshaber
+    .row = sein Befehl
+inbox-opened = Das markierte Feld: Was sagte der loyale { $from } über { $about }?
 inbox-vote = Mehrheit
 inbox-tie = gleich { $count } : { $count }
 inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
@@ -60,10 +76,43 @@ inbox-note =
     .flat-deep = Jede Nachricht ist eine Stimme. Die kleinen Zahlen zählen weitere Nachrichten: oben
         für Angriff, unten für Rückzug.
 
+## Tabellen neben einer Abstimmung.
+
+votes-table-inboxes = Was jeder ehrliche Knoten zählt
+    .values = Wert von Knoten
+    .reports = Wert von Knoten
+    .proposals = Vorschlag von Knoten
+votes-table-count = Anzahl
+votes-table-decides = wählt
+votes-table-coin = eine Münze
+votes-table-rounds = Werte der ehrlichen Knoten nach jeder Runde
+    .round = Runde
+votes-table-event =
+    { $count ->
+        [0] keine Münze
+        [one] 1 Münze
+       *[other] { $count } Münzen
+    }
+    .decide =
+        { $count ->
+            [one] 1 entscheidet
+           *[other] { $count } entscheiden
+        }
+votes-table-note =
+    .values = Gestrichelt: eine Lüge. Der häufigste Wert gewinnt. Bei Gleichstand gewinnt A.
+    .reports = Kleine Buchstaben: was der Knoten über diesen Wert gehört hat, vom Besitzer und von den
+        anderen. Der häufigste zählt, bei Gleichstand A. Gestrichelt: eine Lüge.
+    .proposals = Das sind die Vorschläge der Runde, in der der Knoten entscheidet. Gestrichelt: eine
+        Lüge. Leer: nicht angekommen. ?: kein Vorschlag.
+    .rounds = Kreis: Kein Wert hatte genug Stimmen, darum warf der Knoten eine Münze. Quadrat: Er nahm
+        einen Wert mit genug Stimmen.
+
 ## Fehler im Text einer Lektion.
 
 lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: { $allowed }.
 lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
+lesson-problem-rows = Nur der Posteingang eines Generals hat Zeilen. Folge einem General mit ::show.
+lesson-problem-table = Nur Läufe mit alg=benor oder alg=consistency haben diese Tabelle.
 lesson-problem-view = Dieser Lauf hat die Ansicht „{ $view }“ nicht.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.
 lesson-problem-no-worlds = :::try braucht mindestens ein ::world in seinem Schritt.

@@ -64,6 +64,8 @@ stage-lie =
        *[false] a lie: not what the node should say
     }
     .short = a lie
+stage-mixed = messages with both orders
+    .short = A and R
 stage-missing = a missing message
     .short = missing
 stage-undelivered = lost, ignored or missed
@@ -136,6 +138,7 @@ stage-links =
        *[other] { $links } connections
     }
 stage-bricks = 1 block = { stage-messages }
+    .each = blocks: messages heard
     .deep = blocks: messages heard, then votes
 stage-many =
     .dots = { stage-messages } on the way, one dot each
@@ -178,6 +181,7 @@ stage-tally =
     .honest = values of the { stage-honest-peers }
     .all = values of the { stage-peers }
     .item = { $item } at { stage-honest-peers }
+    .versions = versions of the payment at { stage-honest-peers }
     .items = all payments at { stage-honest-peers }
     .chains =
         { $count ->

@@ -3,6 +3,7 @@
 lesson-view =
     .worlds = Runs side by side
     .inbox = Inbox
+    .table-of-votes = Table of votes
 lesson-right-answer = the correct answer
 lesson-trial = You have tried them all
     .fails = fails
@@ -24,6 +25,11 @@ worlds-agreement =
             [held] The loyal generals do the same.
            *[other] One attacks, another retreats.
         }
+    .nodes =
+        { $status ->
+            [held] The honest nodes decide the same.
+           *[other] Honest nodes decide differently.
+        }
 worlds-validity =
     { $status ->
         [held] Validity holds.
@@ -34,16 +40,26 @@ worlds-validity =
             [held] The loyal commander is obeyed.
            *[other] The loyal commander is not obeyed.
         }
+    .nodes =
+        { $status ->
+            [held] The decision is allowed.
+           *[other] The decision is not allowed.
+        }
+worlds-votes = What { $node } counts
 worlds-two-orders = two different orders
 worlds-no-rule = A traitor follows no rule.
 worlds-acts-as = as { $role }
 worlds-same = the same inbox
     .why = { CAPITALIZE($node) } cannot tell worlds { $one } and { $other } apart.
+    .rule = { CAPITALIZE($node) } gets the same messages in worlds { $one } and { $other }.
 
 inbox-of = Inbox of { $node }
-inbox-order-to = Order to
-inbox-according-to = according to
+inbox-question = It asks the others: “Which order did this general get?”
+inbox-asked-about = Asked about
+inbox-answer-from = Answer from General
 inbox-own = from the commander
+    .row = its own order
+inbox-opened = The marked cell: what did loyal { $from } say about { $about }?
 inbox-vote = majority
 inbox-tie = tie { $count } : { $count }
 inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }
@@ -59,10 +75,43 @@ inbox-note =
     .flat-deep = Every message is one vote. The small numbers count further messages: above for
         attack, below for retreat.
 
+## Tables beside a vote.
+
+votes-table-inboxes = What each honest node counts
+    .values = Value of node
+    .reports = Value of node
+    .proposals = Proposal from node
+votes-table-count = count
+votes-table-decides = decides
+votes-table-coin = a coin
+votes-table-rounds = Values of the honest nodes after each round
+    .round = round
+votes-table-event =
+    { $count ->
+        [0] no coin
+        [one] 1 coin
+       *[other] { $count } coins
+    }
+    .decide =
+        { $count ->
+            [one] 1 decides
+           *[other] { $count } decide
+        }
+votes-table-note =
+    .values = Dashed: a lie. The most common value wins. In a tie, A wins.
+    .reports = Small letters: what the node heard about this value, from its owner and from the
+        others. The most common one counts. In a tie, A counts. Dashed: a lie.
+    .proposals = These are the proposals of the round in which the node decides. Dashed: a lie.
+        Empty: the node has not got it. ?: no proposal.
+    .rounds = Circle: no value had enough votes, so the node tossed a coin. Square: it took a value
+        that had enough votes.
+
 ## Mistakes in the text of a lesson.
 
 lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
+lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
+lesson-problem-table = Only runs with alg=benor or alg=consistency have this table.
 lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.

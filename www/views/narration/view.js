@@ -34,7 +34,9 @@ const NOTICES_MAX = 4;
 export function narrationOf(state, run, hint) {
   const narration = ownNarration(state, run, hint);
   const runs = state.lesson?.runs.length ? state.lesson.runs : run ? [run] : [];
-  const remark = runs.flatMap((one) => remarksOn(state, one)).findLast(({ node }) => node === null);
+  const remark = runs
+    .flatMap((one) => remarksOn(state, one))
+    .findLast(({ node, rows }) => node === null && rows.length === 0);
   return remark && state.phase === 'ready' ? { ...narration, sentence: remark.text } : narration;
 }
 

@@ -73,11 +73,24 @@ function linkStyle(scene, [a, b]) {
   return network || trace.header.edges.length > DARK_MAX ? 'link' : 'link-dark';
 }
 
-/** From whom each peer got the followed item. @param {Pen} pen @param {Frame} frame */
-function drawSpread(pen, { followed, layout, trace, t: now }) {
-  for (const { node, from, value, t } of followed?.order ?? []) {
+/** From whom each peer got the followed item. In a small network these are arrows, and the copies
+ * that were rejected stay too. @param {Pen} pen @param {Frame} frame */
+function drawSpread(pen, { followed, layout, trace, index, t: now }) {
+  if (!followed) return;
+  const { header, rows, messages } = trace;
+  const isSmall = followed.order.length <= ARROWS_MAX;
+  for (const { node, from, value, t } of followed.order) {
     if (from === null || t > now) continue;
-    along(pen, layout.route(from, node)).paint(`spread.${valueName(trace.header, value)}`);
+    const [route, name] = [layout.route(from, node), valueName(header, value)];
+    along(pen, route).paint(`spread.${name}`);
+    if (isSmall) arrowhead(pen, route).paint(`dot.${name}`);
+  }
+  for (const row of (isSmall && index.network?.undelivered(now, Infinity)) || []) {
+    const id = rows.message[row];
+    if (header.kinds[rows.kind[row]] !== 'reject' || messages.about?.[id] !== followed.id) continue;
+    const route = layout.route(messages.from[id], messages.to[id]);
+    along(pen, route).paint('lie');
+    pen.group(route.at(1), () => cross(pen, 6).paint('undelivered'));
   }
 }
 

@@ -17,11 +17,11 @@ import { boxAround, wrapText } from '../../draw/text-layout.js';
 
 const DIRECTIONS = 24;
 /** How far a bubble may be from its node, in px. */
-const GAPS = [12, 36, 64, 100, 150];
+const GAPS = [22, 40, 64, 100, 150];
 /** The widths that a text may have, in multiples of its size. */
 const WIDTHS = [16, 11, 24];
-/** At most this share of a bubble lies on obstacles. */
-const COVERED_MAX = 0.1;
+/** A bubble covers at most this share of an obstacle. */
+const COVERED_MAX = 0.15;
 /** Among more messages or links, there is no free space between them. */
 const ROUTES_MAX = 200;
 
@@ -67,7 +67,10 @@ function placeBubble(text, font, node, { size, obstacles, routes }) {
     const height = (1.3 * rows.length + 0.8) * font;
     return boxesAround(node, { width, height }, size).flatMap((box) => {
       const covered = coveredBy(box, obstacles);
-      if (covered > COVERED_MAX * width * height) return [];
+      const hides = (/** @type {Box} */ other) =>
+        coveredBy(box, [other]) >
+        COVERED_MAX * Math.min(width * height, other.width * other.height);
+      if (covered > 0 && obstacles.some(hides)) return [];
       const { x, y } = nearestIn(node, box);
       const distance = Math.hypot(x - node.x, y - node.y);
       return { rows, box, cost: 4 * covered + coveredBy(box, lines) + 5 * distance + 150 * rank };
@@ -110,7 +113,10 @@ export function drawRemarks(pen, frame) {
   });
   if (remarks.length === 0) return;
   const { from, to, length } = trace.messages;
-  const sent = length > ROUTES_MAX ? [] : Array.from(from, (sender, id) => [sender, to[id]]);
+  const sent =
+    !frame.generals || length > ROUTES_MAX
+      ? []
+      : Array.from(from, (sender, id) => [sender, to[id]]);
   const pairs = trace.header.edges.length > 0 ? trace.header.edges : sent;
   drawBubbles(pen, remarks, {
     size,

@@ -1,5 +1,6 @@
 // The worlds of a lesson's step: runs side by side at the same moment, each with its verdict. Three
-// generals are a triangle with their inboxes under it; any other run is a small stage.
+// generals are a triangle with their inboxes under it; any other run is a small stage, with
+// the votes of the followed general or a table of votes under it.
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
@@ -7,10 +8,12 @@ import { concealedRun } from '../../trace/run.js';
 import * as icons from '../../ui/icons.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { defineView, paintCanvas } from '../../ui/view.js';
-import { decisionText, valueChip } from '../inbox.js';
+import { decisionText, totalText, valueChip } from '../inbox.js';
+import { countsOf } from '../stage/camps/tally.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../stage/frame.js';
-import { sceneOf } from '../stage/scene.js';
+import { hasRoundTable, sceneOf } from '../stage/scene.js';
 import { verdicts } from '../verdicts.js';
+import { voteTable } from '../vote-tables.js';
 import { hasSameInbox, isTriangle, violationIn } from './facts.js';
 import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
 
@@ -21,6 +24,8 @@ import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
 
 /** @typedef {ReturnType<typeof worldsOf>[number]} ShownWorld */
 
+/** With more votes there is only their count. */
+const CHIPS_MAX = 30;
 const LIEUTENANTS = [1, 2];
 /** So many nodes are described to screen readers. */
 const DESCRIBED_MAX = 12;
@@ -37,31 +42,33 @@ function worldsOf({ lesson, t: now, hideTraitors }) {
 }
 
 /** @param {ShownWorld[]} worlds */
-const haveInboxes = (worlds) => worlds.every((one) => one.triangle && one.groupSize === 1);
+const haveInboxes = (worlds) => worlds.every((one) => one.triangle);
 
-/** What a triangle is judged by: validity if the commander is loyal, and else agreement.
+/** One verdict: validity if a loyal commander gives an order, and else agreement.
  * @param {ShownWorld} world */
-function triangleVerdict({ run, tick }) {
-  const broken = violationIn(run, tick);
-  const property = broken ?? (run.trace.header.bad.includes(0) ? 'agreement' : 'validity');
+function mainVerdict({ run, tick, triangle }) {
+  const { bad, commander, settings } = run.trace.header;
+  const isGenerals = triangle || commander !== null;
+  const isOrdered = isGenerals && !bad.includes(0) && !Number(settings.receipts);
+  const property = violationIn(run, tick) ?? (isOrdered ? 'validity' : 'agreement');
   const { status } = run.index.verdict(tick, property);
   if (status !== 'held' && status !== 'violated') return nothing;
   return html`<p class="world-${status}">${icons.verdict[status]}
     <span><b>${t(`worlds-${property}`, { status })}</b>
-    <span class="world-long">${t(`worlds-${property}.reason`, { status })}</span></span></p>`;
+    <span class="world-long">${t(`worlds-${property}.${isGenerals ? 'reason' : 'nodes'}`, { status })}</span></span></p>`;
 }
 
-/** @param {ShownWorld} world @param {number} node a lieutenant */
+/** @param {ShownWorld} world @param {number} node a lieutenant, or a group that acts as one */
 function inboxOf(world, node) {
-  const { run, tick } = world;
-  if (run.index.faults.byzantine(tick, node)) {
+  const { run, tick, groupSize } = world;
+  if (run.index.faults.byzantine(tick, node * groupSize)) {
     return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
   }
   const row = (/** @type {number} */ from) => html`<li>
     <span class="world-long">${roleName(from)}</span>
     <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
     ${valueChip(firstMessage(world, from, node)?.value ?? null, { isWord: true })}</li>`;
-  const decision = orderOf(run, run.index.decision(tick, node));
+  const decision = orderOf(run, run.index.decision(tick, node * groupSize));
   return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
     <b class="world-long" aria-hidden="true">${t('lesson-view.inbox')}</b>
     <ul>${row(0)}${row(3 - node)}</ul>
@@ -70,29 +77,50 @@ function inboxOf(world, node) {
   </div>`;
 }
 
-/** @param {State} state @param {ShownWorld} world */
-const sceneIn = (state, { run, tick }) => ({
-  ...sceneOf(run, { ...state, t: tick, selection: null, hover: null, why: null }),
-  lastTick: run.trace.header.ticks,
-});
+/** If the longest world follows its payment, each follows its own.
+ * @param {State} state @param {ShownWorld} world */
+function sceneIn(state, { run, tick }) {
+  const followedItem = state.followedItem === null ? null : (run.trace.items.id[0] ?? null);
+  const own = { t: tick, followedItem, selection: null, hover: null, why: null };
+  return { ...sceneOf(run, { ...state, ...own }), lastTick: run.trace.header.ticks };
+}
+
+/** The votes by which the followed general has decided.
+ * @param {ReturnType<typeof sceneIn>} scene */
+function votesPart(scene) {
+  const { followedNode: node, trace, index } = scene;
+  const { values, settings } = trace.header;
+  if (node === null || !scene.generals || Number(settings.receipts)) return nothing;
+  const { counts, decided } = countsOf(scene, node);
+  const [a, r] = ['a', 'r'].map((value) => (decided ? counts[values.indexOf(value)] : 0));
+  const chips = a + r > CHIPS_MAX ? [] : [...Array(a).fill('a'), ...Array(r).fill('r')];
+  return html`<div class="inbox world-votes"><b>${t('worlds-votes', { node: roleName(node) })}</b>
+    <p aria-hidden="true">${chips.map((value) => valueChip(value))}</p>
+    ${totalText(a, r, values[index.decision(scene.t, node) ?? -1])}</div>`;
+}
 
 /** @param {State} state @param {ShownWorld} world @param {number} i @param {boolean} hasInboxes */
 function card(state, world, i, hasInboxes) {
   const { run, tick, label, triangle } = world;
   const scene = sceneIn(state, world);
-  const described = hasInboxes ? 0 : Math.min(run.trace.header.n, DESCRIBED_MAX);
+  const table = state.lesson?.show.table;
+  const hasOneVerdict = triangle || scene.generals || table || hasRoundTable(run);
+  const described =
+    hasInboxes && world.groupSize === 1 ? 0 : Math.min(run.trace.header.n, DESCRIBED_MAX);
   const nodes = Array.from({ length: described }, (_, id) => describeNode(scene, id));
   return html`<li class="world" ?data-broken=${violationIn(run, tick) !== null}>
     <p class="world-title"><span class="kicker">${t('worlds-number', { world: i + 1 })}</span>
       <b>${label}</b></p>
     <div class="world-verdict">${
-      triangle ? triangleVerdict(world) : verdicts({ ...state, t: tick }, run)
+      hasOneVerdict ? mainVerdict(world) : verdicts({ ...state, t: tick }, run)
     }</div>
     <canvas role="img" aria-label=${nodes.join('; ') || label}></canvas>
     ${
       hasInboxes
         ? html`<div class="world-inboxes">${LIEUTENANTS.map((id) => inboxOf(world, id))}</div>`
-        : nothing
+        : table
+          ? voteTable(table, run, tick)
+          : votesPart(scene)
     }</li>`;
 }
 
@@ -100,18 +128,22 @@ function card(state, world, i, hasInboxes) {
  * @param {ShownWorld[]} worlds @param {number | null} follow */
 function sameInboxes(worlds, follow) {
   const hasInboxes = haveInboxes(worlds);
+  if (worlds.some(({ groupSize }) => groupSize > 1)) return nothing;
   const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
   const links = worlds.slice(1).flatMap(({ run, tick }, i) =>
     nodes
       .filter((node) => hasSameInbox(worlds[i].run, run, node, tick))
       .map((node) => {
-        const name = hasInboxes ? roleName(node) : nodeNamesOf(run.trace.header).name(node);
+        const { header } = run.trace;
+        const name = hasInboxes ? roleName(node) : nodeNamesOf(header).name(node);
+        const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
         return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>
           <b>${t('worlds-same')}</b>
-          <span>${t('worlds-same.why', { node: name, one: i + 1, other: i + 2 })}</span></li>`;
+          <span>${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', { node: name, one: i + 1, other: i + 2 })}</span></li>`;
       }),
   );
-  return nodes.length > 0 ? html`<ul class="same-inboxes">${links}</ul>` : nothing;
+  const isComparable = new Set(worlds.map(({ run }) => run.trace.header.n)).size === 1;
+  return nodes.length > 0 && isComparable ? html`<ul class="same-inboxes">${links}</ul>` : nothing;
 }
 
 export const mount = defineView(({ el, store }) => {
@@ -134,8 +166,11 @@ export const mount = defineView(({ el, store }) => {
     responsive: true,
     render(state) {
       const worlds = worldsOf(state);
+      const isWide =
+        Boolean(state.lesson?.show.table) ||
+        worlds.some(({ run, triangle }) => !triangle && run.trace.header.commander !== null);
       const cards = worlds.map((world, i) => card(state, world, i, haveInboxes(worlds)));
-      return html`<div class="worlds" data-count=${worlds.length}><ol>${cards}</ol>
+      return html`<div class="worlds" data-count=${worlds.length} ?data-wide=${isWide}><ol>${cards}</ol>
         ${sameInboxes(worlds, state.lesson?.show.follow ?? null)}</div>`;
     },
     updated(state) {

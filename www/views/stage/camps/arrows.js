@@ -50,7 +50,8 @@ export function arrowsOf(frame) {
     route: layout.route(from[ids[0]], to[ids[0]]),
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
     rounds: ids.map((id) => trace.messages.round[id]),
-    isFaint: followedNode !== null && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
+    isFaint:
+      n > 2 && followedNode !== null && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
     hasLie: !hideTraitors && ids.some(index.isLie),
   }));
 }
@@ -67,8 +68,11 @@ export function drawArrow(pen, { route, values, hasLie }) {
   arrowhead(pen, route).paint(hasLie ? 'arrow-lie' : `dot.${hue}`);
 }
 
-/** @param {Arrow['values']} values @returns {string} their value, or `u` if they differ */
-const hueOf = (values) => (values.every((value) => value === values[0]) && values[0]) || 'u';
+/** @param {Arrow['values']} values @returns {string} that of those that arrived, `u` if they differ */
+export function hueOf(values) {
+  const [first, ...others] = values.filter((value) => value !== null);
+  return first && others.every((value) => value === first) ? first : 'u';
+}
 
 /** @param {Arrow['values']} values @param {boolean} hasWords or else letters @returns {Word[]} */
 export const wordsOf = (values, hasWords) =>

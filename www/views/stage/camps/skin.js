@@ -8,7 +8,7 @@ import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, nodeOpacity } from '../scene.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
-import { arrowsOf, drawArrow, drawReceipts, drawTags } from './arrows.js';
+import { arrowsOf, drawArrow, drawReceipts, drawTags, hueOf } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
@@ -29,7 +29,7 @@ const RIDER_AREA = 16_000;
 /** On a lower stage there is no legend: the flags also have letters. */
 const LEGEND_FROM = 170;
 /** Beside an inbox, which names the values too, the camps need the space. */
-const LEGEND_BESIDE_INBOX_FROM = 400;
+const LEGEND_BESIDE_INBOX_FROM = 320;
 /** If fewer letters of a name fit, only the id is shown. */
 const LETTERS_MIN = 4;
 
@@ -38,7 +38,7 @@ export const camps = {
   detailed: true,
   layOut,
   obstacles,
-  occupied: (frame) => armiesOf({ ...frame, t: frame.lastTick }).map(({ box }) => box),
+  occupied,
   messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 3, 46, 46, 6),
   drawBackground,
   drawNodes,
@@ -121,6 +121,13 @@ function obstacles({ nodes, city, scale, names }) {
   ];
 }
 
+/** The name of the city, and where the armies end their march. @param {CampFrame} frame */
+function occupied(frame) {
+  const { city } = frame.layout;
+  const armies = armiesOf({ ...frame, t: frame.lastTick });
+  return [scaled(city, city.scale, 0, 110, 0, 30), ...armies.map(({ box }) => box)];
+}
+
 /**
  * The box of a figure that stands at a point. Its measures are those at scale 1.
  * @param {Point} foot @param {number} scale @param {number} shift to the right
@@ -172,9 +179,9 @@ function drawNodes(pen, frame) {
 /** @param {Scene} scene */
 const hasReceipts = ({ trace }) => Number(trace.header.settings.receipts) > 0;
 
-/** Receipts are no votes, and the inbox of a followed general replaces the tallies.
+/** Two generals count no votes, and the inbox of a followed general replaces the tallies.
  * @param {Scene} scene */
-const hasTallies = (scene) => !hasReceipts(scene) && scene.followedNode === null;
+const hasTallies = (scene) => scene.trace.header.n > 2 && scene.followedNode === null;
 
 /** A traitor follows no rule, so it has neither a flag nor a tally.
  * @param {Scene} scene @param {number} id */
@@ -263,7 +270,8 @@ function drawNames(pen, frame) {
     if (!isShown && !highlightOf(frame, 'node', id)) return;
     // In any script a letter is at most 1.5 times as wide as high.
     const box = scaled({ x, y }, size, 0, 1.5 * text.length + 1, 1.4, 0.8);
-    pen.cached(`name ${text} ${size}`, box, (pen) => pen.text(text, x, y, 'name', { size }));
+    const style = isTraitor(frame, id) ? 'name-traitor' : 'name';
+    pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
   });
 }
 
@@ -279,12 +287,24 @@ function legend(frame) {
   const count = messagesPerBrick(frame);
   const bricks = isDeep(header)
     ? t('stage-bricks.deep')
-    : count > 1 && t('stage-bricks', { count });
+    : count > 1
+      ? t('stage-bricks', { count })
+      : !hasQueues && t('stage-bricks.each');
+  const isMixed = arrowsOf(frame).some(
+    ({ values, hasLie }) => !hasLie && values.some(Boolean) && hueOf(values) === 'u',
+  );
+  const mixed = (/** @type {Pen} */ pen) => pen.move(-10, 0).line(10, 0).paint('trail.u');
+  const traitor = (/** @type {Pen} */ pen) => pen.group({ scale: 0.65 }, () => mask(pen));
   return {
     entries: [
       hasQueues && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
       hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
       ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
+      // Beside the entries for shared messengers, there is no space for this one.
+      !hasQueues &&
+        header.bad.some((id) => isTraitor(frame, id)) &&
+        entry(t('stage-byzantine', { generals: true }), traitor, { width: 14, optional: true }),
+      isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
     ],
     captions: [figure !== 'disc' && hasTallies(frame) && bricks],
   };

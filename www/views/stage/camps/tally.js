@@ -44,7 +44,7 @@ export const isDeep = ({ rounds, settings }) => rounds > 2 && settings.rule !== 
  * @param {number} id
  * @returns {{counts: number[], worth: number, decided: boolean}}
  */
-function countsOf(scene, id) {
+export function countsOf(scene, id) {
   const decided = scene.index.decision(scene.t, id) !== null;
   const counts = decided && isDeep(scene.trace.header) && scene.run.report.votes?.[id];
   return counts

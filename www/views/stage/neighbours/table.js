@@ -135,10 +135,11 @@ function drawEnding(pen, scene, { peers, cell, left, top, noteBeside, width }, f
     .paint('route-strong');
   const [title, note] = [t(`neighbours-${id}`), t(`neighbours-${id}.note`)];
   const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
-  const lines = noteBeside ? wrapText(note, Math.min(NOTE.width, width - x) - 18, 12) : [note];
+  const whole = textWidth(note, 12) <= width - 8 ? [note] : [];
+  const lines = noteBeside ? wrapText(note, Math.min(NOTE.width, width - x) - 18, 12) : whole;
   const at = noteBeside
     ? { x: x + 14, y: Math.min((from + to) / 2 + 4 - 7 * lines.length, to - 2 - 14 * lines.length) }
-    : { x: Math.min(left, width - 4 - textWidth(note, 12)), y: to + 15 };
+    : { x: Math.max(4, Math.min(left, width - 4 - textWidth(note, 12))), y: to + 15 };
   pen.group({ ...at, data: { ending: id } }, () => {
     pen.text(title, 0, 0, style, { size: noteBeside ? 14 : 12 });
     lines.forEach((line, i) => pen.text(line, 0, 14 * (i + 1), 'remark', { size: 12 }));

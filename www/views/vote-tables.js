@@ -1,0 +1,165 @@
+// The tables that a lesson shows beside a vote: what each honest node counted for its decision, and
+// the values and coins of each round. Both follow the playhead.
+
+import { html, nothing } from 'lit';
+import { valueStyle } from '../draw/values.js';
+import { t } from '../i18n/index.js';
+import { UNSURE, valueName } from '../trace/votes.js';
+import * as icons from '../ui/icons.js';
+import { countValues } from '../ui/values.js';
+import { defineView } from '../ui/view.js';
+
+/** @import { Run } from '../trace/run.js' */
+/** @import { VoteHistory } from '../trace/votes.js' */
+
+/** @typedef {{ run: Run, votes: VoteHistory, tick: number }} Moment */
+/** @typedef {{ value: number | null, messages: number[] }} Vote with the messages that it is from */
+
+/** Earlier rounds are left out. */
+const ROUNDS_MAX = 17;
+
+/** @param {Run} run @param {number | null} value
+ * @param {{ isLie?: boolean, isCoin?: boolean }} [how] */
+function chip({ trace }, value, { isLie = false, isCoin = false } = {}) {
+  const name = valueName(trace.header, value);
+  if (name === null) return html`<span class="order-chip"></span>`;
+  const note = isLie ? t('stage-lie.short') : isCoin && t('votes-table-coin');
+  return html`<b class="order-chip" data-value=${name} ?data-lie=${isLie} ?data-coin=${isCoin}
+    ><span>${valueStyle(name).letter}</span>${note ? html`<span>, ${note}</span>` : nothing}</b>`;
+}
+
+/** @param {Run} run @param {(number | null)[]} values @returns {unknown} the most common first */
+const counts = ({ trace }, values) =>
+  countValues(trace.header, values)
+    .sort((a, b) => b.count - a.count)
+    .map(
+      ({ letter, count }) =>
+        html` <b class="value value-${letter}">${count}×${valueStyle(letter).letter}</b>`,
+    );
+
+/** @param {number[]} values @returns {number} a tie is the first value, as in the core */
+function mostCommon(values) {
+  const times = values.map((value) => values.filter((other) => other === value).length);
+  const leaders = new Set(values.filter((_, i) => times[i] === Math.max(...times)));
+  return leaders.size === 1 ? [...leaders][0] : 0;
+}
+
+/**
+ * The vote that a node counts for each node. Where values are relayed, it is the most common
+ * report. Otherwise it is the proposal of the round in which the node decides, or of the current one.
+ * @param {Moment} moment @param {number} node @returns {Vote[]}
+ */
+export function votesOf({ run, votes, tick }, node) {
+  const { header, messages, rows } = run.trace;
+  const decidedAt = run.index.decidedAt(node) ?? Infinity;
+  const arrived = Array.from(
+    run.index.arrivals(Math.min(tick, decidedAt), node),
+    (row) => rows.message[row],
+  );
+  const proposals = arrived.filter((id) => messages.phase[id] === 2);
+  const round = tick >= decidedAt ? votes.decidedIn(node) : messages.round[proposals.at(-1) ?? -1];
+  const { relays } = header.capabilities;
+  const counted = relays ? arrived : proposals.filter((id) => messages.round[id] === round);
+  // The trace has no messages of a node to itself.
+  const sent = messages.from.findIndex(
+    (from, id) => from === node && messages.round[id] === round && messages.phase[id] === 2,
+  );
+  const proposal = messages.queued[sent] <= tick ? messages.held[sent] : null;
+  const own = relays ? votes.heldAfter(0, node) : proposal;
+  return Array.from({ length: votes.peers }, (_, origin) => {
+    if (origin === node) return { value: own, messages: [] };
+    const about = counted.filter((id) => (votes.about(id) ?? messages.from[id]) === origin);
+    const values = about.map((id) => messages.value[id]);
+    return { value: about.length > 0 ? mostCommon(values) : null, messages: about };
+  });
+}
+
+/** @param {Moment} moment @param {number} node */
+function sender({ run, tick }, node) {
+  const { byzantine, crashed } = run.index.faults;
+  if (!byzantine(tick, node) && !crashed(tick, node)) return node;
+  const [sign, role] = crashed(tick, node)
+    ? [icons.close, t('stage-crashed')]
+    : [icons.mask, t('stage-byzantine', { generals: false })];
+  return html`<span class="inbox-traitor">${node}${sign}<span class="unseen">, ${role}</span></span>`;
+}
+
+/** A row for each honest node, and a column for each vote that it counts. @param {Moment} moment */
+function inboxes(moment) {
+  const { run, votes, tick } = moment;
+  const { header, messages } = run.trace;
+  const kind = header.capabilities.relays ? (votes.rounds > 1 ? 'reports' : 'values') : 'proposals';
+  /** @param {Vote} vote */
+  const cell = ({ value, messages: ids }) => {
+    if (kind !== 'reports') return chip(run, value, { isLie: ids.some(run.index.isLie) });
+    const reports = ids.map((id) => chip(run, messages.value[id], { isLie: run.index.isLie(id) }));
+    return html`${chip(run, value)}<span class="inbox-reports">${reports}</span>`;
+  };
+  const rows = votes.loyal.map((node) => {
+    const all = votesOf(moment, node);
+    const values = all.map(({ value }) => (value === UNSURE ? null : value));
+    return html`<tr><th scope="row">${t('stage-node', { generals: false, name: String(node) })}</th>
+      ${all.map((vote) => html`<td>${cell(vote)}</td>`)}
+      <td class="inbox-sum">${counts(run, values)}</td>
+      <td>${chip(run, run.index.decision(tick, node))}</td></tr>`;
+  });
+  const senders = Array.from({ length: votes.peers }, (_, node) => sender(moment, node));
+  return html`<table data-kind=${kind}><caption>${t('votes-table-inboxes')}</caption>
+    <thead><tr><td rowspan="2"></td>
+      <th scope="colgroup" colspan=${votes.peers}>${t(`votes-table-inboxes.${kind}`)}</th>
+      <th scope="col" rowspan="2" class="inbox-sum">${t('votes-table-count')}</th>
+      <th scope="col" rowspan="2">${t('votes-table-decides')}</th></tr>
+      <tr>${senders.map((one) => html`<th scope="col">${one}</th>`)}</tr></thead>
+    <tbody>${rows}</tbody></table>
+    <p class="inbox-note">${t(`votes-table-note.${kind}`)}</p>`;
+}
+
+/** A row for each round up to the last decision, and a column for each honest node.
+ * @param {Moment} moment */
+function rounds({ run, votes, tick }) {
+  const { loyal, heldAfter, toss, decidedIn } = votes;
+  const last = Math.max(0, ...loyal.map((node) => decidedIn(node) ?? votes.rounds));
+  const over = loyal.map((node) =>
+    run.index.decision(tick, node) === null ? votes.roundAt(tick) : last,
+  );
+  const shown = [...Array(Math.min(last, ...over) + 1).keys()].slice(-ROUNDS_MAX);
+  const rows = shown.map((round) => {
+    const values = loyal.map((node) => heldAfter(round, node));
+    const coins = loyal.map((node) => toss(round, node) !== null);
+    const deciders = loyal.filter((node) => decidedIn(node) === round).length;
+    const cells = values.map(
+      (value, i) => html`<td>${chip(run, value, { isCoin: coins[i] })}</td>`,
+    );
+    const event =
+      deciders > 0
+        ? html`<b>${t('votes-table-event.decide', { count: deciders })}</b>`
+        : t('votes-table-event', { count: coins.filter(Boolean).length });
+    return html`<tr><th scope="row">${round > 0 ? round : t('votes-chart-start')}</th>${cells}
+      <td class="inbox-sum">${counts(run, values)}</td>
+      <td class="inbox-event">${round > 0 ? event : nothing}</td></tr>`;
+  });
+  return html`<table data-kind="rounds"><caption>${t('votes-table-rounds')}</caption>
+    <thead><tr><th scope="col">${t('votes-table-rounds.round')}</th>
+      ${loyal.map((node) => html`<th scope="col">${node}</th>`)}
+      <th scope="col" class="inbox-sum">${t('votes-table-count')}</th><td class="inbox-event"></td></tr></thead>
+    <tbody>${rows}</tbody></table>
+    <p class="inbox-note">${t('votes-table-note.rounds')}</p>`;
+}
+
+/** @param {string} name one of `STEP_TABLES` @param {Run} run @param {number} tick */
+export function voteTable(name, run, tick) {
+  const { votes } = run.index;
+  if (!votes) return nothing;
+  const table = name === 'rounds' ? rounds : inboxes;
+  return html`<div class="inbox" data-deep>${table({ run, votes, tick })}</div>`;
+}
+
+export const mount = defineView(({ store }) => ({
+  reads: ['t', 'phase', 'hideTraitors', 'lesson'],
+  render({ lesson, t: now }) {
+    const run = store.run();
+    if (!run || !lesson?.show.table) return nothing;
+    const tick = lesson.phase === 'asking' ? 0 : now;
+    return voteTable(lesson.show.table, run, tick);
+  },
+}));
