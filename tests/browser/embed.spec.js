@@ -60,13 +60,13 @@ test('in a sandbox, Enter submits a form', async ({ page }) => {
   await page.evaluate(() => {
     const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 700 });
     frame.setAttribute('sandbox', 'allow-scripts');
-    frame.src = '../embed.html?controls=full&view=log#v=1&alg=om&n=4&t=1';
+    frame.src = '../embed.html?controls=full#v=1&alg=om&n=4&t=1';
     document.body.append(frame);
   });
   const frame = page.frameLocator('iframe');
   await expect(shown(frame)).toBeAttached();
   await frame.locator('[data-action=settings]').first().click();
-  const nodes = frame.locator('.settings-form [name=n]');
+  const nodes = frame.locator('#field-n');
   await nodes.fill('7');
   await expect(frame.locator('[data-action=run]')).toBeEnabled();
   await nodes.press('Enter');

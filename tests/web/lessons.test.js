@@ -110,11 +110,13 @@ function wordsInView({ heading, text, question, goal, trial }) {
 
 /** What must not depend on the language. @param {Lesson} lesson */
 const shapeOf = ({ steps }) =>
-  steps.map(({ scenario, question, goal, show, trial }) => ({
+  steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
+    remarks: remarks.map(({ node, rows, settings, from }) => [node, rows, settings, from]),
     show: [
       show.view,
       show.follow,
+      show.table,
       show.parts,
       show.worlds.map((one) => [one.changes, one.groupSize]),
     ],
@@ -283,6 +285,7 @@ const lessonAt = (name, step) => ({
   settings: {},
   problem: '',
   show: SHOW_ALL,
+  remarks: [],
   runs: [],
   attempts: [],
 });

@@ -32,7 +32,7 @@ export const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\
 const VALUE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its signs. So "$5 and $10" is text. */
 const DOLLARS = /^\$\s|\s\$$/;
-const OF_A_STEP = ['run', 'show', 'world', 'homework'];
+const OF_A_STEP = ['run', 'show', 'world', 'remark', 'homework'];
 const SHOWN_MAX = 60;
 
 /** @param {Positioned} node */
