@@ -106,7 +106,7 @@ export function syncHistory(store, { href, write, setTimer }) {
   function onParsed(state, before) {
     const from = state.opened?.from ?? 'link';
     const changes = EDIT_SOURCES.includes(from);
-    const isNew = !['link', 'lesson'].includes(from) && !(changes && isChanged);
+    const isNew = from !== 'link' && !state.lesson && !(changes && isChanged);
     ({ opened } = state);
     isChanged = changes;
     if (!isNew) return;

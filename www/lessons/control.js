@@ -4,6 +4,7 @@
 import { toString } from 'mdast-util-to-string';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
+import { current } from '../store/history.js';
 import { hasPart, INITIAL_STATE, showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds/facts.js';
 import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
@@ -335,7 +336,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
     change,
     /** Plays one of the runs behind an answer. @param {string} scenario */
     watch: (scenario) => showRun(scenario, true),
-    playAgain: () => replay(store, step()),
+    /** This also takes back what the reader did at the nodes. */
+    playAgain: () =>
+      current(store.state().history)?.edit ? showRun(step().scenario, true) : replay(store, step()),
     attempt: (/** @type {Choice} */ choice) => attempt(store, commands, step(), choice),
     showSolution,
     next: () => nextLesson(store.state(), names),

@@ -24,10 +24,10 @@
  */
 
 /** What a step hides unless it asks for it. */
-export const STEP_PARTS = ['charts', 'ids', 'program', 'tools'];
+export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];
 
-/** A step that does not say what it shows. @type {Show} */
-export const SHOW_ALL = { view: 'stage', follow: null, parts: STEP_PARTS, worlds: [], line: 0 };
+/** A step that does not say what it shows. Its run cannot be changed. @type {Show} */
+export const SHOW_ALL = { view: 'stage', follow: null, parts: STEP_PARTS.filter((part) => part !== 'actions'), worlds: [], line: 0 };
 
 /**
  * @typedef {object} LessonState
@@ -85,6 +85,11 @@ const OPENING = Object.freeze({
 
 /** @param {Pick<State, 'lesson'>} state @param {string} part one of `STEP_PARTS` */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
+
+/** Whether a step lets the reader crash a node and the like. Its task must be done first.
+ * @param {Pick<State, 'lesson'>} state */
+export const invitesActions = ({ lesson }) =>
+  lesson?.phase === 'done' && lesson.show.parts.includes('actions');
 
 /**
  * The node that a step follows: the selected one, or else the one that it names. Among generals it

@@ -119,6 +119,24 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
   );
 });
 
+/** @param {Trace} trace @param {string[]} fields
+ * @returns {number} the most of these fields that a node has after any tick */
+export function mostAtOnce(trace, fields) {
+  const { names, values, start, items } = indexOf(trace);
+  const { time, kind } = trace.changes;
+  const field = trace.header.change_kinds.indexOf('field');
+  let most = 0;
+  for (let node = 0; node < trace.header.n; node++) {
+    const present = new Set();
+    items.subarray(start[node], start[node + 1]).forEach((at, i, all) => {
+      if (kind[at] === field && fields.includes(names[at]))
+        present[values[at] ? 'add' : 'delete'](names[at]);
+      if (time[all[i + 1]] !== time[at]) most = Math.max(most, present.size);
+    });
+  }
+  return most;
+}
+
 /** @param {Data} data @returns {Data[]} the items of a list or a tuple, or else itself */
 export const itemsOf = (data) =>
   Array.isArray(data) ? data : (/** @type {Tagged | null} */ (data)?.tuple ?? [data]);

@@ -19,6 +19,9 @@ import * as icons from '../ui/icons.js';
 import { failureText } from '../ui/notices.js';
 import { defineView } from '../ui/view.js';
 import { inputsText, validityKindOf } from './narration/ending.js';
+import { formatOf } from './stage/cards/content.js';
+import { committedBy, isReplicatedLog, logHistory } from './stage/cards/logs.js';
+import { hasStates } from '../trace/node-state.js';
 import { valueName } from '../trace/votes.js';
 import { valueStyle } from '../draw/values.js';
 
@@ -120,6 +123,26 @@ function violationBadges({ t: tick, hideTraitors }, { trace, report: { violation
   return [{ name: 'violation', status: 'violated', label, help: violationText(violation) }];
 }
 
+/** A replicated log is judged by the states that its nodes show, not by a decision.
+ * @param {State} state @param {Run} run @returns {Badge[]} */
+function logBadges({ t: tick, hideTraitors }, run) {
+  const { conflict, twoLeaders } = logHistory(run);
+  const { epochName: epoch, hasRole } = formatOf(run.trace);
+  const count = committedBy(run, tick);
+  const isKnown = hasStates(run.trace, tick);
+  /** @param {string} name @param {Status} known @returns {Badge} */
+  const badge = (name, known) => {
+    const status = hideTraitors || (known === 'held' && !isKnown) ? 'undecided' : known;
+    const label = t(`verdict-log-${name}`, { status, epoch, count });
+    return { name, status, label, help: t(`verdict-log-${name}.help`, { epoch }) };
+  };
+  return [
+    ...(epoch && hasRole ? [badge('leaders', twoLeaders <= tick ? 'violated' : 'held')] : []),
+    badge('entries', conflict <= tick ? 'violated' : 'held'),
+    ...(hideTraitors || !isKnown ? [] : [badge('committed', count > 0 ? 'held' : 'undecided')]),
+  ];
+}
+
 /** @param {State} state @param {Run | null} run @returns {Badge[]} */
 function badges(state, run) {
   if (!run)
@@ -133,6 +156,7 @@ function badges(state, run) {
   }
   const { network, votes, verdict } = run.index;
   if (network) return networkBadges(state, run);
+  if (isReplicatedLog(run.trace)) return [...violationBadges(state, run), ...logBadges(state, run)];
   if (isCustom(run.trace)) return violationBadges(state, run);
   if (!votes) return CONSENSUS.map((name) => propertyBadge(state, run, name, `generals-${name}`));
   const { observer, valid } = run.trace.header.capabilities;

@@ -42,6 +42,11 @@ blocks-race =
     .equal = Gleich lang
     .ahead = Vorsprung: { $count }
     .behind = Rückstand: { $count }
+blocks-followers =
+    { $count ->
+        [one] Gleichstand. Miner { $name } hörte den Block des Angreifers zuerst.
+       *[other] Gleichstand. { $count } ehrliche Miner hörten den Block des Angreifers zuerst.
+    }
 blocks-twice = Dasselbe Geld, zweimal ausgegeben
     .note = Die längere Kette entscheidet, wer es hat.
 blocks-confirmations =
@@ -56,7 +61,10 @@ blocks-merchant-shipped = Der Händler hat geliefert
 blocks-merchant-lost = Zahlung rückgängig: Der Händler verliert
     .note = Er lieferte nach { blocks-confirmations }. Dann gewann eine längere Kette.
 blocks-tally = Blöcke in der längsten Kette: { $all }
-    .attacker = Blöcke des Angreifers in der Kette: { $count } von { $all } ({ $share })
+    .found = Mit Leistung und Glück fand der Angreifer { $count } von { $all } ({ $share })
+    .attacker = Ohne die verwaisten Blöcke hat er { $count } von { $all } ({ $share })
 blocks-lost = Verwaiste Blöcke, die nicht mehr zählen: { $count }
-    .attacker = Verwaist: { $honest } von ehrlichen Minern, { $count } vom Angreifer
+    .attacker = Verwaist: { $own } seiner Blöcke, { $others } der anderen.
+    .gain = Also wächst sein Anteil.
+    .loss = Also sinkt sein Anteil.
 blocks-power = seine Rechenleistung: { $share }

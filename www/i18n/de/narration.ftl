@@ -292,6 +292,12 @@ ending-network =
 
 ## Changes in the state of a program. $role is a word of the program. $index counts from 1.
 
+narration-log =
+    { $count ->
+        [0] Kein Eintrag des Logs ist festgeschrieben.
+        [one] Ein Eintrag des Logs ist festgeschrieben.
+       *[other] { $count } Einträge des Logs sind festgeschrieben.
+    }
 narration-state =
     .role = { CAPITALIZE($node) } ist jetzt „{ $role }“.
     .commit = { CAPITALIZE($node) } schreibt sein Log bis Eintrag { $index } fest.

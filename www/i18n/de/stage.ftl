@@ -93,6 +93,13 @@ stage-event =
     .request = Anfrage { $command }
     .fire_early = Timeout
     .restart = neu gestartet
+stage-command =
+    .open = Client, { $command }: offen
+    .committed = Client, { $command }: festgeschrieben
+    .lost = Client, { $command }: verloren
+stage-quorum = { $counted }, braucht { $quorum }
+stage-proof = mit Beweis für { $value }
+stage-invitation = Wähle einen Knoten, um einzugreifen.
 stage-group = Partition: { $count } von { $n }
     .named = Partition: { $nodes }
 stage-reaches =
@@ -105,6 +112,7 @@ stage-log =
         [0] leeres Log
        *[other] Log: { $entries }, { $committed } von { $count } festgeschrieben
     }
+    .title = Log
     .entry = Eintrag: { $epoch }, Befehl
     .committed = festgeschrieben
     .uncommitted = offen

@@ -47,6 +47,20 @@ verdict-heads = Gleiche Kette: { $count } von { $all }
     .help = Wie viele ehrliche Knoten denselben letzten Block haben wie die meisten anderen.
 verdict-confirmed = Endgültig { $count } von { $all }
     .help = Wie viele Zahlungen für alle ehrlichen Knoten endgültig sind.
+verdict-log-leaders =
+    { $status ->
+        [violated] Zwei Leader in einem { CAPITALIZE($epoch) }
+       *[other] Höchstens ein Leader je { CAPITALIZE($epoch) }
+    }
+    .help = Ob jemals zwei Knoten im selben { CAPITALIZE($epoch) } Leader waren.
+verdict-log-entries =
+    { $status ->
+        [violated] Festgeschriebenes ist verschieden
+       *[other] Festgeschriebenes ist gleich
+    }
+    .help = Ob jemals zwei Knoten am selben Index verschiedene Einträge festgeschrieben haben.
+verdict-log-committed = Festgeschrieben: { $count }
+    .help = Wie viele Einträge mindestens ein Knoten festgeschrieben hat.
 verdict-decided = Entschieden { $count } von { $all }
 
 verdict-status =

@@ -50,6 +50,11 @@ blocks-race =
     .equal = Equal length
     .ahead = Attacker leads by { $count }
     .behind = Attacker trails by { $count }
+blocks-followers =
+    { $count ->
+        [one] A tie. Miner { $name } heard the attacker’s block first, and extends it.
+       *[other] A tie. { $count } honest miners heard the attacker’s block first, and extend it.
+    }
 blocks-twice = The same coin, spent twice
     .note = The longer chain decides who has it.
 blocks-confirmations =
@@ -64,7 +69,10 @@ blocks-merchant-shipped = The merchant has shipped
 blocks-merchant-lost = Payment reversed: the merchant loses
     .note = It shipped after { blocks-confirmations }. Then a longer chain won.
 blocks-tally = Blocks in the longest chain: { $all }
-    .attacker = The attacker’s blocks in the chain: { $count } of { $all } ({ $share })
+    .found = By power and luck, the attacker found { $count } of { $all } blocks ({ $share })
+    .attacker = Without the stale ones, it has { $count } of { $all } ({ $share })
 blocks-lost = Stale blocks, which no longer count: { $count }
-    .attacker = Stale blocks: { $honest } of honest miners, { $count } of the attacker
+    .attacker = Stale: { $own } of its blocks, { $others } of the others’.
+    .gain = So its share grows.
+    .loss = So its share shrinks.
 blocks-power = its hash power: { $share }

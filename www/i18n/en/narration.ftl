@@ -294,6 +294,12 @@ ending-network =
 
 ## Changes in the state of a program. $role is a word of the program. $index counts from 1.
 
+narration-log =
+    { $count ->
+        [0] No entry of the log is committed.
+        [one] One entry of the log is committed.
+       *[other] { $count } entries of the log are committed.
+    }
 narration-state =
     .role = { CAPITALIZE($node) } is now { $role }.
     .commit = { CAPITALIZE($node) } commits its log up to entry { $index }.

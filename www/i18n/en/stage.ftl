@@ -89,6 +89,13 @@ stage-event =
     .request = request { $command }
     .fire_early = timed out
     .restart = restarted
+stage-command =
+    .open = client’s { $command }: not committed
+    .committed = client’s { $command }: committed
+    .lost = client’s { $command }: lost
+stage-quorum = { $counted }, needs { $quorum }
+stage-proof = with proof of { $value }
+stage-invitation = Select a node to act on it.
 stage-group = partition: { $count } of { $n }
     .named = partition: { $nodes }
 stage-reaches =
@@ -101,6 +108,7 @@ stage-log =
         [0] empty log
        *[other] log: { $entries }, { $committed } of { $count } committed
     }
+    .title = log
     .entry = entry: { $epoch }, command
     .committed = committed
     .uncommitted = not committed

@@ -49,6 +49,20 @@ verdict-heads = Same chain: { $count } of { $all }
     .help = How many honest nodes have the same last block as most others.
 verdict-confirmed = Final { $count } of { $all }
     .help = How many payments are final for all honest nodes.
+verdict-log-leaders =
+    { $status ->
+        [violated] Two leaders in one { $epoch }
+       *[other] At most one leader per { $epoch }
+    }
+    .help = Whether two nodes have ever been leader with the same { $epoch }.
+verdict-log-entries =
+    { $status ->
+        [violated] Committed entries differ
+       *[other] Committed entries agree
+    }
+    .help = Whether two nodes have ever committed different entries at the same index.
+verdict-log-committed = Committed: { $count }
+    .help = How many entries at least one node has committed.
 verdict-decided = Decided { $count } of { $all }
 
 ## The definition of a property. A sentence on its status follows: its own attribute, or else that

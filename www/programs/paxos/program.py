@@ -86,5 +86,14 @@ def handle_accepted(me, message):
         me.decide(message.value)
 
 def show(me):
-    return {'ballot': me.ballot, 'promised': me.promised,
-            'accepted_ballot': me.accepted_ballot, 'accepted_value': me.accepted_value}
+    accepted = (me.accepted_ballot, me.accepted_value) if me.accepted_ballot else None
+    state = {'role': 'proposer' if me.ballot else 'acceptor', 'promised': me.promised or None,
+             'accepted': accepted, 'quorum': me.n // 2 + 1}
+    if me.ballot:
+        state.update(ballot=me.ballot, wants=me.proposal)
+    if me.promises is not None:
+        state['promises'] = {node: value for node, (_, value) in me.promises.items()}
+    elif me.acceptors:
+        ballot = max(me.acceptors)
+        state[f'accepted in {ballot}'] = me.acceptors[ballot]
+    return state

@@ -118,8 +118,19 @@ def is_quorum(me, messages, kind, view):
 
 def show(me):
     prepared = (me.prepared[0].view, me.prepared[0].value) if me.prepared else None
-    return {'role': 'primary' if me.id == me.view % me.n else 'backup', 'view': me.view,
-            'phase': me.phase, 'accepted': me.accepted, 'prepared': prepared}
+    state = {'role': 'primary' if me.id == me.view % me.n else 'backup', 'view': me.view,
+             'phase': me.phase, 'prepared': prepared, 'quorum': me.quorum}
+    if state['role'] == 'primary':
+        state['wants'] = me.input
+    if me.view > 0 and me.phase != 'commit':
+        # Each replica that has left the view, with the value for which it has a proof.
+        state['view-changes'] = {message.sender: safe_value([message], None)
+                                 for message in received(me, 'view-change', me.view)}
+    for kind in ('prepare', 'commit'):
+        if me.phase in (kind, 'commit'):
+            state[kind + 's'] = {message.sender: message.value
+                                 for message in received(me, kind, me.view)}
+    return {**state, 'accepted': me.accepted}
 
 def invariant_committed_value_stays(nodes):
     # A value is committed when each quorum has an honest replica that is prepared for it in one

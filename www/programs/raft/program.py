@@ -167,10 +167,15 @@ def commit(me, index):
 
 def show(me):
     state = {'role': me.role, 'term': me.term, 'voted_for': me.voted_for,
-             'log': me.log, 'committed': me.committed}
+             'log': me.log, 'committed': me.committed, 'quorum': me.n // 2 + 1}
     if me.role == 'leader':
         state.update(next_index=me.next_index, match_index=me.match_index)
-    return state
+        # The entry that it commits next, or else the last one. Its own first entry shows the votes.
+        index = min(me.committed + 1, len(me.log))
+        if me.log[index - 1] != (me.term, me.input, None):
+            copies = {server for server in range(me.n) if me.match_index[server] >= index}
+            return {**state, f'copies of entry {index}': copies}
+    return state if me.role == 'follower' else {**state, 'votes': me.votes}
 
 # The properties of figure 3. The checker itself tests State Machine Safety, as log agreement.
 

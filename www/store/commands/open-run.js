@@ -193,6 +193,10 @@ export function createOpenRun(store, client, abortTasks) {
       messages: trace.messages.length,
       at: hasMarch && request.moment === 'last-decision' ? end : firstTick(store, preview, request),
     });
+    // In a lesson, the nodes show their version of the only payment.
+    const [item, other] = result.index.items?.list ?? [];
+    if (store.state().lesson && item && !other && !result.index.chain)
+      dispatch({ type: 'followItem', item: item.id });
   }
 
   const open = latest(async (signal, /** @type {Request} */ request) => {

@@ -9,6 +9,8 @@ import { sentences } from '../../ui/events.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { failureText } from '../../ui/notices.js';
+import { isReplicatedLog } from '../stage/cards/logs.js';
+import { logText } from './states.js';
 
 /** @import { Verdict } from '../../pkg/types.js' */
 /** @import { Network } from '../../trace/network.js' */
@@ -21,6 +23,8 @@ export function endingOf(run, compareRules = true) {
   const { network, votes } = run.index;
   if (!verdict) return failureText(run);
   if (network) return networkEnding(run, network);
+  if (isReplicatedLog(run.trace))
+    return violation ? violationText(violation) : logText(run, run.trace.header.ticks);
   if (isCustom(run.trace)) return violation ? violationText(violation) : t('narration-over');
   return votes ? voteEnding(run, votes, verdict) : generalsEnding(run, verdict, compareRules);
 }

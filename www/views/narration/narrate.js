@@ -18,9 +18,10 @@ import { branchName } from '../../ui/fault-menus.js';
 import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
 import { countsText, markedOrders, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
+import { isReplicatedLog } from '../stage/cards/logs.js';
 import { isFiltered } from '../stage/scene.js';
 import { chainsText, endingOf } from './ending.js';
-import { stateChangeText } from './states.js';
+import { logText, stateChangeText } from './states.js';
 
 /** @import { State } from '../../store/state.js' */
 /** @import { Item } from '../../trace/items.js' */
@@ -127,7 +128,7 @@ function recentChange({ history, t: tick, playing, hideTraitors, speed }, run) {
 function introduction(state, { trace, index: { votes, network } }) {
   const { header, messages } = trace;
   const nodes = { n: header.n - header.clients, faulty: faultyCount(state) };
-  if (isCustom(trace)) return t('narration-participants', nodes);
+  if (isCustom(trace) || isReplicatedLog(trace)) return t('narration-participants', nodes);
   if (network) {
     return t(network.blocksOnly ? 'narration-intro.lottery' : 'narration-intro.gossip', {
       ...nodes,
@@ -151,7 +152,8 @@ function introduction(state, { trace, index: { votes, network } }) {
  * nothing to sum up: no round of votes, and no payment that spreads.
  * @param {Run} run @param {number} tick @returns {number | null} a row
  */
-export function rowToNarrate({ trace: { header, rows }, index }, tick) {
+export function rowToNarrate({ trace, index }, tick) {
+  const { header, rows } = trace;
   const { votes, network } = index;
   const byMessage = !network && !votes?.hasRounds;
   const reach = byMessage
@@ -161,6 +163,7 @@ export function rowToNarrate({ trace: { header, rows }, index }, tick) {
   const weightOf = (/** @type {number} */ row) => {
     const kind = header.kinds[rows.kind[row]];
     if (votes && kind === 'decide' && header.bad.includes(rows.node[row])) return 0;
+    if (kind === 'decide' && isReplicatedLog(trace)) return 0;
     if (!byMessage || kind in EVENT_WEIGHTS) return EVENT_WEIGHTS[kind] ?? 0;
     const isLie = kind in LIE_WEIGHTS && index.isLie(rows.message[row]);
     return (isLie ? LIE_WEIGHTS : MESSAGE_WEIGHTS)[kind] ?? 0;
@@ -237,6 +240,7 @@ function headingParts(run, tick, row) {
 function summary(state, run, tick) {
   const { hideTraitors, followedItem } = state;
   const { votes, network, items, chain } = run.index;
+  if (isReplicatedLog(run.trace) && !hideTraitors) return logText(run, tick);
   if (votes) return voteSummary(run, votes, tick, hideTraitors);
   if (network) {
     const followed = items?.item(followedItem ?? -1);

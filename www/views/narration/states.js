@@ -7,6 +7,7 @@ import { clipped, dataText, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf } from '../../trace/node-state.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { committedBy } from '../stage/cards/logs.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data } from '../../trace/fields.js' */
@@ -43,6 +44,9 @@ const eventsOf = memoizeWeak((/** @type {Trace} */ trace) => {
   events.sort((a, b) => a.t - b.t);
   return { events, ticks: events.map((event) => event.t) };
 });
+
+/** @param {import('../../trace/run.js').Run} run of a replicated log @param {number} tick */
+export const logText = (run, tick) => t('narration-log', { count: committedBy(run, tick) });
 
 /** @param {Trace} trace @param {number} since @param {number} tick
  * @returns {string | null} about the last change after `since` */

@@ -2,7 +2,7 @@
 // shown. A skin (camps/, cards/, dots/) decides where the nodes are, and what a node and a message
 // look like.
 
-import { followedNode, stepShows } from '../../store/lesson-state.js';
+import { followedNode, invitesActions, stepShows } from '../../store/lesson-state.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
@@ -94,6 +94,7 @@ export function sceneOf(run, state) {
     followedNode: followedNode(state, run),
     hasCharts: stepShows(state, 'charts'),
     hasIds: stepShows(state, 'ids'),
+    invitesActions: invitesActions(state),
     /** The last tick of the playhead. It may be later than the end of the run. */
     lastTick: state.ticks,
     /** A thumbnail has neither legend nor charts. */

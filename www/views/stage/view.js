@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t } from '../../i18n/index.js';
+import { invitesActions } from '../../store/lesson-state.js';
 import { hasPart } from '../../store/state.js';
 import { nodeActions } from '../../ui/fault-menus.js';
 import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
@@ -72,12 +73,12 @@ export const mount = defineView((host, options) => {
   };
 });
 
-/** Lessons and frames without a panel do not let the reader change a run.
+/** Frames without a panel do not let the reader change a run, and lessons only where they say so.
  * @param {Store} store @param {Commands} commands @param {Host['query']} query */
 function actions(store, commands, query) {
   const [state, run] = [store.state(), store.run()];
-  if (!run || state.selection?.kind !== 'node' || state.lesson || !hasPart(state, 'panel'))
-    return nothing;
+  const isAllowed = state.lesson ? invitesActions(state) : hasPart(state, 'panel');
+  if (!run || state.selection?.kind !== 'node' || !isAllowed) return nothing;
   const onKey = (/** @type {KeyboardEvent} */ { key }) =>
     key === 'Escape' && query('canvas').focus();
   return html`<div class="node-actions" @keydown=${onKey}>
@@ -147,6 +148,7 @@ function listBox(store, prefix, targetAt) {
   const option = (id) => html`<div id="${prefix}-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
+    ?data-program=${store.state().preview?.valid?.capabilities.editable}
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `${prefix}-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>

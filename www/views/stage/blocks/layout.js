@@ -2,11 +2,13 @@
 // the miners stand behind the block that they would find next.
 
 import { boxAround } from '../../../draw/text-layout.js';
+import { groupBy } from '../../../trace/binary-search.js';
 import { GENESIS } from '../../../trace/chain.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../../../trace/miners.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { straightRoute } from '../route.js';
+import { faultOf, highlightOf, sum } from '../scene.js';
 import { chainIn, columnsOf, steadyTick, treeOf } from './tree.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -14,10 +16,12 @@ import { chainIn, columnsOf, steadyTick, treeOf } from './tree.js';
 /** @import { Team, Tree } from './tree.js' */
 
 /** @typedef {ReturnType<typeof placeTree>} Placed */
-/** @typedef {Point & {node: number, r: number}} Disc a miner */
+/** @typedef {Point & {node: number, count: number, r: number}} Disc a miner, or the first of many */
 
 /** How long the columns take to move after a new block, in milliseconds at normal speed. */
 const SLIDE_MS = 300;
+/** In a larger team, the miners that nothing sets apart share one disc. */
+const DISCS_MAX = 6;
 /** Below this size, there are fewer and smaller texts. */
 const ROOMY = { width: 560, height: 420 };
 
@@ -39,16 +43,17 @@ export const layOut = (_scene, size) => ({
 
 /** The sizes that are the same during a whole run.
  * @param {Scene} scene @param {Tree['lanes']} lanes @param {Size} size */
-function gridOf({ index, isThumbnail }, { open, secret }, { width, height }) {
+function gridOf({ trace, index, isThumbnail }, { open, secret }, { width, height }) {
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   const margin = isRoomy ? 20 : 10;
   const minersWidth = clamp(width * 0.17, 58, 170);
   const pitch = clamp(width / 11.7, 36, 112);
   const hasShop = index.ledger !== null;
+  const hasAttacker = trace.header.bad.length > 0;
   const hasTally = !isThumbnail && !(hasShop && secret > 0);
   const above = isThumbnail ? 10 : isRoomy ? (hasShop ? 116 : 62) : 42;
   const below =
-    (secret === 0 || isThumbnail ? 6 : isRoomy ? 52 : 18) + (hasTally ? (isRoomy ? 84 : 34) : 0);
+    (secret === 0 || isThumbnail ? 6 : isRoomy ? 52 : 18) + (hasTally ? (isRoomy ? (hasAttacker ? 150 : 84) : hasAttacker ? 48 : 34) : 0);
   const between = secret === 0 ? 0 : isRoomy ? 56 : 14;
   const free = Math.max(20, height - above - below - between);
   const row = Math.min(isRoomy ? 132 : 84, free / (open + secret));
@@ -81,23 +86,27 @@ function slidingColumns(scene, tree, capacity, now) {
 }
 
 /** Fills a box with the miners of a team. The area of a disc grows with its hash power.
- * @param {Scene} scene @param {number[]} nodes @param {Box} box @returns {Disc[]} */
-function discsIn({ run }, nodes, { x, y, width, height }) {
-  const { shares } = minersOf(run);
-  const most = Math.max(...nodes.map((node) => shares[node])) || 1;
+ * @param {Scene} scene @param {number[]} team @param {Box} box @returns {Disc[]} */
+function discsIn(scene, team, { x, y, width, height }) {
+  const isAlone = (/** @type {number} */ node) =>
+    team.length <= DISCS_MAX || highlightOf(scene, 'node', node) === 'selected';
+  const discs = [...groupBy(team, (node) => (isAlone(node) ? node : faultOf(scene, node) === 'byzantine')).values()];
+  const shares = discs.map((all) => sum(all.map((node) => minersOf(scene.run).shares[node])));
+  const most = Math.max(...shares) || 1;
   const sideFor = (/** @type {number} */ rows) =>
-    Math.min(80, 44 + 110 * most, height / rows, width / Math.ceil(nodes.length / rows));
+    Math.min(80, 44 + 110 * most, height / rows, width / Math.ceil(discs.length / rows));
   let rows = 1;
-  for (let more = 2; more <= nodes.length; more++) if (sideFor(more) > sideFor(rows)) rows = more;
+  for (let more = 2; more <= discs.length; more++) if (sideFor(more) > sideFor(rows)) rows = more;
   const side = sideFor(rows);
-  return nodes.map((node, i) => {
+  return discs.map(([node, ...others], i) => {
     const column = Math.floor(i / rows);
-    const inColumn = Math.min(rows, nodes.length - column * rows);
+    const inColumn = Math.min(rows, discs.length - column * rows);
     return {
       node,
+      count: others.length + 1,
       x: x + side * (column + 0.5),
       y: y + height / 2 + side * ((i % rows) - (inColumn - 1) / 2),
-      r: side * 0.46 * Math.max(0.7, Math.sqrt(shares[node] / most)),
+      r: side * 0.46 * Math.max(0.7, Math.sqrt(shares[i] / most)),
     };
   });
 }

@@ -23,6 +23,7 @@ export function drawNotes(pen, tree) {
   if (scene.isThumbnail) return;
   drawHeadings(pen, tree);
   drawRace(pen, tree);
+  if (!payment) drawFollowers(pen, tree);
   if (payment) drawMerchant(pen, tree, payment);
   if (payment && grid.isRoomy) drawDoubleSpend(pen, tree, payment);
   if (grid.hasTally) drawTally(pen, tree);
@@ -88,6 +89,21 @@ function drawRace(pen, { teams, chain, best, grid, scene }) {
   const x = Math.max(attacker.next.x, honest.next.x) - grid.block.width / 2;
   const left = Math.min(x, scene.layout.size.width - 4 - textWidth(text, size, 700));
   pen.text(text, left, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest', { size });
+}
+
+/** Says why honest miners extend the attacker's block although their own chain is as long.
+ * @param {Pen} pen @param {Placed} tree */
+function drawFollowers(pen, { teams, chain, mined, grid, scene, isAttacker }) {
+  const team = teams.find(({ tip }) => tip >= 0 && isAttacker(chain.blocks[tip].miner));
+  const followers = team?.nodes.filter((node) => !isAttacker(node)) ?? [];
+  if (!team || followers.length === 0 || !grid.isRoomy) return;
+  const rivals = mined.filter(({ height }) => height === chain.heightOf(team.tip));
+  if (rivals.every(({ miner }) => isAttacker(miner))) return;
+  const text = t('blocks-followers', {
+    count: followers.length,
+    name: nodeName(scene.names, followers[0]),
+  });
+  pen.text(text, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
 }
 
 /** The blocks that confirm a payment. @param {Placed} tree @param {Payment} payment */
@@ -167,39 +183,56 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, va
     pen.text(t('blocks-twice.note'), x, y + 14, 'remark');
 }
 
-/** Whose blocks are in the longest chain, and whose are stale. @param {Pen} pen @param {Placed} tree */
-function drawTally(pen, { scene, grid, chain, mined, best, isStale, isAttacker }) {
-  const { width, height } = scene.layout.size;
+/** How many blocks are in the longest chain, and how many are stale.
+ * @param {Pen} pen @param {Placed} tree */
+function drawTally(pen, tree) {
+  const { scene, grid, chain, mined, best, isStale, isAttacker } = tree;
   const main = mined.filter(({ position }) => chain.within(position, best));
   const stale = mined.filter(({ position }) => !chain.within(position, best) && isStale(position));
-  const [won, lost] = [main, stale].map(
-    (all) => all.filter(({ miner }) => isAttacker(miner)).length,
-  );
   const power = sum(minersOf(scene.run).shares.filter((_, node) => isAttacker(node)));
-  const share = won / Math.max(1, main.length);
-  const counts = { all: main.length, count: won, share: formatShortPercent(share) };
-  const lines =
-    power > 0
-      ? [
-          t('blocks-tally.attacker', counts),
-          t('blocks-lost.attacker', { honest: stale.length - lost, count: lost }),
-        ]
-      : [t('blocks-tally', counts), t('blocks-lost', { count: stale.length })];
-  const hasBar = grid.isRoomy && power > 0;
   const [size, step] = grid.isRoomy ? [14, 20] : [11, 14];
-  const y = height - step - (hasBar ? 48 : grid.isRoomy ? 16 : 6);
-  pen.text(lines[0], grid.margin, y, 'remark-honest', { size });
-  pen.text(lines[1], grid.margin, hasBar ? height - 12 : y + step, 'remark', { size });
-  if (!hasBar) return;
-  const whole = width - 2 * grid.margin;
-  pen.rect(grid.margin, y + 9, whole, 14).paint('tally-none');
-  pen.rect(grid.margin, y + 9, whole * share, 14).paint('pays-attacker');
-  const x = grid.margin + whole * power;
-  pen
-    .move(x, y + 6)
-    .line(x, y + 27)
-    .paint('decision');
+  const y = scene.layout.size.height - (grid.isRoomy ? 16 : 6);
+  if (power === 0) {
+    const all = main.length;
+    pen.text(t('blocks-tally', { all }), grid.margin, y - step, 'remark-honest', { size });
+    pen.text(t('blocks-lost', { count: stale.length }), grid.margin, y, 'remark', { size });
+    return;
+  }
+  const [kept, lost] = [main, stale].map((all) => all.filter(({ miner }) => isAttacker(miner)).length);
+  const found = { id: 'found', count: kept + lost, all: main.length + stale.length };
+  drawShares(pen, tree, [found, { id: 'attacker', count: kept, all: main.length }], power, y - step);
+  const [own, others] = [
+    lost / Math.max(1, found.count),
+    (stale.length - lost) / Math.max(1, found.all - found.count),
+  ];
+  const shares = { own: formatShortPercent(own), others: formatShortPercent(others) };
+  const effect = own < others ? 'gain' : own > others ? 'loss' : null;
+  const text = [t('blocks-lost.attacker', shares), grid.isRoomy && effect && t(`blocks-lost.${effect}`)]
+    .filter(Boolean)
+    .join(' ');
+  const fitting = (size * (scene.layout.size.width - grid.margin)) / textWidth(text, size, 700);
+  pen.text(text, grid.margin, y, 'remark-honest', { size: Math.min(size, fitting) });
+}
+
+/**
+ * The attacker's share of the blocks that were found differs from its power only by luck. Its share
+ * of the chain differs from that because blocks became stale.
+ * @param {Pen} pen @param {Placed} tree @param {{id: string, count: number, all: number}[]} rows
+ * @param {number} power @param {number} bottom
+ */
+function drawShares(pen, { grid: { margin, isRoomy }, scene }, rows, power, bottom) {
+  const whole = scene.layout.size.width - 2 * margin;
+  const widthOf = (/** @type {number} */ share) => whole * Math.min(1, share / Math.min(1, 1.3 * power));
+  const [pitch, top] = isRoomy ? [42, bottom - 66] : [14, bottom - 14];
+  rows.forEach(({ id, count, all }, i) => {
+    const [share, y] = [count / Math.max(1, all), top + i * pitch];
+    const text = t(`blocks-tally.${id}`, { count, all, share: formatShortPercent(share) });
+    pen.text(text, margin, y, 'remark', { size: isRoomy ? 14 : 11 });
+    if (isRoomy) pen.rect(margin, y + 7, widthOf(share), 14).paint(i === 0 ? 'plate.u' : 'pays-attacker');
+  });
+  if (!isRoomy) return;
+  const x = margin + widthOf(power);
+  pen.move(x, top - 10).line(x, bottom).paint('decision');
   const text = t('blocks-power', { share: formatShortPercent(power) });
-  const half = textWidth(text, 11, 700) / 2;
-  pen.text(text, Math.min(Math.max(x, half), width - half), y + 39, 'count-strong');
+  pen.text(text, Math.min(x, whole - textWidth(text, 11, 700) / 2), top - 16, 'count-strong');
 }

@@ -115,6 +115,10 @@ function drawBlock(pen, tree, position, at) {
     roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2, height / 2), width / 8).paint(
       `block-${kind}`,
     );
+    if (kind === 'stale') {
+      const [x, y] = [0.44 * width, 0.44 * height];
+      pen.move(-x, -y).line(x, y).move(x, -y).line(-x, y).paint('block-struck');
+    }
     const highlight = block && highlightOf(scene, 'block', block.id);
     if (highlight)
       roundedRect(pen, boxAround({ x: 0, y: 0 }, width / 2 + 3, height / 2 + 3), width / 7).paint(
@@ -184,7 +188,7 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
   const { width, height } = grid.block;
   const kind = hides ? 'attacker' : 'honest';
   if (next) {
-    roundedRect(pen, boxAround(next, width / 2, height / 2), width / 8).paint('tally-none');
+    roundedRect(pen, boxAround(next, width / 2, height / 2), width / 8).paint('block-next');
     const hasWords = width >= WORDS.width && height >= WORDS.height;
     const percent = formatShortPercent(share);
     const size = Math.min(hasWords ? 18 : 13, (1.4 * width) / percent.length);
@@ -221,13 +225,14 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
 }
 
 /** @param {Pen} pen @param {Placed} tree @param {Disc} disc */
-function drawMiner(pen, { scene, isAttacker }, { node, x, y, r }) {
+function drawMiner(pen, { scene, isAttacker }, { node, count, x, y, r }) {
   const kind = isAttacker(node) ? 'attacker' : 'honest';
-  const name = nodeName(scene.names, node);
-  const opacity = scene.index.network?.offline(scene.t, node) ? 0.4 : 1;
+  const name = count > 1 ? `×${count}` : nodeName(scene.names, node);
+  const opacity = count === 1 && scene.index.network?.offline(scene.t, node) ? 0.4 : 1;
   pen.group({ x, y, opacity, data: { node } }, () => {
     const highlight = highlightOf(scene, 'node', node);
     if (highlight) pen.ellipse(0, 0, r + 3).paint(highlight);
+    if (count > 1) pen.ellipse(r / 7, -r / 7, r).paint(`block-${kind}`, { width: 1 });
     pen.ellipse(0, 0, r).paint(`block-${kind}`, { width: Math.min(1.6, r / 4) });
     const size = Math.min(13, r * 1.2, (2.8 * r) / name.length);
     const figure = kind === 'attacker' ? mask : pickaxe;

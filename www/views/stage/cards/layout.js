@@ -1,10 +1,8 @@
 // Where the cards are: on an ellipse, in two rows or in two columns, whichever lets them be largest.
 // Ids go clockwise. A route bends round the cards between its ends.
 
-import { textWidth } from '../../../draw/pen.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { cacheRoutes, measure } from '../route.js';
-import { sum } from '../scene.js';
 import { formatOf } from './content.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -16,6 +14,8 @@ import { formatOf } from './content.js';
 
 /** The measures of a card at scale 1. The first lines stand beside its name and its timer. */
 export const CARD = { width: 192, padding: 9, line: 19, beside: 3, foot: 32 };
+/** The height of a tally with its chips, and without them. */
+export const TALLY = { full: 38, short: 17 };
 const NODES_MAX = 9;
 const LINES = { least: 2, most: 5 };
 /** Lines are left out before cards get smaller than `good`, and rows of the legend before they get
@@ -142,31 +142,36 @@ function areaOf({ width, height }, rows) {
   return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
 }
 
-/** Cards with as many lines as fit. @param {Scene['trace']} trace @param {Box} area */
+/** Cards with as much as fits. Lines below the name go first, then the chips of tallies, then more
+ * lines. @param {Scene['trace']} trace @param {Box} area */
 function fit(trace, area) {
   const { n, capabilities } = trace.header;
-  const { names, early, hasRole, hasFoot } = formatOf(trace);
+  const { names, needed, hasRole, hasFoot, slots } = formatOf(trace);
   const [foot, role] = [hasFoot ? CARD.foot : 4, Number(hasRole)];
-  // Fields that appear later, such as those of a leader, do not make all cards higher.
   const beside = capabilities.timers ? CARD.beside : Math.min(CARD.beside, names.length + role);
-  for (
-    let lines = Math.min(Math.max(early + role, beside), LINES.most);
-    lines > LINES.least;
-    lines--
-  ) {
-    const arranged = arrange(n, area, lines, foot);
-    if (arranged && arranged.scale >= SCALE.good) return arranged;
+  const most = Math.max(LINES.least, Math.min(Math.max(needed + role, beside), LINES.most));
+  /** @param {number} lines @param {number} tally its height */
+  const attempt = (lines, tally) => {
+    const arranged = arrange(n, area, lines, foot + slots * tally);
+    return arranged && { ...arranged, tally };
+  };
+  for (const [tally, least] of [
+    [TALLY.full, Math.min(most, LINES.most - 1)],
+    [TALLY.short, LINES.least],
+  ]) {
+    for (let lines = most; lines >= least; lines--) {
+      const arranged = attempt(lines, tally);
+      if (arranged && arranged.scale >= SCALE.good) return arranged;
+    }
   }
-  return arrange(n, area, LINES.least, foot);
+  return attempt(LINES.least, TALLY.short) ?? attempt(LINES.least, 0);
 }
 
 /** As many rows as the legend probably needs, if the stage is high enough.
  * @param {Scene['trace']} trace @param {Size} size */
 function legendRows(trace, { width, height }) {
-  const { kinds, hasLog } = formatOf(trace);
-  const needed = sum(kinds.map((kind) => textWidth(kind, 12) + 32)) + (hasLog ? 500 : 200);
   return Math.min(
-    Math.ceil(needed / (width - 36)),
+    Math.ceil((formatOf(trace).hasLog ? 500 : 350) / (width - 36)),
     LEGEND_FROM.filter((least) => height >= least).length,
   );
 }

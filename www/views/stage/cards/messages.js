@@ -1,10 +1,11 @@
 // Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
-// Where a label has no space, only the symbol of the kind travels. A cross marks a loss.
+// Where a label has no space, an envelope travels. A cross marks a loss.
 
-import { cross, glyph, roundedRect } from '../../../draw/figures.js';
+import { cross, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { nodeName } from '../../../ui/names.js';
@@ -15,16 +16,15 @@ import { drawEntry } from './nodes.js';
 import { reachOf } from './partition.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
-/** @import { Shape } from '../../../draw/values.js' */
 /** @import { Message } from '../messages.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
-/** Kinds take these in turn, filled and then hollow. @type {Shape[]} */
-const SHAPES = ['ring', 'square', 'diamond', 'plus', 'bar'];
 /** The measures of a label at scale 1. */
-const LABEL = { height: 22, size: 12, symbol: 17, answer: 14, entry: 29 };
+const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
+/** From this scale on, a label names its epoch in words. */
+const WORDS_FROM = 0.9;
 const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
 /** On a shorter share of its route a label would seem to stand still. */
 const SPAN_MIN = 0.2;
@@ -34,16 +34,22 @@ const ARROWS_MAX = 12;
 const LOSS_MS = 600;
 
 /** The parts of a label. With logs, the colour already tells the epoch.
- * @param {Scene} scene @param {number} id */
-function createLabel({ trace, index, names }, id) {
+ * @param {Scene} scene @param {CardLayout} layout @param {number} id */
+function createLabel({ trace, index, names }, { scale }, id) {
   const content = contentOf(trace, id);
+  const { hasLog, epochName } = formatOf(trace);
+  const { epoch, proven } = content;
   const signers = index.signers(id).map((node) => nodeName(names, node));
-  const epoch = formatOf(trace).hasLog ? null : content.epoch;
-  const text = [messageLabel(trace, id), epoch !== null && `(${epoch})`, signers.join('·')]
+  const text = [
+    messageLabel(trace, id),
+    proven && t('stage-proof', { value: valueStyle(proven).letter }),
+    !hasLog && epoch !== null && `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+    signers.join('·'),
+  ]
     .filter(Boolean)
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
-  const textEnd = LABEL.symbol + textWidth(text, LABEL.size, 700) + 8;
+  const textEnd = LABEL.start + textWidth(text, LABEL.size, 700) + 8;
   const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
   return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
 }
@@ -53,7 +59,7 @@ function createLabel({ trace, index, names }, id) {
 const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
 
 /** @param {Scene} scene @param {CardLayout} layout @param {number} id */
-const labelOf = (scene, layout, id) => (cacheOf(layout).labels[id] ??= createLabel(scene, id));
+const labelOf = (scene, layout, id) => (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
 
 /** Labels shrink less than cards. @param {CardLayout} layout */
 const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
@@ -87,11 +93,10 @@ export function shareOf(scene, layout, id) {
   return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, layout, id));
 }
 
-/** The symbol of a kind; without a kind, the shape of the value.
- * @param {Pen} pen @param {number} kind @param {string} hue @param {number} r */
-export function drawSymbol(pen, kind, hue, r) {
-  const shape = kind < 0 ? valueStyle(hue).shape : SHAPES[kind % SHAPES.length];
-  glyph(pen, shape, 0, 0, r).paint(`${kind < SHAPES.length ? 'dot' : 'plate-outline'}.${hue}`);
+/** @param {Pen} pen @param {string} hue @param {boolean} [hasFlap] */
+export function drawEnvelope(pen, hue, hasFlap = true) {
+  roundedRect(pen, boxAround({ x: 0, y: 0 }, 10, 7.5), 2).paint(`message.${hue}`);
+  if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
 }
 
 /** @param {Pen} pen @param {boolean} isYes */
@@ -102,14 +107,13 @@ export function drawAnswer(pen, isYes) {
 
 /** @param {Pen} pen @param {CardFrame} frame @param {Message} message @param {Box} box */
 export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
-  const { kind, hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
+  const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
   pen.group({ x: box.x, y: box.y + box.height / 2, scale: labelScale(frame.layout) }, () => {
     const outline = (by = 0) =>
       roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
     if (isHighlighted) outline(4).paint('halo');
     outline().paint(isLie ? 'message-lie' : `message.${hue}`);
-    pen.group({ x: 11 }, () => drawSymbol(pen, kind, hue, 4.5));
-    pen.text(text, (LABEL.symbol + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
+    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `card-strong.${hue}`, { size: LABEL.size });
     entries.forEach((entry, i) => {
       const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
       drawEntry(pen, cell, entry, false);
@@ -118,15 +122,17 @@ export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
   });
 }
 
-/** @param {Pen} pen @param {CardFrame} frame */
+/** An envelope shows the answer or the value, if there is one.
+ * @param {Pen} pen @param {CardFrame} frame */
 export function drawDots(pen, frame) {
-  for (const { id, x, y, box, opacity, isHighlighted, isLie } of frame.messages) {
+  for (const { id, x, y, box, opacity, isHighlighted } of frame.messages) {
     if (box) continue;
-    const { kind, hue } = labelOf(frame, frame.layout, id);
+    const { hue, answer, value } = labelOf(frame, frame.layout, id);
     pen.group({ x, y, opacity, data: { message: id } }, () => {
-      pen.ellipse(0, 0, isHighlighted ? 12 : 9);
-      pen.paint(isHighlighted ? 'halo' : isLie ? 'message-lie' : 'paper');
-      drawSymbol(pen, kind, hue, 6);
+      if (isHighlighted) pen.ellipse(0, 0, 15).paint('halo');
+      drawEnvelope(pen, hue, answer === null && value === null);
+      if (answer !== null) drawAnswer(pen, answer);
+      else if (value) pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`, { size: 11 });
     });
   }
 }
@@ -164,13 +170,15 @@ export function drawLoss(pen) {
 /** Marks the messages that were just lost, or that a crashed node has just missed.
  * @param {Pen} pen @param {CardFrame} frame */
 export function drawLosses(pen, frame) {
-  const { trace, index, layout, t } = frame;
+  const { trace, index, layout, t: now } = frame;
   const { from, to, outcome } = trace.messages;
-  for (const id of index.inFlightDuring(t - LOSS_MS * playbackSpeedAt(trace, t), t)) {
+  for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
     if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
     const reach = reachOf(frame, layout, id);
     if (progress(frame, id) < 1 && shareOf(frame, layout, id) < reach) continue;
-    const { x, y } = layout.route(from[id], to[id]).at(reach);
+    const route = layout.route(from[id], to[id]);
+    const { x, y } = route.at(reach);
+    along(pen, route).paint('route-lost');
     pen.group({ x, y, data: { undelivered: id } }, () => drawLoss(pen));
   }
 }

@@ -13,7 +13,9 @@ import { nodeName } from '../../../ui/names.js';
 import { drawCheck } from '../dots/nodes.js';
 import { faultOf, highlightOf, isCrashed } from '../scene.js';
 import { cardOf, entryText, formatOf, hueOf } from './content.js';
-import { CARD } from './layout.js';
+import { CARD, TALLY } from './layout.js';
+import { fateOf, isReplicatedLog } from './logs.js';
+import { drawTally } from './tallies.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Card, LogEntry } from './content.js' */
@@ -25,6 +27,8 @@ const DISC = { x: PADDING + 25, y: PADDING + 21, r: 19 };
 /** Where the lines beside the disc begin, and how many there are. */
 const BESIDE = { x: PADDING + 60, lines: CARD.beside };
 const FOOT = 26;
+/** The space for the word before the entries of a log. */
+const LOG_TITLE = 26;
 /** How many straight lines approximate a circle. */
 const SEGMENTS = 48;
 /** How long a card tells what the schedule did to it, in milliseconds at normal speed. */
@@ -57,7 +61,13 @@ function drawCard(pen, frame, id) {
   pen.group({ opacity: crashed ? 0.7 : 1 }, () => {
     drawName(pen, frame, id, card);
     drawLines(pen, frame, card);
-    const { hasLog, hasFoot } = formatOf(frame.trace);
+    const { hasLog, hasFoot, slots } = formatOf(frame.trace);
+    const { tally } = frame.layout;
+    const top = height - PADDING - (hasFoot ? CARD.foot - 1 : 4) - slots * tally;
+    card.tallies.slice(0, tally && slots).forEach((one, i) => {
+      const at = { x: PADDING, y: top + i * tally, data: { tally: one.name, count: one.count } };
+      pen.group(at, () => drawTally(pen, one, tally === TALLY.full));
+    });
     const foot = { x: PADDING, y: height - PADDING - FOOT };
     if (hasFoot) pen.group(foot, () => (hasLog ? drawLog(pen, frame, card) : drawValue(pen, card)));
     // Without a foot, a decision lies on the lower edge.
@@ -74,6 +84,7 @@ function drawCard(pen, frame, id) {
   if (fault === 'byzantine') pen.group({ x: 6, y: 6 }, () => mask(pen));
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
   drawEvent(pen, frame, id);
+  if (isReplicatedLog(frame.trace)) pen.group({ y: height }, () => drawClient(pen, frame, id));
 }
 
 /** A ring that runs down. @param {Pen} pen @param {number} r @param {number} left 0 to 1 */
@@ -140,7 +151,7 @@ function drawLines(pen, { trace, layout }, { lines, hue }) {
     }
     const size = textWidth(name, 11) + textWidth(text, 12, 700) <= space ? 12 : 10.5;
     const forValue = Math.max(space / 2, space - textWidth(name, 11));
-    const shown = fitted(value ? valueStyle(value).letter : text, forValue, size, 700);
+    const shown = fitted(text, forValue, size, 700);
     pen.text(fitted(name, space - textWidth(shown, size, 700), 11), left, y, 'note', { size: 11 });
     pen.text(shown, right, y, `card-field.${value ?? 'u'}`, { size });
   });
@@ -160,17 +171,14 @@ export function drawEntry(pen, box, entry, isCommitted) {
  * @param {Pen} pen @param {CardFrame} frame @param {Card} card */
 function drawLog(pen, { trace }, { log, committed }) {
   const { entryLength } = formatOf(trace);
-  const cells = entryLength <= 3 ? 5 : entryLength <= 4 ? 4 : 3;
+  const cells = entryLength <= 3 ? 4 : 3;
+  const pitch = (INNER - LOG_TITLE + 3) / cells;
+  pen.text(t('stage-log.title'), 0, 17, 'note', { size: 11 });
   const skipped = log.length > cells ? log.length - cells : 0;
   for (let cell = 0; cell < cells; cell++) {
-    const box = {
-      x: (cell * (INNER + 3)) / cells,
-      y: 0,
-      width: (INNER + 3) / cells - 3,
-      height: FOOT,
-    };
+    const box = { x: LOG_TITLE + cell * pitch, y: 0, width: pitch - 3, height: FOOT };
     const at = skipped + cell;
-    if (skipped > 0 && cell === 0) pen.text(`+${at + 1}`, box.width / 2, 18, 'card-role');
+    if (skipped > 0 && cell === 0) pen.text(`+${at + 1}`, box.x + box.width / 2, 18, 'card-role');
     else if (at >= log.length) roundedRect(pen, box, 4).paint('ground');
     else {
       const data = { entry: at + 1, committed: String(at < committed) };
@@ -193,15 +201,37 @@ function drawValue(pen, { value, hasDecided }) {
   if (hasDecided) pen.group({ x: INNER - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
+/** @param {CardFrame} frame @param {number} row of a request */
+const commandIn = ({ index }, row) => index.faults.detail(row)?.payload.replace(/["']/g, '') ?? '';
+
+/** A tag on the lower edge tells what became of the last command that a client sent to the node.
+ * @param {Pen} pen @param {CardFrame} frame @param {number} id */
+function drawClient(pen, frame, id) {
+  const request = frame.index.faults.all.findLast(
+    (one) => one.node === id && one.kind === 'request' && one.t <= frame.t,
+  );
+  if (!request) return;
+  const command = commandIn(frame, request.row);
+  const fate = fateOf(frame.run, frame.t, command);
+  const text = t(`stage-command.${fate}`, { command: clipped(command, 6) });
+  const size = Math.min(12, (12 * INNER) / textWidth(text, 12, 700));
+  pen.group({ x: WIDTH / 2, y: 3, data: { command, fate } }, () => {
+    const box = boxAround({ x: 0, y: 0 }, textWidth(text, size, 700) / 2 + 6, 9);
+    roundedRect(pen, box).paint({ committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate]);
+    pen.text(text, 0, 4.2, 'entry-text', { size });
+  });
+}
+
 /** A tag on the upper edge tells of a request, an early timer or a restart.
  * @param {Pen} pen @param {CardFrame} frame @param {number} id */
-function drawEvent(pen, { trace, index: { faults }, t: now }, id) {
+function drawEvent(pen, frame, id) {
+  const { trace, index, t: now } = frame;
   const since = now - EVENT_MS * playbackSpeedAt(trace, now);
-  const event = faults.all.findLast(
+  const event = index.faults.all.findLast(
     (one) => one.node === id && EVENTS.includes(one.kind) && since < one.t && one.t <= now,
   );
-  if (!event) return;
-  const command = clipped(faults.detail(event.row)?.payload.replace(/["']/g, '') ?? '', 6);
+  if (!event || (event.kind === 'request' && isReplicatedLog(trace))) return;
+  const command = clipped(commandIn(frame, event.row), 6);
   const text = t(`stage-event.${event.kind}`, { command });
   const half = textWidth(text, 12, 700) / 2 + 6;
   const center = { x: WIDTH - PADDING - half, y: -4 };

@@ -5,7 +5,7 @@ import { mask, roundedRect } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { KIND_MAX } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { clipped } from '../../../trace/fields.js';
+import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
 import { entry } from '../legend.js';
@@ -16,15 +16,16 @@ import { cardOf, entryText, formatOf } from './content.js';
 import {
   drawArrows,
   drawDots,
+  drawEnvelope,
   drawLoss,
   drawLosses,
   drawMessage,
-  drawSymbol,
   messageBox,
   shareOf,
 } from './messages.js';
 import { drawCards, drawTimer } from './nodes.js';
 import { drawBorderLabels, drawBorders } from './partition.js';
+import { tallyText } from './tallies.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -83,7 +84,9 @@ const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
 /** @param {CardFrame} frame */
 function legend(frame) {
   const { trace } = frame;
-  const { kinds, hasLog, epochName } = formatOf(trace);
+  const { hasLog, epochName } = formatOf(trace);
+  const unnamed = frame.messages.filter(({ box }) => !box).map(({ id }) => programKindOf(trace, id));
+  const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
   /** @param {string} id @param {(pen: Pen) => void} draw */
   const symbol = (id, draw, more = {}) =>
@@ -92,6 +95,7 @@ function legend(frame) {
     roundedRect(pen, boxAround({ x: 0, y: 0 }, 6), 3).paint(style);
   const cut = (/** @type {Pen} */ pen) => crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
   const entries = [
+    kinds.length > 0 && entry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
     hasLog && symbol('stage-log.committed', square('plate.a')),
     hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
     hasLog &&
@@ -103,9 +107,6 @@ function legend(frame) {
       ),
     trace.header.capabilities.timers &&
       symbol('stage-timer', (pen) => drawTimer(pen, 6.5, 0.7), { optional: true }),
-    ...kinds.map((name, kind) =>
-      entry(clipped(name, KIND_MAX), (pen) => drawSymbol(pen, kind, 'u', 5), { width: 8 }),
-    ),
     hasLosses(trace) && symbol('stage-lost', drawLoss, { isFault: true }),
     singleCuts(frame).length > 0 && symbol('stage-cut', cut, { isFault: true }),
     faults.includes('byzantine') &&
@@ -114,7 +115,7 @@ function legend(frame) {
     trace.signatures.length > 0 &&
       symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
   ];
-  return { entries, captions: [] };
+  return { entries, captions: [frame.invitesActions && t('stage-invitation')] };
 }
 
 /** What a card shows besides its value, for screen readers.
@@ -122,13 +123,14 @@ function legend(frame) {
 export function describeCard(scene, id) {
   const { trace, index, names, hideTraitors } = scene;
   if (!trace.header.capabilities.editable || trace.header.network || hideTraitors) return [];
-  const { role, lines, log, committed } = cardOf(scene, id);
+  const { role, lines, tallies, log, committed } = cardOf(scene, id);
   const groups = index.faults.groups(scene.t);
   const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];
   const nodes = peers.map((peer) => nodeName(names, peer)).join(', ');
   return [
     role,
     ...lines.map(({ name, text }) => text && `${name} ${clipped(text, 40)}`),
+    ...tallies.map((tally) => `${tally.name} ${tallyText(tally)}`),
     formatOf(trace).hasLog &&
       t('stage-log', {
         count: log.length,

@@ -32,6 +32,8 @@ const STRIPES = 5;
  */
 export function contentOf(scene, id) {
   const { items, chain } = scene.index;
+  // A client that made two versions has neither.
+  if (items && id >= items.peers && (scene.followed?.versions.length ?? 0) > 1) return {};
   if (!items || scene.followed) return { value: valueOf(scene, id) ?? undefined };
   if (id >= items.peers) return {};
   if (!chain) return { parts: countVersions(scene, items, [id]) };

@@ -1,0 +1,53 @@
+// Draws what a node has collected from the others, such as votes: one chip for each node, and above
+// them how many there are and how many it needs. All measures are at scale 1.
+
+import { roundedRect } from '../../../draw/figures.js';
+import { textWidth } from '../../../draw/pen.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { clipped } from '../../../trace/fields.js';
+import { CARD } from './layout.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Answer, Tally } from './content.js' */
+
+const INNER = CARD.width - 2 * CARD.padding;
+const SIZE = 11.5;
+
+/** @param {Tally} tally @returns {string} such as "2×A 1×B, needs 3" */
+export function tallyText({ values, count, quorum }) {
+  const byValue = values.map(([value, times]) => `${times}×${valueStyle(value).letter}`);
+  const counted = values.length > 1 || values[0]?.[1] === count ? byValue.join(' ') : `${count}`;
+  return quorum === null ? counted : t('stage-quorum', { counted, quorum });
+}
+
+/** @param {Pen} pen @param {Tally} tally @param {boolean} hasChips */
+export function drawTally(pen, tally, hasChips) {
+  const { name, answers, count, quorum } = tally;
+  const text = tallyText(tally);
+  const size = Math.min(SIZE, (SIZE * INNER) / (textWidth(name, 11) + textWidth(text, SIZE, 700)));
+  const space = INNER - textWidth(text, Math.max(9, size), 700);
+  const title = textWidth(name, 9) > space ? clipped(name, Math.max(2, space / 6)) : name;
+  const isReached = quorum !== null && count >= quorum;
+  pen.text(title, 0, 13, 'note', { size: Math.max(9, size - 0.5) });
+  pen.text(text, INNER, 13, isReached ? 'tally-reached' : 'tally-open', {
+    size: Math.max(9, size),
+  });
+  if (!hasChips) return;
+  const pitch = (INNER + 3) / answers.length;
+  answers.forEach((answer, node) =>
+    pen.group({ x: node * pitch, y: 18 }, () => drawChip(pen, node, answer, pitch - 3)),
+  );
+}
+
+/** @param {Pen} pen @param {number} node @param {Answer} answer @param {number} width */
+function drawChip(pen, node, answer, width) {
+  const isValue = typeof answer === 'string';
+  const plate = isValue ? `plate.${answer}` : answer === false ? 'plate.t' : 'tally-chip';
+  const sign = isValue ? valueStyle(answer).letter : answer === false ? '×' : '';
+  const text = sign ? [node, sign].join(width > 28 ? ': ' : '') : `${node}`;
+  roundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(
+    answer === undefined ? 'tally-missing' : plate,
+  );
+  pen.text(text, width / 2, 12, answer === undefined ? 'card-note' : 'entry-text', { size: 11 });
+}
