@@ -109,8 +109,9 @@ function wordsInView({ heading, text, question, goal, trial }) {
 
 /** What must not depend on the language. @param {Lesson} lesson */
 const shapeOf = ({ steps }) =>
-  steps.map(({ scenario, question, goal, show, trial }) => ({
+  steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
+    remarks: remarks.map(({ node, settings, from }) => [node, settings, from]),
     show: [
       show.view,
       show.follow,
@@ -279,6 +280,7 @@ const lessonAt = (name, step) => ({
   settings: {},
   problem: '',
   show: SHOW_ALL,
+  remarks: [],
   runs: [],
   attempts: [],
 });

@@ -175,6 +175,27 @@ test('what a step shows holds until the next run', async () => {
   );
 });
 
+test('a remark is shown from its tick on, in the runs that it is about, after the answer', async () => {
+  const { lesson } = await read(
+    '::remark[Early]{node="1" from="5"}',
+    '::remark[Late]{node="2"}',
+    '::remark[Five]{node="4" with="n=5"}',
+    '## B',
+  );
+  const [{ remarks }, next] = lesson?.steps ?? [];
+  const shown = (/** @type {number} */ n, /** @type {number} */ t, phase = 'done') => {
+    const state = { t, lesson: { show: SHOW_ALL, remarks, phase } };
+    return draw(sceneAt(load(`${OM}&n=${n}`), state))
+      .text.match(/Early|Late|Five/g)
+      ?.join();
+  };
+  assert.deepEqual(
+    [shown(4, 4), shown(4, 5), shown(4, 1e6), shown(5, 1e6), shown(4, 1e6, 'asking')],
+    [undefined, 'Early', 'Early,Late', 'Early,Late,Five', undefined],
+  );
+  assert.deepEqual(next.remarks, []);
+});
+
 test('mistakes in what a step shows are named', async () => {
   /** @type {[string, RegExp][]} */
   const wrong = [
@@ -184,6 +205,9 @@ test('mistakes in what a step shows are named', async () => {
     ['::show{hide="ids"}', /“hide”. Allowed: view, follow, parts/],
     ['::show{parts="ids all"}', /“all”. Allowed: charts, /],
     ['::world[A]{with="n=2000"}', /2000/],
+    ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
+    ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
+    ['::remark[A]{with="rule=dice"}', /dice/],
     ['::world[A]{groups-of="2"}', /Groups of 2/],
     ['::world[A]\n'.repeat(4), /at most 3 worlds/],
     [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],

@@ -256,6 +256,7 @@ const TABLE = {
   'remark-merchant': { fill: 'held', size: 14, weight: 650, anchor: 'start', halo: 'paper' },
   // what a peer hears from its neighbours
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
+  'bubble-text': { fill: 'ink', size: 14, weight: 500, anchor: 'middle' },
   veil: { fill: 'paper', opacity: 0.6 },
   // space-time
   'band-even': { fill: 'sunken', opacity: 0.7 },

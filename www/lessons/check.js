@@ -42,6 +42,26 @@ export async function problemsOfRuns({ steps }, { preview }) {
   }
   for (const step of steps) {
     if (problems.length === 0) problems.push(...(await problemsOfShow(step, preview)));
+    if (problems.length === 0) problems.push(...(await problemsOfRemarks(step, preview)));
+  }
+  return problems;
+}
+
+/** Whether the settings and the node that a remark names exist.
+ * @param {Step} step @param {Core['preview']} preview @returns {Promise<Problem[]>} */
+async function problemsOfRemarks({ scenario, remarks }, preview) {
+  /** @type {Problem[]} */
+  const problems = [];
+  for (const { node, settings, line } of remarks) {
+    const changes = withParams('', settings);
+    const plain = await unpacked(scenario, { preview });
+    const { errors, valid } = await preview(worldScenario(plain, { changes }));
+    for (const error of errors) problems.push({ line, problem: errorText(error) });
+    const n = valid ? valid.n + Number(valid.values.clients ?? 0) : Infinity;
+    if (node !== null && node >= n) {
+      const wrong = { name: 'node', got: String(node), allowed: `0 … ${n - 1}` };
+      problems.push({ line, problem: t('lesson-problem-value', wrong) });
+    }
   }
   return problems;
 }

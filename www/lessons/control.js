@@ -94,7 +94,7 @@ export function createOpener(store, services) {
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const { question, goal, accusation, trial, scenario, show } = lesson.steps[index];
+    const { question, goal, accusation, trial, scenario, show, remarks } = lesson.steps[index];
     store.dispatch({
       type: 'lesson',
       change: {
@@ -106,6 +106,7 @@ export function createOpener(store, services) {
         settings: {},
         problem: '',
         show,
+        remarks,
         runs: [],
         attempts: [],
         phase: question ? 'asking' : (goal ?? trial) ? 'trying' : accusation ? 'accusing' : 'done',

@@ -7,12 +7,12 @@ import { directive } from 'micromark-extension-directive';
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { SHOW_ALL } from '../store/lesson-state.js';
-import { withDirective } from './show.js';
+import { remarkOf, withDirective } from './show.js';
 import { readSource } from './source.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
-/** @import { Problem, Show } from '../store/lesson-state.js' */
+/** @import { Problem, Remark, Show } from '../store/lesson-state.js' */
 
 /**
  * @typedef {object} Lesson
@@ -29,6 +29,7 @@ import { readSource } from './source.js';
  * @property {string} scenario the run that it shows
  * @property {number} runLine where the run is named
  * @property {Show} show
+ * @property {Remark[]} remarks
  * @property {Question | null} question
  * @property {Goal | null} goal
  * @property {Accusation | null} accusation
@@ -152,6 +153,7 @@ const emptyStep = (node, before) => ({
   scenario: before?.scenario ?? '',
   runLine: before?.runLine ?? 1,
   show: before?.show ?? SHOW_ALL,
+  remarks: [],
   question: null,
   goal: null,
   accusation: null,
@@ -179,6 +181,8 @@ function addToStep(step, node, report) {
     if (step.show.line < step.line) step.show = SHOW_ALL;
   } else if (['show', 'world'].includes(node.name) && node.type === 'leafDirective') {
     step.show = withDirective(step, node, (problem) => report(node, problem));
+  } else if (node.name === 'remark' && node.type === 'leafDirective') {
+    step.remarks.push(remarkOf(node, (problem) => report(node, problem)));
   } else if (node.name === 'try' && node.type === 'containerDirective') {
     step.trial = { ...textsOf(node), text: beforeList(node), choices: choicesIn(node, report) };
     if (step.trial.choices.length === 0) report(node, t('lesson-problem-settings'));

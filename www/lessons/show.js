@@ -1,4 +1,4 @@
-// What a step shows of its run: reads `::show` and `::world`.
+// What a step shows of its run: reads `::show`, `::world` and `::remark`.
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
@@ -8,14 +8,59 @@ import { VIEWS } from '../views/index.js';
 import { withSettings } from './tasks.js';
 
 /** @import { LeafDirective } from 'mdast-util-directive' */
-/** @import { Show, World } from '../store/lesson-state.js' */
+/** @import { Remark, Show, World } from '../store/lesson-state.js' */
 /** @import { Step } from './parse.js' */
 
 const WORLDS_MAX = 3;
+/** The most characters of a remark. */
+const REMARK_MAX = 200;
 /** The views of one run. */
 const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').map(
   ({ name }) => name,
 );
+
+/** @type {Record<string, string[]>} */
+const ATTRIBUTES = {
+  show: ['view', 'follow', 'parts'],
+  world: ['with', 'groups-of'],
+  remark: ['node', 'with', 'from'],
+};
+
+/** The attributes of a directive, and functions that check their values.
+ * @param {LeafDirective} node @param {(problem: string) => void} report */
+function attributesOf(node, report) {
+  /** @param {string} name @param {string} got @param {readonly string[]} allowed */
+  const oneOf = (name, got, allowed) => {
+    if (!allowed.includes(got)) {
+      report(t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
+    }
+    return got;
+  };
+  /** @param {string} name @param {string} got */
+  const number = (name, got) => {
+    if (!/^\d{1,10}$/.test(got))
+      report(t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
+    return Number(got);
+  };
+  const given = node.attributes ?? {};
+  for (const name of Object.keys(given)) oneOf(`::${node.name}`, name, ATTRIBUTES[node.name]);
+  return { given, oneOf, number };
+}
+
+/** @param {LeafDirective} node @param {(problem: string) => void} report @returns {Remark} */
+export function remarkOf(node, report) {
+  const { given, number } = attributesOf(node, report);
+  const text = toString(node).trim();
+  if (!text || text.length > REMARK_MAX)
+    report(t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
+  return {
+    text,
+    node: given.node ? number('node', given.node) : null,
+    settings: paramsOf(given.with ?? ''),
+    from: given.from ? number('from', given.from) : null,
+    line: node.position?.start.line ?? 1,
+  };
+}
 
 /**
  * Adds `::show` or `::world` to what a step shows. The first of them replaces what the step before
@@ -26,22 +71,7 @@ const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').m
 export function withDirective(step, node, report) {
   const line = node.position?.start.line ?? 1;
   const show = step.show.line > step.line ? step.show : { ...SHOW_ALL, parts: [], line };
-  /** @param {string} name @param {string} got @param {readonly string[]} allowed */
-  const oneOf = (name, got, allowed) => {
-    if (!allowed.includes(got)) {
-      report(t('lesson-problem-value', { name, got, allowed: allowed.join(', ') }));
-    }
-    return got;
-  };
-  /** @param {string} name @param {string} got */
-  const number = (name, got) => {
-    if (!/^\d{1,5}$/.test(got))
-      report(t('lesson-problem-value', { name, got, allowed: '0, 1, …' }));
-    return Number(got);
-  };
-  const given = node.attributes ?? {};
-  const known = node.name === 'show' ? ['view', 'follow', 'parts'] : ['with', 'groups-of'];
-  for (const name of Object.keys(given)) oneOf(`::${node.name}`, name, known);
+  const { given, oneOf, number } = attributesOf(node, report);
   if (node.name === 'show') {
     const parts = given.parts?.split(' ').filter(Boolean) ?? [];
     return {
@@ -58,7 +88,7 @@ export function withDirective(step, node, report) {
 }
 
 /** An empty value removes a setting.
- * @param {string} scenario of the step @param {World} world
+ * @param {string} scenario of the step @param {Pick<World, 'changes'>} world
  * @param {Record<string, string>} [settings] those that the reader has changed */
 export function worldScenario(scenario, { changes }, settings = {}) {
   const entries = Object.entries(paramsOf(changes)).map(([key, value]) => [key, value || null]);

@@ -23,6 +23,16 @@
  * @property {number} line
  */
 
+/**
+ * What a step says about its run, in the picture.
+ * @typedef {object} Remark
+ * @property {string} text
+ * @property {number | null} node at which it points; null: it is the sentence above the picture
+ * @property {Record<string, string>} settings it is only about runs with these
+ * @property {number | null} from the tick from which it is shown; null: the end of the run
+ * @property {number} line
+ */
+
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];
 
@@ -49,6 +59,7 @@ export const SHOW_ALL = { view: 'stage', follow: null, parts: STEP_PARTS.filter(
  * @property {Record<string, string>} settings that were changed to reach the goal
  * @property {string} problem why the core has no answer
  * @property {Show} show of the current step
+ * @property {readonly Remark[]} remarks of the current step
  * @property {readonly Run[]} runs one for each of its worlds, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the reader has tried, the newest last
  */
@@ -79,6 +90,7 @@ const OPENING = Object.freeze({
   settings: {},
   problem: '',
   show: SHOW_ALL,
+  remarks: [],
   runs: [],
   attempts: [],
 });
@@ -104,6 +116,18 @@ export function followedNode({ lesson, selection }, { trace: { header } }) {
   const candidates = [selection?.kind === 'node' ? selection.id : n, named, ...Array(n).keys()];
   const isLoyalLieutenant = (/** @type {number} */ id) => id !== commander && !bad.includes(id);
   return candidates.find((id) => id < n && (commander === null || isLoyalLieutenant(id))) ?? null;
+}
+
+/** The remarks that fit a run at the playhead. They could answer an open question, or tell who the
+ * traitors are. @param {Pick<State, 'lesson' | 't' | 'hideTraitors'>} state
+ * @param {Pick<Run, 'trace'>} run @returns {Remark[]} */
+export function remarksOn({ lesson, t, hideTraitors }, { trace: { header } }) {
+  if (!lesson?.remarks || lesson.phase === 'asking' || hideTraitors) return [];
+  return lesson.remarks.filter(
+    ({ from, settings }) =>
+      t >= Math.min(from ?? Infinity, header.ticks) &&
+      Object.entries(settings).every(([key, value]) => (header.settings[key] ?? '') === value),
+  );
 }
 
 /** Parts that the page hides while a lesson is open. */

@@ -62,6 +62,7 @@ inbox-note =
 ## Mistakes in the text of a lesson.
 
 lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
+lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
 lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.
 lesson-problem-no-worlds = :::try needs at least one ::world in its step.

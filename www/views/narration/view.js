@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { remarksOn } from '../../store/lesson-state.js';
 import { withParams } from '../../trace/scenario.js';
 import { coloredText, plainText, withKeyAsCode } from '../../ui/values.js';
 import { forecastOf, messageCount, refusalOf } from '../../ui/cost.js';
@@ -31,6 +32,14 @@ const NOTICES_MAX = 4;
 /** @param {State} state @param {Run | null} run @param {string | null} hint
  * @returns {import('./narrate.js').Narration} */
 export function narrationOf(state, run, hint) {
+  const narration = ownNarration(state, run, hint);
+  const runs = state.lesson?.runs.length ? state.lesson.runs : run ? [run] : [];
+  const remark = runs.flatMap((one) => remarksOn(state, one)).findLast(({ node }) => node === null);
+  return remark && state.phase === 'ready' ? { ...narration, sentence: remark.text } : narration;
+}
+
+/** Without the remarks of a lesson. @type {typeof narrationOf} */
+function ownNarration(state, run, hint) {
   const { phase, lesson } = state;
   if (lesson?.runs.length)
     return narrateWorlds(lesson, state.t, state.t > 0 && state.t >= state.ticks);
@@ -147,6 +156,7 @@ function needsStrip(state) {
   const hasProblem = !state.matchesLink || state.notices.some(({ code }) => code !== 'COPIED');
   const { follow = null, view = 'stage', worlds = [] } = state.lesson?.show ?? {};
   if (follow !== null || view !== 'stage' || worlds.length > 0) return true;
+  if (state.lesson?.remarks.length) return true;
   return capabilities?.commander === false || n > 5 || hasProblem || state.theme === 'projector';
 }
 

@@ -14,6 +14,7 @@ import { drawLegend } from './legend.js';
 import { drawLinks, drawUndelivered } from './links.js';
 import { drawAggregate, drawDots, locateMessages } from './messages.js';
 import { neighbours } from './neighbours/skin.js';
+import { drawRemarks } from './remarks.js';
 import { faultOf, hasRoundTable, isCrashed } from './scene.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -61,6 +62,7 @@ export function drawFrame(pen, frame) {
   skin.drawForeground(pen, frame);
   drawLabels(pen, frame);
   drawLegend(pen, frame);
+  drawRemarks(pen, frame);
 }
 
 /** @param {Pen} pen @param {Frame} frame */

@@ -2,7 +2,7 @@
 // shown. A skin (camps/, cards/, dots/) decides where the nodes are, and what a node and a message
 // look like.
 
-import { followedNode, invitesActions, stepShows } from '../../store/lesson-state.js';
+import { followedNode, invitesActions, remarksOn, stepShows } from '../../store/lesson-state.js';
 import { causalPastOf } from '../../trace/causal-past.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
@@ -40,6 +40,7 @@ import { causalPastOf } from '../../trace/causal-past.js';
  * @property {(scene: Scene, size: Size, top: number) => L} layOut text covers the upper corners
  *   down to `top`
  * @property {(layout: L) => Box[]} obstacles what labels must not cover
+ * @property {(frame: Frame<L>) => Box[]} [occupied] what else remarks must not cover
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
@@ -92,6 +93,7 @@ export function sceneOf(run, state) {
     /** Whether sentences speak of generals or of peers. */
     generals: run.trace.header.commander !== null,
     followedNode: followedNode(state, run),
+    remarks: remarksOn(state, run),
     hasCharts: stepShows(state, 'charts'),
     hasIds: stepShows(state, 'ids'),
     invitesActions: invitesActions(state),

@@ -3,13 +3,15 @@
 
 import { banner, crown, flag, glyph, mask, rider, tents } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { wrapText } from '../../draw/text-layout.js';
+import { boxAround, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { drawArrow, drawTag, wordsOf } from '../stage/camps/arrows.js';
+import { drawBubbles } from '../stage/remarks.js';
 import { straightRoute } from '../stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { Remark } from '../../store/lesson-state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Route } from '../stage/route.js' */
 
@@ -94,8 +96,8 @@ function routeOf({ corners, scale, text, half, groupSize }, from, to) {
   return straightRoute(ends[0], ends[1], 0, a);
 }
 
-/** @param {Pen} pen @param {Moment} moment @param {Size} size */
-export function drawTriangle(pen, moment, size) {
+/** @param {Pen} pen @param {Moment} moment @param {Size} size @param {Remark[]} remarks */
+export function drawTriangle(pen, moment, size, remarks) {
   const triangle = { ...moment, ...layOut(moment, size) };
   const { merged, nodes, groupSize, corners } = triangle;
   if (merged === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
@@ -105,8 +107,29 @@ export function drawTriangle(pen, moment, size) {
     );
   }
   nodes.forEach((_, id) => drawGeneral(pen, triangle, id));
-  if (moment.tick === 0) return;
-  for (const id of moment.run.index.inFlight(moment.tick)) drawMessage(pen, triangle, id);
+  const inFlight = moment.tick === 0 ? [] : moment.run.index.inFlight(moment.tick);
+  for (const id of inFlight) drawMessage(pen, triangle, id);
+  drawRemarks(pen, triangle, size, remarks);
+}
+
+/** @param {Pen} pen @param {Triangle} triangle @param {Size} size @param {Remark[]} remarks */
+function drawRemarks(pen, triangle, size, remarks) {
+  const { nodes, scale } = triangle;
+  const outlines = nodes.map(({ x, y }) => ({
+    x,
+    y: y - 36 * scale,
+    rx: 32 * scale,
+    ry: 50 * scale,
+  }));
+  const routes = SIDES.map(([from, to]) => routeOf(triangle, from, to));
+  const obstacles = [
+    ...outlines.map((one) => boxAround(one, 46 * scale, 66 * scale)),
+    ...routes.map((route) => boxAround(route.at(0.48), 34, 12)),
+  ];
+  const bubbles = remarks.flatMap(({ text, node }) =>
+    node !== null && node < nodes.length ? { text, node: outlines[node] } : [],
+  );
+  drawBubbles(pen, bubbles, { size, obstacles, routes });
 }
 
 /** The first message from one corner to another, if it has arrived.

@@ -121,8 +121,8 @@ export const mount = defineView(({ el, store }) => {
 
   /** @param {ShownWorld} world @param {Size} size @returns {Picture['draw']} */
   function drawing(world, size) {
-    if (world.triangle) return (pen) => drawTriangle(pen, world, size);
     const scene = sceneIn(store.state(), world);
+    if (world.triangle) return (pen) => drawTriangle(pen, world, size, scene.remarks);
     const known = layouts.get(world.run);
     const fits = known?.size.width === size.width && known.size.height === size.height;
     const layout = fits ? known : layOut(scene, size);

@@ -38,6 +38,7 @@ export const camps = {
   detailed: true,
   layOut,
   obstacles,
+  occupied: (frame) => armiesOf({ ...frame, t: frame.lastTick }).map(({ box }) => box),
   messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 3, 46, 46, 6),
   drawBackground,
   drawNodes,
