@@ -72,3 +72,27 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     }
   }
 });
+
+test('where a step invites it, the reader crashes a node, and the lesson stays', async ({ page }) => {
+  const stage = page.locator('.stage-canvas');
+  const [node, sentence] = [stage.locator('[aria-selected=true]'), page.locator('.narration-text')];
+  await page.goto('./#lesson=raft-election.2');
+  await expect(stage.locator('[role=option]')).toHaveCount(5);
+  await stage.press('ArrowRight');
+  await expect(node).toContainText('follower');
+  await expect(page.locator('.node-actions')).toHaveCount(0);
+
+  await page.goto('./?again#lesson=raft-election.6');
+  await expect(sentence).toContainText('a majority voted for it');
+  for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await expect(node).toContainText('crashed');
+  await expect(sentence).not.toContainText('a majority voted for it');
+  await expect(page).toHaveURL(/#lesson=raft-election\.6$/);
+  await page.keyboard.press('Control+z');
+  await expect(node).not.toContainText('crashed');
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await expect(node).toContainText('crashed');
+  await page.locator('[data-action=lesson-again]').click();
+  await expect(sentence).toContainText('a majority voted for it');
+});

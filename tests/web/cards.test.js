@@ -9,9 +9,14 @@ import { parseLesson } from '../../www/lessons/parse.js';
 import { nextCommand } from '../../www/store/fault-schedule.js';
 import { playbackSpeedAt, playedFor } from '../../www/trace/playback-speed.js';
 import { placeActions } from '../../www/views/stage/actions.js';
-import { cardOf, entryText } from '../../www/views/stage/cards/content.js';
+import { cardOf, contentOf, entryText } from '../../www/views/stage/cards/content.js';
 import { layOut } from '../../www/views/stage/cards/layout.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { fateOf, logHistory } from '../../www/views/stage/cards/logs.js';
+import { tallyText } from '../../www/views/stage/cards/tallies.js';
+import { verdicts } from '../../www/views/verdicts.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { markupOf } from './template.js';
 import { parse } from './core.js';
 import { draw, sceneAt } from './stage.js';
 import { load, narrationAt } from './store.js';
@@ -139,6 +144,85 @@ test('each request has a new command', () => {
   );
 });
 
+/** @param {string} source @param {string} [settings] */
+const program = (source, settings = 'n=4') =>
+  load(`v=1&alg=program&jitter_pm=0&${settings}&py=${encodeURIComponent(source)}`);
+
+test('a tally counts the answers that agree, against the quorum', () => {
+  const texts = {
+    '{0, 2}': '2, needs 3',
+    '{0: True, 1: False}': '1, needs 3',
+    "{0: 'a', 1: 'a', 2: 'b', 3: 'b'}": '2×A 2×B, needs 3',
+    "{0: 'a', 1: None, 2: None}": '3, needs 3',
+    '{0, 4}': undefined,
+    '{0: [1]}': undefined,
+  };
+  for (const [votes, text] of Object.entries(texts)) {
+    const source = `def start(me):\n  pass\ndef show(me):\n  return {'quorum': 3, 'votes': ${votes}}`;
+    assert.equal(cardOf(at(0, program(source)), 0).tallies.map(tallyText)[0], text, votes);
+  }
+});
+
+/** @param {string} name of a lesson @param {number} step from 0 */
+function runOf(name, step) {
+  const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
+  return load(parseLesson(readFileSync(file, 'utf8')).steps[step].scenario);
+}
+
+test('the cards of the library show the quorums that their lessons speak of', () => {
+  for (const [name, step, t, node, expected] of /** @type {const} */ ([
+    ['raft-election', 2, 24_000, 0, 'votes 2, needs 3'],
+    ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
+    ['raft-log', 4, 190_000, 0, 'copies of entry 1 3, needs 3'],
+    ['paxos', 0, 15_000, 0, 'promises 1, needs 2'],
+    ['pbft', 2, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
+    ['pbft', 3, 115_000, 1, 'view-changes 3×A, needs 3'],
+  ])) {
+    const described = describeNode(at(t, runOf(name, step)), node);
+    assert.ok(described.includes(expected), described);
+  }
+});
+
+test('a view change names the value that it proves, if it proves one', () => {
+  const proven = [1, 3].map((step) => {
+    const { trace, index } = runOf('pbft', step);
+    return [...new Set(index.inFlight(105_000).map((id) => contentOf(trace, id).proven))];
+  });
+  assert.deepEqual(proven, [[null], ['a']]);
+});
+
+test('the command of an isolated leader is open until it is replaced', () => {
+  const run = runOf('raft-log', 2);
+  const fates = (/** @type {number} */ t) => ['x', 'y', 'z'].map((one) => fateOf(run, t, one));
+  assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
+  assert.deepEqual(fates(500_000), ['committed', 'lost', 'committed']);
+  const { conflict, twoLeaders, commits } = logHistory(run);
+  assert.deepEqual([conflict, twoLeaders, commits.length], [Infinity, Infinity, 4]);
+});
+
+test('the verdicts on a log notice a second leader, and a different committed entry', () => {
+  const run = program(`
+def start(me):
+    me.role, me.term, me.log, me.committed = 'follower', 1, [(1, me.id)], 0
+    me.wake_in(10 * me.id + 1, 'lead')
+    me.wake_in(10 * me.id + 100, 'commit')
+
+def wake(me, name):
+    me.role, me.committed = 'leader', int(name == 'commit')
+    me.broadcast(None)
+`);
+  const shown = (/** @type {number} */ t) =>
+    markupOf(verdicts({ ...INITIAL_STATE, t }, run))
+      .match(/(?<=verdict-item verdict-)\w+/g)
+      ?.join();
+  assert.deepEqual([10_999, 11_000, 109_999, 110_000].map(shown), [
+    'held,held,undecided',
+    'violated,held,undecided',
+    'violated,held,held',
+    'violated,violated,held',
+  ]);
+});
+
 /** A card in a few characters. A star marks a committed entry. @param {Run} run @param {number} id */
 function summary(run, id) {
   const { role, lines, log, committed, value } = cardOf(at(run.trace.header.ticks, run), id);
@@ -165,7 +249,7 @@ const ENDS = {
     'f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, l 4 2* 4*',
     'l 3 1* 3*, f 5 1 3 5, l 5 1* 3* 5*, f 5 1 3 5, f 5 1 3 5',
   ],
-  paxos: ['3 a, 0 a, 0 a', '3, 0 a, 8 a', '3, 0 b, 8 b', '21, 0, 20'],
+  paxos: ['p 3 a, a a, a a', 'p 3, a a, p 8 a', 'p 3, a b, p 8 b', 'p 21, a, p 20'],
   pbft: [
     'p 0 a, b 0 a, b 0 a, b 0 a',
     ', p 1 b, b 1 b, b 1 b',

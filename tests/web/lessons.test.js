@@ -111,7 +111,7 @@ function wordsInView({ heading, text, question, goal, trial }) {
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
-    remarks: remarks.map(({ node, settings, from }) => [node, settings, from]),
+    remarks: remarks.map(({ node, settings, from, until }) => [node, settings, from, until]),
     show: [
       show.view,
       show.follow,

@@ -178,6 +178,7 @@ test('what a step shows holds until the next run', async () => {
 test('a remark is shown from its tick on, in the runs that it is about, after the answer', async () => {
   const { lesson } = await read(
     '::remark[Early]{node="1" from="5"}',
+    '::remark[Gone]{node="3" from="0" until="4"}',
     '::remark[Late]{node="2"}',
     '::remark[Five]{node="4" with="n=5"}',
     '## B',
@@ -186,13 +187,14 @@ test('a remark is shown from its tick on, in the runs that it is about, after th
   const shown = (/** @type {number} */ n, /** @type {number} */ t, phase = 'done') => {
     const state = { t, lesson: { show: SHOW_ALL, remarks, phase } };
     return draw(sceneAt(load(`${OM}&n=${n}`), state))
-      .text.match(/Early|Late|Five/g)
+      .text.match(/Early|Late|Five|Gone/g)
       ?.join();
   };
   assert.deepEqual(
     [shown(4, 4), shown(4, 5), shown(4, 1e6), shown(5, 1e6), shown(4, 1e6, 'asking')],
     [undefined, 'Early', 'Early,Late', 'Early,Late,Five', undefined],
   );
+  assert.equal(shown(4, 3), 'Gone');
   assert.deepEqual(next.remarks, []);
 });
 

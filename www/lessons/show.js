@@ -23,7 +23,7 @@ const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').m
 const ATTRIBUTES = {
   show: ['view', 'follow', 'parts'],
   world: ['with', 'groups-of'],
-  remark: ['node', 'with', 'from'],
+  remark: ['node', 'with', 'from', 'until'],
 };
 
 /** The attributes of a directive, and functions that check their values.
@@ -58,6 +58,7 @@ export function remarkOf(node, report) {
     node: given.node ? number('node', given.node) : null,
     settings: paramsOf(given.with ?? ''),
     from: given.from ? number('from', given.from) : null,
+    until: given.until ? number('until', given.until) : null,
     line: node.position?.start.line ?? 1,
   };
 }

@@ -1,5 +1,7 @@
 // The state of the open lesson, and which parts of the page it hides.
 
+import { current } from './history.js';
+
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
 
@@ -30,6 +32,7 @@
  * @property {number | null} node at which it points; null: it is the sentence above the picture
  * @property {Record<string, string>} settings it is only about runs with these
  * @property {number | null} from the tick from which it is shown; null: the end of the run
+ * @property {number | null} until the tick from which it is gone
  * @property {number} line
  */
 
@@ -119,12 +122,15 @@ export function followedNode({ lesson, selection }, { trace: { header } }) {
 }
 
 /** The remarks that fit a run at the playhead. They could answer an open question, or tell who the
- * traitors are. @param {Pick<State, 'lesson' | 't' | 'hideTraitors'>} state
+ * traitors are. None fits a run that the reader has changed at a node.
+ * @param {Pick<State, 'lesson' | 't' | 'hideTraitors' | 'history'>} state
  * @param {Pick<Run, 'trace'>} run @returns {Remark[]} */
-export function remarksOn({ lesson, t, hideTraitors }, { trace: { header } }) {
+export function remarksOn({ lesson, t, hideTraitors, history }, { trace: { header } }) {
   if (!lesson?.remarks || lesson.phase === 'asking' || hideTraitors) return [];
+  if (current(history)?.edit) return [];
   return lesson.remarks.filter(
-    ({ from, settings }) =>
+    ({ from, until, settings }) =>
+      t < (until ?? Infinity) &&
       t >= Math.min(from ?? Infinity, header.ticks) &&
       Object.entries(settings).every(([key, value]) => (header.settings[key] ?? '') === value),
   );

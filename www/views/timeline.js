@@ -2,6 +2,7 @@
 // and the buttons to play and step.
 
 import { html, svg } from 'lit';
+import { isReplicatedLog } from './stage/cards/logs.js';
 import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { branchesOf } from '../store/history.js';
@@ -110,7 +111,7 @@ function bandShapes(state, { index }) {
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
-export function marks({ hideTraitors, compare, history, lesson }, { index }) {
+export function marks({ hideTraitors, compare, history, lesson }, { trace, index }) {
   // They would be those of only one world.
   if (lesson?.runs.length) return [];
   const parts =
@@ -121,6 +122,7 @@ export function marks({ hideTraitors, compare, history, lesson }, { index }) {
   const forked = Array.from(forks, (t) => ({ kind: /** @type {const} */ ('fork'), t }));
   return [...index.milestones(), ...parts, ...forked]
     .filter(({ kind }) => kind in RANK && (!hideTraitors || NO_SPOILERS.includes(kind)))
+    .filter(({ kind }) => !(isReplicatedLog(trace) && kind.endsWith('decision')))
     .filter(({ kind }) => index.votes || kind !== 'last-decision')
     .filter(({ kind }) => !(index.network && kind === 'first-decision'));
 }

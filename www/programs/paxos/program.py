@@ -95,5 +95,5 @@ def show(me):
         state['promises'] = {node: value for node, (_, value) in me.promises.items()}
     elif me.acceptors:
         ballot = max(me.acceptors)
-        state[f'accepted in {ballot}'] = me.acceptors[ballot]
+        state[f'votes in ballot {ballot}'] = me.acceptors[ballot]
     return state

@@ -69,7 +69,7 @@ function linkStyle(scene, [a, b]) {
     if (directions === 1) return 'link-one-way';
   }
   if (isRelated(scene, [a, b])) return 'link-related';
-  if (followed) return 'link-faint';
+  if (followed && trace.header.edges.length > DARK_MAX) return 'link-faint';
   return network || trace.header.edges.length > DARK_MAX ? 'link' : 'link-dark';
 }
 

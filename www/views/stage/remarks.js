@@ -13,6 +13,7 @@ import { boxAround, wrapText } from '../../draw/text-layout.js';
  * @property {Size} size
  * @property {Box[]} obstacles what a bubble must not cover
  * @property {Route[]} routes what it should not cover
+ * @property {number} [routeWidth] with the messages on it
  */
 
 const DIRECTIONS = 24;
@@ -57,9 +58,9 @@ function boxesAround(node, { width, height }, size) {
 }
 
 /** @param {string} text @param {number} font its size @param {Ellipse} node @param {Space} space */
-function placeBubble(text, font, node, { size, obstacles, routes }) {
+function placeBubble(text, font, node, { size, obstacles, routes, routeWidth = 16 }) {
   const lines = routes.flatMap((route) =>
-    Array.from({ length: 13 }, (_, i) => boxAround(route.at(i / 12), 8)),
+    Array.from({ length: 13 }, (_, i) => boxAround(route.at(i / 12), routeWidth / 2)),
   );
   const options = WIDTHS.flatMap((most, rank) => {
     const rows = wrapText(text, most * font, font);
@@ -76,7 +77,7 @@ function placeBubble(text, font, node, { size, obstacles, routes }) {
   return options.sort((a, b) => a.cost - b.cost).at(0);
 }
 
-/** @param {Pen} pen @param {{ text: string, node: Ellipse }[]} remarks @param {Space} space */
+/** @param {Pen} pen @param {{ text: string, node: Ellipse & { isBox?: boolean } }[]} remarks @param {Space} space */
 export function drawBubbles(pen, remarks, space) {
   const font = Math.max(11, Math.min(15, space.size.width / 36, space.size.height / 30));
   const obstacles = [...space.obstacles];
@@ -87,7 +88,8 @@ export function drawBubbles(pen, remarks, space) {
     obstacles.push({ x: box.x - 6, y: box.y - 6, width: box.width + 12, height: box.height + 12 });
     const from = nearestIn(node, box);
     const [dx, dy] = [from.x - node.x, from.y - node.y];
-    const share = 1 / Math.max(1, Math.hypot(dx / node.rx, dy / node.ry));
+    const norm = node.isBox ? Math.max : Math.hypot;
+    const share = 1 / Math.max(1, norm(Math.abs(dx / node.rx), Math.abs(dy / node.ry)));
     const tip = { x: node.x + share * dx, y: node.y + share * dy };
     pen.move(from.x, from.y).line(tip.x, tip.y).paint('bubble');
     pen.ellipse(tip.x, tip.y, 3).paint('arrow-accent');
@@ -120,5 +122,6 @@ export function drawRemarks(pen, frame) {
       ...(legend ? [{ x: 0, y: size.height - 28, width: size.width, height: 28 }] : []),
     ],
     routes: pairs.length > ROUTES_MAX ? [] : pairs.map(([a, b]) => layout.route(a, b)),
+    routeWidth: outline.isBox ? 56 : undefined,
   });
 }

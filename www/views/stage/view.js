@@ -128,7 +128,8 @@ function layoutCache() {
 function listBox(store, prefix, targetAt) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
-  const { selection } = store.state();
+  const { selection, preview } = store.state();
+  const { capabilities } = preview?.valid ?? {};
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
@@ -148,7 +149,7 @@ function listBox(store, prefix, targetAt) {
   const option = (id) => html`<div id="${prefix}-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
-    ?data-program=${store.state().preview?.valid?.capabilities.editable}
+    ?data-tall=${capabilities?.editable || capabilities?.payments}
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `${prefix}-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>

@@ -22,8 +22,9 @@ export function drawNotes(pen, tree) {
   if (payment) drawConfirmations(pen, tree, payment);
   if (scene.isThumbnail) return;
   drawHeadings(pen, tree);
-  drawRace(pen, tree);
-  if (!payment) drawFollowers(pen, tree);
+  const followers = followersText(tree);
+  if (followers) pen.text(followers, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
+  else drawRace(pen, tree);
   if (payment) drawMerchant(pen, tree, payment);
   if (payment && grid.isRoomy) drawDoubleSpend(pen, tree, payment);
   if (grid.hasTally) drawTally(pen, tree);
@@ -92,18 +93,18 @@ function drawRace(pen, { teams, chain, best, grid, scene }) {
 }
 
 /** Says why honest miners extend the attacker's block although their own chain is as long.
- * @param {Pen} pen @param {Placed} tree */
-function drawFollowers(pen, { teams, chain, mined, grid, scene, isAttacker }) {
+ * @param {Placed} tree @returns {string} empty if they do not, or if there is no space */
+function followersText({ payment, lanes, teams, chain, mined, grid, scene, isAttacker }) {
+  if (payment || lanes.secret === 0 || !grid.isRoomy) return '';
   const team = teams.find(({ tip }) => tip >= 0 && isAttacker(chain.blocks[tip].miner));
   const followers = team?.nodes.filter((node) => !isAttacker(node)) ?? [];
-  if (!team || followers.length === 0 || !grid.isRoomy) return;
+  if (!team || followers.length === 0) return '';
   const rivals = mined.filter(({ height }) => height === chain.heightOf(team.tip));
-  if (rivals.every(({ miner }) => isAttacker(miner))) return;
-  const text = t('blocks-followers', {
+  if (rivals.every(({ miner }) => isAttacker(miner))) return '';
+  return t('blocks-followers', {
     count: followers.length,
     name: nodeName(scene.names, followers[0]),
   });
-  pen.text(text, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
 }
 
 /** The blocks that confirm a payment. @param {Placed} tree @param {Payment} payment */

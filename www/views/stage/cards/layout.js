@@ -71,7 +71,9 @@ function stretch(points, area, card) {
  * with larger gaps. @param {number} n @param {Box} area @param {number} lines @param {number} foot */
 function arrange(n, area, lines, foot) {
   const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
-  const shapes = [onEllipse, inColumns, inRows, onEllipse];
+  // Between four high cards on an ellipse, labels would have no space.
+  const first = n === 4 && height > 0.8 * CARD.width ? inColumns : onEllipse;
+  const shapes = [first, inColumns, inRows, onEllipse];
   for (let scale = SCALE.most; scale >= SCALE.least; scale -= 0.02) {
     const card = { width: scale * CARD.width, height: scale * height };
     if (card.width > area.width || card.height > area.height) continue;

@@ -43,7 +43,7 @@ function createLabel({ trace, index, names }, { scale }, id) {
   const text = [
     messageLabel(trace, id),
     proven && t('stage-proof', { value: valueStyle(proven).letter }),
-    !hasLog && epoch !== null && `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+    !hasLog && !proven && epoch !== null && `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
     signers.join('·'),
   ]
     .filter(Boolean)
@@ -69,7 +69,9 @@ const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
 export function messageBox(scene, layout, { id, x, y }) {
   const scale = labelScale(layout);
   const half = (scale * labelOf(scene, layout, id).width) / 2;
-  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y };
+  // A message that a partition stops leaves space for its cross.
+  const aside = reachOf(scene, layout, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
+  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
   return boxAround(center, half, (scale * LABEL.height) / 2);
 }
 

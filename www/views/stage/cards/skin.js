@@ -40,6 +40,8 @@ export const cards = {
   detailed: false,
   showsFaults: true,
   obstacles: ({ boxes }) => boxes,
+  occupied: ({ layout: { boxes } }) =>
+    boxes.map((box) => ({ ...box, y: box.y - 12, height: box.height + 24 })),
   shareOf,
   messageBox,
   drawBackground: drawBorders,

@@ -170,7 +170,7 @@ function tallyOf(scene) {
     (id) => !faulty.has(id),
   );
   const subject = followed
-    ? 'item'
+    ? items?.list.length === 1 ? 'versions' : 'item'
     : chain
       ? 'chains'
       : items

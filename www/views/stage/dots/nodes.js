@@ -95,7 +95,7 @@ function drawMarks(pen, frame, id) {
         .ellipse(0, 0, r * (1.15 + 0.75 * age))
         .paint(`ripple.${valueName(trace.header, receipt.value)}`);
     if (age <= 1) pen.group({ opacity: 1 - 0.8 * age }, ripple);
-    if (receipt.hop > 0 && r >= LABEL_RADIUS_MIN) {
+    if (receipt.hop > 0 && frame.hasCharts && r >= LABEL_RADIUS_MIN) {
       pen.ellipse(-r * 0.86, r * 0.8, Math.max(6, r * 0.36)).paint('hop-badge');
       pen.text(String(receipt.hop), -r * 0.86, r * 0.8 + 3.6, 'hop-text');
     }

@@ -34,6 +34,7 @@ export const dots = {
     ...nodes.map((node) => boxAround(node, r)),
     ...names.flatMap(({ box }) => box ?? []),
   ],
+  occupied: ({ layout: { size, charts } }) => [{ x: 0, y: charts.top, ...size }],
   messageBox,
   drawBackground: (pen, frame) => drawBackground(pen, frame, frame.layout),
   drawNodes: (pen, frame) => (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame),
