@@ -73,7 +73,9 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
   }
 });
 
-test('where a step invites it, the reader crashes a node, and the lesson stays', async ({ page }) => {
+test('where a step invites it, the reader crashes a node, and the lesson stays', async ({
+  page,
+}) => {
   const stage = page.locator('.stage-canvas');
   const [node, sentence] = [stage.locator('[aria-selected=true]'), page.locator('.narration-text')];
   await page.goto('./#lesson=raft-election.2');

@@ -81,7 +81,33 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
-  assert.ok(own > 0 && text.includes(`in the chain: ${own} of ${height} (`));
+  assert.ok(own > 0 && text.includes(`it has ${own} of ${height} (`));
+  const mined = (run.index.chain?.blocks ?? []).filter(({ height: at }) => at <= height);
+  const found = mined.filter(({ miner }) => miner === 2).length;
+  assert.ok(found > own && text.includes(`found ${found} of ${mined.length} blocks`));
+});
+
+test('an honest miner that extends the attacker’s block in a tie is named', () => {
+  const run = load(SELFISH);
+  const { tip } = minersOf(run);
+  const { blocks = [] } = run.index.chain ?? {};
+  const texts = blocks.map(({ tick }) => {
+    const [t, all] = [tick - 1, [0, 1].map((node) => blocks[tip(tick - 1, node)])];
+    const isSplit = all[0]?.height === all[1]?.height && all[0]?.miner !== all[1]?.miner;
+    const follower = all.findIndex((block) => block?.miner === 2);
+    return isSplit && follower >= 0 && { follower, text: draw(sceneAt(run, { t })).text };
+  });
+  const ties = texts.filter((one) => one !== false);
+  assert.ok(ties.length > 0);
+  for (const { follower, text } of ties) assert.ok(text.includes(`Miner ${follower} heard`));
+});
+
+test('many miners share a disc, and the selected one has its own', () => {
+  const run = load(`${ALL}&n=25&clients=0&blocks=2`);
+  const counts = (/** @type {object} */ state) =>
+    placeTree(draw(sceneAt(run, state))).teams[0].discs.map(({ count }) => count);
+  assert.deepEqual(counts({}), [25]);
+  assert.deepEqual(counts({ selection: { kind: 'node', id: 3 } }), [24, 1]);
 });
 
 test('a private chain is secret until it reverses the payment, which stays in the picture', () => {

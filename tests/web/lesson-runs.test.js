@@ -101,5 +101,6 @@ test('after gossip all nodes have all payments, and a vote costs what the lesson
   const scenario = scenarioOf('gossip', 0);
   const { payments, none_pm: missing } = measuresOf(scenario);
   assert.equal(missing, 0);
-  assertStates('gossip', payments, measuresOf(`${scenario}&then=majority`).then_messages);
+  assert.equal(payments, 1);
+  assertStates('gossip', measuresOf(`${scenario}&then=majority`).then_messages);
 });

@@ -210,9 +210,8 @@ test('the title and the introduction count a node that will crash', () => {
 
 test('a run without rounds is narrated by the kinds of its messages', () => {
   const { run, state } = open('v=1&alg=paxos&n=3');
-  const { sentence } = narrationOf({ ...state, t: run.trace.messages.departed[0] }, run, null);
-  assert.ok(
-    sentence.includes(`“${run.trace.header.message_kinds[run.trace.messages.kind[0]].name}”`),
-    sentence,
-  );
+  const { header, messages } = run.trace;
+  const id = messages.kind.findLastIndex((kind) => header.message_kinds[kind].name === 'prepare');
+  const { sentence } = narrationOf({ ...state, t: messages.arrived[id] }, run, null);
+  assert.ok(sentence.includes('“prepare”'), sentence);
 });

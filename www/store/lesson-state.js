@@ -40,7 +40,13 @@ import { current } from './history.js';
 export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];
 
 /** A step that does not say what it shows. Its run cannot be changed. @type {Show} */
-export const SHOW_ALL = { view: 'stage', follow: null, parts: STEP_PARTS.filter((part) => part !== 'actions'), worlds: [], line: 0 };
+export const SHOW_ALL = {
+  view: 'stage',
+  follow: null,
+  parts: STEP_PARTS.filter((part) => part !== 'actions'),
+  worlds: [],
+  line: 0,
+};
 
 /**
  * @typedef {object} LessonState

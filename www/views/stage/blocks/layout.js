@@ -53,7 +53,8 @@ function gridOf({ trace, index, isThumbnail }, { open, secret }, { width, height
   const hasTally = !isThumbnail && !(hasShop && secret > 0);
   const above = isThumbnail ? 10 : isRoomy ? (hasShop ? 116 : 62) : 42;
   const below =
-    (secret === 0 || isThumbnail ? 6 : isRoomy ? 52 : 18) + (hasTally ? (isRoomy ? (hasAttacker ? 150 : 84) : hasAttacker ? 48 : 34) : 0);
+    (secret === 0 || isThumbnail ? 6 : isRoomy ? 52 : 18) +
+    (hasTally ? (isRoomy ? (hasAttacker ? 150 : 84) : hasAttacker ? 48 : 34) : 0);
   const between = secret === 0 ? 0 : isRoomy ? 56 : 14;
   const free = Math.max(20, height - above - below - between);
   const row = Math.min(isRoomy ? 132 : 84, free / (open + secret));
@@ -90,7 +91,11 @@ function slidingColumns(scene, tree, capacity, now) {
 function discsIn(scene, team, { x, y, width, height }) {
   const isAlone = (/** @type {number} */ node) =>
     team.length <= DISCS_MAX || highlightOf(scene, 'node', node) === 'selected';
-  const discs = [...groupBy(team, (node) => (isAlone(node) ? node : faultOf(scene, node) === 'byzantine')).values()];
+  const discs = [
+    ...groupBy(team, (node) =>
+      isAlone(node) ? node : faultOf(scene, node) === 'byzantine',
+    ).values(),
+  ];
   const shares = discs.map((all) => sum(all.map((node) => minersOf(scene.run).shares[node])));
   const most = Math.max(...shares) || 1;
   const sideFor = (/** @type {number} */ rows) =>

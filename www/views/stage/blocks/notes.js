@@ -23,7 +23,8 @@ export function drawNotes(pen, tree) {
   if (scene.isThumbnail) return;
   drawHeadings(pen, tree);
   const followers = followersText(tree);
-  if (followers) pen.text(followers, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
+  if (followers)
+    pen.text(followers, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
   else drawRace(pen, tree);
   if (payment) drawMerchant(pen, tree, payment);
   if (payment && grid.isRoomy) drawDoubleSpend(pen, tree, payment);
@@ -96,9 +97,11 @@ function drawRace(pen, { teams, chain, best, grid, scene }) {
  * @param {Placed} tree @returns {string} empty if they do not, or if there is no space */
 function followersText({ payment, lanes, teams, chain, mined, grid, scene, isAttacker }) {
   if (payment || lanes.secret === 0 || !grid.isRoomy) return '';
-  const team = teams.find(({ tip }) => tip >= 0 && isAttacker(chain.blocks[tip].miner));
-  const followers = team?.nodes.filter((node) => !isAttacker(node)) ?? [];
-  if (!team || followers.length === 0) return '';
+  const team = teams.find(
+    ({ tip, nodes }) => tip >= 0 && isAttacker(chain.blocks[tip].miner) && !nodes.every(isAttacker),
+  );
+  if (!team) return '';
+  const followers = team.nodes.filter((node) => !isAttacker(node));
   const rivals = mined.filter(({ height }) => height === chain.heightOf(team.tip));
   if (rivals.every(({ miner }) => isAttacker(miner))) return '';
   return t('blocks-followers', {
@@ -199,16 +202,27 @@ function drawTally(pen, tree) {
     pen.text(t('blocks-lost', { count: stale.length }), grid.margin, y, 'remark', { size });
     return;
   }
-  const [kept, lost] = [main, stale].map((all) => all.filter(({ miner }) => isAttacker(miner)).length);
+  const [kept, lost] = [main, stale].map(
+    (all) => all.filter(({ miner }) => isAttacker(miner)).length,
+  );
   const found = { id: 'found', count: kept + lost, all: main.length + stale.length };
-  drawShares(pen, tree, [found, { id: 'attacker', count: kept, all: main.length }], power, y - step);
+  drawShares(
+    pen,
+    tree,
+    [found, { id: 'attacker', count: kept, all: main.length }],
+    power,
+    y - step,
+  );
   const [own, others] = [
     lost / Math.max(1, found.count),
     (stale.length - lost) / Math.max(1, found.all - found.count),
   ];
   const shares = { own: formatShortPercent(own), others: formatShortPercent(others) };
   const effect = own < others ? 'gain' : own > others ? 'loss' : null;
-  const text = [t('blocks-lost.attacker', shares), grid.isRoomy && effect && t(`blocks-lost.${effect}`)]
+  const text = [
+    t('blocks-lost.attacker', shares),
+    grid.isRoomy && effect && t(`blocks-lost.${effect}`),
+  ]
     .filter(Boolean)
     .join(' ');
   const fitting = (size * (scene.layout.size.width - grid.margin)) / textWidth(text, size, 700);
@@ -223,17 +237,22 @@ function drawTally(pen, tree) {
  */
 function drawShares(pen, { grid: { margin, isRoomy }, scene }, rows, power, bottom) {
   const whole = scene.layout.size.width - 2 * margin;
-  const widthOf = (/** @type {number} */ share) => whole * Math.min(1, share / Math.min(1, 1.3 * power));
+  const widthOf = (/** @type {number} */ share) =>
+    whole * Math.min(1, share / Math.min(1, 1.3 * power));
   const [pitch, top] = isRoomy ? [42, bottom - 66] : [14, bottom - 14];
   rows.forEach(({ id, count, all }, i) => {
     const [share, y] = [count / Math.max(1, all), top + i * pitch];
     const text = t(`blocks-tally.${id}`, { count, all, share: formatShortPercent(share) });
     pen.text(text, margin, y, 'remark', { size: isRoomy ? 14 : 11 });
-    if (isRoomy) pen.rect(margin, y + 7, widthOf(share), 14).paint(i === 0 ? 'plate.u' : 'pays-attacker');
+    if (isRoomy)
+      pen.rect(margin, y + 7, widthOf(share), 14).paint(i === 0 ? 'plate.u' : 'pays-attacker');
   });
   if (!isRoomy) return;
   const x = margin + widthOf(power);
-  pen.move(x, top - 10).line(x, bottom).paint('decision');
+  pen
+    .move(x, top - 10)
+    .line(x, bottom)
+    .paint('decision');
   const text = t('blocks-power', { share: formatShortPercent(power) });
   pen.text(text, Math.min(x, whole - textWidth(text, 11, 700) / 2), top - 16, 'count-strong');
 }

@@ -36,6 +36,11 @@ const FIGURES_MAX = 150;
 const contains = (box, { x, y }) =>
   box.x <= x && x <= box.x + box.width && box.y <= y && y <= box.y + box.height;
 
+/** The cards with the tags on their upper and lower edges.
+ * @param {{boxes: Box[], scale: number}} layout @returns {Box[]} */
+export const withTags = ({ boxes, scale }) =>
+  boxes.map((box) => ({ ...box, y: box.y - 13 * scale, height: box.height + 26 * scale }));
+
 /** @param {number} n @returns {Point[]} */
 function onEllipse(n) {
   const angles = Array.from({ length: n }, (_, i) => (2 * Math.PI * i) / n);

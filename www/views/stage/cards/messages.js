@@ -12,6 +12,7 @@ import { nodeName } from '../../../ui/names.js';
 import { progress } from '../messages.js';
 import { along, arrowhead } from '../route.js';
 import { contentOf, formatOf } from './content.js';
+import { withTags } from './layout.js';
 import { drawEntry } from './nodes.js';
 import { reachOf } from './partition.js';
 
@@ -43,7 +44,10 @@ function createLabel({ trace, index, names }, { scale }, id) {
   const text = [
     messageLabel(trace, id),
     proven && t('stage-proof', { value: valueStyle(proven).letter }),
-    !hasLog && !proven && epoch !== null && `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+    !hasLog &&
+      !proven &&
+      epoch !== null &&
+      `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
     signers.join('·'),
   ]
     .filter(Boolean)
@@ -59,7 +63,8 @@ function createLabel({ trace, index, names }, { scale }, id) {
 const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
 
 /** @param {Scene} scene @param {CardLayout} layout @param {number} id */
-const labelOf = (scene, layout, id) => (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
+const labelOf = (scene, layout, id) =>
+  (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
 
 /** Labels shrink less than cards. @param {CardLayout} layout */
 const labelScale = ({ scale }) => Math.min(1, Math.max(0.84, scale));
@@ -124,17 +129,24 @@ export function drawMessage(pen, frame, { id, isLie, isHighlighted }, box) {
   });
 }
 
-/** An envelope shows the answer or the value, if there is one.
+/** An envelope shows the answer or the value, if there is one and nothing covers it.
  * @param {Pen} pen @param {CardFrame} frame */
 export function drawDots(pen, frame) {
+  const taken = [
+    ...withTags(frame.layout),
+    ...frame.messages.map((message) => message.box ?? boxAround(message, 6)),
+  ];
   for (const { id, x, y, box, opacity, isHighlighted } of frame.messages) {
     if (box) continue;
     const { hue, answer, value } = labelOf(frame, frame.layout, id);
     pen.group({ x, y, opacity, data: { message: id } }, () => {
       if (isHighlighted) pen.ellipse(0, 0, 15).paint('halo');
-      drawEnvelope(pen, hue, answer === null && value === null);
+      const own = boxAround({ x, y }, 6);
+      const isFree = taken.filter((other) => overlap(own, other)).length === 1;
+      drawEnvelope(pen, hue, answer === null && !(value && isFree));
       if (answer !== null) drawAnswer(pen, answer);
-      else if (value) pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`, { size: 11 });
+      else if (value && isFree)
+        pen.text(valueStyle(value, 2).letter, 0, 4, `card-strong.${hue}`, { size: 11 });
     });
   }
 }

@@ -13,6 +13,7 @@ import { drawCausalPast, drawRelayPath } from '../links.js';
 import { along, crossbar } from '../route.js';
 import { faultOf } from '../scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
+import { withTags } from './layout.js';
 import {
   drawArrows,
   drawDots,
@@ -40,8 +41,7 @@ export const cards = {
   detailed: false,
   showsFaults: true,
   obstacles: ({ boxes }) => boxes,
-  occupied: ({ layout: { boxes } }) =>
-    boxes.map((box) => ({ ...box, y: box.y - 12, height: box.height + 24 })),
+  occupied: ({ layout }) => withTags(layout),
   shareOf,
   messageBox,
   drawBackground: drawBorders,
@@ -87,7 +87,9 @@ const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
 function legend(frame) {
   const { trace } = frame;
   const { hasLog, epochName } = formatOf(trace);
-  const unnamed = frame.messages.filter(({ box }) => !box).map(({ id }) => programKindOf(trace, id));
+  const unnamed = frame.messages
+    .filter(({ box }) => !box)
+    .map(({ id }) => programKindOf(trace, id));
   const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
   /** @param {string} id @param {(pen: Pen) => void} draw */

@@ -170,7 +170,9 @@ function tallyOf(scene) {
     (id) => !faulty.has(id),
   );
   const subject = followed
-    ? items?.list.length === 1 ? 'versions' : 'item'
+    ? items?.list.length === 1
+      ? 'versions'
+      : 'item'
     : chain
       ? 'chains'
       : items
