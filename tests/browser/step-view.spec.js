@@ -91,10 +91,6 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await expect(node).toContainText('crashed');
   await expect(sentence).not.toContainText('a majority voted for it');
   await expect(page).toHaveURL(/#lesson=raft-election\.6$/);
-  await page.keyboard.press('Control+z');
-  await expect(node).not.toContainText('crashed');
-  await page.getByRole('button', { name: 'Crash' }).click();
-  await expect(node).toContainText('crashed');
   await page.locator('[data-action=lesson-again]').click();
   await expect(sentence).toContainText('a majority voted for it');
 });

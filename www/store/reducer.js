@@ -1,7 +1,7 @@
 // How each action changes the state. Pure: it touches no document, no clock and no worker.
 
 import { isolateName } from '../i18n/given-name.js';
-import { branchesOf, movedTo, withPlayhead, withStep } from './history.js';
+import { movedTo, withPlayhead, withStep } from './history.js';
 import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, sameTarget } from './state.js';
 import { invitesActions, isBlockedByLesson, withLesson } from './lesson-state.js';
 
@@ -45,11 +45,10 @@ function ifInRun(target, n, messages) {
 const CHANGES = {
   open: (state, { text, from, play = false, edit = null, step = null }) => {
     const edited = from === 'settings';
-    const isBranch =
-      from === 'faults' || branchesOf(state.history).some((branch) => branch.step.id === step);
+    const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
     const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
     return {
-      ...(from === 'lesson' || (isBranch && invitesActions(state)) ? {} : withLesson(state, null)),
+      ...(staysInLesson ? {} : withLesson(state, null)),
       opened: { text, from, play, edit },
       playing: false,
       history: movedTo(withPlayhead(state.history, state.t), step),

@@ -221,7 +221,7 @@ function drawTally(pen, tree) {
   const effect = own < others ? 'gain' : own > others ? 'loss' : null;
   const text = [
     t('blocks-lost.attacker', shares),
-    grid.isRoomy && effect && t(`blocks-lost.${effect}`),
+    grid.isRoomy && scene.t >= scene.trace.header.ticks && effect && t(`blocks-lost.${effect}`),
   ]
     .filter(Boolean)
     .join(' ');
