@@ -6,7 +6,7 @@ import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/index.js';
 import { errorText } from '../i18n/core.js';
-import { invitesActions, stepShows } from '../store/lesson-state.js';
+import { stepShows } from '../store/lesson-state.js';
 import { hasPart } from '../store/state.js';
 import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
@@ -293,7 +293,7 @@ function foot({ step, phase, guess }, steps, control, store) {
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${(phase === 'trying' && guess === null) || phase === 'accusing' || invitesActions(store.state()) ? playButton(store, 'ghost') : nothing}
+    ${(phase === 'trying' && guess === null) || phase === 'accusing' ? playButton(store, 'ghost') : nothing}
     ${isDone ? again : nothing}
     ${last && !next ? nothing : forward}</footer>`;
 }

@@ -31,17 +31,19 @@ export function createHistoryCommands(store, client, openRun) {
     /** @param {number} id a step of the history */
     openStep: (id) => open(stepOf(store.state().history, id)),
     /** Opens the run with an edited fault schedule. If the core refuses it, for example because it
-     * has too many entries, the run on the page stays. A run that plays goes on playing.
+     * has too many entries, the run on the page stays. A run that plays goes on playing. In a
+     * lesson it starts to play, because small screens have no timeline there.
      * @param {Branch} branch */
     async openBranch({ text, edit }) {
-      const { history, opened, t, playing } = store.state();
+      const { history, opened, t, playing, lesson } = store.state();
       const scenario = atTick(withoutStaleLabels(history, text), t);
       // If the worker is broken, the run says so.
       const preview = await client.parse(scenario, true).catch(() => null);
       if (store.state().opened !== opened) return;
       const error = preview?.errors.find(({ code }) => code !== 'E_COST');
+      const play = playing || lesson !== null;
       if (error) store.dispatch(showNotice(error.code, errorText(error)));
-      else await openRun(scenario, { from: 'faults', edit, play: playing, confirmed: true });
+      else await openRun(scenario, { from: 'faults', edit, play, confirmed: true });
     },
   };
 }

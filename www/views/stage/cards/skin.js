@@ -8,7 +8,7 @@ import { t } from '../../../i18n/index.js';
 import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
-import { entry } from '../legend.js';
+import { entry, NARROW } from '../legend.js';
 import { drawCausalPast, drawRelayPath } from '../links.js';
 import { along, crossbar } from '../route.js';
 import { faultOf } from '../scene.js';
@@ -119,7 +119,8 @@ function legend(frame) {
     trace.signatures.length > 0 &&
       symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
   ];
-  return { entries, captions: [frame.invitesActions && t('stage-invitation')] };
+  const invites = frame.invitesActions && !frame.selection && frame.layout.size.width >= NARROW;
+  return { entries, captions: [invites && t('stage-invitation')] };
 }
 
 /** What a card shows besides its value, for screen readers.
