@@ -92,5 +92,8 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await expect(sentence).not.toContainText('a majority voted for it');
   await expect(page).toHaveURL(/#lesson=raft-election\.6$/);
   await page.locator('[data-action=lesson-again]').click();
-  await expect(sentence).toContainText('a majority voted for it');
+  await expect(page.locator('.node-actions')).toHaveCount(0);
+  await expect(stage.locator('[role=option]')).toHaveCount(5);
+  for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
+  await expect(node).toContainText('Node 2, leader');
 });
