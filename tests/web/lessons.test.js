@@ -112,7 +112,13 @@ function wordsInView({ heading, text, question, goal, trial }) {
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
-    remarks: remarks.map(({ node, rows, settings, from }) => [node, rows, settings, from]),
+    remarks: remarks.map(({ node, rows, settings, from, until }) => [
+      node,
+      rows,
+      settings,
+      from,
+      until,
+    ]),
     show: [
       show.view,
       show.follow,

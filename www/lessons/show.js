@@ -23,7 +23,7 @@ const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').m
 const ATTRIBUTES = {
   show: ['view', 'follow', 'table', 'parts'],
   world: ['with', 'groups-of'],
-  remark: ['node', 'rows', 'with', 'from'],
+  remark: ['node', 'rows', 'with', 'from', 'until'],
 };
 
 /** The attributes of a directive, and functions that check their values.
@@ -59,6 +59,7 @@ export function remarkOf(node, report) {
     rows: given.rows?.split(' ').map((row) => number('rows', row)) ?? [],
     settings: paramsOf(given.with ?? ''),
     from: given.from ? number('from', given.from) : null,
+    until: given.until ? number('until', given.until) : null,
     line: node.position?.start.line ?? 1,
   };
 }

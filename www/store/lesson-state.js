@@ -1,5 +1,7 @@
 // The state of the open lesson, and which parts of the page it hides.
 
+import { current } from './history.js';
+
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
 
@@ -32,21 +34,22 @@
  * @property {number[]} rows of the inbox that it marks, by general; it then stands in the inbox
  * @property {Record<string, string>} settings it is only about runs with these
  * @property {number | null} from the tick from which it is shown; null: the end of the run
+ * @property {number | null} until the tick from which it is gone
  * @property {number} line
  */
 
 /** What a step hides unless it asks for it. */
-export const STEP_PARTS = ['charts', 'ids', 'program', 'tools'];
+export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];
 
 /** The tables that may stand beside a vote. */
 export const STEP_TABLES = ['inboxes', 'rounds'];
 
-/** A step that does not say what it shows. @type {Show} */
+/** A step that does not say what it shows. Its run cannot be changed. @type {Show} */
 export const SHOW_ALL = {
   view: 'stage',
   follow: null,
   table: '',
-  parts: STEP_PARTS,
+  parts: STEP_PARTS.filter((part) => part !== 'actions'),
   worlds: [],
   line: 0,
 };
@@ -110,6 +113,11 @@ const OPENING = Object.freeze({
 /** @param {Pick<State, 'lesson'>} state @param {string} part one of `STEP_PARTS` */
 export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
 
+/** Whether a step lets the reader crash a node and the like. Its task must be done first.
+ * @param {Pick<State, 'lesson'>} state */
+export const invitesActions = ({ lesson }) =>
+  lesson?.phase === 'done' && lesson.show.parts.includes('actions');
+
 /**
  * The node that a step follows: the selected one, or else the one that it names. Among generals it
  * is always a loyal lieutenant.
@@ -126,12 +134,15 @@ export function followedNode({ lesson, selection }, { trace: { header } }) {
 }
 
 /** The remarks that fit a run at the playhead. They could answer an open question, or tell who the
- * traitors are. @param {Pick<State, 'lesson' | 't' | 'hideTraitors'>} state
+ * traitors are. None fits a run that the reader has changed at a node.
+ * @param {Pick<State, 'lesson' | 't' | 'hideTraitors' | 'history'>} state
  * @param {Pick<Run, 'trace'>} run @returns {Remark[]} */
-export function remarksOn({ lesson, t, hideTraitors }, { trace: { header } }) {
+export function remarksOn({ lesson, t, hideTraitors, history }, { trace: { header } }) {
   if (!lesson?.remarks || lesson.phase === 'asking' || hideTraitors) return [];
+  if (current(history)?.edit) return [];
   return lesson.remarks.filter(
-    ({ from, settings }) =>
+    ({ from, until, settings }) =>
+      t < (until ?? Infinity) &&
       t >= Math.min(from ?? Infinity, header.ticks) &&
       Object.entries(settings).every(([key, value]) => (header.settings[key] ?? '') === value),
   );

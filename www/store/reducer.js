@@ -3,7 +3,7 @@
 import { isolateName } from '../i18n/given-name.js';
 import { movedTo, withPlayhead, withStep } from './history.js';
 import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, sameTarget } from './state.js';
-import { isBlockedByLesson, withLesson } from './lesson-state.js';
+import { invitesActions, isBlockedByLesson, withLesson } from './lesson-state.js';
 
 /** @import { Action, Target, State } from './state.js' */
 
@@ -45,9 +45,10 @@ function ifInRun(target, n, messages) {
 const CHANGES = {
   open: (state, { text, from, play = false, edit = null, step = null }) => {
     const edited = from === 'settings';
+    const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
     const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
     return {
-      ...(from === 'lesson' ? {} : withLesson(state, null)),
+      ...(staysInLesson ? {} : withLesson(state, null)),
       opened: { text, from, play, edit },
       playing: false,
       history: movedTo(withPlayhead(state.history, state.t), step),
