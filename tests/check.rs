@@ -368,6 +368,24 @@ fn built_in_algorithms_count_senders_and_not_messages() {
     assert_eq!(violated("alg=consistency&n=4&f=1", 1_000), "");
 }
 
+/// In a run where the sender has a, no honest node says `is_b`. A twin has the wrong neighbours for it.
+#[test]
+fn liars_say_what_honest_nodes_say_in_other_runs() {
+    let program = "def start(me):
+    me.said = False
+    if me.id == 0 and 0 not in me.neighbours: say(me, 'is_' + me.input)
+def say(me, kind):
+    me.said = True
+    me.decide(kind[-1])
+    me.broadcast(kind=kind)
+def receive(me, m):
+    if not me.said: say(me, m.kind)";
+    let model =
+        |faults| format!("n=4 f=1 trusted=0 faults={faults} timing=async problem=agreement");
+    assert_eq!(violated(&with_model(&model("crash"), program), 200), "");
+    assert_eq!(violated(&with_model(&model("byzantine"), program), 2_000), "agreement");
+}
+
 /// No honest node sends these messages, so a liar must change a field to get them.
 #[test]
 fn liars_lie_in_dataclasses_and_enums() {

@@ -99,6 +99,9 @@ fn settings_take_units() {
     }
     let replaced = call(&["run", "alg=om&n=4&loss_pm=1", "--loss", "5%"], "").out;
     assert!(replaced.starts_with("v=1&alg=om&n=4&loss_pm=50\n"), "{replaced}");
+    let sweep = |axis| call(&["sweep", "om", "--seeds=1", "--vary", axis], "");
+    assert!(sweep("delay=1.5ms").err.contains("comma"));
+    assert_eq!(["delay=1.5ms,", "delay=1ms.5ms"].map(|it| sweep(it).out.lines().count()), [2, 3]);
     for (settings, allowed) in [
         ("loss=0.05%", "in steps of 0.1%"),
         ("loss=101%", "0% to 100%"),

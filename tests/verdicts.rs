@@ -65,6 +65,17 @@ fn a_crashed_node_has_to_decide_only_if_it_restarts() {
     assert_eq!(changes(&restarted, "agreement"), [(9000, Status::Violated, vec![0, 2])]);
 }
 
+/// Node 2 has b, tells the others, and crashes. Its input is as valid as theirs.
+#[test]
+fn the_input_of_a_node_that_only_crashes_counts_for_validity() {
+    let source = "def start(me): me.broadcast(me.input)
+def receive(me, message):
+    if message.value == 'b': me.decide('b')";
+    let run = program(source, "n=3&inputs=a.a.b&do=50000-crash-2");
+    let verdict = serde_json::json!(run.report().verdict);
+    assert_eq!([&verdict["agreement"], &verdict["validity"]], ["held", "vacuous"]);
+}
+
 #[test]
 fn a_failed_program_has_no_verdicts() {
     assert_eq!(program(&IN_TURN.replace("aaba", "aab"), "n=4").verdicts(), []);

@@ -36,7 +36,7 @@ class Check(unittest.TestCase):
         scenario = bivouac.program(text)
         found = bivouac.check(scenario, problem="consensus")
         self.assertEqual((found.violation.property, found.report["model"]["n"]), ("validity", 3))
-        self.assertEqual(bivouac.run(found).violation, found.violation)
+        self.assertEqual(found.counterexample.violation, found.violation)
         self.assertEqual(bivouac.Scene(found).scenario, found.scenario)
         self.assertRegex(repr(found), "^Violated: validity")
         nothing = bivouac.check(scenario, runs=50, problem="agreement")
@@ -66,6 +66,24 @@ class Settings(unittest.TestCase):
         self.assertIn("sign=off", bivouac.run("gossip", topo="complete", sign=False).scenario)
         with self.assertRaisesRegex(TypeError, "n: got <object"):
             bivouac.run(alg="om", n=object())
+
+    def test_a_sweep_varies_shares_and_keys_together(self):
+        vary = {("n", "t"): [(4, 1), (7, 2)], "loss": numpy.linspace(0, 0.3, 2)}
+        for each in ("cell", "run"):
+            table = bivouac.sweep("om", vary=vary, seeds=1.0, each=each)
+            cells = [[4, 1, 0], [4, 1, 0.3], [7, 2, 0], [7, 2, 0.3]]
+            self.assertEqual(table[["n", "t", "loss"]].to_numpy().tolist(), cells)
+        self.assertIn("loss_pm=300", bivouac.run(table.scenario.iloc[-1]).scenario)
+        self.assertEqual(bivouac.run("om", loss=0.07), bivouac.run("om", loss_pm=70))
+        for wrong, message in [
+            ({"n": [4, 7]}, "vary"),
+            ({"seeds": range(5)}, "seeds: got range"),
+            ({"tasks": 2}, "only with one"),
+            ({"vary": [{"n": 4}]}, "vary: got a list"),
+            ({"adv": "a b"}, "“a b”"),
+        ]:
+            with self.assertRaisesRegex((TypeError, ValueError), message):
+                bivouac.sweep("om", **wrong)
 
     def test_a_program_may_be_a_path_and_decides_values_of_python(self):
         path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "n=2.py"

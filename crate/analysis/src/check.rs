@@ -12,6 +12,7 @@ mod setup;
 mod shrink;
 mod story;
 mod swarm;
+mod vocabulary;
 
 pub use report::{CheckReport, CheckResult, ModelReport};
 pub use setup::complete;
@@ -71,6 +72,7 @@ pub struct Checker {
     /// The values of `adv` that are tried.
     strategies: Vec<&'static str>,
     scale: setup::Scale,
+    vocabulary: vocabulary::Vocabulary,
     steps: Arc<AtomicU64>,
 }
 

@@ -15,8 +15,8 @@ use std::path::PathBuf;
 /// Where a table goes, and in which format.
 #[derive(clap::Args)]
 pub(crate) struct Destination {
-    /// The format of the table. Without it, cells in a terminal are a table for people, and
-    /// everything else is csv.
+    /// The format of the table. Without it, cells in a terminal are a table for people, a
+    /// file that ends in .json is json, and everything else is csv.
     #[arg(long, value_enum)]
     format: Option<Format>,
     /// Write to this file instead of standard output. It appears when it is complete.
@@ -75,7 +75,18 @@ pub(crate) struct Table<'a> {
 impl<'a> Table<'a> {
     pub(crate) fn open(grid: &'a Grid, each: Each, to: &Destination) -> io::Result<Self> {
         let for_people = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
-        let format = to.format.unwrap_or(if for_people { Format::Table } else { Format::Csv });
+        let ending = to.out.as_ref().and_then(|path| path.extension()?.to_str());
+        let format = match (to.format, ending) {
+            (Some(format), _) => format,
+            (None, Some("json" | "jsonl")) => Format::Json,
+            (None, Some(ending @ ("parquet" | "arrow" | "feather" | "xlsx"))) => {
+                return Err(invalid_input(format!(
+                    "--out: got .{ending}; allowed are csv and json"
+                )));
+            }
+            _ if for_people => Format::Table,
+            _ => Format::Csv,
+        };
         let (schema, mut out) = (Schema::of(grid), Output::open(to.out.as_deref())?);
         match (each, format) {
             (Each::Run, Format::Table) => {

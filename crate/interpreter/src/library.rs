@@ -18,7 +18,8 @@ macro_rules! sources {
 const SOURCES: &[(&str, &str)] = sources! {
     "builtins" "collections" "abc" "bisect" "bivouac" "collections.abc" "contextlib" "copy" "dataclasses"
     "enum" "fractions" "functools" "hashlib" "heapq" "hmac" "itertools" "json" "logging" "math"
-    "operator" "random" "secrets" "statistics" "string" "sys" "time" "types" "typing" "uuid" "warnings"
+    "operator" "queue" "random" "secrets" "statistics" "string" "struct" "sys" "time" "types" "typing"
+    "uuid" "warnings"
 };
 
 static PROGRAMS: [OnceLock<Arc<Program>>; SOURCES.len()] = [const { OnceLock::new() }; _];

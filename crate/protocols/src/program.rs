@@ -109,7 +109,10 @@ const COMMIT: Value = Value(0);
 /// Whether faulty nodes only crash. Until then they tell the truth, so their values count, too.
 fn nobody_lies(scenario: &Scenario) -> bool {
     let adversary = &scenario.adversary_config;
-    matches!(adversary.strategy, Strategy::Honest | Strategy::Crash | Strategy::Scripted)
+    // A node that only the schedule makes faulty follows no strategy.
+    let is_set = |key| scenario.settings.has(key) && scenario.settings.int(key) != Some(0);
+    (matches!(adversary.strategy, Strategy::Honest | Strategy::Crash | Strategy::Scripted)
+        || !["t", "t_pm", "bad"].into_iter().any(is_set))
         && adversary.script.values().all(Option::is_none)
         && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }

@@ -12,6 +12,7 @@ import warnings
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from urllib.parse import unquote
 
 from tqdm import TqdmWarning
 
@@ -96,7 +97,9 @@ def call(*words, progress=False):
     if answer.code == _STOPPED:
         raise KeyboardInterrupt
     if answer.code and not (answer.code == 1 and answer.output):
-        raise BivouacError("\n".join(notes) or f"the command ended with code {answer.code}")
+        # The caller has not written the escapes in the values that are quoted.
+        message = re.sub("“.*?”", lambda got: unquote(got[0]), "\n".join(notes))
+        raise BivouacError(message or f"the command ended with code {answer.code}")
     return answer
 
 

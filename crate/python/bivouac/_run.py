@@ -10,7 +10,7 @@ from typing import Literal
 import pandas
 
 from ._command import BivouacError, call
-from ._settings import ScenarioText, words
+from ._settings import ScenarioText, options, words
 
 
 class ProgramError(BivouacError):
@@ -95,8 +95,16 @@ class CheckResult:
     report: dict
     """All that the command reports."""
 
+    @cached_property
+    def counterexample(self) -> Run | None:
+        """Its run. Raises `ProgramError` if the violation is an error of the program."""
+        return self.scenario and run(self.scenario)
+
     def __repr__(self):
         return self.report["text"]
+
+    def __bool__(self):
+        raise TypeError("a check is neither true nor false; look at its result or its violation")
 
 
 @dataclass(frozen=True)
@@ -181,12 +189,12 @@ def run(scenario=None, /, **settings) -> Run:
     )
 
 
-def check(scenario=None, /, *, runs=20_000, progress=True, **settings) -> CheckResult:
+def check(scenario=None, /, *, runs=20_000, threads=None, progress=True, **settings) -> CheckResult:
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
     `run` and `Scene` take the result, and repeat its counterexample.
     """
-    given = [*words(scenario, settings), "--runs", runs, "--format", "json"]
+    given = [*words(scenario, settings), *options(runs=runs, threads=threads), "--format", "json"]
     report = _report(call("check", *given, progress=progress).warn())
     known = {key: report[key] for key in ("result", "runs", "scenario", "faults")}
     return CheckResult(**known, violation=_violation(report), report=report)
@@ -194,7 +202,14 @@ def check(scenario=None, /, *, runs=20_000, progress=True, **settings) -> CheckR
 
 def search(scenario=None, /, *, goal="most", budget=10_000_000, **settings) -> SearchResult:
     """Finds the lies that do the most harm to OM(m), or break "agreement" or "validity"."""
-    given = [*words(scenario, settings), "--goal", goal, "--budget", budget, "--format", "json"]
+    given = [
+        *words(scenario, settings),
+        "--goal",
+        goal,
+        *options(budget=budget),
+        "--format",
+        "json",
+    ]
     report = _report(call("search", *given).warn())
     known = {key: report[key] for key in ("scenario", "lies", "harm", "exhausted")}
     return SearchResult(**known, report=report)

@@ -128,8 +128,8 @@ core-allowed =
     .toml = valid TOML ({ $problem })
     .toml_string = a string in quotes that is not empty
     .cases = 1 to { $max } tables, each under the heading [[case]]
-    .axis = n=4..16, n=4.7.10, bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for keys that change
-        together
+    .axis = n=4..16, n=4.7.10, commas as in bad=0.1,5.6 for values with dots, or n-t=9-3.4-2 for
+        keys that change together
     .program = a program of at most { $max } characters, without control characters
     .fault = line { $line }, column { $column }: { $problem }
     .expected = SyntaxError: “{ $wanted }” belongs here, not “{ $found }”

@@ -1,5 +1,5 @@
 //! What Byzantine nodes send: other values and fields, copies, late messages, messages that others
-//! sent, those of a twin, or nothing.
+//! sent here or in another run, those of a twin, or nothing.
 //!
 //! A lie has the field names and types of an honest message of its kind. So a program need not
 //! check types, but it must check all else.
@@ -102,6 +102,12 @@ impl Liars {
         } else if is_coherent {
             strengths = Strengths { stale: choice.one_of(&[0, 100]), ..Strengths::default() };
         }
+        // Some liars begin with what honest nodes say in other runs.
+        let mut seen = Vec::new();
+        if checker.is_program() && Random::new(case.seed, &[1]).chance(10) {
+            seen.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
+            strengths.replay = 80;
+        }
         let values: Vec<Data> = (0..base.values).map(|index| table.data(Value(index))).collect();
         Self {
             seed: case.seed,
@@ -115,7 +121,7 @@ impl Liars {
             values,
             proposals: capabilities.proposals,
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
-            seen: Vec::new(),
+            seen,
             random,
         }
     }

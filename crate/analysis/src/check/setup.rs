@@ -13,7 +13,6 @@ use bivouac_sim::network::topology::Graph;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
-use std::sync::Arc;
 
 /// The keys that set faults.
 const FAULT_KEYS: [&str; 10] =
@@ -136,7 +135,8 @@ impl Checker {
         if let Some(error) = refusal(&base, Record::Everything) {
             return Err(vec![error]);
         }
-        let mut checker = Self { base, strategies, scale: Scale::default(), steps: Arc::default() };
+        let (scale, vocabulary, steps) = Default::default();
+        let mut checker = Self { base, strategies, scale, vocabulary, steps };
         let first = checker.sample(0, None);
         if checker.model().asynchronous && first.engine().announces_rounds() {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);
@@ -166,7 +166,8 @@ impl Checker {
     /// termination: timers that go on growing would lengthen the deadline, and with it each other.
     fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
         let schedule = Vec::from_iter(crashed.map(|it| ScheduleEntry::At(0, Action::Crash(it))));
-        let mut run = self.start(&Case { schedule, ..swarm::without_faults(self, run) }, None).0;
+        let case = Case { schedule, ..swarm::without_faults(self, run) };
+        let mut run = self.start(&case, self.is_program().then(|| self.vocabulary.listener())).0;
         while !(run.advance(1) || (self.is_program() && run.terminated().is_some())) {}
         run
     }

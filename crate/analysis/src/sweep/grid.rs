@@ -239,6 +239,8 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
         Some((low, high)) => {
             range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
         }
+        // `1.5ms` is one value. Whoever means it must add a comma.
+        None if has_fraction(values) => return Err(wrong()),
         None => values.split('.').map(ToString::to_string).collect(),
     };
     let split = |value: String| -> Vec<String> {
@@ -251,6 +253,16 @@ fn read_axis(text: &str) -> Result<Axis, InputError> {
         return Err(wrong());
     }
     Ok(Axis { keys, values })
+}
+
+/// Whether a number without a unit, a dot and a number with a unit follow each other.
+fn has_fraction(values: &str) -> bool {
+    let is_number = |piece: &str| piece.parse::<u64>().is_ok();
+    let has_unit = |piece: &str| {
+        ["us", "ms", "s", "min", "%"].iter().any(|it| piece.strip_suffix(it).is_some_and(is_number))
+    };
+    let pieces = values.split('.');
+    pieces.clone().zip(pieces.skip(1)).any(|(one, two)| is_number(one) && has_unit(two))
 }
 
 fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {

@@ -36,13 +36,15 @@ pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<(
 }
 
 pub(super) fn csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+    // A spreadsheet that splits at semicolons ignores the quotes. No text may begin a cell there.
+    let quoted = |text: &str| quoted(&text.replace(';', ",").replace(['\n', '\r'], " "));
     let titles: Vec<_> = submissions[0].cases.iter().map(|it| quoted(&it.title())).collect();
     writeln!(out, "file,points,max_points,{},feedback", titles.join(","))?;
     for it in submissions {
         write!(out, "{},{},{}", quoted(&it.file), it.points(), it.max_points())?;
         it.cases.iter().try_for_each(|case| write!(out, ",{}", case.grade.points))?;
-        let failed = it.failed().map(|case| format!("Case {}\n{}", case.title(), case.feedback));
-        writeln!(out, ",{}", quoted(&failed.collect::<Vec<_>>().join("\n\n")))?;
+        let failed = it.failed().map(|case| format!("Case {}: {}", case.title(), case.feedback));
+        writeln!(out, ",{}", quoted(&failed.collect::<Vec<_>>().join(" ")))?;
     }
     Ok(())
 }

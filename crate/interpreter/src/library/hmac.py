@@ -25,6 +25,10 @@ def _padded(key, mask):
     return bytes(code ^ mask for code in key) + bytes([mask]) * (64 - len(key))
 
 
+def digest(key, msg, digest):
+    return HMAC(key, msg, digest).digest()
+
+
 def compare_digest(a, b):
     return a == b
 
