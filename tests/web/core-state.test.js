@@ -162,9 +162,9 @@ VOTES.forEach((text, position) => {
   });
 });
 
-/** @param {string} text with a list such as "A 3 · B 2" @param {string} letter */
+/** @param {string} text with a list such as "A ×3 · B ×2" @param {string} letter */
 function countIn(text, letter) {
-  return Number(new RegExp(`${letter.toUpperCase()} (\\d+)`).exec(text)?.[1] ?? 0);
+  return Number(new RegExp(`${letter.toUpperCase()} ×(\\d+)`).exec(text)?.[1] ?? 0);
 }
 
 /** The last value that each peer took up in a run that is given up after so many rounds.

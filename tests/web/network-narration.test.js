@@ -58,11 +58,11 @@ test('for a followed item the page says who has it, or that it does not exist ye
   const run = small();
   assert.match(
     narrationAt(run, 3000, { followedItem: ITEM }).sentence,
-    /2 of 4 nodes: A 1 · B 1\.$/,
+    /2 of 4 nodes: A ×1 · B ×1\.$/,
   );
   assert.match(
     plainText(narrationAt(run, 4500, { followedItem: ITEM }).sentence),
-    /^Payment 4_1 has reached 3 of 4 nodes: A 1 · B 2\.$/,
+    /^Payment 4_1 has reached 3 of 4 nodes: A ×1 · B ×2\.$/,
   );
   assert.match(narrationAt(run, 900, { followedItem: ITEM }).sentence, /has not made payment/);
   assert.match(narrationAt(run, 3500, { followedItem: null }).kicker, /1 offline/);

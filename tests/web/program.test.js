@@ -61,7 +61,7 @@ test('a decision that is not valid stands beside what the nodes started with', (
     const run = /** @type {Run} */ (store.run());
     return [markupOf(verdicts(store.state(), run)), plainText(endingOf(run))];
   };
-  for (const text of said('inputs=b.b.b')) assert.match(text, /The honest nodes started with B 3/);
+  for (const text of said('inputs=b.b.b')) assert.match(text, /The honest nodes started with B ×3/);
   for (const text of said('inputs=b.a.a&promise=sender')) {
     assert.match(text, /Node 0 started with B/);
   }

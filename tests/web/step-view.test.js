@@ -12,6 +12,7 @@ import { withSettings } from '../../www/lessons/tasks.js';
 import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
+import { sourcesOf } from '../../www/trace/sources.js';
 import { inboxTable } from '../../www/views/inbox.js';
 import { voteTable, votesOf } from '../../www/views/vote-tables.js';
 import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
@@ -86,9 +87,48 @@ test('the inbox has the counts that the lessons name, and no result before it is
 test('after three rounds of passing on, the inbox opens a true answer that is outvoted', () => {
   assert.match(
     inboxOf(`${OM}&n=6&t=2&m=3`),
-    /loyal General 3 say about General 2\? 3: Aattack4 , traitor: Rretreat, a lie5 , traitor: Rretreat, a lie 1 : 2/,
+    /loyal General 3 say about General 2\?.* 2→3→1 Aattack2→3→4 , traitor→1 Rretreat, a lie2→3→5 , traitor→1 Rretreat, a lie1 : 2/,
   );
   assert.doesNotMatch(inboxOf(`${OM}&n=8&t=2&m=3`), /marked cell/);
+});
+
+test('the votes about each general are those of the report tree of the core', () => {
+  for (const m of [1, 2]) {
+    for (const rest of ['adv=split', 'adv=silent', 'adv=random', 'adv=random&tie=first']) {
+      const run = load(`${OM}&n=6&bad=0.3&m=${m}&${rest}`);
+      const { ticks } = run.trace.header;
+      const [order, direct] = reportTree(ticks, 1).levels;
+      const votes = sourcesOf(run, 1, ticks).map(({ vote }) => vote);
+      assert.equal(votes.join(''), (order.heard + direct.answer).replaceAll('s', 'r'), rest);
+    }
+  }
+});
+
+test('the inbox tells lies from their copies', () => {
+  // Each of two traitors lies about three loyal generals and itself, and four others pass that on.
+  const words = inboxOf(SEVEN.scenario);
+  const counts = [/, a lie/g, /, the copy of a lie/g].map((note) => words.match(note)?.length);
+  assert.deepEqual(counts, [8, 8]);
+});
+
+test('what the remarks say of other runs is true', () => {
+  const direct = `${OM}&n=6&t=2&m=1`;
+  assert.match(inboxOf(direct), /3 × attack, 2 × retreat/);
+  const split = load(ask('unbreakable', direct).scenario);
+  assert.deepEqual([split.trace.header.bad[0], violationIn(split, Infinity)], [0, 'agreement']);
+  const [local, common] = stepsOf('chance');
+  const longest = [local.scenario, `${common.scenario}&coin=common`].map((text) =>
+    ask('greatest rounds in 500 runs', text),
+  );
+  assert.deepEqual(
+    longest.map(({ answer }) => answer),
+    ['16', '5'],
+  );
+  const { votes } = load(longest[1].scenario).index;
+  assert.deepEqual(
+    votes?.loyal.map((node) => votes.toss(4, node)),
+    Array(9).fill(0),
+  );
 });
 
 /** How many votes a node counts for each value. @param {string} scenario */
@@ -135,8 +175,8 @@ test('the table of inboxes has the votes by which the core has decided', () => {
 test('the table of rounds grows with the playhead, up to the last decision', () => {
   const run = load('v=1&alg=benor&n=11&t=2&adv=split&coin=common&seed=4');
   const at = (/** @type {number} */ tick) => wordsOf(voteTable('rounds', run, tick));
-  assert.doesNotMatch(at(0), /coins|decide/);
-  assert.match(at(run.trace.header.ticks), /9 coins ?2(A ?){9} ?9×A 9 decide Circle/);
+  assert.doesNotMatch(at(0), /same coin|decide/);
+  assert.match(at(run.trace.header.ticks), /same coin ?2(A ?){9} ?9×A [AB/ ]*9 decide Circle/);
 });
 
 test('each remark of the lessons on generals and votes fits a run that its step shows', () => {
@@ -158,7 +198,11 @@ test('each remark of the lessons on generals and votes fits a run that its step 
     const asked = question?.ask ?? goal?.want;
     const texts = show.worlds.map((world) => worldScenario(plain, world));
     if (texts.length === 0) texts.push(plain, (asked && ask(asked, solved).scenario) || plain);
-    const state = /** @type {any} */ ({ lesson: { remarks, phase: 'done' }, t: Infinity });
+    const state = /** @type {any} */ ({
+      ...INITIAL_STATE,
+      lesson: { remarks, phase: 'done' },
+      t: Number.MAX_SAFE_INTEGER,
+    });
     const fitting = texts.flatMap((text) => remarksOn(state, load(text)));
     assert.deepEqual(
       remarks.filter((remark) => !fitting.includes(remark)),

@@ -125,10 +125,10 @@ export function fittedValue(value, width, size) {
   return { text: letter, size: fitted };
 }
 
-/** How often a value occurs: "A 3", but "7 ×3".
+/** How often a value occurs: "A ×3".
  * @param {string} value @param {number | string} count @param {string} [label] */
 export const countedValue = (value, count, label = valueStyle(value).letter) =>
-  `${label} ${literalOf(value) ? '×' : ''}${count}`;
+  `${label} ×${count}`;
 
 /** The most characters of a kind in a picture. */
 export const KIND_MAX = 24;

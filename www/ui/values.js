@@ -87,7 +87,7 @@ export function countValues(header, values) {
     .filter(({ count }) => count > 0);
 }
 
-/** The same as an argument of a sentence, such as "A 3 · B 2".
+/** The same as an argument of a sentence, such as "A ×3 · B ×2".
  * @param {Header} header @param {(number | null)[]} values */
 export function countsText(header, values) {
   const counts = countValues(header, values).map(({ letter, count }) =>

@@ -6,6 +6,7 @@ import { html, noChange, nothing } from 'lit';
 import { valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
 import { followedNode, remarksOn } from '../store/lesson-state.js';
+import { counterpartOf, hasSources, sourcesOf } from '../trace/sources.js';
 import * as icons from '../ui/icons.js';
 import { fullName } from '../ui/names.js';
 import { coloredText, markedOrders } from '../ui/values.js';
@@ -23,33 +24,44 @@ import { defineView } from '../ui/view.js';
 const GENERALS_MAX = 12;
 
 /** An order as a letter or a word, or an empty place for one.
- * @param {string | null} value @param {{ isWord?: boolean, isLie?: boolean }} [how] */
-export function valueChip(value, { isWord = false, isLie = false } = {}) {
+ * @param {string | null} value @param {{ isWord?: boolean, isLie?: boolean, isCopy?: boolean }} [how] */
+export function valueChip(value, { isWord = false, isLie = false, isCopy = false } = {}) {
   if (value !== 'a' && value !== 'r') {
     return html`<span class="order-chip">${value === 's' ? '–' : nothing}</span>`;
   }
-  return html`<b class="order-chip" data-value=${value} ?data-lie=${isLie} ?data-word=${isWord}
+  const note = isLie ? t('stage-lie.short') : isCopy && t('inbox-copy');
+  return html`<b class="order-chip" data-value=${value} ?data-lie=${isLie || isCopy} ?data-copy=${isCopy} ?data-word=${isWord}
     ><span aria-hidden="true">${valueStyle(value).letter}</span
     ><span>${t(`value-${value}.inline`)}</span
-    >${isLie ? html`<span class="unseen">, ${t('stage-lie.short')}</span>` : nothing}</b>`;
+    >${note ? html`<span class="unseen">, ${note}</span>` : nothing}</b>`;
 }
 
 /** @param {string} value @returns {unknown} such as "so it attacks" */
 export const decisionText = (value) =>
   html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
 
-/** @param {Inbox} inbox @param {Level} level @param {number} i */
-function reportChip({ run }, { heard, message }, i, isWord = false) {
-  const id = message[i];
-  return valueChip(heard[i], { isWord, isLie: id !== null && run.index.isLie(id) });
+/** A message that is no lie, but differs from the order of a loyal commander, is the copy of a lie.
+ * @param {Run} run @param {number | null} id */
+export function messageChip({ trace: { header, messages }, index }, id, isWord = false) {
+  if (id === null) return valueChip(null);
+  const [value, isLie] = [messages.value[id], index.isLie(id)];
+  const afterTraitor = index.path(id).some((node) => header.bad.includes(node));
+  const isCopy = !isLie && afterTraitor && !header.bad.includes(0) && value !== messages.held[0];
+  return valueChip(header.values[value], { isWord, isLie, isCopy });
 }
+
+/** @param {Inbox} inbox @param {Level} level @param {number} i */
+const reportChip = ({ run }, { heard, message }, i, isWord = false) =>
+  'ar'.includes(heard[i]) && message[i] !== null
+    ? messageChip(run, message[i], isWord)
+    : valueChip(heard[i], { isWord });
 
 /** @param {Level} level @param {number} i @returns {string | null} once no report is missing */
 const majorityOf = ({ complete, answer }, i) => (complete[i] === '1' ? answer[i] : null);
 
-/** @param {Inbox} inbox @param {number} node @param {unknown} name */
-const withRole = ({ run, tree }, node, name) =>
-  run.index.faults.byzantine(tree.t, node)
+/** @param {Run} run @param {number} tick @param {number} node @param {unknown} name */
+export const withRole = (run, tick, node, name) =>
+  run.index.faults.byzantine(tick, node)
     ? html`<span class="inbox-traitor">${name}${icons.mask}<span class="unseen"
         >, ${t('stage-byzantine', { generals: true })}</span></span>`
     : name;
@@ -62,44 +74,48 @@ function messageList(inbox) {
       (
         from,
         i,
-      ) => html`<tr ?data-marked=${marked.includes(from)}><th scope="row">${withRole(inbox, from, fullName(inbox.state, from))}</th>
+      ) => html`<tr ?data-marked=${marked.includes(from)}><th scope="row">${withRole(inbox.run, inbox.tree.t, from, fullName(inbox.state, from))}</th>
         <td>${reportChip(inbox, level, i, true)}</td></tr>`,
     ),
   );
   return html`<tbody>${rows}</tbody>`;
 }
 
-/** The first true answer of a loyal general about a loyal one that the reports of the fourth level
- * turn into its opposite, if that level is the last. @param {Inbox} inbox */
-function outvoted({ run, tree, isFlat }) {
-  if (isFlat || tree.levels.length !== 4) return null;
+/** The cell whose messages are listed, if the fourth level is the last: the first true answer of a
+ * loyal general about a loyal one that is outvoted. Where each message is a vote, it is the first.
+ * @param {Inbox} inbox */
+function opened({ run, tree, isFlat }) {
+  if (tree.levels.length !== 4) return null;
   const [, direct, level] = tree.levels;
   const aboutOf = (/** @type {number} */ i) => direct.from[Math.floor(i / direct.relays)];
   const cell = level.from.findIndex(
     (from, i) =>
       ![from, aboutOf(i)].some((node) => run.index.faults.byzantine(tree.t, node)) &&
-      ![null, level.heard[i]].includes(majorityOf(level, i)),
+      (isFlat || ![null, level.heard[i]].includes(majorityOf(level, i))),
   );
   return cell < 0 ? null : { cell, about: aboutOf(cell), from: level.from[cell] };
 }
 
-/** The messages behind the cell of an answer that is outvoted. @param {Inbox} inbox */
+/** The messages behind that cell, each with its way. @param {Inbox} inbox */
 function openedCell(inbox) {
-  const found = outvoted(inbox);
+  const found = opened(inbox);
   if (!found) return nothing;
+  const { state, run, tree, isFlat } = inbox;
   const { cell, about, from } = found;
-  const [, , level, last] = inbox.tree.levels;
-  /** @param {Level} of @param {number} i */
-  const report = (of, i) =>
-    html`<span>${withRole(inbox, of.from[i], of.from[i])}: ${reportChip(inbox, of, i)}</span>`;
-  const others = Array.from({ length: level.relays }, (_, k) =>
-    report(last, cell * level.relays + k),
+  const [, , level, last] = tree.levels;
+  /** @param {Level} of @param {number} i @param {number[]} way */
+  const report = (of, i, way) =>
+    html`<span><span>${way.map((node) => html`${withRole(run, tree.t, node, node)}→`)}${tree.node}</span>
+      ${reportChip(inbox, of, i)}</span>`;
+  const others = Array.from({ length: level.relays }, (_, k) => cell * level.relays + k).map((i) =>
+    report(last, i, [about, from, last.from[i]]),
   );
   const [a, r] = [level.attack[cell], level.retreat[cell]];
-  const names = { from: fullName(inbox.state, from), about: fullName(inbox.state, about) };
-  return html`<div class="inbox-opened" data-opened><p>${t('inbox-opened', names)}</p>
-    <p>${report(level, cell)}${others}
-      <span>${scoreText(a, r)} → ${valueChip(majorityOf(level, cell))}</span></p></div>`;
+  const result = html`<span><span>${scoreText(a, r)}</span> ${valueChip(majorityOf(level, cell))}</span>`;
+  const names = { from: fullName(state, from), about: fullName(state, about) };
+  return html`<div class="inbox-opened" data-opened>
+    <p>${t(isFlat ? 'inbox-opened.flat' : 'inbox-opened', names)}</p>
+    <p>${report(level, cell, [about, from])}${others}${isFlat ? nothing : result}</p></div>`;
 }
 
 /** @param {number} a @param {number} r */
@@ -114,30 +130,38 @@ function relayedCell(inbox, i) {
   if (!inbox.isFlat) {
     const value = majorityOf(level, i);
     const count = value ? `${level.attack[i]}:${level.retreat[i]}` : '…';
-    return html`<div ?data-opened=${i === outvoted(inbox)?.cell}>${valueChip(value)}<small
+    return html`<div ?data-opened=${i === opened(inbox)?.cell}>${valueChip(value)}<small
       class="inbox-further">${count}</small></div>`;
   }
   const heard = [level, ...deeper].flatMap(({ heard: all }) => {
     const each = all.length / level.heard.length;
     return [...all.slice(i * each, (i + 1) * each)];
   });
-  return ['a', 'r'].map(
-    (value) => html`<small class="value value-${value}"
-      >${heard.filter((one) => one === value).length}<span class="unseen"
-      > ${t(`value-${value}.inline`)}</span></small>`,
-  );
+  const counts = ['a', 'r'].map((value) => {
+    const count = heard.filter((one) => one === value).length;
+    return count > 0
+      ? html`<small class="value value-${value}">${count}×${valueStyle(value).letter}</small>`
+      : nothing;
+  });
+  return html`<div class="inbox-counts" ?data-opened=${i === opened(inbox)?.cell}>${counts}</div>`;
 }
 
-/** A row for the order that each general got, and a column for each general who reports it.
+/** A row for the order that each general got, and a column for each general who reports it. If the
+ * commander lies, the last column has the votes of another general.
  * @param {Inbox} inbox */
 function reportTable(inbox) {
-  const { state, tree, isFlat } = inbox;
+  const { state, run, tree, isFlat } = inbox;
   const [order, direct, relayed] = tree.levels;
   const others = direct.from;
   const marked = remarksOn(state, inbox.run).flatMap((remark) => remark.rows);
-  /** @param {string | null} value @param {string} count */
-  const vote = (value, count) =>
-    isFlat ? nothing : html`<td class="inbox-count">${count}</td><td>${valueChip(value)}</td>`;
+  const other = hasSources(run) ? counterpartOf(run, tree.node) : null;
+  const compared = other === null ? null : sourcesOf(run, other, tree.t);
+  /** @param {number} about @param {string | null} value @param {string} count */
+  const vote = (about, value, count) =>
+    isFlat
+      ? nothing
+      : html`<td class="inbox-count">${count}</td><td>${valueChip(value)}</td>
+      ${compared ? html`<td class="inbox-other">${valueChip(compared[about - 1].vote)}</td>` : nothing}`;
   const rows = others.map((about, i) => {
     const cells = others.map((from) =>
       from === about
@@ -145,19 +169,20 @@ function reportTable(inbox) {
         : relayedCell(inbox, relayed.from.indexOf(from, i * direct.relays)),
     );
     const [a, r, value] = [direct.attack[i], direct.retreat[i], majorityOf(direct, i)];
-    return html`<tr ?data-marked=${marked.includes(about)}><th scope="row">${withRole(inbox, about, fullName(state, about))}</th>
-      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(value, value ? scoreText(a, r) : '')}</tr>`;
+    return html`<tr ?data-marked=${marked.includes(about)}><th scope="row">${withRole(inbox.run, inbox.tree.t, about, fullName(state, about))}</th>
+      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(about, value, value ? scoreText(a, r) : '')}</tr>`;
   });
   return html`<thead>
       <tr><th scope="col" rowspan="2">${t('inbox-asked-about')}</th>
         <th scope="colgroup" colspan=${others.length}>${t('inbox-answer-from')}</th>
-        ${isFlat ? nothing : html`<th scope="col" rowspan="2" colspan="2">${t('inbox-vote')}</th>`}</tr>
-      <tr>${others.map((from) => html`<th scope="col">${withRole(inbox, from, from)}</th>`)}</tr>
+        ${isFlat ? nothing : html`<th scope="col" rowspan="2" colspan="2">${t('inbox-vote')}</th>`}
+        ${other === null ? nothing : html`<th scope="col" rowspan="2" class="inbox-other">${t('inbox-other', { node: fullName(state, other) })}</th>`}</tr>
+      <tr>${others.map((from) => html`<th scope="col">${withRole(inbox.run, inbox.tree.t, from, from)}</th>`)}</tr>
     </thead>
     <tbody><tr ?data-marked=${marked.includes(tree.node)}><th scope="row">${t('inbox-own.row')}</th>
       <td colspan=${others.length} class="inbox-own">${reportChip(inbox, order, 0)}
-        ${withRole(inbox, 0, t('inbox-own'))}</td>
-      ${vote(order.heard === 's' ? 'r' : order.heard, '')}</tr>${rows}</tbody>`;
+        ${withRole(inbox.run, inbox.tree.t, 0, t('inbox-own'))}</td>
+      ${vote(tree.node, order.heard === 's' ? 'r' : order.heard, '')}</tr>${rows}</tbody>`;
 }
 
 /** The votes so far, and the decision. @param {Inbox} inbox */

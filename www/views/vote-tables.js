@@ -114,7 +114,8 @@ function inboxes(moment) {
     <p class="inbox-note">${t(`votes-table-note.${kind}`)}</p>`;
 }
 
-/** A row for each round up to the last decision, and a column for each honest node.
+/** A row for each round up to the last decision, and a column for each honest node. That of a liar
+ * has the values that it sends next.
  * @param {Moment} moment */
 function rounds({ run, votes, tick }) {
   const { loyal, heldAfter, toss, decidedIn } = votes;
@@ -123,6 +124,21 @@ function rounds({ run, votes, tick }) {
     run.index.decision(tick, node) === null ? votes.roundAt(tick) : last,
   );
   const shown = [...Array(Math.min(last, ...over) + 1).keys()].slice(-ROUNDS_MAX);
+  const { header, messages } = run.trace;
+  const liars = header.bad.filter((node) => run.index.faults.byzantine(tick, node));
+  /** @param {number} node @param {number} round */
+  const claims = (node, round) => {
+    const sent = messages.value.filter(
+      (_, id) =>
+        messages.from[id] === node &&
+        messages.round[id] === round &&
+        messages.phase[id] === 1 &&
+        messages.queued[id] <= tick,
+    );
+    return countValues(header, [...sent])
+      .map(({ letter }) => valueStyle(letter).letter)
+      .join('/');
+  };
   const rows = shown.map((round) => {
     const values = loyal.map((node) => heldAfter(round, node));
     const coins = loyal.map((node) => toss(round, node) !== null);
@@ -133,15 +149,21 @@ function rounds({ run, votes, tick }) {
     const event =
       deciders > 0
         ? html`<b>${t('votes-table-event.decide', { count: deciders })}</b>`
-        : t('votes-table-event', { count: coins.filter(Boolean).length });
+        : header.settings.coin === 'common' && coins.includes(true)
+          ? t('votes-table-event.common')
+          : t('votes-table-event', { count: coins.filter(Boolean).length });
     return html`<tr><th scope="row">${round > 0 ? round : t('votes-chart-start')}</th>${cells}
       <td class="inbox-sum">${counts(run, values)}</td>
+      ${liars.map((node) => html`<td class="inbox-claims">${claims(node, round + 1)}</td>`)}
       <td class="inbox-event">${round > 0 ? event : nothing}</td></tr>`;
   });
   return html`<table data-kind="rounds"><caption>${t('votes-table-rounds')}</caption>
-    <thead><tr><th scope="col">${t('votes-table-rounds.round')}</th>
-      ${loyal.map((node) => html`<th scope="col">${node}</th>`)}
-      <th scope="col" class="inbox-sum">${t('votes-table-count')}</th><td class="inbox-event"></td></tr></thead>
+    <thead><tr><th scope="col" rowspan="2">${t('votes-table-rounds.round')}</th>
+      <th scope="colgroup" colspan=${loyal.length}>${t('votes-table-rounds.node')}</th>
+      <th scope="col" rowspan="2" class="inbox-sum">${t('votes-table-count')}</th>
+      ${liars.length > 0 ? html`<th scope="colgroup" colspan=${liars.length}>${t('votes-table-rounds.liars')}</th>` : nothing}
+      <td rowspan="2" class="inbox-event"></td></tr>
+      <tr>${[...loyal, ...liars].map((node) => html`<th scope="col">${node}</th>`)}</tr></thead>
     <tbody>${rows}</tbody></table>
     <p class="inbox-note">${t('votes-table-note.rounds')}</p>`;
 }

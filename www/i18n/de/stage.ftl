@@ -68,12 +68,16 @@ stage-lie =
        *[false] eine Lüge: nicht das, was der Knoten sagen müsste
     }
     .short = eine Lüge
-stage-mixed = Nachrichten mit beiden Befehlen
-    .short = A und R
+stage-mixed = mehrere Nachrichten, mit beiden Befehlen
+    .short = sagt beides
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-undelivered = verloren, ignoriert oder verpasst
     .short = verloren, verpasst
+stage-rejected = abgelehnt
+stage-payment = Zahlung { $letter }
+    .forged = gefälschte Zahlung
+    .signature = Signatur für { $letter }
 stage-partition = Netz geteilt
 stage-cut = Verbindung getrennt
 stage-queued = wartet auf den Boten

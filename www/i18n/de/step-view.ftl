@@ -46,6 +46,9 @@ worlds-validity =
            *[other] Die Entscheidung ist nicht erlaubt.
         }
 worlds-votes = Was { $node } zählt
+    .two = Die Stimmen, die zwei Generäle zählen
+    .about = Befehl an
+    .heard = gehört
 worlds-two-orders = ungleiche Befehle
 worlds-no-rule = Ein Verräter folgt keiner Regel.
 worlds-acts-as = als { $role }
@@ -59,7 +62,11 @@ inbox-asked-about = Frage nach
 inbox-answer-from = Antwort von General
 inbox-own = vom Befehlshaber
     .row = sein Befehl
-inbox-opened = Das markierte Feld: Was sagte der loyale { $from } über { $about }?
+inbox-opened = Das markierte Feld: Was sagte der loyale { $from } über { $about }? Keine Nachricht
+    läuft zweimal über einen General, also bleiben nur diese Wege:
+    .flat = Die Wege der Nachrichten im markierten Feld:
+inbox-copy = die Kopie einer Lüge
+inbox-other = Stimmen bei { $node }
 inbox-vote = Mehrheit
 inbox-tie = gleich { $count } : { $count }
 inbox-votes = Stimmen: { $a } × { $attack }, { $r } × { $retreat }
@@ -69,12 +76,12 @@ inbox-so = also
     .tie = Gleichstand,
 inbox-note =
     .recursive = Die Mehrheit jeder Zeile ist eine Stimme. Gleichstand zählt als Rückzug. Gestrichelt:
-        eine Lüge.
+        eine Lüge. Gestrichelt und hohl: die Kopie einer Lüge, unverändert weitergegeben.
     .recursive-deep = Ein Buchstabe über zwei Zahlen ist die Mehrheit weiterer Nachrichten. Die
         Mehrheit jeder Zeile ist eine Stimme. Gleichstand zählt als Rückzug.
-    .flat = Jede Nachricht ist eine Stimme, auch eine Lüge, die ein loyaler General weitergibt.
-    .flat-deep = Jede Nachricht ist eine Stimme. Die kleinen Zahlen zählen weitere Nachrichten: oben
-        für Angriff, unten für Rückzug.
+    .flat = Jede Nachricht ist eine Stimme. Gestrichelt: eine Lüge. Gestrichelt und hohl: die Kopie
+        einer Lüge, unverändert weitergegeben.
+    .flat-deep = Jede Nachricht ist eine Stimme. Ein Feld zählt die Nachrichten mehrerer Wege.
 
 ## Tabellen neben einer Abstimmung.
 
@@ -87,12 +94,15 @@ votes-table-decides = wählt
 votes-table-coin = eine Münze
 votes-table-rounds = Werte der ehrlichen Knoten nach jeder Runde
     .round = Runde
+    .node = Knoten
+    .liars = Lügner
 votes-table-event =
     { $count ->
         [0] keine Münze
         [one] 1 Münze
        *[other] { $count } Münzen
     }
+    .common = gleiche Münze
     .decide =
         { $count ->
             [one] 1 entscheidet
@@ -105,7 +115,8 @@ votes-table-note =
     .proposals = Das sind die Vorschläge der Runde, in der der Knoten entscheidet. Gestrichelt: eine
         Lüge. Leer: nicht angekommen. ?: kein Vorschlag.
     .rounds = Kreis: Kein Wert hatte genug Stimmen, darum warf der Knoten eine Münze. Quadrat: Er nahm
-        einen Wert mit genug Stimmen.
+        einen Wert, der in der Zeile darüber genug Stimmen hatte, mit denen der Lügner. A/B: A an manche,
+        B an andere.
 
 ## Fehler im Text einer Lektion.
 

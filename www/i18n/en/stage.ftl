@@ -64,12 +64,16 @@ stage-lie =
        *[false] a lie: not what the node should say
     }
     .short = a lie
-stage-mixed = messages with both orders
-    .short = A and R
+stage-mixed = several messages, with both orders
+    .short = says both orders
 stage-missing = a missing message
     .short = missing
 stage-undelivered = lost, ignored or missed
     .short = lost, missed
+stage-rejected = rejected
+stage-payment = payment { $letter }
+    .forged = forged payment
+    .signature = signature for { $letter }
 stage-partition = network split
 stage-cut = connection cut
 stage-queued = waits for the messenger

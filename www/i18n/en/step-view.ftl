@@ -46,6 +46,9 @@ worlds-validity =
            *[other] The decision is not allowed.
         }
 worlds-votes = What { $node } counts
+    .two = The votes that two generals count
+    .about = order of
+    .heard = messages
 worlds-two-orders = two different orders
 worlds-no-rule = A traitor follows no rule.
 worlds-acts-as = as { $role }
@@ -59,7 +62,11 @@ inbox-asked-about = Asked about
 inbox-answer-from = Answer from General
 inbox-own = from the commander
     .row = its own order
-inbox-opened = The marked cell: what did loyal { $from } say about { $about }?
+inbox-opened = The marked cell: what did loyal { $from } say about { $about }? A message passes no
+    general twice, so only these ways are left:
+    .flat = The ways of the messages in the marked cell:
+inbox-copy = the copy of a lie
+inbox-other = votes of { $node }
 inbox-vote = majority
 inbox-tie = tie { $count } : { $count }
 inbox-votes = Votes: { $a } × { $attack }, { $r } × { $retreat }
@@ -69,11 +76,12 @@ inbox-so = so it
     .tie = a tie,
 inbox-note =
     .recursive = The majority of each row is one vote. A tie counts as retreat. Dashed: a lie.
+        Dashed and hollow: the copy of a lie, passed on as it was heard.
     .recursive-deep = A letter with a count under it is the majority of further messages. The
         majority of each row is one vote. A tie counts as retreat.
-    .flat = Every message is one vote, also a lie that a loyal general has passed on.
-    .flat-deep = Every message is one vote. The small numbers count further messages: above for
-        attack, below for retreat.
+    .flat = Every message is one vote. Dashed: a lie. Dashed and hollow: the copy of a lie, passed on
+        as it was heard.
+    .flat-deep = Every message is one vote. A cell counts the messages of several ways.
 
 ## Tables beside a vote.
 
@@ -86,12 +94,15 @@ votes-table-decides = decides
 votes-table-coin = a coin
 votes-table-rounds = Values of the honest nodes after each round
     .round = round
+    .node = node
+    .liars = liars say
 votes-table-event =
     { $count ->
         [0] no coin
         [one] 1 coin
        *[other] { $count } coins
     }
+    .common = same coin
     .decide =
         { $count ->
             [one] 1 decides
@@ -104,7 +115,7 @@ votes-table-note =
     .proposals = These are the proposals of the round in which the node decides. Dashed: a lie.
         Empty: the node has not got it. ?: no proposal.
     .rounds = Circle: no value had enough votes, so the node tossed a coin. Square: it took a value
-        that had enough votes.
+        that had enough votes in the row above, with those of the liars. A/B: A to some, B to others.
 
 ## Mistakes in the text of a lesson.
 

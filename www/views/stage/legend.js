@@ -119,16 +119,22 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 }
 
 /** Which faults occur at any time of a run. */
-const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
+const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header, rows }, index }) => ({
   crashes: index.faults.all.some(({ t, node }) => index.faults.crashed(t, node)),
   lies: index.lies.length > 0,
   withheld: !index.network && index.withheld(header.ticks, Infinity).length > 0,
-  undelivered: Boolean(index.network?.undelivered(header.ticks, Infinity).length),
+  undelivered: new Set(
+    Array.from(
+      index.network?.undelivered(header.ticks, Infinity) ?? [],
+      (row) => header.kinds[rows.kind[row]],
+    ),
+  ),
 }));
 
 /** @param {Frame} frame @returns {(Entry | false)[]} */
 function faultEntries({ run, index, generals, hideTraitors, skin, t: now }) {
   const { crashes, lies, withheld, undelivered } = faultsIn(run);
+  const isRejected = undelivered.size === 1 && undelivered.has('reject');
   /** @param {string} id @param {Entry['draw']} draw */
   const fault = (id, draw, width = 26) => {
     const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
@@ -147,6 +153,11 @@ function faultEntries({ run, index, generals, hideTraitors, skin, t: now }) {
     index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
     lies && !hideTraitors && fault('stage-lie', (pen) => line(pen).paint('lie')),
     withheld && !hideTraitors && fault('stage-missing', (pen) => line(pen).paint('silence')),
-    undelivered && fault('stage-undelivered', (pen) => cross(pen, 4).paint('undelivered'), 10),
+    undelivered.size > 0 &&
+      fault(
+        isRejected ? 'stage-rejected' : 'stage-undelivered',
+        (pen) => cross(pen, 4).paint('undelivered'),
+        10,
+      ),
   ];
 }

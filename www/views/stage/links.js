@@ -7,7 +7,7 @@ import { playbackSpeedAt } from '../../trace/playback-speed.js';
 import { valueName } from '../../trace/votes.js';
 import { FAINT_MAX } from './messages.js';
 import { along, arrowhead, crossbar } from './route.js';
-import { highlightOf } from './scene.js';
+import { faultOf, highlightOf } from './scene.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Message } from './messages.js' */
@@ -75,23 +75,32 @@ function linkStyle(scene, [a, b]) {
 
 /** From whom each peer got the followed item. In a small network these are arrows, and the copies
  * that were rejected stay too. @param {Pen} pen @param {Frame} frame */
-function drawSpread(pen, { followed, layout, trace, index, t: now }) {
+function drawSpread(pen, frame) {
+  const { followed, layout, trace, t: now } = frame;
   if (!followed) return;
-  const { header, rows, messages } = trace;
+  const { header, messages } = trace;
   const isSmall = followed.order.length <= ARROWS_MAX;
   for (const { node, from, value, t } of followed.order) {
     if (from === null || t > now) continue;
     const [route, name] = [layout.route(from, node), valueName(header, value)];
-    along(pen, route).paint(`spread.${name}`);
+    const isForgery = isSmall && name === 't' && faultOf(frame, from) === 'byzantine';
+    along(pen, route).paint(isForgery ? 'lie' : `spread.${name}`);
     if (isSmall) arrowhead(pen, route).paint(`dot.${name}`);
   }
-  for (const row of (isSmall && index.network?.undelivered(now, Infinity)) || []) {
-    const id = rows.message[row];
-    if (header.kinds[rows.kind[row]] !== 'reject' || messages.about?.[id] !== followed.id) continue;
+  for (const id of rejectedCopies(frame)) {
     const route = layout.route(messages.from[id], messages.to[id]);
     along(pen, route).paint('lie');
     pen.group(route.at(1), () => cross(pen, 6).paint('undelivered'));
   }
+}
+
+/** @param {Scene} scene @returns {number[]} messages with the followed item, in a small network */
+export function rejectedCopies({ followed, trace: { header, rows, messages }, index, t }) {
+  if (!followed || followed.order.length > ARROWS_MAX) return [];
+  return Array.from(index.network?.undelivered(t, Infinity) ?? [])
+    .filter((row) => header.kinds[rows.kind[row]] === 'reject')
+    .map((row) => rows.message[row])
+    .filter((id) => messages.about?.[id] === followed.id);
 }
 
 /**

@@ -194,7 +194,8 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize }
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
-    else banner(pen, orderOf(run, value));
+    // The group of the commander only gives the order, so its other generals have no flag.
+    else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value));
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
   });
   const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);

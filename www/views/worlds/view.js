@@ -8,14 +8,14 @@ import { concealedRun } from '../../trace/run.js';
 import * as icons from '../../ui/icons.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { defineView, paintCanvas } from '../../ui/view.js';
-import { decisionText, totalText, valueChip } from '../inbox.js';
-import { countsOf } from '../stage/camps/tally.js';
+import { decisionText, valueChip } from '../inbox.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../stage/frame.js';
 import { hasRoundTable, sceneOf } from '../stage/scene.js';
 import { verdicts } from '../verdicts.js';
 import { voteTable } from '../vote-tables.js';
 import { hasSameInbox, isTriangle, violationIn } from './facts.js';
 import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
+import { votesPart } from './votes.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -24,8 +24,6 @@ import { drawTriangle, firstMessage, orderOf, roleName } from './triangle.js';
 
 /** @typedef {ReturnType<typeof worldsOf>[number]} ShownWorld */
 
-/** With more votes there is only their count. */
-const CHIPS_MAX = 30;
 const LIEUTENANTS = [1, 2];
 /** So many nodes are described to screen readers. */
 const DESCRIBED_MAX = 12;
@@ -83,20 +81,6 @@ function sceneIn(state, { run, tick }) {
   const followedItem = state.followedItem === null ? null : (run.trace.items.id[0] ?? null);
   const own = { t: tick, followedItem, selection: null, hover: null, why: null };
   return { ...sceneOf(run, { ...state, ...own }), lastTick: run.trace.header.ticks };
-}
-
-/** The votes by which the followed general has decided.
- * @param {ReturnType<typeof sceneIn>} scene */
-function votesPart(scene) {
-  const { followedNode: node, trace, index } = scene;
-  const { values, settings } = trace.header;
-  if (node === null || !scene.generals || Number(settings.receipts)) return nothing;
-  const { counts, decided } = countsOf(scene, node);
-  const [a, r] = ['a', 'r'].map((value) => (decided ? counts[values.indexOf(value)] : 0));
-  const chips = a + r > CHIPS_MAX ? [] : [...Array(a).fill('a'), ...Array(r).fill('r')];
-  return html`<div class="inbox world-votes"><b>${t('worlds-votes', { node: roleName(node) })}</b>
-    <p aria-hidden="true">${chips.map((value) => valueChip(value))}</p>
-    ${totalText(a, r, values[index.decision(scene.t, node) ?? -1])}</div>`;
 }
 
 /** @param {State} state @param {ShownWorld} world @param {number} i @param {boolean} hasInboxes */

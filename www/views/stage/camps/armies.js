@@ -33,15 +33,19 @@ export function armiesOf(frame) {
     const at = { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
     const hasLabel =
       (value === 'a' ? (700 * layout.city.scale) / n : 140 * layout.scale) >= LABEL_FROM;
-    const label = hasLabel ? t(`stage-army.${value}`) : '';
+    // Before the city it stands on the arrows to the followed general.
+    const isFaint = value === 'a' && n > 3 && frame.followedNode !== null;
+    const label = hasLabel && !isFaint ? t(`stage-army.${value}`) : '';
     const half = Math.max(26 * scale, textWidth(label, 13, 700) / 2);
     const box = boxAround({ x: at.x, y: at.y - 6 }, half, 20 * scale + 10);
-    return { value, from, at, scale, label, box, flip: to.x < from.x - 1 };
+    return { value, from, at, scale, label, box, isFaint, flip: to.x < from.x - 1 };
   });
 }
 
-/** @param {Camp} camp @param {Ring} layout @returns {Point[]} where the march begins and ends */
-function towardsCity({ x, y }, { city, scale }) {
+/** From the lowest camp it passes beside the flag.
+ * @param {Camp} camp @param {Ring} layout @returns {Point[]} where the march begins and ends */
+function towardsCity({ x, y }, { city, scale, ring }) {
+  const aside = y > ring.y + 0.99 * ring.ry ? -44 * scale : 0;
   const center = { x: city.x, y: city.y - 32 * city.scale };
   const [dx, dy] = [x - center.x, y - 16 * scale - center.y];
   const wall = Math.hypot(
@@ -50,7 +54,7 @@ function towardsCity({ x, y }, { city, scale }) {
   );
   const start = 1 - (50 * scale) / Math.hypot(dx, dy);
   return [start, Math.min(start, 1 / wall)].map((part) => ({
-    x: center.x + part * dx,
+    x: center.x + part * dx + aside,
     y: center.y + part * dy,
   }));
 }

@@ -31,7 +31,7 @@ const GENERALS_MAX = 12;
 /** A longer tag would hide its arrow. */
 const LETTERS_MAX = 6;
 /** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not compete. */
-const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7];
+const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
 /** @param {Frame} frame @returns {Arrow[]} */
 export function arrowsOf(frame) {
@@ -104,7 +104,7 @@ export function drawTag(pen, at, words, size) {
 const textSize = (scale) => Math.min(14, Math.max(10.5, 14 * scale));
 
 /**
- * Draws the tag of each arrow where it covers nothing, or else not at all.
+ * Draws the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
  * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
  * @param {Box[]} obstacles
  */
@@ -113,10 +113,17 @@ export function drawTags(pen, arrows, scale, obstacles) {
   const size = textSize(scale);
   for (const { route, values, isFaint } of arrows) {
     if (isFaint || values.length > LETTERS_MAX) continue;
-    const free = (scale < 0.5 ? [false] : [true, false])
+    const lines = arrows
+      .filter((other) => other.route !== route && !other.isFaint)
+      .flatMap((other) =>
+        Array.from({ length: 41 }, (_, i) => boxAround(other.route.at(i / 40), 1)),
+      );
+    const options = (scale < 0.5 ? [false] : [true, false])
       .map((hasWords) => wordsOf(values, hasWords))
-      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })))
-      .find(({ at, words }) => !taken.some((other) => overlap(tagBox(at, words, size), other)));
+      .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })));
+    const freeOf = (/** @type {Box[]} */ boxes) =>
+      options.find(({ at, words }) => !boxes.some((box) => overlap(tagBox(at, words, size), box)));
+    const free = freeOf([...taken, ...lines]) ?? freeOf(taken);
     if (!free) continue;
     taken.push(tagBox(free.at, free.words, size));
     drawTag(pen, free.at, free.words, size);
@@ -124,7 +131,8 @@ export function drawTags(pen, arrows, scale, obstacles) {
 }
 
 /**
- * Two generals who send receipts have a list beside each arrow, with a tag for each message.
+ * Two generals who send receipts have a list beside each arrow, with a tag for each message. If only
+ * the last one is lost, it has a way of its own.
  * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
  * @param {number} width of the stage
  */
@@ -132,13 +140,22 @@ export function drawReceipts(pen, arrows, scale, width) {
   const size = textSize(scale);
   for (const { route, values, rounds } of arrows) {
     const middle = route.at(0.5);
+    const side = Math.sign(middle.x - route.from.x);
+    const listed = Math.max(1, values.filter(Boolean).length);
     values.forEach((value, i) => {
       const name = t('stage-receipt', { number: rounds[i] - 1 });
       const words = [{ value, text: value === null ? t('stage-receipt.lost', { name }) : name }];
       const half = widthOf(words, size) / 2 + size;
-      const beside = middle.x + Math.sign(middle.x - route.from.x) * half;
-      const x = Math.max(half, Math.min(beside, width - half));
-      drawTag(pen, { x, y: middle.y + 1.9 * size * (i - (values.length - 1) / 2) }, words, size);
+      const x = Math.max(half, Math.min(middle.x + side * half, width - half));
+      let y = middle.y + 1.9 * size * (i - (listed - 1) / 2);
+      if (i >= listed) {
+        const way = route.from.y - middle.y;
+        y = middle.y + Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
+        const end = { x: x - side * (half + 2), y };
+        pen.move(route.from.x, route.from.y).line(end.x, end.y).paint('silence');
+        pen.group(end, () => cross(pen, 5).paint('crashed'));
+      }
+      drawTag(pen, { x, y }, words, size);
     });
   }
 }

@@ -6,7 +6,7 @@ import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
-import { faultOf, highlightOf, nodeOpacity } from '../scene.js';
+import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../scene.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
 import { arrowsOf, drawArrow, drawReceipts, drawTags, hueOf } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
@@ -157,6 +157,8 @@ function drawNodes(pen, frame) {
   const { layout, followedNode } = frame;
   const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
   for (const one of armies) drawMarch(pen, one);
+  const faint = armies.filter(({ isFaint }) => isFaint);
+  for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
   for (const arrow of arrows)
     pen.group({ opacity: arrow.isFaint ? 0.3 : 1 }, () => drawArrow(pen, arrow));
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
@@ -166,10 +168,13 @@ function drawNodes(pen, frame) {
     if (counts && hasTallies(frame)) drawTally(pen, frame, layout, camp);
     drawQueue(pen, frame, layout, camp);
   }
-  for (const one of armies) drawArmy(pen, one, layout);
+  for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
   if (hasReceipts(frame)) drawReceipts(pen, arrows, layout.scale, layout.size.width);
   // The inbox says more clearly what many messages on one arrow say.
-  else if (arrows.length > 0 && (followedNode === null || frame.trace.header.rounds <= 2)) {
+  else if (
+    arrows.length > 0 &&
+    (followedNode === null || (frame.trace.header.rounds <= 2 && !isFiltered(frame)))
+  ) {
     const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
     drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)]);
   }

@@ -94,7 +94,7 @@ function drawMarks(pen, frame, id) {
       pen
         .ellipse(0, 0, r * (1.15 + 0.75 * age))
         .paint(`ripple.${valueName(trace.header, receipt.value)}`);
-    if (age <= 1) pen.group({ opacity: 1 - 0.8 * age }, ripple);
+    if (age <= 1 && now < trace.header.ticks) pen.group({ opacity: 1 - 0.8 * age }, ripple);
     if (receipt.hop > 0 && frame.hasCharts && r >= LABEL_RADIUS_MIN) {
       pen.ellipse(-r * 0.86, r * 0.8, Math.max(6, r * 0.36)).paint('hop-badge');
       pen.text(String(receipt.hop), -r * 0.86, r * 0.8 + 3.6, 'hop-text');
@@ -129,7 +129,7 @@ function drawValue(pen, r, value) {
   const size = r * 0.74;
   glyph(pen, shape, 0, 0, shape === 'bar' || shape === 'diamond' ? r * 0.82 : size);
   pen.paint(`dot.${value}`);
-  if (r >= LABEL_RADIUS_MIN)
+  if (r >= LABEL_RADIUS_MIN && shape !== 'cross')
     pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'peer-letter', { size });
 }
 

@@ -16,6 +16,7 @@ import { drawBackground } from './background.js';
 import { drawCharts } from './charts.js';
 import { layOut } from './layout.js';
 import { drawAwning, drawCheck, drawDiscs, drawOffline, drawPie, drawSquares } from './nodes.js';
+import { drawPayments, paymentsOf } from './payments.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -34,13 +35,21 @@ export const dots = {
     ...nodes.map((node) => boxAround(node, r)),
     ...names.flatMap(({ box }) => box ?? []),
   ],
-  occupied: ({ layout: { size, charts } }) => [{ x: 0, y: charts.top, ...size }],
+  occupied(frame) {
+    const { size, charts, nodes, r } = frame.layout;
+    return [
+      { x: 0, y: charts.top, ...size },
+      ...frame.trace.header.bad.map((id) => boxAround(nodes[id], 1.5 * r)),
+      ...paymentsOf(frame).map(({ box }) => box),
+    ];
+  },
   messageBox,
   drawBackground: (pen, frame) => drawBackground(pen, frame, frame.layout),
   drawNodes: (pen, frame) => (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame),
   drawMessage,
   drawForeground(pen, frame) {
     if (frame.trace.signatures.length > 0) drawSignatures(pen, frame);
+    drawPayments(pen, frame);
     drawCharts(pen, frame, frame.layout.charts);
   },
   legend,

@@ -12,7 +12,7 @@ import { nodeName } from '../../../ui/names.js';
 import { drawCells, drawDecisions, drawLetters } from '../../vote-cells.js';
 import { highlightOf } from '../scene.js';
 
-/** @import { Pen, Size } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
 /** @import { VoteHistory } from '../../../trace/votes.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { Focus } from './skin.js' */
@@ -82,6 +82,7 @@ export function drawTable(pen, scene, table, focus) {
   );
   drawCells(pen, { trace, votes }, cells);
   if (cell.width >= 11) drawLetters(pen, cells);
+  if (cell.width >= 34) drawTurns(pen, scene, cells);
   drawDecisions(pen, { votes }, cells);
   for (const round of rounds) {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
@@ -90,6 +91,17 @@ export function drawTable(pen, scene, table, focus) {
   }
   drawColumns(pen, scene, table, rounds.length, focus);
   drawEnding(pen, scene, table, first, last);
+}
+
+/** Where peers take turns, each cell says when. The order is that of the first round.
+ * @param {Pen} pen @param {Scene} scene @param {{ node: number, round: number, box: Box }[]} cells */
+function drawTurns(pen, { run }, cells) {
+  const ticks = turnTicks(run).map(([first]) => first);
+  if (new Set(ticks).size < ticks.length) return;
+  for (const { node, round, box } of cells) {
+    const turn = ticks.filter((tick) => tick <= ticks[node]).length;
+    if (round > 0) pen.text(`${turn}.`, box.x + 7, box.y + 10, 'peer-letter', { size: 9 });
+  }
 }
 
 /** @param {Pen} pen @param {Scene} scene @param {Table} table @param {number} rows that are filled
