@@ -114,7 +114,7 @@ test('the inbox tells lies from their copies', () => {
 test('what the remarks say of other runs is true', () => {
   const direct = `${OM}&n=6&t=2&m=1`;
   assert.match(inboxOf(direct), /3 × attack, 2 × retreat/);
-  const split = load(ask('unbreakable', direct).scenario);
+  const split = load(ask('unbreakable', direct).scenario ?? '');
   assert.deepEqual([split.trace.header.bad[0], violationIn(split, Infinity)], [0, 'agreement']);
   const [local, common] = stepsOf('chance');
   const longest = [local.scenario, `${common.scenario}&coin=common`].map((text) =>
@@ -124,7 +124,7 @@ test('what the remarks say of other runs is true', () => {
     longest.map(({ answer }) => answer),
     ['16', '5'],
   );
-  const { votes } = load(longest[1].scenario).index;
+  const { votes } = load(longest[1].scenario ?? '').index;
   assert.deepEqual(
     votes?.loyal.map((node) => votes.toss(4, node)),
     Array(9).fill(0),

@@ -114,7 +114,7 @@ export function drawTriangle(pen, moment, size, remarks) {
 
 /** @param {Pen} pen @param {Triangle} triangle @param {Size} size @param {Remark[]} remarks */
 function drawRemarks(pen, triangle, size, remarks) {
-  const { nodes, scale } = triangle;
+  const { nodes, scale, corners, half, text: font, groupSize } = triangle;
   const outlines = nodes.map(({ x, y }) => ({
     x,
     y: y - 36 * scale,
@@ -125,6 +125,9 @@ function drawRemarks(pen, triangle, size, remarks) {
   const obstacles = [
     ...outlines.map((one) => boxAround(one, 46 * scale, 66 * scale)),
     ...routes.map((route) => boxAround(route.at(0.48), 34, 12)),
+    ...(groupSize > 1 ? corners : []).map(({ x, y }) =>
+      boxAround({ x, y: y + 1.5 * font + 14 * scale }, half, font),
+    ),
   ];
   const bubbles = remarks.flatMap(({ text, node }) =>
     node !== null && node < nodes.length ? { text, node: outlines[node] } : [],
@@ -160,7 +163,7 @@ function drawSide(pen, triangle, from, to) {
   if (message.isLie && from > 0) {
     pen.text(t('stage-lie.short'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
-  if (!differs || to === 1 || !hasWords) return;
+  if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
   wrapText(t('worlds-two-orders'), 90, 11.5).forEach((line, i) =>
     pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
   );

@@ -132,30 +132,35 @@ export function drawTags(pen, arrows, scale, obstacles) {
 
 /**
  * Two generals who send receipts have a list beside each arrow, with a tag for each message. If only
- * the last one is lost, it has a way of its own.
- * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
- * @param {number} width of the stage
+ * the last one is lost, it stands apart, at the end of a way of its own.
+ * @param {Arrow[]} arrows @param {number} scale of the camps @param {number} width of the stage
  */
-export function drawReceipts(pen, arrows, scale, width) {
+export function receiptsOf(arrows, scale, width) {
   const size = textSize(scale);
-  for (const { route, values, rounds } of arrows) {
+  return arrows.flatMap(({ route, values, rounds }) => {
     const middle = route.at(0.5);
-    const side = Math.sign(middle.x - route.from.x);
+    const [side, way] = [Math.sign(middle.x - route.from.x), route.from.y - middle.y];
     const listed = Math.max(1, values.filter(Boolean).length);
-    values.forEach((value, i) => {
+    const apart = Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
+    return values.map((value, i) => {
       const name = t('stage-receipt', { number: rounds[i] - 1 });
       const words = [{ value, text: value === null ? t('stage-receipt.lost', { name }) : name }];
       const half = widthOf(words, size) / 2 + size;
       const x = Math.max(half, Math.min(middle.x + side * half, width - half));
-      let y = middle.y + 1.9 * size * (i - (listed - 1) / 2);
-      if (i >= listed) {
-        const way = route.from.y - middle.y;
-        y = middle.y + Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
-        const end = { x: x - side * (half + 2), y };
-        pen.move(route.from.x, route.from.y).line(end.x, end.y).paint('silence');
-        pen.group(end, () => cross(pen, 5).paint('crashed'));
-      }
-      drawTag(pen, { x, y }, words, size);
+      const y = middle.y + (i < listed ? 1.9 * size * (i - (listed - 1) / 2) : apart);
+      const lost = i < listed ? null : { from: route.from, to: { x: x - side * (half + 2), y } };
+      return { at: { x, y }, words, size, lost, box: tagBox({ x, y }, words, size) };
     });
+  });
+}
+
+/** @param {Pen} pen @param {ReturnType<typeof receiptsOf>} receipts */
+export function drawReceipts(pen, receipts) {
+  for (const { at, words, size, lost } of receipts) {
+    if (lost) {
+      pen.move(lost.from.x, lost.from.y).line(lost.to.x, lost.to.y).paint('silence');
+      pen.group(lost.to, () => cross(pen, 5).paint('crashed'));
+    }
+    drawTag(pen, at, words, size);
   }
 }

@@ -8,7 +8,7 @@ import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../scene.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
-import { arrowsOf, drawArrow, drawReceipts, drawTags, hueOf } from './arrows.js';
+import { arrowsOf, drawArrow, drawReceipts, drawTags, hueOf, receiptsOf } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
@@ -121,11 +121,15 @@ function obstacles({ nodes, city, scale, names }) {
   ];
 }
 
-/** The name of the city, and where the armies end their march. @param {CampFrame} frame */
+/** The name of the city, the receipts, and where the armies end their march. @param {CampFrame} frame */
 function occupied(frame) {
-  const { city } = frame.layout;
+  const { city, scale, size } = frame.layout;
+  const receipts = hasReceipts(frame) ? receiptsOf(arrowsOf(frame), scale, size.width) : [];
   const armies = armiesOf({ ...frame, t: frame.lastTick });
-  return [scaled(city, city.scale, 0, 110, 0, 30), ...armies.map(({ box }) => box)];
+  return [
+    scaled(city, city.scale, 0, 110, 0, 30),
+    ...[...armies, ...receipts].map(({ box }) => box),
+  ];
 }
 
 /**
@@ -169,7 +173,7 @@ function drawNodes(pen, frame) {
     drawQueue(pen, frame, layout, camp);
   }
   for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
-  if (hasReceipts(frame)) drawReceipts(pen, arrows, layout.scale, layout.size.width);
+  if (hasReceipts(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
   // The inbox says more clearly what many messages on one arrow say.
   else if (
     arrows.length > 0 &&

@@ -21,14 +21,17 @@ import { highlightOf } from '../scene.js';
 
 /** In px: the labels of the rows, and the name of the ending if it is beside or under the table. */
 const [LABEL, NOTE] = [68, { width: 190, height: 32 }];
+/** From this width on, a cell has room for the turn of its peer. */
+const TURNS_FROM = 30;
 
 /** The table is under the network, or beside it on a low stage. `rest` is left for the network.
  * @param {Scene} scene @param {Size} size */
-export function layOutTable({ index }, { width, height }) {
+export function layOutTable({ trace, index }, { width, height }) {
   const { peers, rounds } = /** @type {VoteHistory} */ (index.votes);
   const isBeside = height < 330 && width >= 520 && LABEL + 12 * peers + 20 <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 34 * peers + 20)) : width;
-  const noteBeside = whole - LABEL - NOTE.width >= 20 * peers;
+  const least = trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
+  const noteBeside = whole - LABEL - NOTE.width >= least * peers;
   const free = whole - LABEL - (noteBeside ? NOTE.width : 20);
   const cell = { width: Math.min(42, free / peers), height: height >= 480 ? 25 : 18 };
   const note = noteBeside ? 8 : NOTE.height + 4;
@@ -82,7 +85,7 @@ export function drawTable(pen, scene, table, focus) {
   );
   drawCells(pen, { trace, votes }, cells);
   if (cell.width >= 11) drawLetters(pen, cells);
-  if (cell.width >= 34) drawTurns(pen, scene, cells);
+  if (cell.width >= TURNS_FROM) drawTurns(pen, scene, cells);
   drawDecisions(pen, { votes }, cells);
   for (const round of rounds) {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
