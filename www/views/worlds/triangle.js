@@ -114,7 +114,7 @@ export function drawTriangle(pen, moment, size, remarks) {
 
 /** @param {Pen} pen @param {Triangle} triangle @param {Size} size @param {Remark[]} remarks */
 function drawRemarks(pen, triangle, size, remarks) {
-  const { nodes, scale } = triangle;
+  const { nodes, scale, corners, half, text: font, groupSize } = triangle;
   const outlines = nodes.map(({ x, y }) => ({
     x,
     y: y - 36 * scale,
@@ -125,6 +125,9 @@ function drawRemarks(pen, triangle, size, remarks) {
   const obstacles = [
     ...outlines.map((one) => boxAround(one, 46 * scale, 66 * scale)),
     ...routes.map((route) => boxAround(route.at(0.48), 34, 12)),
+    ...(groupSize > 1 ? corners : []).map(({ x, y }) =>
+      boxAround({ x, y: y + 1.5 * font + 14 * scale }, half, font),
+    ),
   ];
   const bubbles = remarks.flatMap(({ text, node }) =>
     node !== null && node < nodes.length ? { text, node: outlines[node] } : [],
@@ -160,7 +163,7 @@ function drawSide(pen, triangle, from, to) {
   if (message.isLie && from > 0) {
     pen.text(t('stage-lie.short'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
-  if (!differs || to === 1 || !hasWords) return;
+  if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
   wrapText(t('worlds-two-orders'), 90, 11.5).forEach((line, i) =>
     pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
   );
@@ -194,7 +197,8 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize }
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
-    else banner(pen, orderOf(run, value));
+    // The group of the commander only gives the order, so its other generals have no flag.
+    else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value));
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
   });
   const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
