@@ -69,7 +69,7 @@ stage-lie =
     }
     .short = eine Lüge
 stage-mixed = mehrere Nachrichten, mit beiden Befehlen
-    .short = sagt beides
+    .short = mehrere Nachrichten
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-undelivered = verloren, ignoriert oder verpasst

@@ -65,7 +65,7 @@ stage-lie =
     }
     .short = a lie
 stage-mixed = several messages, with both orders
-    .short = says both orders
+    .short = several messages
 stage-missing = a missing message
     .short = missing
 stage-undelivered = lost, ignored or missed
