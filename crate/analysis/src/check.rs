@@ -6,6 +6,7 @@
 //! ranges in any order: the least [`Finding`] is always the same. A [`Shrinker`] then advances in
 //! slices, too.
 
+pub mod exhaustive;
 mod lies;
 mod report;
 mod setup;

@@ -1,8 +1,9 @@
 //! `bivouac check`: searches for a run that violates a property, on all cores.
 
 use crate::input::{self, Input};
-use crate::output::{EXIT_INPUT, EXIT_VIOLATED, invalid_input};
+use crate::output::{EXIT_INPUT, EXIT_VIOLATED};
 use crate::sentences::{self, filled, milliseconds, visible};
+use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
 use bivouac::{Notice, Source, preview};
 use clap::{ValueEnum, value_parser};
@@ -34,8 +35,19 @@ pub(crate) struct Arguments {
     /// How many threads; by default one for each core. The result does not depend on it.
     #[arg(long, value_parser = value_parser!(u16).range(1..=1024))]
     threads: Option<u16>,
-    #[arg(long, hide = true)]
+    /// Tries every run of a program within bounds, in place of random ones.
+    #[arg(long, conflicts_with_all = ["runs", "threads"])]
     exhaustive: bool,
+    /// How many timers may fire in a run of the exhaustive search, at all nodes together.
+    #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.timers, value_parser = value_parser!(u16).range(..=1_000))]
+    timers: u16,
+    /// How many lies a node may get from a Byzantine node in a round, and how often a message may
+    /// arrive on a lossy channel; by default any number.
+    #[arg(long, requires = "exhaustive", value_parser = value_parser!(u8).range(1..=15))]
+    repeats: Option<u8>,
+    /// The most memory of the exhaustive search, in megabytes.
+    #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.megabytes, value_parser = value_parser!(u32).range(1..=32_000))]
+    memory: u32,
     /// What to print: sentences for people, or one line of JSON for each file.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
@@ -49,9 +61,6 @@ enum Format {
 
 /// Checks each program, or the one scenario. Returns the highest exit code.
 pub(crate) fn check(arguments: &Arguments) -> io::Result<u8> {
-    if arguments.exhaustive {
-        return Err(invalid_input("--exhaustive: this version has only the random search."));
-    }
     let (mut out, mut worst) = (io::stdout(), 0);
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
@@ -97,9 +106,25 @@ fn check_one(input: &Input, arguments: &Arguments) -> Result<CheckReport, Vec<Va
     if !notices.is_empty() {
         return Err(notices.iter().map(sentences::notice_json).collect());
     }
-    let report = Checker::new(&text)
-        .and_then(|checker| checker.conclude(arguments.runs, search(&checker, arguments)));
+    let report = Checker::new(&text).and_then(|checker| {
+        if arguments.exhaustive {
+            search_all(&checker, arguments).conclude(0)
+        } else {
+            checker.conclude(arguments.runs, search(&checker, arguments))
+        }
+    });
     report.map_err(|errors| errors.iter().map(sentences::error_json).collect())
+}
+
+fn search_all(checker: &Checker, arguments: &Arguments) -> Exhaustive {
+    let Arguments { timers, repeats, memory: megabytes, .. } = *arguments;
+    let options = Options { timers, repeats, megabytes, ..Options::DEFAULT };
+    let (mut search, bar) = (Exhaustive::new(checker, options), ProgressBar::new_spinner());
+    while !search.advance(100) {
+        bar.set_message(filled("exhaustive", "states", &json!(search.progress())));
+    }
+    bar.finish_and_clear();
+    search
 }
 
 /// Threads take the runs in order, so all runs before a finding are finished.
@@ -133,15 +158,34 @@ fn search(checker: &Checker, arguments: &Arguments) -> Option<Finding> {
 
 /// The result, the model, and the counterexample in numbered sentences.
 pub(crate) fn text(report: &CheckReport) -> String {
-    let mut given = json!({ "runs": report.runs });
-    let Some(violation) = &report.violation else {
-        return format!("{}\n{}", filled("check", "not_found", &given), model(&report.model));
+    let (mut given, section) = match &report.exhaustive {
+        Some(exhaustive) => (parameters(exhaustive), "exhaustive"),
+        None => (json!({ "runs": report.runs }), "check"),
     };
-    given["property"] = sentences::property(violation).into();
+    given["property"] = report.violation.as_ref().map(sentences::property).into();
+    let result = json!(report.result);
+    let mut head = vec![filled(section, result.as_str().expect("a result is a word"), &given)];
+    head.push(model(&report.model));
+    if let Some(exhaustive) = &report.exhaustive {
+        let reason = &given["reason"];
+        head.extend(reason["code"].as_str().map(|code| filled("unfinished", code, reason)));
+        let codes = exhaustive.sentences.iter().chain(&["states"]);
+        head.extend(codes.map(|code| filled(section, code, &given)));
+    }
+    let Some(violation) = &report.violation else { return head.join("\n") };
     let story = report.story.iter().map(step).chain([sentences::violation(violation)]);
     let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
-    let head = [filled("check", "violated", &given), model(&report.model)];
     head.into_iter().chain(story).collect::<Vec<_>>().join("\n")
+}
+
+/// The parameters of the sentences about an exhaustive search.
+fn parameters(report: &ExhaustiveReport) -> Value {
+    let mut given = json!(report);
+    let kinds = given["properties"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let kinds = kinds.map(|kind| filled("property", kind, &Value::Null));
+    given["properties"] = kinds.chain(report.own_properties.iter().cloned()).collect();
+    given["count"] = report.lies.len().into();
+    given
 }
 
 fn model(model: &ModelReport) -> String {

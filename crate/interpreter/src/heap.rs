@@ -4,8 +4,10 @@
 //! So objects may contain themselves, and may be nested to any depth.
 
 mod dict;
+mod encoding;
 
 pub(crate) use dict::{Dict, Key};
+pub use encoding::{Distinctions, Revealed};
 
 use crate::ast::Comprehension;
 use crate::library::Module;
@@ -150,6 +152,7 @@ pub(crate) struct Heap {
     live: usize,
     /// The size of the unused slots between these objects.
     gaps: usize,
+    pub(crate) revealed: Revealed,
 }
 
 /// How many bytes may be allocated before a collection.

@@ -16,6 +16,7 @@
 
 mod ast;
 mod budget;
+mod coverage;
 mod data;
 mod error;
 mod evaluator;
@@ -34,5 +35,6 @@ pub use budget::{Budget, MILLION_STEPS};
 pub use data::Data;
 pub use error::{Error, Location, Problem, TracebackEntry};
 pub use handlers::Handler;
+pub use heap::{Distinctions, Revealed};
 pub use lexer::source_text;
 pub use machine::{Argument, Arguments, Host, Machine, Shown};

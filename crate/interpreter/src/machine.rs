@@ -5,7 +5,7 @@ use crate::budget::Budget;
 use crate::data::Data;
 use crate::error::{At, Error, Location, Problem, Result, unsupported};
 use crate::evaluator::Evaluator;
-use crate::heap::{Handle, Heap, Object, same_name};
+use crate::heap::{Distinctions, Handle, Heap, Object, Revealed, same_name};
 use crate::value::Value;
 use std::sync::Arc;
 
@@ -400,5 +400,52 @@ impl Machine {
         let mut evaluator = self.evaluator(&program, &mut no_host);
         let mut text = |value| evaluator.preview(value);
         fields.into_iter().map(|(name, value)| (name.to_string(), text(value))).collect()
+    }
+}
+
+/// For a model checker.
+impl Machine {
+    /// Appends its state. Two machines of one program that write the same bytes behave alike, as far
+    /// as the distinctions go. Says whether it could: an iterator over a set or a dictionary cannot
+    /// be written.
+    pub fn encode(&self, distinctions: Distinctions, out: &mut Vec<u8>) -> bool {
+        out.push(self.seed.is_some().into());
+        out.extend(self.seed.iter().flat_map(|seed| seed.to_le_bytes()));
+        let roots = [self.globals, self.me].map(Value::Object);
+        self.heap.encode(roots, self.program.constants.len(), distinctions, out)
+    }
+
+    /// What the program has seen so far without naming it.
+    pub fn revealed(&self) -> Revealed {
+        self.heap.revealed
+    }
+
+    /// About how much memory it takes.
+    pub fn bytes(&self) -> u64 {
+        self.heap.bytes()
+    }
+
+    /// A [copy](Self::copy) with the same budget.
+    #[must_use]
+    pub fn duplicate(&self) -> Self {
+        self.copy(self.budget.clone())
+    }
+
+    /// From now on, its steps and its memory count in another budget.
+    pub fn charge(&mut self, budget: Budget) {
+        (self.budget, self.counted) = (budget, 0);
+    }
+
+    /// Whether the node has a field.
+    pub fn has_field(&self, name: &str) -> bool {
+        let Object::Record(_, fields) = self.heap.get(self.me) else { return false };
+        fields.iter().any(|(known, _)| same_name(known, name))
+    }
+
+    /// Removes a field of the node.
+    pub fn remove_field(&mut self, name: &str) {
+        if let Object::Record(_, fields) = self.heap.get_mut(self.me) {
+            fields.retain(|(known, _)| !same_name(known, name));
+        }
     }
 }

@@ -13,15 +13,19 @@ mod params;
 mod payment_votes;
 mod properties;
 mod reachable;
+mod reads;
 mod ring;
 mod run;
 mod show;
 mod signatures;
+pub mod steps;
+mod table;
 mod watch;
 
 pub use content::{Content, write_fields};
 pub use params::{End, ProgramConfig, Promise};
 pub(crate) use payment_votes::normalize_then;
+pub use table::Table;
 
 use crate::protocol::cost::Cost;
 use crate::protocol::properties::{Condition, Validity, decided_among, deciders};

@@ -109,6 +109,7 @@ impl Model {
             ScheduleEntry::At(_, Action::Crash(node)) => may_crash(*node),
             ScheduleEntry::At(_, Action::Restart(_)) => self.faults == FaultKind::Restart,
             ScheduleEntry::At(_, Action::Inject(key, ..)) => lies(key.sender()),
+            ScheduleEntry::At(_, Action::Fire(..)) => self.asynchronous,
             ScheduleEntry::At(..) => false,
             ScheduleEntry::On(id, fault) => match fault {
                 MessageFault::Crash(_) => may_crash(id.from),

@@ -578,6 +578,40 @@ core-check =
     .rounds = A run has at most { $rounds } rounds.
     .chance = The algorithm uses chance, so the deadline is only a bound: it might terminate later.
 
+# The result of an exhaustive search.
+core-exhaustive =
+    .holds = Holds in every run within the bounds below.
+    .not_found = No violation was found, but not every run was tried. That is no proof.
+    .violated = Violated: { $property }.
+    .states = States of the system: { $states }. States of single nodes: { $node_states }.
+    .variable = The variable with the most values is me.{ $variable }.
+    .properties = Judged: { $properties }.
+    .unjudged_lossy = Termination was not judged, because channels may lose every message.
+    .unjudged_cut = Termination was not judged, because a bound has ended some runs.
+    .unjudged_endless = Termination was not judged, because nodes might answer each other for ever.
+    .covered = Tried: all faults of the model, all orders of delivery and all coins.
+    .values = Inputs: all combinations of { $values }.
+    .rounds = Bound: a run in which a node is not done is followed for { $rounds } rounds.
+    .timers = Bound on the timers that fire in a run, at all nodes together: { $timers }.
+    .lies = Bound: Byzantine nodes send only these messages, to any neighbour at any time: { $lies }.
+    .repeats = Bound on the lies from one node to another in a round, and on how often a message
+        arrives: { $repeats }.
+    .assumed = A node receives its own messages before any others. Limits on the time and the steps of
+        a whole run were not judged.
+    .unused_lines = Lines that no handler ever ran: { $unused_lines }.
+
+# Why an exhaustive search has not tried every run.
+core-unfinished =
+    .built_in = The exhaustive search applies only to programs.
+    .uses = The exhaustive search does not apply to { $name }.
+    .sync_timers = The exhaustive search applies to timers only if timing is asynchronous.
+    .too_large = There are too many nodes or inputs for the exhaustive search.
+    .too_many_lies = Byzantine nodes could send more than { $most } different messages.
+    .grows = Each repeated message leads to a new state, so the exhaustive search cannot finish.
+    .memory = The exhaustive search has used up its { $megabytes } MB.
+    .unconfirmed = The exhaustive search found an order of events that violates a property, but could
+        not repeat it in the simulation. The delays of messages may rule it out.
+
 # The result of a case of an assignment.
 core-grade =
     .passed = Passed. Runs: { $runs }.
@@ -610,6 +644,7 @@ core-story =
     .crash_within = At { $ms } ms, node { $node } crashes while it sends. From its message to node
         { $peer } on, only those to these nodes get out: { $value }.
     .restart = At { $ms } ms, node { $node } restarts.
+    .fire = At { $ms } ms, the timer { $value } of node { $node } fires early.
     .inject = At { $ms } ms, node { $node } sends an extra { $message } to node { $peer }.
     .alter = At { $ms } ms, node { $node } lies to node { $peer }: it sends { $message }.
     .duplicate = At { $ms } ms, { $message } from node { $node } to node { $peer } is duplicated.

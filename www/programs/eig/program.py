@@ -4,8 +4,13 @@
 # It tolerates f Byzantine nodes if n > 3f. It takes f + 1 rounds, and about n^(f + 2) messages.
 # me.val is the tree. me.val[(2, 5)] is what node 5 said that node 2 said that its input was.
 
+from itertools import permutations
+
 def start(me):
-    me.val = {(): me.input}
+    # A label keeps the default value if no message comes for it.
+    labels = [label for level in range(me.f + 2) for label in permutations(range(me.n), level)]
+    me.val = dict.fromkeys(labels, me.values[0])
+    me.val[()] = me.input
     relay(me, 0)
 
 def relay(me, level):
@@ -16,7 +21,7 @@ def relay(me, level):
 def receive(me, message):
     # Round r fills level r of the tree.
     label = message.label + (message.sender,)
-    if len(label) == me.round and message.value in me.values:
+    if len(label) == me.round and label in me.val and message.value in me.values:
         me.val[label] = message.value
 
 def end_round(me, round):
@@ -27,9 +32,8 @@ def end_round(me, round):
 
 def newval(me, label):
     # A leaf keeps its value. Above it, a strict majority of the children wins.
-    default = me.values[0]
     if len(label) == me.f + 1:
-        return me.val.get(label, default)
+        return me.val[label]
     children = [newval(me, label + (node,)) for node in range(me.n) if node not in label]
     best = max(me.values, key=children.count)
-    return best if 2 * children.count(best) > len(children) else default
+    return best if 2 * children.count(best) > len(children) else me.values[0]

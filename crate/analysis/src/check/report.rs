@@ -1,5 +1,6 @@
 //! The result of a check.
 
+use super::exhaustive::ExhaustiveReport;
 use super::story::{StoryStep, story};
 use super::{Case, Checker, swarm};
 use bivouac_interpreter::Problem;
@@ -22,6 +23,8 @@ pub enum CheckResult {
     Violated,
     /// None of the runs does. That is no proof.
     NotFound,
+    /// No run within the bounds of an exhaustive search does.
+    Holds,
 }
 
 /// The model of a check, by the names of its keys.
@@ -70,6 +73,8 @@ pub struct CheckReport {
     pub violation: Option<Violation>,
     /// What led to it, by time.
     pub story: Vec<StoryStep>,
+    /// What the exhaustive search has covered, if there was one.
+    pub exhaustive: Option<ExhaustiveReport>,
 }
 
 impl Checker {
@@ -90,6 +95,7 @@ impl Checker {
             scenario: None,
             violation: None,
             story: Vec::new(),
+            exhaustive: None,
         };
         let Some(case) = found else { return Ok(nothing) };
         let run = Run::of(self.scenario(case)?, Record::Everything).map_err(|error| vec![error])?;

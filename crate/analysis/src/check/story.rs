@@ -136,6 +136,9 @@ fn of_fault(run: &Run, entry: &ScheduleEntry, row: u32) -> Option<StoryStep> {
         ScheduleEntry::At(_, Action::Crash(_)) => Some(step("crash")),
         ScheduleEntry::At(_, Action::Restart(_)) => Some(step("restart")),
         ScheduleEntry::At(_, Action::Inject(..)) => on_message("inject", 0),
+        ScheduleEntry::At(_, Action::Fire(_, name)) => {
+            Some(StoryStep { value: name.clone(), ..step("fire") })
+        }
         ScheduleEntry::At(..) => None,
         ScheduleEntry::On(id, fault) => match fault {
             MessageFault::Crash(reached) => Some(StoryStep {

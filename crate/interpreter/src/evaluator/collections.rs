@@ -96,6 +96,8 @@ impl Evaluator<'_> {
 
     pub(super) fn insert(&mut self, dict: Handle, name: Value, value: Value) -> Result<()> {
         let key = self.key_in(dict, name)?;
+        self.heap.revealed.set_order |=
+            matches!(self.heap.get(dict), Object::Set(set) if set.is_unsorted_by(&key));
         let dict = self.dict(dict);
         let before = dict.bytes();
         dict.set(key, (name, value));

@@ -98,6 +98,11 @@ impl Dict {
         if self.version == 0 { 0 } else { 400 + 80 * self.entries.len() + self.key_bytes }
     }
 
+    /// Whether adding this key makes [`Self::elements`] show an order that they have hidden.
+    pub(crate) fn is_unsorted_by(&self, key: &Key) -> bool {
+        !key.is_sortable() && self.unsortable == 0 && self.len() > 1
+    }
+
     pub(crate) fn version(&self) -> u64 {
         self.version
     }

@@ -54,12 +54,12 @@ pub(super) struct Outbox {
     /// The round for which `end_round` is running. A decision in this call belongs to that round.
     pub(super) ending: Option<Round>,
     /// How many messages of this round each node has got.
-    sent: (Round, BTreeMap<NodeId, u8>),
-    tosses: (Round, u64),
+    pub(super) sent: (Round, BTreeMap<NodeId, u8>),
+    pub(super) tosses: (Round, u64),
     /// How many random numbers its program has drawn.
-    draws: u64,
+    pub(super) draws: u64,
     /// From whom it has received a message of each round.
-    heard: BTreeSet<(Round, NodeId)>,
+    pub(super) heard: BTreeSet<(Round, NodeId)>,
     pub(super) timers: Vec<Data>,
     /// The value that it holds.
     pub(super) held: Value,

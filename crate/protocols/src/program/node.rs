@@ -143,13 +143,13 @@ impl Message for ProgramMessage {
 #[derive(Debug)]
 pub(super) struct ProgramNode {
     /// Nothing before the start, after a fault, and while it is crashed.
-    machine: Option<Machine>,
+    pub(super) machine: Option<Machine>,
     crashed: bool,
     /// The id that the program sees. Only that of a twin differs from the true one.
     role: NodeId,
     /// What `me.disk` was at the last crash, or in the scenario. With it, the program recovers.
-    disk: Option<Data>,
-    outbox: Outbox,
+    pub(super) disk: Option<Data>,
+    pub(super) outbox: Outbox,
     config: Rc<ProgramConfig>,
     /// The payment that it decides about, after gossip.
     payment: Option<ItemId>,
@@ -444,7 +444,7 @@ impl ProgramNode {
         let Some(machine) = &mut self.machine else { return };
         machine.set_field("now", &milliseconds(cx.now - self.started));
         let watched = self.shared.borrow().recorder.watches(self.outbox.me, cx.now);
-        machine.lines = watched.then(Vec::new);
+        machine.lines = (watched || self.shared.borrow().recorder.wants_lines).then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
         self.has_run.set(true);
         arguments.insert(0, Argument::Me);

@@ -6,6 +6,7 @@
 use super::given::GivenMonitor;
 use super::params::KEY;
 use super::run::Shared;
+use super::steps::Judgement;
 use super::{COMMIT, SENDER};
 use crate::protocol::report::RunFault;
 use crate::protocol::violation::{PropertyKind, Violation};
@@ -13,7 +14,7 @@ use crate::protocol::{Scenario, purposes};
 use bivouac_interpreter::{Argument, Data, Machine, Problem, Program};
 use bivouac_scenario::model::{Model, ProblemKind};
 use bivouac_scenario::{Allowed, InputError};
-use bivouac_sim::engine::{Engine, Monitor};
+use bivouac_sim::engine::{Engine, Faults, Monitor};
 use bivouac_sim::rng::{Draws, below};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Round, Tick, Value};
@@ -55,6 +56,10 @@ impl NodeState {
             committed.truncate(count);
         }
         Self { committed, is_short, fields }
+    }
+
+    pub(super) fn has_log(&self) -> bool {
+        !self.committed.is_empty()
     }
 }
 
@@ -177,7 +182,7 @@ impl Properties {
     }
 
     /// What the finished run violates.
-    pub(super) fn violation(&self, engine: &Engine) -> Option<Violation> {
+    pub(super) fn violation(&self, engine: &(impl Observed + ?Sized)) -> Option<Violation> {
         if self.violation.is_some() {
             return self.violation.clone();
         }
@@ -197,17 +202,17 @@ impl Properties {
     }
 
     /// The nodes that are not Byzantine.
-    fn honest(&self, engine: &Engine) -> impl Iterator<Item = NodeId> {
+    fn honest(&self, engine: &(impl Observed + ?Sized)) -> impl Iterator<Item = NodeId> {
         (0..self.decided.len() as NodeId).filter(|&node| !engine.faults().lies(node))
     }
 
     /// Those of them that have not crashed for ever.
-    fn correct(&self, engine: &Engine) -> impl Iterator<Item = NodeId> {
+    fn correct(&self, engine: &(impl Observed + ?Sized)) -> impl Iterator<Item = NodeId> {
         (0..self.decided.len() as NodeId).filter(|&node| engine.faults().is_correct(node))
     }
 
     /// The correct nodes that have not terminated.
-    fn waiting(&self, engine: &Engine) -> impl Iterator<Item = NodeId> {
+    fn waiting(&self, engine: &(impl Observed + ?Sized)) -> impl Iterator<Item = NodeId> {
         self.correct(engine).filter(|&node| match self.problem {
             ProblemKind::Custom => false,
             ProblemKind::Generals if node == SENDER => false,
@@ -241,7 +246,11 @@ impl Properties {
         engine.schedule(ScheduleEntry::At(tick, Action::Request(node, format!("'{command}'"))));
     }
 
-    fn check_safety(&mut self, engine: &Engine, node: Option<NodeId>) -> Result<(), Violation> {
+    fn check_safety(
+        &mut self,
+        engine: &(impl Observed + ?Sized),
+        node: Option<NodeId>,
+    ) -> Result<(), Violation> {
         if let Some(fault) = self.shared.borrow().fault() {
             return Err(of_fault(fault.clone()));
         }
@@ -259,8 +268,12 @@ impl Properties {
         self.check_own(engine, INVARIANT, PropertyKind::Invariant, self.honest(engine))
     }
 
-    fn check_decision(&mut self, engine: &Engine, node: NodeId) -> Result<(), Violation> {
-        let Some((value, _)) = engine.trace().tally().decided[node as usize] else { return Ok(()) };
+    fn check_decision(
+        &mut self,
+        engine: &(impl Observed + ?Sized),
+        node: NodeId,
+    ) -> Result<(), Violation> {
+        let Some(value) = engine.decision(node) else { return Ok(()) };
         if std::mem::replace(&mut self.decided[node as usize], true)
             || (self.problem == ProblemKind::Generals && node == SENDER)
         {
@@ -276,7 +289,7 @@ impl Properties {
         }
     }
 
-    fn is_valid(&self, engine: &Engine, value: Value) -> bool {
+    fn is_valid(&self, engine: &(impl Observed + ?Sized), value: Value) -> bool {
         let input = |node: NodeId| self.inputs[node as usize];
         let mut inputs = self.honest(engine).map(input);
         let unanimous = inputs.next().filter(|&first| inputs.all(|other| other == first));
@@ -347,7 +360,7 @@ impl Properties {
     /// the nodes and of the global variables, so it cannot change them.
     fn check_own(
         &self,
-        engine: &Engine,
+        engine: &(impl Observed + ?Sized),
         prefix: &str,
         property: PropertyKind,
         nodes: impl Iterator<Item = NodeId>,
@@ -388,4 +401,38 @@ pub(super) fn of_fault(fault: RunFault) -> Violation {
     };
     let violation = Violation::new(property, fault.t, vec![fault.node]);
     Violation { fault: Some(fault), ..violation }
+}
+
+/// What properties see of a run, apart from the fields of its nodes.
+pub(super) trait Observed {
+    fn faults(&self) -> &Faults;
+    fn now(&self) -> Tick;
+    fn decision(&self, node: NodeId) -> Option<Value>;
+}
+
+impl Observed for Engine {
+    fn faults(&self) -> &Faults {
+        self.faults()
+    }
+
+    fn now(&self) -> Tick {
+        self.now()
+    }
+
+    fn decision(&self, node: NodeId) -> Option<Value> {
+        self.trace().tally().decided[node as usize].map(|(value, _)| value)
+    }
+}
+
+impl Properties {
+    /// Judges one moment, as if all its decisions were made now. Logs need their history.
+    pub(super) fn judge(mut self, run: &(impl Observed + ?Sized)) -> Judgement {
+        self.sender_failed = run.faults().crashed(SENDER) || run.faults().lies(SENDER);
+        let mut nodes = 0..self.decided.len() as NodeId;
+        let is_safe = nodes.all(|node| self.check_safety(run, Some(node)).is_ok());
+        let may_end = self.problem != ProblemKind::Custom && self.functions(EVENTUALLY).is_empty();
+        let is_done = may_end && self.waiting(run).next().is_none();
+        let is_waiting = self.violation(run).is_some();
+        Judgement { is_safe, is_waiting, rounds_left: is_done.then_some(GRACE_ROUNDS) }
+    }
 }

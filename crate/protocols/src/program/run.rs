@@ -57,6 +57,17 @@ impl Shared {
         Self::with(Rc::new(config.clone()), Rc::new(RefCell::new(values)), budget)
     }
 
+    pub(super) fn of_run(scenario: &Scenario) -> Rc<RefCell<Self>> {
+        let letters = || ValueTable::letters(scenario.values);
+        let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
+        let shared = Self::new(scenario.config(), values);
+        if scenario.model.is_some() {
+            shared.borrow_mut().model.clone_from(&scenario.model);
+            shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
+        }
+        shared
+    }
+
     pub(super) fn with(
         config: Rc<ProgramConfig>,
         values: Rc<RefCell<ValueTable>>,
@@ -106,6 +117,10 @@ impl Shared {
 
     pub(super) fn fault(&self) -> Option<&RunFault> {
         self.output.fault.as_ref()
+    }
+
+    pub(super) fn take_fault(&mut self) -> Option<RunFault> {
+        self.output.fault.take()
     }
 
     pub(super) fn has_failed(&self) -> bool {
@@ -176,13 +191,7 @@ pub(super) struct ProgramRun {
 impl ProgramRun {
     pub(super) fn begin(scenario: &Scenario, record: Record) -> Self {
         let config: &ProgramConfig = scenario.config();
-        let letters = || ValueTable::letters(scenario.values);
-        let values = scenario.domain.as_deref().map_or_else(letters, ValueTable::clone);
-        let shared = Shared::new(config, values);
-        if scenario.model.is_some() {
-            shared.borrow_mut().model.clone_from(&scenario.model);
-            shared.borrow_mut().states = vec![NodeState::default(); scenario.n as usize];
-        }
+        let shared = Shared::of_run(scenario);
         let monitor = Properties::new(scenario, &shared).map(|it| Box::new(it) as Box<dyn Monitor>);
         let nodes = nodes(scenario, None, &shared);
         let mut engine = scenario.monitored_engine(instance(scenario), nodes, record, monitor);

@@ -27,6 +27,8 @@ pub(super) enum Watched {
 #[derive(Debug, Default)]
 pub(super) struct Recorder {
     watched: Option<Watched>,
+    /// Whether each call leaves its lines in its machine.
+    pub(super) wants_lines: bool,
     call: Option<ProgramCall>,
     /// When a line ran, and in which node.
     moments: BTreeSet<(Tick, NodeId)>,

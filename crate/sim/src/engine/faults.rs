@@ -101,6 +101,19 @@ impl Faults {
         new
     }
 
+    /// The faults at a moment of a run that no engine runs. Its crashes are for ever. If it
+    /// `is_disturbed`, there may have been other faults.
+    pub fn assumed(
+        byzantine: Vec<NodeId>,
+        crashed: impl Iterator<Item = NodeId>,
+        is_disturbed: bool,
+    ) -> Self {
+        let crash = Crash { permanent: true, while_sending: false };
+        let crashed: BTreeMap<_, _> = crashed.map(|node| (node, crash)).collect();
+        let outcomes = Vec::from_iter((is_disturbed || !crashed.is_empty()).then_some(Ok((0, 0))));
+        Self { initially_byzantine: byzantine, crashed, outcomes, ..Self::default() }
+    }
+
     /// Adds entries during the run. Requests stay last within their tick, so the order is the same
     /// if the other entries are there from the start.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {

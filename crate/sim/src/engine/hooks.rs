@@ -115,6 +115,11 @@ impl Engine {
         self.instances.iter().any(|instance| instance.rounds > 0)
     }
 
+    /// Of how many rounds nodes have been told the end.
+    pub fn rounds_ended(&self) -> Round {
+        self.instances.iter().map(|instance| instance.ended).max().unwrap_or(0)
+    }
+
     /// Ends the run now.
     pub fn halt(&mut self) {
         self.cut();

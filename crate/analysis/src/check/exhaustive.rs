@@ -1,0 +1,505 @@
+//! The exhaustive search: tries every run of a program that its fault model allows, within bounds.
+//! `docs/check.md` says what its results mean.
+//!
+//! It has three layers, each with its own tables: the [`transitions`] of single nodes, the [`sets`]
+//! of states that a node may be in, and the states of the [`system`]. It allows at least the runs of
+//! the engine. So a violation counts only if a [`replay`] in the engine confirms it.
+
+mod alphabet;
+mod replay;
+mod sets;
+mod system;
+mod transitions;
+
+use super::{CheckReport, CheckResult, Checker, Shrinker};
+use alphabet::{Alphabet, LIES_MAX};
+use bivouac_protocols::program::steps::{Refusal, Steps};
+use bivouac_protocols::protocol::violation::PropertyKind;
+use bivouac_scenario::InputError;
+use bivouac_scenario::model::{FaultKind, ProblemKind};
+use bivouac_sim::network::Messengers;
+use bivouac_sim::{NodeId, Round, Value};
+use replay::Confirmed;
+use serde::Serialize;
+use std::collections::BTreeSet;
+use system::{Cuts, Faults, NODES_MAX, Path, System};
+use transitions::Transitions;
+
+/// The work between two pauses, in visits of states. It takes about a millisecond.
+const SLICE: u32 = 2_048;
+/// The most vectors of inputs.
+const INPUTS_MAX: usize = 5_040;
+/// How many paths the engine may fail to confirm.
+const UNCONFIRMED_MAX: u32 = 20;
+/// If repeated messages make states grow, violations are sought with up to so many repeats.
+const REPEATS_MAX: u8 = 3;
+/// The most rounds that can be asked for.
+const ROUNDS_MAX: Round = 60_000;
+/// The most memory for copies of nodes. More than that only gets out of the processor's cache.
+const CACHE_BYTES: u64 = 64 << 20;
+
+/// The bounds of a search, and its reductions. Those change no result; tests switch them off.
+#[derive(Clone, Copy, Debug)]
+#[allow(clippy::struct_excessive_bools, reason = "each is one reduction")]
+pub struct Options {
+    /// How many timers may fire in a run, at all nodes together.
+    pub timers: u16,
+    /// How many messages a Byzantine node may send to a node in a round, and how often a message may
+    /// arrive on a lossy channel. `None` for any number.
+    pub repeats: Option<u8>,
+    /// The most memory.
+    pub megabytes: u32,
+    /// Whether states of a node are kept together if only silent steps are between them.
+    pub merges_steps: bool,
+    /// Whether inputs that allow the same decisions count as the same.
+    pub merges_inputs: bool,
+    /// Whether states are the same if they differ only in what the program does not read.
+    pub merges_unread: bool,
+    /// Whether crashes are left out that other runs cover.
+    pub omits_crashes: bool,
+}
+
+impl Options {
+    /// The defaults.
+    pub const DEFAULT: Self = Self {
+        timers: 2,
+        repeats: None,
+        megabytes: 1_000,
+        merges_steps: true,
+        merges_inputs: true,
+        merges_unread: true,
+        omits_crashes: true,
+    };
+}
+
+/// Why a search has neither a counterexample nor all runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(tag = "code", rename_all = "snake_case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ExhaustiveReason"))]
+pub enum Reason {
+    /// The algorithm is no program.
+    BuiltIn,
+    /// The program or the scenario has something that the search does not model.
+    Uses {
+        /// As it is written there.
+        name: &'static str,
+    },
+    /// The program sets timers, whose durations matter if timing is synchronous.
+    SyncTimers,
+    /// There are too many nodes or vectors of inputs.
+    TooLarge,
+    /// Byzantine nodes could send too many different messages.
+    TooManyLies {
+        /// The limit.
+        most: u32,
+    },
+    /// Each repeated message leads to a new state.
+    Grows,
+    /// The memory is used up.
+    Memory {
+        /// The limit.
+        megabytes: u32,
+    },
+    /// A run of the search violates a property, but no run of the engine was found that does.
+    Unconfirmed,
+}
+
+/// Why a part of the search returns early.
+#[derive(Clone, Copy, Debug)]
+enum Halt {
+    /// The slice is over. The same call goes on.
+    Pause,
+    /// The search must begin again with a bound on repeats.
+    Grows,
+    /// It must begin again, and keep what the program does not seem to read.
+    Inexact,
+    End(Reason),
+}
+
+impl From<Reason> for Halt {
+    fn from(reason: Reason) -> Self {
+        Self::End(reason)
+    }
+}
+
+impl From<Refusal> for Halt {
+    fn from(refusal: Refusal) -> Self {
+        match refusal {
+            Refusal::Uses(name) => Reason::Uses { name }.into(),
+            Refusal::Inexact => Self::Inexact,
+        }
+    }
+}
+
+/// How far a search is.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ExhaustiveProgress"))]
+pub struct Progress {
+    /// The states of the system. Each has a set of states for each node.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub states: u64,
+    /// The different states of single nodes.
+    pub node_states: u32,
+}
+
+/// What an exhaustive search has covered. All after `variable` is empty unless the result is `holds`.
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ExhaustiveReport {
+    /// How many states it has seen.
+    #[serde(flatten)]
+    pub progress: Progress,
+    /// The codes of the sentences that explain the result. The other fields are their parameters.
+    pub sentences: Vec<&'static str>,
+    /// Why the result is `not_found`.
+    pub reason: Option<Reason>,
+    /// The field of `me` with the most values, if there were too many states.
+    pub variable: Option<String>,
+    /// The kinds of property that were judged.
+    pub properties: Vec<PropertyKind>,
+    /// The names of the program's own properties that were judged.
+    pub own_properties: Vec<String>,
+    /// The values of which the inputs were chosen, as Python writes them.
+    pub values: Vec<String>,
+    /// The bound on rounds, if it has ended a run.
+    pub rounds: Option<Round>,
+    /// The bound on timers, if it has ended a run.
+    pub timers: Option<u16>,
+    /// The bound on repeats, if there is one.
+    pub repeats: Option<u8>,
+    /// All that Byzantine nodes could send.
+    pub lies: Vec<String>,
+    /// The lines of functions that no handler has run.
+    pub unused_lines: Vec<u32>,
+}
+
+/// A search in progress.
+#[derive(Debug)]
+pub struct Exhaustive {
+    checker: Checker,
+    options: Options,
+    /// Whether `options.repeats` is not what was asked for, so that only a violation is a result.
+    has_grown: bool,
+    transitions: Option<Transitions>,
+    /// Each set of faults, and the lies with which it has been searched.
+    passes: Vec<(Faults, Option<Alphabet>)>,
+    /// The index of the current one, and its search.
+    pass: (usize, Option<System>),
+    /// The states of the finished ones.
+    states: u64,
+    cuts: Cuts,
+    decisions: BTreeSet<Vec<Option<Value>>>,
+    /// How many paths the engine has not confirmed: of safety, and of termination.
+    unconfirmed: [u32; 2],
+    reason: Option<Reason>,
+    found: Option<Confirmed>,
+    shrinker: Option<Shrinker>,
+    is_searching: bool,
+}
+
+impl Exhaustive {
+    /// Begins to search the model of a checker.
+    pub fn new(checker: &Checker, options: Options) -> Self {
+        let mut search = Self {
+            checker: checker.clone(),
+            options,
+            has_grown: false,
+            transitions: None,
+            passes: Vec::new(),
+            pass: (0, None),
+            states: 0,
+            cuts: Cuts::default(),
+            decisions: BTreeSet::new(),
+            unconfirmed: [0; 2],
+            reason: None,
+            found: None,
+            shrinker: None,
+            is_searching: true,
+        };
+        if let Err(reason) = search.begin() {
+            search.end(Some(reason));
+        }
+        search
+    }
+
+    /// Begins from nothing, but keeps a counterexample.
+    fn begin(&mut self) -> Result<(), Reason> {
+        let (base, model) = (&self.checker.base, self.checker.model());
+        let refused = [
+            (model.faults == FaultKind::Restart, "faults=restart"),
+            (model.signatures, "signatures=on"),
+            (model.problem == Some(ProblemKind::Log), "problem=log"),
+            (base.network.messengers == Some(Messengers::Own), "messengers=own"),
+        ];
+        if !self.checker.is_program() {
+            return Err(Reason::BuiltIn);
+        } else if let Some(&(_, name)) = refused.iter().find(|(applies, _)| *applies) {
+            return Err(Reason::Uses { name });
+        } else if base.n as usize > NODES_MAX {
+            return Err(Reason::TooLarge);
+        }
+        let cache = CACHE_BYTES.min(u64::from(self.options.megabytes) * 1_000_000 / 4);
+        let steps = Steps::new(base, !self.options.merges_unread, cache);
+        let steps = steps.map_err(|name| Reason::Uses { name })?;
+        self.transitions = Some(Transitions::new(steps, model.asynchronous));
+        self.passes = self.all_faults().into_iter().map(|faults| (faults, None)).collect();
+        self.pass = (0, None);
+        Ok(())
+    }
+
+    /// Each set of Byzantine nodes, the smallest first.
+    fn all_faults(&self) -> Vec<Faults> {
+        let (n, model) = (self.checker.base.n, self.checker.model());
+        let (liars, crashes) =
+            if model.faults == FaultKind::Byzantine { (model.t, 0) } else { (0, model.t) };
+        let members = |bits: u32| Vec::from_iter((0..n).filter(|node| bits >> node & 1 == 1));
+        let mut sets: Vec<_> =
+            (0..1_u32 << n).filter(|it| it.count_ones() <= liars).map(members).collect();
+        sets.retain(|set| !set.iter().any(|node| model.trusted.contains(node)));
+        sets.sort_by_key(Vec::len);
+        // A commit may abort after a loss. The search does not know whether there was one.
+        let reliable = Faults { byzantine: Vec::new(), crashes: 0, is_lossy: false };
+        let lossy =
+            sets.into_iter().map(|byzantine| Faults { byzantine, crashes, is_lossy: model.lossy });
+        (model.lossy && !model.asynchronous).then_some(reliable).into_iter().chain(lossy).collect()
+    }
+
+    /// All inputs that the random search could choose, but only one for a node whose input is unused.
+    fn all_inputs(&self, byzantine: &[NodeId]) -> Result<Vec<Vec<Value>>, Reason> {
+        let base = &self.checker.base;
+        let given = &base.inputs[..base.n as usize];
+        let is_shuffled = base.settings.string("inputs").is_some_and(|text| text == "shuffled");
+        if base.settings.has("inputs") && !is_shuffled {
+            return Ok(vec![given.to_vec()]);
+        }
+        let mut all = vec![Vec::new()];
+        for node in 0..base.n {
+            let is_lieutenant =
+                self.checker.model().problem == Some(ProblemKind::Generals) && node > 0;
+            let count = if is_lieutenant || byzantine.contains(&node) { 1 } else { base.values };
+            let next = |start: &Vec<Value>| -> Vec<Vec<Value>> {
+                let values =
+                    if is_shuffled { given.to_vec() } else { (0..count).map(Value).collect() };
+                let values = values.into_iter().filter(|it| !(is_shuffled && start.contains(it)));
+                values.map(|value| [start, &[value][..]].concat()).collect()
+            };
+            all = all.iter().flat_map(next).collect();
+            if all.len() > INPUTS_MAX || all.is_empty() {
+                return Err(Reason::TooLarge);
+            }
+        }
+        Ok(all)
+    }
+
+    /// The most rounds that are followed while a node is not done.
+    fn rounds(&self, steps: &Steps) -> Round {
+        let base = &self.checker.base;
+        let most = if base.settings.has("rounds") { ROUNDS_MAX } else { 4 * (base.n as Round + 1) };
+        steps.rounds().min(most)
+    }
+
+    /// Works for so many slices of about a millisecond. Says whether the search is over.
+    pub fn advance(&mut self, slices: u32) -> bool {
+        for _ in 0..slices {
+            if !self.is_searching {
+                let Some((shrinker, found)) = self.shrinker.as_mut().zip(self.found.as_ref())
+                else {
+                    return true;
+                };
+                if shrinker.advance(&found.checker, 1) {
+                    return true;
+                }
+                continue;
+            }
+            let restart = match self.search() {
+                Ok(()) | Err(Halt::Pause) => continue,
+                Err(Halt::End(reason)) => Err(reason),
+                Err(Halt::Inexact) => {
+                    self.options.merges_unread = false;
+                    self.begin()
+                }
+                Err(Halt::Grows) => {
+                    (self.has_grown, self.options.repeats) = (true, Some(1));
+                    self.begin()
+                }
+            };
+            if let Err(reason) = restart {
+                self.end(Some(reason));
+            }
+        }
+        false
+    }
+
+    fn end(&mut self, reason: Option<Reason>) {
+        (self.is_searching, self.reason) = (false, reason.or(self.reason));
+        self.shrinker =
+            self.found.as_ref().and_then(|it| Shrinker::new(&it.checker, it.case.clone()));
+    }
+
+    /// One slice.
+    fn search(&mut self) -> Result<(), Halt> {
+        let (Some(transitions), Some(system)) = (&mut self.transitions, &mut self.pass.1) else {
+            return self.next_pass();
+        };
+        let megabytes = self.options.megabytes;
+        if transitions.bytes() + system.bytes() > u64::from(megabytes) * 1_000_000 {
+            return Err(Reason::Memory { megabytes }.into());
+        }
+        transitions.work = 0;
+        system.judges_termination &= self.found.is_none() && self.unconfirmed[1] < UNCONFIRMED_MAX;
+        if let Some(path) = system.search(transitions)? {
+            let byzantine = &system.faults.byzantine;
+            let found = replay::confirm(
+                &self.checker,
+                (&path, byzantine),
+                (&mut system.sets, transitions),
+            )?;
+            return self.record(&path, found);
+        }
+        self.states += system.count();
+        self.cuts.timers |= system.cuts.timers;
+        self.cuts.rounds |= system.cuts.rounds;
+        self.decisions.extend(system.decisions());
+        self.passes[self.pass.0].1 = self.pass.1.take().map(|system| system.alphabet);
+        Ok(())
+    }
+
+    /// A violation of safety ends the search. One of termination is kept, in case there is none.
+    fn record(&mut self, path: &Path, found: Option<Confirmed>) -> Result<(), Halt> {
+        let is_unsafe = found.as_ref().is_some_and(|it| !it.is_liveness);
+        if found.is_none() || !(path.is_liveness || is_unsafe) {
+            self.unconfirmed[usize::from(path.is_liveness)] += 1;
+            self.reason = self.reason.or((!path.is_cut).then_some(Reason::Unconfirmed));
+        }
+        if is_unsafe || self.found.is_none() {
+            self.found = found;
+        }
+        if is_unsafe {
+            self.end(None);
+        }
+        if self.unconfirmed[0] < UNCONFIRMED_MAX { Ok(()) } else { Err(Reason::Unconfirmed.into()) }
+    }
+
+    /// Lies can make honest nodes send new messages. Then there are more lies, and each set of
+    /// Byzantine nodes is searched again.
+    fn next_pass(&mut self) -> Result<(), Halt> {
+        let Some(Transitions { steps, .. }) = &self.transitions else { return Ok(()) };
+        let has_liars = self.passes.iter().any(|(faults, _)| !faults.byzantine.is_empty());
+        let alphabet = if has_liars { Alphabet::learn(steps) } else { Some(Alphabet::default()) };
+        let alphabet = alphabet.ok_or(Reason::TooManyLies { most: LIES_MAX as u32 })?;
+        let is_due = |index: &usize| {
+            let (faults, done) = &self.passes[*index];
+            done.as_ref().is_none_or(|done| !faults.byzantine.is_empty() && *done != alphabet)
+        };
+        let Some(index) = (self.pass.0..self.passes.len()).chain(0..self.pass.0).find(is_due)
+        else {
+            return self.finish();
+        };
+        let faults = self.passes[index].0.clone();
+        let inputs = self.all_inputs(&faults.byzantine)?;
+        let bounds = (self.checker.model().clone(), self.options, self.rounds(steps));
+        let system =
+            self.transitions.as_mut().map(|it| System::new(it, bounds, faults, alphabet, inputs));
+        self.pass = (index, system);
+        Ok(())
+    }
+
+    /// All passes are done.
+    fn finish(&mut self) -> Result<(), Halt> {
+        match self.options.repeats.filter(|_| self.has_grown) {
+            None => self.end(None),
+            Some(REPEATS_MAX..) => return Err(Reason::Grows.into()),
+            Some(repeats) => {
+                self.options.repeats = Some(repeats + 1);
+                self.passes.iter_mut().for_each(|(_, done)| *done = None);
+            }
+        }
+        Ok(())
+    }
+
+    /// How far it is.
+    pub fn progress(&self) -> Progress {
+        Progress {
+            states: self.states + self.pass.1.as_ref().map_or(0, System::count),
+            node_states: self.transitions.as_ref().map_or(0, |it| it.steps.count()),
+        }
+    }
+
+    /// What the nodes have decided together in some state, for the sets of faults that are done.
+    pub fn decisions(&self) -> &BTreeSet<Vec<Option<Value>>> {
+        &self.decisions
+    }
+
+    /// Searches to the end. `runs` is how many runs a random search has tried before.
+    ///
+    /// # Errors
+    /// Those of [`Checker::report`].
+    pub fn conclude(&mut self, runs: u32) -> Result<CheckReport, Vec<InputError>> {
+        while !self.advance(u32::MAX) {}
+        let mut own = ExhaustiveReport { progress: self.progress(), ..ExhaustiveReport::default() };
+        if let Some((shrinker, found)) = self.shrinker.as_ref().zip(self.found.as_ref()) {
+            let report = found.checker.report(runs, Some(shrinker.case()))?;
+            return Ok(CheckReport { exhaustive: Some(own), ..report });
+        }
+        let mut report = self.checker.report(runs, None)?;
+        if let Some(reason) = self.reason {
+            let is_large = matches!(reason, Reason::Memory { .. } | Reason::Grows);
+            let transitions = self.transitions.as_mut().filter(|_| is_large);
+            own.variable = transitions.and_then(|it| it.steps.largest_variable());
+            own.sentences.extend(own.variable.as_ref().map(|_| "variable"));
+            own.reason = Some(if is_large && self.has_grown { Reason::Grows } else { reason });
+        } else if let Some(transitions) = &self.transitions {
+            // The search has no times, and its own bound on rounds.
+            let model = &mut report.model;
+            (model.deadline, model.grace, model.uses_chance) = (None, None, false);
+            model.rounds = model.rounds.filter(|_| self.checker.base.settings.has("rounds"));
+            report.result = CheckResult::Holds;
+            self.describe(transitions, &mut own);
+        }
+        Ok(CheckReport { exhaustive: Some(own), ..report })
+    }
+
+    /// Says what holds, and within which bounds.
+    fn describe(&self, transitions: &Transitions, own: &mut ExhaustiveReport) {
+        let (steps, model) = (&transitions.steps, self.checker.model());
+        let [invariants, eventually] = steps.own_properties();
+        let has_decisions = model.problem != Some(ProblemKind::Custom);
+        let has_goal = has_decisions || !eventually.is_empty();
+        let obstacles = [
+            (model.lossy, "unjudged_lossy"),
+            (self.cuts.timers || self.cuts.rounds, "unjudged_cut"),
+            (has_goal && !model.lossy && transitions.may_be_endless(), "unjudged_endless"),
+        ];
+        let obstacle = obstacles.into_iter().find(|it| it.0).map(|(_, code)| code);
+        let properties = [
+            (has_decisions, PropertyKind::Agreement),
+            (has_decisions, PropertyKind::Validity),
+            (true, PropertyKind::Integrity),
+            (true, PropertyKind::Error),
+            (has_decisions && obstacle.is_none(), PropertyKind::Termination),
+        ];
+        own.properties = properties.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        own.own_properties = invariants;
+        own.own_properties.extend(eventually.into_iter().filter(|_| obstacle.is_none()));
+        own.values = steps.values().iter().map(ToString::to_string).collect();
+        own.rounds = self.cuts.rounds.then(|| self.rounds(steps));
+        own.timers = self.cuts.timers.then_some(self.options.timers);
+        let liars = self.passes.last().filter(|(faults, _)| !faults.byzantine.is_empty());
+        own.lies = liars.and_then(|it| it.1.as_ref()).map(Alphabet::texts).unwrap_or_default();
+        own.repeats = self.options.repeats.filter(|_| liars.is_some() || model.lossy);
+        own.unused_lines = steps.unused_lines();
+        let sentences = [
+            (true, "properties"),
+            (has_goal && obstacle.is_some(), obstacle.unwrap_or_default()),
+            (true, "covered"),
+            (!self.checker.base.settings.has("inputs"), "values"),
+            (own.rounds.is_some(), "rounds"),
+            (own.timers.is_some(), "timers"),
+            (!own.lies.is_empty(), "lies"),
+            (own.repeats.is_some(), "repeats"),
+            (true, "assumed"),
+            (!own.unused_lines.is_empty(), "unused_lines"),
+        ];
+        own.sentences = sentences.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+    }
+}

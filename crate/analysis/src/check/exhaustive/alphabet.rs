@@ -1,0 +1,89 @@
+//! The messages that Byzantine nodes may send. They are learned from what honest nodes send.
+//!
+//! Messages are of one kind if they have the same field names and the same strings, apart from those
+//! in `me.values`. Within a kind, the contents of the fields are combined in all ways.
+
+use bivouac_interpreter::Data;
+use bivouac_protocols::program::steps::{Letter, Steps};
+use bivouac_protocols::program::write_fields;
+use bivouac_sim::message_key::Step;
+use bivouac_sim::{NodeId, Round};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most messages.
+pub(super) const LIES_MAX: usize = 2_000;
+
+/// The value of a message, under that name, and then its fields.
+type Contents = Vec<(String, Data)>;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Alphabet {
+    contents: Vec<Contents>,
+    /// The rounds and phases of honest messages; empty unless the program reads them.
+    rounds: BTreeSet<Round>,
+    phases: BTreeSet<u8>,
+}
+
+impl Alphabet {
+    /// `None` if there would be too many messages.
+    pub(super) fn learn(steps: &Steps) -> Option<Self> {
+        let (values, mut alphabet) = (steps.values(), Self::default());
+        let is_tag =
+            |it: &Data| matches!(it, Data::Text(_) | Data::Name(_)) && !values.contains(it);
+        // For each kind and field, its contents by their text.
+        let mut kinds: BTreeMap<Vec<(&str, String)>, Vec<BTreeMap<String, &Data>>> =
+            BTreeMap::new();
+        for Letter { step, value, fields } in steps.sent.iter().map(|&it| steps.letter(it)) {
+            let named = fields.iter().map(|(name, data)| (name.as_str(), data));
+            let all: Vec<_> = [("value", value)].into_iter().chain(named).collect();
+            let tag = |data: &Data| if is_tag(data) { data.to_string() } else { String::new() };
+            let kind = all.iter().map(|&(name, data)| (name, tag(data))).collect();
+            let seen = kinds.entry(kind).or_insert_with(|| vec![BTreeMap::new(); all.len()]);
+            seen[0].insert(format!("{:?}", Data::None), &Data::None);
+            for (seen, (_, data)) in seen.iter_mut().zip(all) {
+                let alike = values.iter().filter(|_| values.contains(data));
+                seen.extend(alike.chain([data]).map(|it| (format!("{it:?}"), it)));
+            }
+            if steps.reads_stamps() {
+                alphabet.rounds.insert(step.round);
+                alphabet.phases.insert(step.phase);
+            }
+        }
+        let stamps = (alphabet.rounds.len() * alphabet.phases.len()).max(1);
+        for (kind, seen) in kinds {
+            let mut all: Vec<Contents> = vec![Vec::new()];
+            for ((name, _), seen) in kind.into_iter().zip(seen) {
+                if (alphabet.contents.len() + all.len() * seen.len()) * stamps > LIES_MAX {
+                    return None;
+                }
+                let with = |start: &Contents, data: &Data| {
+                    start.iter().cloned().chain([(name.to_owned(), data.clone())]).collect()
+                };
+                all = all.iter().flat_map(|it| seen.values().map(|data| with(it, data))).collect();
+            }
+            alphabet.contents.extend(all);
+        }
+        Some(alphabet)
+    }
+
+    /// What a Byzantine node may send in a round.
+    pub(super) fn letters(&self, from: NodeId, round: Round) -> Vec<Letter> {
+        let (rounds, phases) = (&self.rounds | &[round].into(), &self.phases | &[1].into());
+        let step = |round| phases.iter().map(move |&phase| Step { round, phase, from });
+        let letter = |step, contents: &Contents| Letter {
+            step,
+            value: contents[0].1.clone(),
+            fields: contents[1..].to_vec(),
+        };
+        let steps = rounds.into_iter().flat_map(step);
+        steps.flat_map(|step| self.contents.iter().map(move |it| letter(step, it))).collect()
+    }
+
+    /// Each message as the arguments of `me.send`, without its round and phase.
+    pub(super) fn texts(&self) -> Vec<String> {
+        self.contents
+            .iter()
+            .map(|contents| format!("({})", write_fields(contents.clone())))
+            .collect()
+    }
+}

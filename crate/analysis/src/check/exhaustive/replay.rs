@@ -1,0 +1,399 @@
+//! Turns a path of the search into a fault schedule, and lets the engine run it.
+//!
+//! The search has no times. It allows orders that the engine's delays do not, so a path may have no
+//! schedule. Only what the engine confirms is reported.
+
+use super::super::{Case, Checker};
+use super::Halt;
+use super::sets::{Configuration, Sets};
+use super::system::{Change, Path, last_messages};
+use super::transitions::{Transitions, is_seen};
+use bivouac_interpreter::Data;
+use bivouac_protocols::program::steps::{Act, Letter, Steps, Trigger};
+use bivouac_protocols::program::write_fields;
+use bivouac_protocols::protocol::scenario::scenario;
+use bivouac_protocols::protocol::violation::{PropertyKind, SourceFactory};
+use bivouac_scenario::ParamValue;
+use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
+use bivouac_sim::message_key::{MessageKey, Step};
+use bivouac_sim::network::{Network, Transfer};
+use bivouac_sim::node::Timer;
+use bivouac_sim::schedule::{Action, MessageFault, MessageId, ScheduleEntry};
+use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, VALUES_MAX, Value};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// How many seeds are tried where they matter: for coins, and for the order within a round.
+const SEEDS: u64 = 200;
+/// The same for a path that may only need more rounds.
+const SEEDS_IF_CUT: u64 = 5;
+/// Among so many phases, a lie gets the one with which it travels fastest.
+const PHASES: u8 = 32;
+/// If timers expire too soon for a path, messages are made so many times faster.
+const SPEED_UP: Tick = 100;
+/// The most messages of Byzantine nodes that are withheld.
+const WITHHELD_MAX: usize = 2_000;
+
+/// A step of one node; without a trigger, its crash.
+#[derive(Clone, Debug)]
+struct Event {
+    /// The index of its change in the path.
+    moment: usize,
+    node: NodeId,
+    trigger: Option<Trigger>,
+    acts: Vec<Act>,
+    /// The index of the act before which it crashes, among those that can be seen.
+    cut: Option<usize>,
+}
+
+/// A configuration, the index of the one before it, and the step between them.
+type Way = (Configuration, usize, Option<(usize, super::sets::Edge)>);
+
+/// The steps of one node that bring about its changes in a path.
+fn events_of(
+    node: NodeId,
+    path: &Path,
+    (sets, transitions): (&mut Sets, &mut Transitions),
+) -> Result<Vec<Event>, Halt> {
+    let first = sets.single(node);
+    let (mut ways, mut last): (Vec<Way>, _) = (vec![(sets.members(first)[0], 0, None)], 0..1);
+    let (mut crash, mut cut_at) = (None, None);
+    for (moment, &(_, change)) in path.changes.iter().enumerate().filter(|it| it.1.0 == node) {
+        let (begin, mut next) = (ways.len(), Vec::new());
+        for index in last.clone() {
+            let from = ways[index].0;
+            match change {
+                Change::Crash => crash = Some(moment),
+                Change::EndRound => next.extend(sets.emptied(from).map(|to| (to, index, None))),
+                Change::Deliver(mail, _) => next.push((sets.put(from, mail)?, index, None)),
+                Change::Move(trigger, one, cut) => {
+                    cut_at = cut.map(|cut| (moment, cut));
+                    let mut edges = sets.steps(transitions, from, trigger)?;
+                    edges.retain(|edge| {
+                        (edge.label, matches!(edge.trigger, Trigger::Wake(_)))
+                            == (one.label, one.is_timer)
+                            && sets.members(one.to).binary_search(&edge.to).is_ok()
+                    });
+                    next.extend(edges.into_iter().map(|it| (it.to, index, Some((moment, it)))));
+                }
+            }
+        }
+        if crash.is_some() {
+            break;
+        }
+        let mut seen = BTreeSet::new();
+        ways.extend(next.into_iter().filter(|way| seen.insert(way.0)));
+        let mut index = begin;
+        while matches!(change, Change::Deliver(_, true)) && index < ways.len() {
+            let mut edges = sets.steps(transitions, ways[index].0, None)?;
+            edges.retain(|edge| sets.is_silent(edge) && seen.insert(edge.to));
+            ways.extend(edges.into_iter().map(|edge| (edge.to, index, Some((moment, edge)))));
+            index += 1;
+        }
+        last = begin..ways.len();
+        if cut_at.is_some() {
+            break;
+        }
+    }
+    let must_rest = path.is_liveness && crash.is_none() && cut_at.is_none();
+    let end = last.find(|&it| !must_rest || sets.is_at_rest(transitions, ways[it].0));
+    let crash =
+        crash.map(|moment| Event { moment, node, trigger: None, acts: Vec::new(), cut: None });
+    let (mut events, mut index) = (Vec::from_iter(crash), end.unwrap_or(0));
+    while index > 0 {
+        let (to, before, step) = ways[index];
+        if let Some((moment, edge)) = step {
+            let outcomes = transitions.steps.step(sets.local(ways[before].0), edge.trigger)?;
+            let label = &transitions.labels[edge.label];
+            let outcome = outcomes.into_iter().find(|(after, acts)| {
+                *after == sets.local(to) && acts.iter().filter(|act| is_seen(act)).eq(label)
+            });
+            let (acts, trigger) = (outcome.unwrap_or_default().1, Some(edge.trigger));
+            let cut = cut_at.filter(|it| it.0 == moment).map(|(_, cut)| cut);
+            events.push(Event { moment, node, trigger, acts, cut });
+        }
+        index = before;
+    }
+    events.reverse();
+    Ok(events)
+}
+
+/// A counterexample that the engine has confirmed, and the checker whose scenario it belongs to.
+#[derive(Debug)]
+pub(super) struct Confirmed {
+    pub(super) checker: Checker,
+    pub(super) case: Case,
+    pub(super) is_liveness: bool,
+}
+
+/// A run of the engine that follows a path and violates a property, if one is found.
+pub(super) fn confirm(
+    checker: &Checker,
+    (path, byzantine): (&Path, &[NodeId]),
+    (sets, transitions): (&mut Sets, &mut Transitions),
+) -> Result<Option<Confirmed>, Halt> {
+    let mut events = Vec::new();
+    for node in (0..checker.base.n).filter(|node| !byzantine.contains(node)) {
+        events.extend(events_of(node, path, (sets, transitions))?);
+    }
+    events.sort_by_key(|event| event.moment);
+    let (steps, asynchronous) = (&transitions.steps, checker.model().asynchronous);
+    let mut attempts = vec![(checker.clone(), false)];
+    if asynchronous && events.iter().flat_map(|it| &it.acts).any(|it| matches!(it, Act::Set(..))) {
+        let mut fast = checker.clone();
+        let delay = ParamValue::Int(checker.base.network.delay.div_ceil(SPEED_UP));
+        fast.base.settings.put("delay", delay);
+        fast.base = scenario(fast.base.settings, &mut Vec::new());
+        attempts.extend([(checker.clone(), true), (fast, true)]);
+    }
+    let seeds = if path.is_cut { SEEDS_IF_CUT } else { SEEDS };
+    let mut blocked = None;
+    for seed in 0..if asynchronous && !steps.has_tossed { 1 } else { seeds } {
+        for (checker, hurries) in &attempts {
+            let (inputs, byzantine) = (path.inputs.clone(), byzantine.to_vec());
+            let case = Case { seed, inputs, byzantine, strategy: "honest", schedule: Vec::new() };
+            let mut case = Planner::new(checker, steps, case, *hurries).plan(&events);
+            let (run, violation) = checker.execute(&case, Some(silence(&case)));
+            case.schedule = run.engine().faults().outcomes().map(|it| it.0.clone()).collect();
+            let violation =
+                violation.filter(|_| checker.model().allows(&case.byzantine, &case.schedule));
+            let Some(violation) = violation.and_then(|_| checker.violation(&case)) else {
+                continue;
+            };
+            let is_liveness = violation.property == PropertyKind::Termination;
+            let found = Confirmed { checker: checker.clone(), case, is_liveness };
+            if path.is_liveness || !is_liveness {
+                return Ok(Some(found));
+            }
+            blocked.get_or_insert(found);
+        }
+    }
+    Ok(blocked)
+}
+
+/// In the engine, Byzantine nodes run the program. This withholds all that it sends.
+#[derive(Debug)]
+struct Silence {
+    nodes: Vec<NodeId>,
+    left: usize,
+}
+
+fn silence(case: &Case) -> SourceFactory {
+    let nodes = case.byzantine.clone();
+    SourceFactory(Arc::new(move || Box::new(Silence { nodes: nodes.clone(), left: WITHHELD_MAX })))
+}
+
+impl FaultSource for Silence {
+    fn twins(&mut self) -> Vec<Twin> {
+        Vec::new()
+    }
+
+    fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
+        let withholds = self.left > 0 && self.nodes.contains(&message.id.from);
+        self.left -= usize::from(withholds);
+        Vec::from_iter(withholds.then_some(ScheduleEntry::On(message.id, MessageFault::Drop)))
+    }
+
+    fn on_twin_send(&mut self, _message: &Outgoing) -> Vec<ScheduleEntry> {
+        Vec::new()
+    }
+
+    fn on_decide(&mut self, _now: Tick, _node: NodeId) {}
+
+    fn on_handler(&mut self, _now: Tick, _node: NodeId) -> Vec<ScheduleEntry> {
+        Vec::new()
+    }
+}
+
+/// A message of an honest node.
+#[derive(Debug)]
+struct Sent {
+    id: MessageId,
+    letter: u32,
+    arrives: Tick,
+    has_arrived: bool,
+    /// Whether its sender crashes at it or just before it. Then it gets out only if it is needed.
+    is_last: bool,
+}
+
+/// Gives each event of a path the earliest tick, and writes the entries that bring it about.
+struct Planner<'a> {
+    checker: &'a Checker,
+    steps: &'a Steps,
+    case: Case,
+    network: Network,
+    /// Whether timers fire as early as they can.
+    hurries: bool,
+    /// The last round that has ended, and when.
+    round: (Round, Tick),
+    /// When each node has taken its last step.
+    times: Vec<Tick>,
+    /// When invariants have last seen a step. They need the order of the path.
+    seen: Tick,
+    timers: Vec<(Tick, NodeId, Timer)>,
+    sent: Vec<Sent>,
+    /// For each link: how many messages it has had, and the round and phase of the last one.
+    links: BTreeMap<(NodeId, NodeId), (u32, Round, u8)>,
+}
+
+impl<'a> Planner<'a> {
+    fn new(checker: &'a Checker, steps: &'a Steps, case: Case, hurries: bool) -> Self {
+        let base = &checker.base;
+        Self {
+            network: Network::new(&base.network, None, (base.n, base.n), case.seed),
+            checker,
+            steps,
+            case,
+            hurries,
+            round: (0, 0),
+            times: vec![0; base.n as usize],
+            seen: 0,
+            timers: Vec::new(),
+            sent: Vec::new(),
+            links: BTreeMap::new(),
+        }
+    }
+
+    fn plan(mut self, events: &[Event]) -> Case {
+        let mut started = BTreeSet::new();
+        let needs_times =
+            !self.case.byzantine.is_empty() || events.iter().any(|it| it.trigger.is_none());
+        for event in events {
+            let node = event.node;
+            let earliest = self.times[node as usize].max(self.seen) + 1;
+            let now = match event.trigger {
+                None => {
+                    let tick = if started.contains(&node) { earliest } else { 0 };
+                    self.case.schedule.push(ScheduleEntry::At(tick, Action::Crash(node)));
+                    tick
+                }
+                Some(Trigger::Receive(letter)) => self.receive(node, letter, earliest),
+                Some(Trigger::Wake(timer)) => self.wake(node, timer, earliest),
+                Some(Trigger::EndRound(round)) if round > self.round.0 => {
+                    self.end_round(round, needs_times);
+                    self.round.1
+                }
+                Some(_) => self.round.1,
+            };
+            started.insert(node);
+            self.times[node as usize] = now.max(self.times[node as usize]);
+            if self.steps.has_properties() && self.checker.model().asynchronous {
+                self.seen = now;
+            }
+            self.act(event, now);
+        }
+        self.hold_back();
+        self.case
+    }
+
+    fn travel(&mut self, step: Step, to: NodeId) -> Tick {
+        let transfer = Transfer { from: step.from, to, bytes: 0, instance: 0 };
+        self.network.route_message(0, &MessageKey::Step(step), to, &transfer).arrives
+    }
+
+    fn act(&mut self, event: &Event, now: Tick) {
+        let (node, seen) = (event.node, Vec::from_iter(event.acts.iter().copied().filter(is_seen)));
+        for act in &event.acts {
+            match *act {
+                Act::Set(timer, ticks) => self.timers.push((now + ticks, node, timer)),
+                Act::Cancel(timer) => self.timers.retain(|it| (it.1, it.2) != (node, timer)),
+                _ => {}
+            }
+        }
+        let cut = event.cut.unwrap_or(seen.len());
+        for index in (0..cut).chain(last_messages(&seen, cut)) {
+            let Act::Send(to, letter) = seen[index] else { continue };
+            let step = self.steps.letter(letter).step;
+            let (count, round, phase) = self.links.entry((node, to)).or_default();
+            *phase = if *round == step.round { phase.checked_add(1).unwrap_or(1) } else { 1 };
+            (*count, *round) = (*count + 1, step.round);
+            let (id, step) =
+                (MessageId { from: node, to, count: *count }, Step { phase: *phase, ..step });
+            let arrives = now + self.travel(step, to);
+            self.sent.push(Sent { id, letter, arrives, has_arrived: false, is_last: index >= cut });
+        }
+    }
+
+    fn wake(&mut self, node: NodeId, timer: Timer, earliest: Tick) -> Tick {
+        self.timers.sort_unstable();
+        let index = self.timers.iter().position(|it| (it.1, it.2) == (node, timer));
+        let due = index.map_or(earliest, |index| self.timers.remove(index).0);
+        if !self.hurries || due <= earliest {
+            return due;
+        }
+        let fire = Action::Fire(node, self.steps.timer_name(node, timer));
+        self.case.schedule.push(ScheduleEntry::At(earliest, fire));
+        earliest
+    }
+
+    fn receive(&mut self, to: NodeId, letter: u32, earliest: Tick) -> Tick {
+        if self.case.byzantine.contains(&self.steps.letter(letter).step.from) {
+            return self.inject(to, self.steps.letter(letter), earliest);
+        }
+        let copies = self.sent.iter_mut().filter(|it| (it.id.to, it.letter) == (to, letter));
+        let Some(sent) = copies.min_by_key(|it| it.has_arrived) else { return earliest };
+        let late = earliest.saturating_sub(sent.arrives);
+        if std::mem::replace(&mut sent.has_arrived, true) {
+            self.case
+                .schedule
+                .push(ScheduleEntry::On(sent.id, MessageFault::Duplicate(late.max(1))));
+            return sent.arrives + late.max(1);
+        } else if late > 0 && self.checker.model().asynchronous {
+            self.case.schedule.push(ScheduleEntry::On(sent.id, MessageFault::Delay(late)));
+            sent.arrives = earliest;
+        }
+        sent.arrives
+    }
+
+    fn inject(&mut self, to: NodeId, letter: &Letter, earliest: Tick) -> Tick {
+        let Letter { mut step, value, mut fields } = letter.clone();
+        if !self.steps.reads_phases() {
+            let fastest = (1..=PHASES).min_by_key(|&phase| self.travel(Step { phase, ..step }, to));
+            step.phase = fastest.unwrap_or(1);
+        }
+        let values = self.steps.values();
+        let index = values.iter().take(VALUES_MAX.into()).position(|known| *known == value);
+        if index.is_none() && value != Data::None {
+            fields.push(("value".into(), value));
+        }
+        let value = index.map_or(NO_PROPOSAL, |index| Value(index as u8));
+        // An entry for the tick at which a round ends would come before that end.
+        let (travel, begin) = (self.travel(step, to), self.round.1 + Tick::from(self.round.0 > 0));
+        let tick = earliest.saturating_sub(travel).max(begin);
+        let inject = Action::Inject(MessageKey::Step(step), to, value, write_fields(fields));
+        self.case.schedule.push(ScheduleEntry::At(tick, inject));
+        tick + travel
+    }
+
+    /// Keeps the messages that the path has not delivered from arriving in time.
+    fn hold_back(&mut self) {
+        let (model, end) = (self.checker.model(), self.times.iter().max().map_or(0, |it| it + 1));
+        let mut crashes: BTreeMap<NodeId, (MessageId, BTreeSet<NodeId>)> = BTreeMap::new();
+        for Sent { id, arrives, has_arrived, is_last, .. } in self.sent.drain(..) {
+            if is_last {
+                let (_, reached) = crashes.entry(id.from).or_insert((id, BTreeSet::new()));
+                reached.extend(has_arrived.then_some(id.to));
+            } else if has_arrived || self.case.byzantine.contains(&id.to) {
+            } else if model.lossy {
+                self.case.schedule.push(ScheduleEntry::On(id, MessageFault::Drop));
+            } else if model.asynchronous && arrives < end {
+                self.case.schedule.push(ScheduleEntry::On(id, MessageFault::Delay(end - arrives)));
+            }
+        }
+        let crash = |(id, to)| ScheduleEntry::On(id, MessageFault::Crash(Vec::from_iter(to)));
+        self.case.schedule.extend(crashes.into_values().map(crash));
+        self.case.schedule.sort_by_key(ScheduleEntry::order);
+    }
+
+    /// When a round ends depends on messages that Byzantine nodes withhold, so the engine is asked.
+    fn end_round(&mut self, round: Round, needs_time: bool) {
+        self.hold_back();
+        self.round.0 = round;
+        if needs_time {
+            let mut run = self.checker.start(&self.case, Some(silence(&self.case))).0;
+            while run.engine().rounds_ended() < round && !run.advance(1) {}
+            self.round.1 = run.engine().now();
+        }
+        self.times.fill(self.round.1);
+    }
+}

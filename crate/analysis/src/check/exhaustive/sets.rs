@@ -1,0 +1,341 @@
+//! Sets of the states that one node may be in.
+//!
+//! A *configuration* is the state of a node together with its inbox: the messages on their way to
+//! it. A step is *silent* if it sends nothing and changes nothing that a property reads. Nobody else
+//! can tell whether it has happened, so the search keeps the set of all configurations that silent
+//! steps lead to. This is the subset construction for automata, applied to each node.
+
+use super::transitions::{Label, SILENT, Transitions};
+use super::{Halt, SLICE};
+use bivouac_protocols::program::Table;
+use bivouac_protocols::program::steps::{Local, Trigger};
+use rustc_hash::FxHashMap;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The numbers of an inbox, a configuration and a set of configurations.
+pub(super) type Inbox = u32;
+pub(super) type Configuration = u32;
+pub(super) type Set = u32;
+/// The empty inbox, and the set of a node that takes no steps: it has crashed or is Byzantine.
+pub(super) const EMPTY: u32 = 0;
+
+/// An inbox with so many equal items is taken to grow without end.
+const EQUAL_ITEMS_MAX: usize = 16;
+
+/// How often an item of an inbox arrives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) enum Times {
+    Once,
+    AtMostOnce,
+    Any,
+}
+
+/// An item of an inbox: the number of a list of messages, one of which arrives each time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Item(u32);
+
+impl Item {
+    fn times(self) -> Times {
+        [Times::Once, Times::AtMostOnce, Times::Any][self.0 as usize % 4]
+    }
+}
+
+/// A step from a configuration.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Edge {
+    pub(super) trigger: Trigger,
+    pub(super) label: Label,
+    pub(super) to: Configuration,
+}
+
+/// A step from a set that others can see. The set after it is not closed under silent steps yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Move {
+    pub(super) is_timer: bool,
+    pub(super) label: Label,
+    pub(super) to: Set,
+}
+
+/// A closure that is being computed: what was asked, its members, and how many have been expanded.
+type Unfinished = ((Set, Inbox, bool), Vec<Configuration>, usize);
+
+#[derive(Debug, Default)]
+pub(super) struct Sets {
+    /// If not, each step counts as visible, and each set has one member.
+    merges: bool,
+    choices: Table<u32>,
+    inboxes: Table<Item>,
+    configurations: Table<u32>,
+    /// For each configuration: where its edges are, and the last closure that has visited it.
+    nodes: Vec<(Option<Range<u32>>, u32)>,
+    edges: Vec<Edge>,
+    closures: u32,
+    unfinished: Option<Unfinished>,
+    sets: Table<Configuration>,
+    unions: FxHashMap<(Inbox, Inbox), Inbox>,
+    delivered: FxHashMap<(Set, Inbox, bool), Set>,
+    quiet: FxHashMap<Set, Set>,
+    moves: FxHashMap<(Set, Option<Trigger>), Rc<[Move]>>,
+    move_count: usize,
+}
+
+impl Sets {
+    pub(super) fn new(merges: bool) -> Self {
+        let mut new = Self { merges, ..Self::default() };
+        new.inboxes.number(&[]);
+        new.sets.number(&[]);
+        new
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        let entries = self.unions.len() + self.delivered.len() + self.quiet.len();
+        let lists = 32 * (self.nodes.len() + self.edges.len()) + 12 * self.move_count;
+        let tables = self.inboxes.bytes() + self.configurations.bytes() + self.sets.bytes();
+        tables + (lists + 40 * entries + 96 * self.moves.len()) as u64
+    }
+
+    pub(super) fn item(&mut self, messages: &[u32], times: Times) -> Item {
+        Item(4 * self.choices.number(messages) + times as u32)
+    }
+
+    pub(super) fn inbox(&mut self, mut items: Vec<Item>) -> Inbox {
+        items.sort_unstable();
+        items.dedup_by(|one, two| one == two && one.times() == Times::Any);
+        self.inboxes.number(&items)
+    }
+
+    fn configuration(&mut self, local: Local, inbox: Inbox) -> Configuration {
+        let (number, is_new) = self.configurations.insert(&[local, inbox]);
+        if is_new {
+            self.nodes.push((None, 0));
+        }
+        number
+    }
+
+    fn parts(&self, configuration: Configuration) -> (Local, Inbox) {
+        (self.configurations[configuration][0], self.configurations[configuration][1])
+    }
+
+    pub(super) fn local(&self, configuration: Configuration) -> Local {
+        self.parts(configuration).0
+    }
+
+    pub(super) fn members(&self, set: Set) -> &[Configuration] {
+        &self.sets[set]
+    }
+
+    fn set(&mut self, mut members: Vec<Configuration>) -> Set {
+        members.sort_unstable();
+        members.dedup();
+        self.sets.number(&members)
+    }
+
+    /// The set of one state with an empty inbox.
+    pub(super) fn single(&mut self, local: Local) -> Set {
+        let only = self.configuration(local, EMPTY);
+        self.set(vec![only])
+    }
+
+    /// The same configuration with more in its inbox.
+    pub(super) fn put(&mut self, from: Configuration, more: Inbox) -> Result<Configuration, Halt> {
+        if more == EMPTY {
+            return Ok(from);
+        }
+        let (local, inbox) = self.parts(from);
+        if let Some(&union) = self.unions.get(&(inbox, more)) {
+            return Ok(self.configuration(local, union));
+        }
+        let union = self.inbox([&self.inboxes[inbox], &self.inboxes[more]].concat());
+        let items = &self.inboxes[union];
+        if items.windows(EQUAL_ITEMS_MAX).any(|run| run.first() == run.last())
+            && items.iter().any(|item| item.times() == Times::Any)
+        {
+            return Err(Halt::Grows);
+        }
+        self.unions.insert((inbox, more), union);
+        Ok(self.configuration(local, union))
+    }
+
+    /// Whether no message must arrive any more.
+    fn is_quiet(&self, configuration: Configuration) -> bool {
+        self.inboxes[self.parts(configuration).1].iter().all(|item| item.times() != Times::Once)
+    }
+
+    /// Whether nothing must happen any more.
+    pub(super) fn is_at_rest(&self, transitions: &Transitions, it: Configuration) -> bool {
+        self.is_quiet(it) && transitions.steps.timers(self.local(it)).is_empty()
+    }
+
+    /// The configuration in which a round ends, if it can. What has not arrived is lost.
+    pub(super) fn emptied(&mut self, it: Configuration) -> Option<Configuration> {
+        self.is_quiet(it).then(|| self.configuration(self.local(it), EMPTY))
+    }
+
+    /// The same for all members.
+    pub(super) fn all_emptied(&mut self, set: Set) -> Set {
+        if let Some(&known) = self.quiet.get(&set) {
+            return known;
+        }
+        let members = self.sets[set].to_vec();
+        let members = members.into_iter().filter_map(|it| self.emptied(it)).collect();
+        let emptied = self.set(members);
+        self.quiet.insert(set, emptied);
+        emptied
+    }
+
+    pub(super) fn is_silent(&self, edge: &Edge) -> bool {
+        self.merges && edge.label == SILENT && matches!(edge.trigger, Trigger::Receive(_))
+    }
+
+    /// The steps by a message or a timer. They are in `self.edges`.
+    fn edges(&mut self, transitions: &mut Transitions, from: u32) -> Result<Range<usize>, Halt> {
+        if let Some(known) = &self.nodes[from as usize].0 {
+            return Ok(known.start as usize..known.end as usize);
+        }
+        let ((local, inbox), first) = (self.parts(from), self.edges.len());
+        let items = self.inboxes[inbox].to_vec();
+        for (index, &item) in items.iter().enumerate() {
+            if index > 0 && items[index - 1] == item {
+                continue;
+            }
+            let mut rest = Some(inbox).filter(|_| item.times() == Times::Any);
+            for choice in 0..self.choices[item.0 / 4].len() {
+                let trigger = Trigger::Receive(self.choices[item.0 / 4][choice]);
+                for outcome in transitions.of(local, trigger)? {
+                    let (after, label) = transitions.outcome(outcome);
+                    // That is the same as if it had not arrived.
+                    if item.times() != Times::Once && (after, label) == (local, SILENT) {
+                        continue;
+                    } else if item.times() == Times::Any {
+                        transitions.check_copies(after, trigger)?;
+                    }
+                    let rest = *rest.get_or_insert_with(|| {
+                        self.inboxes.number(&[&items[..index], &items[index + 1..]].concat())
+                    });
+                    let to = self.configuration(after, rest);
+                    self.edges.push(Edge { trigger, label, to });
+                }
+            }
+        }
+        let mut timers = transitions.steps.timers(local).to_vec();
+        timers.dedup();
+        for timer in timers {
+            let edges = self.edges_by(transitions, from, Trigger::Wake(timer))?;
+            self.edges.extend(edges);
+        }
+        self.nodes[from as usize].0 = Some(first as u32..self.edges.len() as u32);
+        Ok(first..self.edges.len())
+    }
+
+    /// The steps by something that is not in the inbox.
+    fn edges_by(
+        &mut self,
+        transitions: &mut Transitions,
+        from: Configuration,
+        trigger: Trigger,
+    ) -> Result<Vec<Edge>, Halt> {
+        let (local, inbox) = self.parts(from);
+        let outcomes = transitions.of(local, trigger)?.map(|index| transitions.outcome(index));
+        let edge = |(after, label)| Edge { trigger, label, to: self.configuration(after, inbox) };
+        Ok(outcomes.map(edge).collect())
+    }
+
+    /// The steps by a trigger or, without one, by any message or timer.
+    pub(super) fn steps(
+        &mut self,
+        transitions: &mut Transitions,
+        from: Configuration,
+        trigger: Option<Trigger>,
+    ) -> Result<Vec<Edge>, Halt> {
+        match trigger {
+            Some(trigger) => self.edges_by(transitions, from, trigger),
+            None => self.edges(transitions, from).map(|range| self.edges[range].to_vec()),
+        }
+    }
+
+    /// The set after these messages were sent to it, and if it `closes`, after any silent steps.
+    /// After a pause, the same call goes on where it was.
+    pub(super) fn deliver(
+        &mut self,
+        transitions: &mut Transitions,
+        key @ (set, mail, closes): (Set, Inbox, bool),
+    ) -> Result<Set, Halt> {
+        if set == EMPTY || (mail == EMPTY && !closes) {
+            return Ok(set);
+        } else if let Some(&known) = self.delivered.get(&key) {
+            return Ok(known);
+        }
+        let resumed = self.unfinished.take().filter(|it| it.0 == key);
+        let (_, mut members, mut done) = resumed.unwrap_or((key, Vec::new(), 0));
+        if members.is_empty() {
+            self.closures += 1;
+            for index in 0..self.sets[set].len() {
+                let member = self.put(self.sets[set][index], mail)?;
+                self.visit(member, &mut members);
+            }
+        }
+        while closes && done < members.len() {
+            if transitions.work >= SLICE {
+                self.unfinished = Some((key, members, done));
+                return Err(Halt::Pause);
+            }
+            for index in self.edges(transitions, members[done])? {
+                if self.is_silent(&self.edges[index]) {
+                    self.visit(self.edges[index].to, &mut members);
+                }
+            }
+            (done, transitions.work) = (done + 1, transitions.work + 1);
+        }
+        let after = self.set(members);
+        self.delivered.insert(key, after);
+        Ok(after)
+    }
+
+    fn visit(&mut self, configuration: Configuration, members: &mut Vec<Configuration>) {
+        let last = &mut self.nodes[configuration as usize].1;
+        if std::mem::replace(last, self.closures) != self.closures {
+            members.push(configuration);
+        }
+    }
+
+    /// What a set can visibly do by a trigger or, without one, by any message or timer.
+    pub(super) fn moves(
+        &mut self,
+        transitions: &mut Transitions,
+        set: Set,
+        trigger: Option<Trigger>,
+    ) -> Result<Rc<[Move]>, Halt> {
+        if let Some(known) = self.moves.get(&(set, trigger)) {
+            return Ok(known.clone());
+        }
+        let (mut all, before) = (Vec::new(), transitions.work);
+        let end = |it: &Edge| (matches!(it.trigger, Trigger::Wake(_)), it.label, it.to);
+        for index in 0..self.sets[set].len() {
+            // Only new steps are work, so the call gets further after each pause.
+            if transitions.work >= before + SLICE {
+                return Err(Halt::Pause);
+            }
+            let member = self.sets[set][index];
+            if let Some(trigger) = trigger {
+                all.extend(self.edges_by(transitions, member, trigger)?.iter().map(end));
+            } else {
+                let edges = self.edges(transitions, member)?;
+                all.extend(self.edges[edges].iter().filter(|it| !self.is_silent(it)).map(end));
+            }
+        }
+        all.sort_unstable();
+        let merges = self.merges;
+        let groups =
+            all.chunk_by(|one, two| one == two || (merges && (one.0, one.1) == (two.0, two.1)));
+        let moves: Rc<[Move]> = groups
+            .map(|group| {
+                let to = self.set(group.iter().map(|it| it.2).collect());
+                Move { is_timer: group[0].0, label: group[0].1, to }
+            })
+            .collect();
+        self.move_count += moves.len();
+        self.moves.insert((set, trigger), moves.clone());
+        Ok(moves)
+    }
+}

@@ -1,0 +1,578 @@
+//! The breadth-first search over the states of the whole system, for one set of Byzantine nodes.
+//!
+//! A state has one [set](super::sets) for each node. As in the engine, a round ends when no message
+//! is on its way. Then the nodes take turns, and so they do at the start.
+
+use super::alphabet::Alphabet;
+use super::sets::{EMPTY, Inbox, Move, Set, Sets, Times};
+use super::transitions::{Label, Transitions};
+use super::{Halt, Options, Reason, SLICE};
+use bivouac_protocols::program::Table;
+use bivouac_protocols::program::steps::{Act, Judgement, Trigger, View};
+use bivouac_scenario::model::{Model, ProblemKind};
+use bivouac_sim::{NodeId, Round, Value};
+use rustc_hash::FxHashMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// The most nodes.
+pub(super) const NODES_MAX: usize = 16;
+/// The most turns in a row. Nodes may send to themselves for ever.
+const TURNS_MAX: u16 = 1_000;
+
+/// The faults of one search.
+#[derive(Clone, Debug)]
+pub(super) struct Faults {
+    pub(super) byzantine: Vec<NodeId>,
+    /// The most crashes.
+    pub(super) crashes: u32,
+    pub(super) is_lossy: bool,
+}
+
+/// A state of the system.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+struct State {
+    /// The number of all that properties read.
+    observation: u32,
+    /// How many rounds have ended, or are ending.
+    round: Round,
+    /// The last round that will end, once all nodes are done.
+    last_round: Option<Round>,
+    /// While nodes take turns: how many turns are over.
+    turn: Option<u16>,
+    /// How many timers have fired.
+    fired: u16,
+    sets: [Set; NODES_MAX],
+}
+
+/// What happens between two states.
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    /// A node moves. It may crash before the act of its label with this index.
+    Move(NodeId, Option<Trigger>, Move, Option<usize>),
+    /// A node crashes between two handlers.
+    Crash(NodeId),
+    EndRound,
+}
+
+/// What a step does to the set of one node.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Change {
+    Move(Option<Trigger>, Move, Option<usize>),
+    Deliver(Inbox, bool),
+    EndRound,
+    Crash,
+}
+
+/// A run of the search that violates a property.
+#[derive(Debug)]
+pub(super) struct Path {
+    pub(super) inputs: Vec<Value>,
+    pub(super) changes: Vec<(NodeId, Change)>,
+    /// Whether it violates only termination. Then it ends at rest.
+    pub(super) is_liveness: bool,
+    /// Whether it ends only because of the bound on rounds.
+    pub(super) is_cut: bool,
+}
+
+/// The bounds that have ended a run.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Cuts {
+    pub(super) timers: bool,
+    pub(super) rounds: bool,
+}
+
+/// What a move sends to each node.
+type Mail = Rc<[(NodeId, Inbox)]>;
+
+#[derive(Debug)]
+pub(super) struct System {
+    pub(super) faults: Faults,
+    pub(super) sets: Sets,
+    pub(super) alphabet: Alphabet,
+    pub(super) cuts: Cuts,
+    /// Whether a run that ends with a waiting node is reported.
+    pub(super) judges_termination: bool,
+    n: usize,
+    model: Arc<Model>,
+    options: Options,
+    /// The most rounds that are followed while a node is not done.
+    rounds: Round,
+    /// The inputs of the first states.
+    inputs: Vec<Vec<Value>>,
+    /// For each of them, the first inputs that allow the same decisions.
+    classes: Vec<u32>,
+    states: Table<u32>,
+    /// The state from which each was first reached. A first state is its own.
+    parents: Vec<u32>,
+    /// The state that is being expanded, and how many of its steps are done.
+    next: (u32, usize),
+    views: Table<View>,
+    /// An observation is the number of its inputs and that of its views.
+    observations: Table<u32>,
+    judgements: Vec<Judgement>,
+    mail: FxHashMap<(Label, Option<usize>), Mail>,
+    lies: FxHashMap<(NodeId, Round), Inbox>,
+    /// The changes so far, while a path is repeated.
+    changes: Option<Vec<(NodeId, Change)>>,
+}
+
+/// The indices of the messages that may still get out if a node crashes before the act at `cut`:
+/// of those that follow directly, the first one to each receiver.
+pub(super) fn last_messages(acts: &[Act], cut: usize) -> Vec<usize> {
+    let receiver =
+        |index| if let Act::Send(to, _) = acts[index] { Some((index, to)) } else { None };
+    let mut receivers = BTreeSet::new();
+    let sends = (cut..acts.len()).map_while(receiver);
+    sends.filter(|&(_, to)| receivers.insert(to)).map(|(index, _)| index).collect()
+}
+
+/// Whether a crash before this act can have an effect that a crash before the one before it cannot.
+fn is_new_crash(acts: &[Act], cut: usize) -> bool {
+    let Act::Send(..) = acts[cut] else { return false };
+    let Some(&Act::Send(before, _)) = acts[..cut].last() else { return true };
+    let mut sends = acts[cut..].iter().take_while(|act| matches!(act, Act::Send(..)));
+    sends.any(|act| matches!(act, Act::Send(to, _) if *to == before))
+}
+
+impl System {
+    pub(super) fn new(
+        transitions: &mut Transitions,
+        (model, options, rounds): (Arc<Model>, Options, Round),
+        faults: Faults,
+        alphabet: Alphabet,
+        inputs: Vec<Vec<Value>>,
+    ) -> Self {
+        let mut system = Self {
+            judges_termination: !faults.is_lossy,
+            faults,
+            sets: Sets::new(options.merges_steps),
+            alphabet,
+            cuts: Cuts::default(),
+            n: inputs[0].len(),
+            model,
+            options,
+            rounds,
+            inputs,
+            classes: Vec::new(),
+            states: Table::default(),
+            parents: Vec::new(),
+            next: (0, 0),
+            views: Table::default(),
+            observations: Table::default(),
+            judgements: Vec::new(),
+            mail: FxHashMap::default(),
+            lies: FxHashMap::default(),
+            changes: None,
+        };
+        system.classes = system.classes(transitions);
+        let mut first = State { turn: Some(0), ..State::default() };
+        for node in (0..system.n as NodeId).filter(|it| !system.faults.byzantine.contains(it)) {
+            first.sets[node as usize] = system.sets.single(node);
+        }
+        for index in 0..system.inputs.len() as u32 {
+            first.observation =
+                system.observe(transitions, index, &vec![View::default(); system.n]);
+            system.add(&first, index);
+        }
+        system
+    }
+
+    /// After the start, inputs matter to the properties only by the decisions that they allow.
+    fn classes(&self, transitions: &mut Transitions) -> Vec<u32> {
+        let (values, mut firsts) = (transitions.steps.values().len() as u8, BTreeMap::new());
+        // In an election it also matters who has which input.
+        let merges =
+            self.options.merges_inputs && self.model.problem != Some(ProblemKind::Election);
+        let class = |(index, inputs): (u32, &Vec<Value>)| {
+            let allows = |value| {
+                let views = vec![View { decision: Some(Value(value)), ..View::default() }; self.n];
+                transitions.steps.judge(inputs, &self.faults.byzantine, false, &views).is_safe
+            };
+            if !merges {
+                return index;
+            }
+            *firsts.entry((0..=values).map(allows).collect::<Vec<_>>()).or_insert(index)
+        };
+        (0..).zip(&self.inputs).map(class).collect()
+    }
+
+    pub(super) fn count(&self) -> u64 {
+        self.states.count().into()
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        let tables = self.states.bytes() + self.views.bytes() + self.observations.bytes();
+        let lists = 8 * self.parents.len() + 16 * self.judgements.len() + 160 * self.mail.len();
+        self.sets.bytes() + tables + lists as u64
+    }
+
+    /// The decisions of the nodes in each state so far.
+    pub(super) fn decisions(&self) -> impl Iterator<Item = Vec<Option<Value>>> {
+        (0..self.views.count()).map(|it| self.views[it].iter().map(|view| view.decision).collect())
+    }
+
+    fn words(&self, state: &State) -> ([u32; NODES_MAX + 3], usize) {
+        let pair = |low: u16, high: Option<u16>| {
+            u32::from(low) << 16 | u32::from(high.unwrap_or(u16::MAX))
+        };
+        let mut words = [0; NODES_MAX + 3];
+        words[0] = state.observation;
+        (words[1], words[2]) = (pair(state.round, state.last_round), pair(state.fired, state.turn));
+        words[3..].copy_from_slice(&state.sets);
+        (words, self.n + 3)
+    }
+
+    fn state(&self, number: u32) -> State {
+        let words = &self.states[number];
+        let pair =
+            |word: u32| ((word >> 16) as u16, Some(word as u16).filter(|&it| it != u16::MAX));
+        let ((round, last_round), (fired, turn)) = (pair(words[1]), pair(words[2]));
+        let mut sets = [EMPTY; NODES_MAX];
+        sets[..self.n].copy_from_slice(&words[3..]);
+        State { observation: words[0], round, last_round, turn, fired, sets }
+    }
+
+    fn add(&mut self, state: &State, parent: u32) {
+        let (words, length) = self.words(state);
+        if self.states.insert(&words[..length]).1 {
+            self.parents.push(parent);
+        }
+    }
+
+    fn observe(&mut self, transitions: &mut Transitions, inputs: u32, views: &[View]) -> u32 {
+        let (number, is_new) = self.observations.insert(&[inputs, self.views.number(views)]);
+        if is_new {
+            let Faults { byzantine, is_lossy, .. } = &self.faults;
+            let inputs = &self.inputs[inputs as usize];
+            self.judgements.push(transitions.steps.judge(inputs, byzantine, *is_lossy, views));
+        }
+        number
+    }
+
+    fn inputs_of(&self, state: &State) -> u32 {
+        self.observations[state.observation][0]
+    }
+
+    fn views_of(&self, state: &State) -> &[View] {
+        &self.views[self.observations[state.observation][1]]
+    }
+
+    /// Goes on until it finds a path, or all states are done.
+    pub(super) fn search(&mut self, transitions: &mut Transitions) -> Result<Option<Path>, Halt> {
+        while self.next.0 < self.states.count() {
+            if transitions.work >= SLICE {
+                return Err(Halt::Pause);
+            }
+            let (number, state) = (self.next.0, self.state(self.next.0));
+            let steps = self.steps(transitions, &state)?;
+            while let Some(&step) = steps.get(self.next.1) {
+                let after = self.apply(transitions, state, step)?;
+                self.next.1 += 1;
+                let Some(after) = after else { return self.path(transitions, number, Some(step)) };
+                self.add(&after, number);
+            }
+            transitions.work += 1 + steps.len() as u32;
+            self.next = (number + 1, 0);
+            if self.is_blocked(transitions, &state) {
+                return self.path(transitions, number, None);
+            }
+        }
+        Ok(None)
+    }
+
+    /// The last round that ends in this search.
+    fn last_round(&self, state: &State) -> Round {
+        state.last_round.unwrap_or(self.rounds)
+    }
+
+    /// Whether the run can end in this state while a node is waiting.
+    fn is_blocked(&mut self, transitions: &Transitions, state: &State) -> bool {
+        if state.turn.is_some() || state.round < self.last_round(state) {
+            return false;
+        }
+        self.cuts.rounds |= state.last_round.is_none() && state.round < transitions.steps.rounds();
+        let can_rest = |&set: &Set| {
+            let mut members = self.sets.members(set).iter();
+            set == EMPTY || members.any(|&it| self.sets.is_at_rest(transitions, it))
+        };
+        self.judges_termination
+            && self.judgements[state.observation as usize].is_waiting
+            && state.sets[..self.n].iter().all(can_rest)
+    }
+
+    fn steps(&mut self, transitions: &mut Transitions, state: &State) -> Result<Vec<Step>, Halt> {
+        let (mut steps, views) = (Vec::new(), self.views_of(state));
+        let crashed = views.iter().filter(|view| view.crashed).count() as u32;
+        // Loss covers a crash, unless it keeps a node in a state that it would leave at once.
+        let is_covered =
+            self.options.omits_crashes && self.model.asynchronous && self.faults.is_lossy;
+        // Without properties of the program, a crash shows only in what is not sent.
+        let is_seen = transitions.steps.has_properties() || !self.options.omits_crashes;
+        let is_first = (state.round, state.turn) == (0, Some(0));
+        let crashes_now = is_seen && (is_first || (state.turn.is_none() && !is_covered));
+        for node in (0..self.n as NodeId).filter(|&node| state.sets[node as usize] != EMPTY) {
+            let may_crash = crashed < self.faults.crashes && !self.model.trusted.contains(&node);
+            steps.extend((may_crash && crashes_now).then_some(Step::Crash(node)));
+            let trigger = match state.turn {
+                None => None,
+                Some(turn)
+                    if self.next_turn(transitions, state, turn) % self.n != node as usize =>
+                {
+                    continue;
+                }
+                Some(turn) if self.next_turn(transitions, state, turn) >= self.n => {
+                    Some(Trigger::Own)
+                }
+                Some(_) if state.round > 0 => Some(Trigger::EndRound(state.round)),
+                Some(_) => {
+                    Some(Trigger::Start(self.inputs[self.inputs_of(state) as usize][node as usize]))
+                }
+            };
+            for &one in &*self.sets.moves(transitions, state.sets[node as usize], trigger)? {
+                if one.is_timer && state.fired >= self.options.timers {
+                    self.cuts.timers = true;
+                    continue;
+                }
+                steps.push(Step::Move(node, trigger, one, None));
+                let acts = &transitions.labels[one.label];
+                let is_last_view = |cut: usize| {
+                    let mut ends = acts[cut..].iter().filter(|it| matches!(it, Act::Return(_)));
+                    let first = ends.next();
+                    ends.all(|it| Some(it) == first) && !(is_seen && trigger.is_some())
+                };
+                let cuts = (0..acts.len()).filter(|&cut| may_crash && is_new_crash(acts, cut));
+                let cuts = cuts.filter(|&cut| !(is_covered && is_last_view(cut)));
+                steps.extend(cuts.map(|cut| Step::Move(node, trigger, one, Some(cut))));
+            }
+        }
+        let can_end = |&set: &Set| set == EMPTY || self.sets.all_emptied(set) != EMPTY;
+        if state.turn.is_none()
+            && state.round < state.last_round.unwrap_or(self.rounds)
+            && state.sets[..self.n].iter().all(can_end)
+        {
+            steps.push(Step::EndRound);
+        }
+        Ok(steps)
+    }
+
+    /// The first turn from this one on in which a node has something to do; `usize::MAX` if none.
+    fn next_turn(&self, transitions: &Transitions, state: &State, turn: u16) -> usize {
+        let has_own = |&it: &u32| transitions.steps.has_own_messages(self.sets.local(it));
+        let acts = |turn: &usize| {
+            let members = self.sets.members(state.sets[turn % self.n]);
+            !members.is_empty() && (*turn < self.n || members.iter().any(has_own))
+        };
+        (usize::from(turn)..usize::from(turn) + 2 * self.n).find(acts).unwrap_or(usize::MAX)
+    }
+
+    fn note(&mut self, node: NodeId, change: Change) {
+        if let Some(changes) = &mut self.changes {
+            changes.push((node, change));
+        }
+    }
+
+    fn deliver(
+        &mut self,
+        transitions: &mut Transitions,
+        state: &mut State,
+        (node, mail): (NodeId, Inbox),
+    ) -> Result<(), Halt> {
+        let (set, closes) = (&mut state.sets[node as usize], state.turn.is_none());
+        if *set != EMPTY {
+            *set = self.sets.deliver(transitions, (*set, mail, closes))?;
+            self.note(node, Change::Deliver(mail, closes));
+        }
+        Ok(())
+    }
+
+    /// The state after a step; `None` if the step violates safety.
+    fn apply(
+        &mut self,
+        transitions: &mut Transitions,
+        mut state: State,
+        step: Step,
+    ) -> Result<Option<State>, Halt> {
+        match step {
+            Step::EndRound => {
+                for node in 0..self.n {
+                    state.sets[node] = self.sets.all_emptied(state.sets[node]);
+                    self.note(node as NodeId, Change::EndRound);
+                }
+                (state.round, state.turn) = (state.round + 1, Some(0));
+            }
+            Step::Crash(node) => {
+                state.sets[node as usize] = EMPTY;
+                self.note(node, Change::Crash);
+                let view = View { crashed: true, ..self.views_of(&state)[node as usize] };
+                if !self.show(transitions, &mut state, node, view) {
+                    return Ok(None);
+                }
+            }
+            Step::Move(node, trigger, one, cut) => {
+                self.note(node, Change::Move(trigger, one, cut));
+                if !self.show_all(transitions, &mut state, node, (one.label, cut)) {
+                    return Ok(None);
+                }
+                state.turn =
+                    state.turn.map(|it| self.next_turn(transitions, &state, it) as u16 + 1);
+                state.fired += u16::from(one.is_timer);
+                state.sets[node as usize] = if cut.is_some() { EMPTY } else { one.to };
+                self.deliver(transitions, &mut state, (node, EMPTY))?;
+                for &mail in &*self.mail(transitions, one.label, cut) {
+                    self.deliver(transitions, &mut state, mail)?;
+                }
+            }
+        }
+        match state.turn {
+            Some(TURNS_MAX..) => return Ok(None),
+            Some(turn) if self.next_turn(transitions, &state, turn) == usize::MAX => {
+                self.begin_round(transitions, &mut state)?;
+            }
+            _ => {}
+        }
+        Ok(Some(state))
+    }
+
+    /// After the last turn, messages arrive again, and Byzantine nodes may add theirs.
+    fn begin_round(
+        &mut self,
+        transitions: &mut Transitions,
+        state: &mut State,
+    ) -> Result<(), Halt> {
+        let (class, views) =
+            (self.classes[self.inputs_of(state) as usize], self.views_of(state).to_vec());
+        (state.turn, state.observation) = (None, self.observe(transitions, class, &views));
+        for node in 0..self.n as NodeId {
+            let lies = self.lies(transitions, node, state.round + 1);
+            self.deliver(transitions, state, (node, lies))?;
+        }
+        Ok(())
+    }
+
+    /// Lets the properties see a node after each handler of a move. Says whether they hold.
+    fn show_all(
+        &mut self,
+        transitions: &mut Transitions,
+        state: &mut State,
+        node: NodeId,
+        (label, cut): (Label, Option<usize>),
+    ) -> bool {
+        let mut view = self.views_of(state)[node as usize];
+        for index in 0..transitions.labels[label].len() {
+            view.crashed |= Some(index) == cut;
+            match transitions.labels[label][index] {
+                Act::Decide(value) if !view.crashed => view.decision = Some(value),
+                Act::Return(fields) => {
+                    view.fields = fields;
+                    let holds = self.show(transitions, state, node, view);
+                    if !holds || view.crashed {
+                        return holds;
+                    }
+                }
+                Act::Fail => return false,
+                _ => {}
+            }
+        }
+        true
+    }
+
+    fn show(
+        &mut self,
+        transitions: &mut Transitions,
+        state: &mut State,
+        node: NodeId,
+        view: View,
+    ) -> bool {
+        if self.views_of(state)[node as usize] != view {
+            let mut views = [View::default(); NODES_MAX];
+            views[..self.n].copy_from_slice(self.views_of(state));
+            views[node as usize] = view;
+            state.observation = self.observe(transitions, self.inputs_of(state), &views[..self.n]);
+        }
+        let Judgement { is_safe, rounds_left, .. } = self.judgements[state.observation as usize];
+        if let (None, Some(left)) = (state.last_round, rounds_left) {
+            state.last_round = Some(transitions.steps.rounds().min(state.round + left));
+        }
+        is_safe
+    }
+
+    /// The items for something that may arrive as often as the bound allows.
+    fn repeated(&mut self, messages: &[u32]) -> Vec<super::sets::Item> {
+        match self.options.repeats {
+            Some(count) => vec![self.sets.item(messages, Times::AtMostOnce); count.into()],
+            None => vec![self.sets.item(messages, Times::Any)],
+        }
+    }
+
+    fn mail(&mut self, transitions: &Transitions, label: Label, cut: Option<usize>) -> Mail {
+        if let Some(known) = self.mail.get(&(label, cut)) {
+            return known.clone();
+        }
+        let (acts, mut items) = (&transitions.labels[label], BTreeMap::<_, Vec<_>>::new());
+        let sure = (0..cut.unwrap_or(acts.len())).map(|index| (index, Times::Once));
+        let last = cut.into_iter().flat_map(|cut| last_messages(acts, cut));
+        for (index, times) in sure.chain(last.map(|index| (index, Times::AtMostOnce))) {
+            let Act::Send(to, message) = acts[index] else { continue };
+            if self.faults.is_lossy {
+                items.entry(to).or_default().extend(self.repeated(&[message]));
+            } else {
+                items.entry(to).or_default().push(self.sets.item(&[message], times));
+            }
+        }
+        let mail: Mail =
+            items.into_iter().map(|(to, items)| (to, self.sets.inbox(items))).collect();
+        self.mail.insert((label, cut), mail.clone());
+        mail
+    }
+
+    /// What Byzantine nodes may send to a node in a round.
+    fn lies(&mut self, transitions: &mut Transitions, to: NodeId, round: Round) -> Inbox {
+        if let Some(&known) = self.lies.get(&(to, round)) {
+            return known;
+        }
+        let (mut items, steps) = (Vec::new(), &mut transitions.steps);
+        for liar in self.faults.byzantine.clone() {
+            if steps.neighbours(liar).contains(&to) {
+                let letters = self.alphabet.letters(liar, round).into_iter();
+                items
+                    .extend(self.repeated(&letters.map(|it| steps.number(it)).collect::<Vec<_>>()));
+            }
+        }
+        let inbox = self.sets.inbox(items);
+        self.lies.insert((to, round), inbox);
+        inbox
+    }
+
+    /// The path to a state, and then the step that violates safety, if there is one.
+    fn path(
+        &mut self,
+        transitions: &mut Transitions,
+        end: u32,
+        last: Option<Step>,
+    ) -> Result<Option<Path>, Halt> {
+        let parent = |&number: &u32| Some(self.parents[number as usize]).filter(|&it| it != number);
+        let numbers: Vec<u32> = std::iter::successors(Some(end), parent).collect();
+        let states: Vec<State> = numbers.iter().rev().map(|&number| self.state(number)).collect();
+        // All of this has been computed before, so nothing pauses.
+        let mut steps = Vec::new();
+        for pair in states.windows(2) {
+            let all = self.steps(transitions, &pair[0])?;
+            let leads_there = |step: &Step| {
+                self.apply(transitions, pair[0], *step).is_ok_and(|after| after == Some(pair[1]))
+            };
+            steps.push(all.into_iter().find(leads_there).ok_or(Reason::Unconfirmed)?);
+        }
+        self.changes = Some(Vec::new());
+        for (&state, step) in states.iter().zip(steps.into_iter().chain(last)) {
+            self.apply(transitions, state, step)?;
+        }
+        Ok(Some(Path {
+            inputs: self.inputs[self.inputs_of(&states[0]) as usize].clone(),
+            changes: self.changes.take().unwrap_or_default(),
+            is_liveness: last.is_none(),
+            is_cut: last.is_none() && self.state(end).round < transitions.steps.rounds(),
+        }))
+    }
+}

@@ -1,0 +1,124 @@
+//! The steps of single nodes, each computed once. Only here does the program run.
+
+use super::{Halt, Reason};
+use bivouac_protocols::program::Table;
+use bivouac_protocols::program::steps::{Act, Local, Steps, Trigger};
+use rustc_hash::FxHashMap;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// The number of what other nodes and the properties can see of a step.
+pub(super) type Label = u32;
+/// The label of a step that they cannot see.
+pub(super) const SILENT: Label = 0;
+
+/// Running a step takes about as long as visiting so many states.
+const STEP_WORK: u32 = 8;
+/// A state that changes with so many copies of one message is taken to grow without end.
+const COPIES_MAX: usize = 12;
+
+#[derive(Debug)]
+pub(super) struct Transitions {
+    pub(super) steps: Steps,
+    /// Where the outcomes of each step are.
+    known: FxHashMap<(Local, Trigger), Range<u32>>,
+    outcomes: Vec<(Local, Label)>,
+    pub(super) labels: Table<Act>,
+    /// Timers fire in any order only if timing is asynchronous.
+    allows_timers: bool,
+    /// How much has been done since the last pause.
+    pub(super) work: u32,
+}
+
+/// What can be seen of these acts.
+pub(super) fn is_seen(act: &Act) -> bool {
+    !matches!(act, Act::Set(..) | Act::Cancel(_))
+}
+
+impl Transitions {
+    pub(super) fn new(steps: Steps, allows_timers: bool) -> Self {
+        let mut labels = Table::default();
+        labels.number(&[]);
+        let (known, outcomes) = Default::default();
+        Self { steps, known, outcomes, labels, allows_timers, work: 0 }
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        self.steps.bytes() + self.labels.bytes() + 64 * self.outcomes.len() as u64
+    }
+
+    /// The indices of the outcomes of a step.
+    pub(super) fn of(&mut self, local: Local, trigger: Trigger) -> Result<Range<u32>, Halt> {
+        if let Some(known) = self.known.get(&(local, trigger)) {
+            return Ok(known.clone());
+        }
+        self.work += STEP_WORK;
+        let first = self.outcomes.len() as u32;
+        for (after, mut acts) in self.steps.step(local, trigger)? {
+            if !self.allows_timers && acts.iter().any(|act| matches!(act, Act::Set(..))) {
+                return Err(Reason::SyncTimers.into());
+            }
+            acts.retain(is_seen);
+            self.outcomes.push((after, self.labels.number(&acts)));
+        }
+        let range = first..self.outcomes.len() as u32;
+        self.known.insert((local, trigger), range.clone());
+        Ok(range)
+    }
+
+    pub(super) fn outcome(&self, index: u32) -> (Local, Label) {
+        self.outcomes[index as usize]
+    }
+
+    /// Fails if each further copy of a message seems to lead to a new state.
+    pub(super) fn check_copies(&mut self, mut local: Local, trigger: Trigger) -> Result<(), Halt> {
+        let mut seen = [local; COPIES_MAX];
+        for count in 1..COPIES_MAX {
+            let first = self.of(local, trigger)?.start;
+            local = self.outcome(first).0;
+            if seen[..count].contains(&local) {
+                return Ok(());
+            }
+            seen[count] = local;
+        }
+        Err(Halt::Grows)
+    }
+
+    /// Whether nodes might answer each other for ever. For that a node must return to a state and
+    /// send on the way, and the messages that it sends must lead to such a step again.
+    pub(super) fn may_be_endless(&self) -> bool {
+        let mut edges: Vec<(Local, Local, u32, Label)> = Vec::new();
+        for (&(from, trigger), outcomes) in &self.known {
+            if let Trigger::Receive(message) = trigger {
+                let outcomes = outcomes.clone().map(|index| self.outcome(index));
+                let changes = outcomes.filter(|&outcome| outcome != (from, SILENT));
+                edges.extend(changes.map(|(to, label)| (from, to, message, label)));
+            }
+        }
+        edges.sort_unstable();
+        // Kahn's topological sort leaves the states on and after a cycle.
+        let mut entries = vec![0_u32; self.steps.count() as usize];
+        for edge in edges.iter().filter(|edge| edge.0 != edge.1) {
+            entries[edge.1 as usize] += 1;
+        }
+        let mut open: Vec<_> =
+            (0..self.steps.count()).filter(|&it| entries[it as usize] == 0).collect();
+        while let Some(local) = open.pop() {
+            let later = &edges[edges.partition_point(|edge| edge.0 < local)..];
+            for edge in later.iter().take_while(|edge| edge.0 == local).filter(|it| it.1 != local) {
+                entries[edge.1 as usize] -= 1;
+                open.extend((entries[edge.1 as usize] == 0).then_some(edge.1));
+            }
+        }
+        edges.retain(|edge| edge.3 != SILENT && (edge.0 == edge.1 || entries[edge.0 as usize] > 0));
+        loop {
+            let acts = edges.iter().flat_map(|edge| &self.labels[edge.3]);
+            let sent = |act: &Act| if let Act::Send(_, it) = *act { Some(it) } else { None };
+            let (sent, before): (BTreeSet<u32>, _) = (acts.filter_map(sent).collect(), edges.len());
+            edges.retain(|edge| sent.contains(&edge.2));
+            if edges.len() == before {
+                return before > 0;
+            }
+        }
+    }
+}

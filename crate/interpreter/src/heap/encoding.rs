@@ -1,0 +1,161 @@
+//! Writes the objects of a heap as bytes that do not depend on where they are. A model checker
+//! compares states by these bytes.
+
+use super::{Attributes, Heap, Iter, Object, trace};
+use crate::value::Value;
+
+/// Tuples are written as often as they occur, so their bytes may grow exponentially.
+const BYTES_MAX: usize = 1 << 20;
+
+/// What an encoding keeps apart, although few programs can observe it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Distinctions {
+    /// Which equal strings and tuples are the same object. Only `is` can tell.
+    pub identity: bool,
+    /// The order in which a set got elements that it sorts; see [`Revealed::set_order`].
+    pub set_order: bool,
+}
+
+/// What a program has seen without naming it.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Revealed {
+    /// All fields of `me`, by making a string of it.
+    pub node: bool,
+    /// The same for another record.
+    pub record: bool,
+    /// The order of insertion of a set, by adding an element that cannot be sorted.
+    pub set_order: bool,
+}
+
+fn number(mut number: u64, out: &mut Vec<u8>) {
+    while number > 127 {
+        out.push(number as u8 | 128);
+        number >>= 7;
+    }
+    out.push(number as u8);
+}
+
+fn tagged(tag: u8, count: usize, out: &mut Vec<u8>) {
+    out.push(tag);
+    number(count as u64, out);
+}
+
+fn text(tag: u8, text: &str, out: &mut Vec<u8>) {
+    tagged(tag, text.len(), out);
+    out.extend_from_slice(text.as_bytes());
+}
+
+fn names(attributes: &Attributes, out: &mut Vec<u8>) {
+    for (name, _) in attributes {
+        text(b'.', name, out);
+    }
+    out.push(b';');
+}
+
+impl Heap {
+    /// Appends all that can be reached from `roots`. The first `constants` objects are the same in
+    /// every heap of the program. Says whether it could be written.
+    pub(crate) fn encode(
+        &self,
+        roots: [Value; 2],
+        constants: usize,
+        distinctions: Distinctions,
+        out: &mut Vec<u8>,
+    ) -> bool {
+        let (mut numbers, mut count) = (vec![0_u32; self.objects.len()], 0);
+        let mut open = Vec::with_capacity(64);
+        open.extend(roots);
+        while let Some(value) = open.pop() {
+            let handle = match value {
+                Value::Object(handle) => handle,
+                scalar => {
+                    encode_scalar(scalar, out);
+                    continue;
+                }
+            };
+            let object = self.get(handle);
+            let has_identity = distinctions.identity
+                || !matches!(object, Object::Str(_) | Object::Big(_) | Object::Tuple(_));
+            if has_identity {
+                if self.is_frozen(handle) || handle.index() < constants {
+                    tagged(b'!', handle.0 as usize, out);
+                    continue;
+                } else if let seen @ 1.. = numbers[handle.index()] {
+                    tagged(b'@', seen as usize, out);
+                    continue;
+                }
+                count += 1;
+                numbers[handle.index()] = count;
+            }
+            if !encode_object(object, distinctions, &mut open, out) || out.len() > BYTES_MAX {
+                return false;
+            }
+        }
+        true
+    }
+}
+
+fn encode_scalar(value: Value, out: &mut Vec<u8>) {
+    let (tag, bits) = match value {
+        Value::None => return out.push(b'N'),
+        Value::Bool(truth) => return out.push(if truth { b'T' } else { b'F' }),
+        Value::Int(int) => (b'i', int.cast_unsigned()),
+        Value::Float(float) => (b'f', float.to_bits()),
+        Value::Builtin(builtin) => (b'b', builtin as u64),
+        Value::Object(_) => unreachable!("an object is no scalar"),
+    };
+    out.push(tag);
+    number(bits, out);
+}
+
+/// Writes what is not a value, and adds the values to `open`.
+fn encode_object(
+    object: &Object,
+    distinctions: Distinctions,
+    open: &mut Vec<Value>,
+    out: &mut Vec<u8>,
+) -> bool {
+    let before = open.len();
+    match object {
+        Object::Set(set) if !distinctions.set_order => open.extend(set.elements(set.len())),
+        _ => trace(object, open),
+    }
+    tagged(b'(', open.len() - before, out);
+    let is_bound = |slot: &Option<Value>| u8::from(slot.is_some());
+    match object {
+        Object::Str(string) => text(b's', string, out),
+        Object::Tuple(_) => out.push(b't'),
+        Object::List(_) => out.push(b'l'),
+        Object::Dict(_) => out.push(b'd'),
+        Object::Set(set) => out.push(if set.immutable { b'z' } else { b'e' }),
+        Object::Frame(slots, _) => {
+            tagged(b'v', slots.len(), out);
+            out.extend(slots.iter().map(is_bound));
+        }
+        Object::Function((module, index), _, defaults, attributes) => {
+            tagged(b'p', index << 8 | usize::from(module.0), out);
+            out.extend(defaults.iter().map(is_bound));
+            names(attributes, out);
+        }
+        Object::Record(kind, fields) => {
+            text(b'r', kind, out);
+            names(fields, out);
+        }
+        Object::Class(class) => {
+            text(b'c', &class.name, out);
+            out.push(class.native as u8);
+            names(&class.attributes, out);
+        }
+        Object::Instance(instance) => {
+            out.extend([b'o', instance.class.is_some().into(), instance.plain.is_some().into()]);
+            names(&instance.attributes, out);
+        }
+        Object::Method(_, name) => text(b'm', name, out),
+        Object::BoundMethod(..) => out.push(b'n'),
+        // They depend on the history of their collection.
+        Object::Iterator(Iter::Dict { .. } | Iter::Set(..)) => return false,
+        // Rare objects are written with their handles. That only keeps more states apart.
+        other => text(b'?', &format!("{other:?}"), out),
+    }
+    true
+}

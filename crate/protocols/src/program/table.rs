@@ -1,0 +1,62 @@
+//! Numbers sequences in the order in which they first appear. They are compared exactly.
+
+use hashbrown::HashTable;
+use rustc_hash::FxBuildHasher;
+use std::hash::{BuildHasher, Hash};
+use std::ops::Index;
+
+/// Different sequences, by number.
+#[derive(Debug)]
+pub struct Table<T> {
+    items: Vec<T>,
+    /// Where each sequence begins, and where the last one ends.
+    starts: Vec<usize>,
+    /// The number of each sequence, and a part of its hash.
+    numbers: HashTable<(u32, u32)>,
+}
+
+impl<T> Default for Table<T> {
+    fn default() -> Self {
+        Self { items: Vec::new(), starts: vec![0], numbers: HashTable::new() }
+    }
+}
+
+impl<T> Index<u32> for Table<T> {
+    type Output = [T];
+
+    fn index(&self, number: u32) -> &[T] {
+        &self.items[self.starts[number as usize]..self.starts[number as usize + 1]]
+    }
+}
+
+impl<T: Copy + Eq + Hash> Table<T> {
+    /// The number of a sequence, and whether it is new.
+    pub fn insert(&mut self, sequence: &[T]) -> (u32, bool) {
+        let hash = FxBuildHasher.hash_one(sequence) as u32;
+        let spread = |hash: u32| u64::from(hash) << 32 | u64::from(hash);
+        let is_it = |&(number, other): &(u32, u32)| other == hash && self[number] == *sequence;
+        if let Some(&(number, _)) = self.numbers.find(spread(hash), is_it) {
+            return (number, false);
+        }
+        let number = self.count();
+        self.items.extend_from_slice(sequence);
+        self.starts.push(self.items.len());
+        self.numbers.insert_unique(spread(hash), (number, hash), |it| spread(it.1));
+        (number, true)
+    }
+
+    /// The number of a sequence.
+    pub fn number(&mut self, sequence: &[T]) -> u32 {
+        self.insert(sequence).0
+    }
+
+    /// How many sequences it has.
+    pub fn count(&self) -> u32 {
+        self.starts.len() as u32 - 1
+    }
+
+    /// About how much memory it may have reserved. The number is the same on every machine.
+    pub fn bytes(&self) -> u64 {
+        2 * (self.items.len() * size_of::<T>()) as u64 + 36 * self.starts.len() as u64
+    }
+}
