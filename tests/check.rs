@@ -338,7 +338,7 @@ fn what_the_model_forbids_is_refused() {
         ("right-dolev-strong", "signatures=off", "signatures=on"),
         ("right-pbft", "signatures=off", "signatures=on"),
         ("right-king", "fautls=crash", "unknown"),
-        ("right-king", "--exhaustive", "random search"),
+        ("right-king", "--timers=3", "--exhaustive"),
         ("missing", "n=3", "missing.py"),
     ] {
         let answer = call(&["check", &format!("tests/corpus/{file}.py"), setting], "");

@@ -13,6 +13,7 @@
 //!          | "unbreakable"             yes if no lie breaks agreement or validity, whoever lies
 //!          | "breaks in " n " tries"    yes if the checker finds a counterexample in `n` runs,
 //!                                      with as many faulty nodes; no proves nothing
+//!          | "holds in every run"      the exhaustive search says yes, no or unknown
 //!          | "fewest lies against " verdict
 //!                                      how few lies of the traitors break agreement or validity
 //!          | "same messages to " node  yes if the node hears the same with the changes as without
@@ -27,7 +28,8 @@
 
 mod facts;
 
-use crate::check::{self, Checker};
+use crate::check::exhaustive::{Exhaustive, Options};
+use crate::check::{self, CheckResult, Checker};
 use crate::map::{self, Finding, Ground};
 use crate::search::Search;
 use bivouac_protocols::payments::formulas::Formula;
@@ -45,6 +47,8 @@ use serde::Serialize;
 const TRIES: u64 = 50_000;
 /// How many of them at a time.
 const STEPS: u64 = 1_000;
+/// The most memory of an exhaustive search. It cannot be stopped, so it must end within seconds.
+const MEGABYTES: u32 = 20;
 /// The values among which the smallest is sought.
 const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
 /// The settings that each say who is a traitor: one replaces the others.
@@ -65,6 +69,7 @@ const SUBJECTS: &[&str] = &[
     "mean",
     "unbreakable",
     "breaks in",
+    "holds in every run",
     "fewest lies against",
     "same messages to",
     "smallest",
@@ -163,6 +168,9 @@ pub fn answer(question: &str, scenario: &str) -> Result<QuestionAnswer, Vec<Inpu
     }
     if let Some(tries) = subject.strip_prefix("breaks in ") {
         return breaks(tries, &text);
+    }
+    if subject == "holds in every run" {
+        return holds(&text);
     }
     if let Some(verdict) = subject.strip_prefix("fewest lies against ") {
         return fewest_lies(verdict, &text);
@@ -289,6 +297,21 @@ fn breaks(tries: &str, text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let answer = match report.property {
         Some(PropertyKind::Error) => ERROR,
         property => yes_or_no(property.is_some()),
+    };
+    Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
+}
+
+/// Whether the exhaustive search finds that all properties hold. If not, a counterexample is shown.
+fn holds(text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
+    let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
+    let options = Options { megabytes: MEGABYTES, ..Options::DEFAULT };
+    let report = Exhaustive::new(&checker, options).conclude(0)?;
+    let is_whole = report.exhaustive.is_some_and(|it| it.rounds.is_none() && it.timers.is_none());
+    let answer = match report.result {
+        CheckResult::Holds if is_whole => "yes",
+        CheckResult::Violated if report.property == Some(PropertyKind::Error) => ERROR,
+        CheckResult::Violated => "no",
+        _ => "unknown",
     };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }

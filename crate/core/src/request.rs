@@ -23,6 +23,8 @@ pub enum Request {
     Check { text: String, from: u32, to: u32 },
     /// The result of a check of so many runs. The run with the number `found` is shrunk for it.
     CheckReport { text: String, runs: u32, found: Option<u32> },
+    /// The result of the exhaustive search, after so many random runs.
+    CheckAll { text: String, runs: u32 },
     /// The assignments that come with Bivouac, each with its name.
     Assignments {},
     /// Reads an assignment: its TOML, or the name of one that comes with Bivouac.

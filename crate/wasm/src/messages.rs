@@ -22,7 +22,7 @@ pub(crate) struct Message {
 const TYPES: &str = r#"
 import type { Description, InputError, WorstCase, LineMoment, Outcome, PathMessages,
   Preview, ProgramCall, Progress, QuestionAnswer, Reply, Report, ReportTree, Request, SearchProgress,
-  SearchReport, CheckFinding, CheckReport } from './types.js';
+  SearchReport, CheckFinding, CheckReport, ExhaustiveProgress } from './types.js';
 
 import type { Assignment, AssignmentError, Grade } from './types.js';
 
@@ -36,6 +36,7 @@ export interface Answers {
   search: SearchReport;
   check: CheckFinding | null;
   check_report: CheckReport;
+  check_all: CheckReport;
   assignments: [string, Assignment][];
   assignment: { Ok: Assignment } | { Err: AssignmentError };
   grade: Grade;
@@ -71,7 +72,7 @@ export type Message = { id: number, request: Request | null };
 
 export type Response =
   | { type: 'ready' }
-  | { type: 'progress', id: number, value: Progress | SearchProgress | number | null }
+  | { type: 'progress', id: number, value: Progress | SearchProgress | ExhaustiveProgress | number | null }
   | { type: 'answer', id: number, value: Answers[keyof Answers] }
   | { type: 'failure', id: number, error: EngineFailure };
 

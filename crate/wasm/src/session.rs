@@ -5,6 +5,7 @@ use crate::messages::{Failure, RunAnswer, sample_to_js, to_js};
 use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
+use bivouac::check::exhaustive::{Exhaustive, Options};
 use bivouac::check::{Checker, Shrinker};
 use bivouac::questions;
 use bivouac::search::{Goal, Search};
@@ -23,6 +24,9 @@ thread_local! {
 /// is memory for the report.
 const MEMORY_MAX: usize = 232 << 20;
 
+/// The most memory of an exhaustive search. It leaves room for tables that are copied as they grow.
+const EXHAUSTIVE_MEGABYTES: u32 = 150;
+
 /// In the size of a step, one run of a shrinker counts as so many events.
 const EVENTS_PER_RUN: u32 = 64;
 
@@ -39,6 +43,7 @@ enum Work {
     Run,
     Search(Box<Search>),
     Grade(Box<Grader>),
+    CheckAll { search: Box<Exhaustive>, runs: u32 },
     Shrink { checker: Rc<Checker>, shrinker: Box<Shrinker>, runs: u32 },
 }
 
@@ -66,6 +71,13 @@ impl Session {
             Request::Check { text, from, to } => to_js(&self.checker(text)?.search(from..to)),
             Request::CheckReport { text, runs, found } => {
                 return self.begin_report(text, runs, found);
+            }
+            Request::CheckAll { text, runs } => {
+                self.stop();
+                let options = Options { megabytes: EXHAUSTIVE_MEGABYTES, ..Options::DEFAULT };
+                let search = Box::new(Exhaustive::new(&*self.checker(text)?, options));
+                self.work = Some(Work::CheckAll { search, runs });
+                return Ok(None);
             }
             Request::Assignments {} => to_js(&assignment::shipped()),
             Request::Assignment { source } => to_js(&Assignment::read(&source)),
@@ -182,6 +194,10 @@ impl Session {
             Some(Work::Shrink { checker, shrinker, .. }) => {
                 (JsValue::NULL, shrinker.advance(checker, amount.div_ceil(EVENTS_PER_RUN)))
             }
+            Some(Work::CheckAll { search, .. }) => {
+                let done = search.advance(amount.div_ceil(EVENTS_PER_RUN));
+                (to_js(&search.progress()), done)
+            }
             Some(Work::Grade(grader)) => {
                 let done = grader.advance(amount.div_ceil(EVENTS_PER_RUN));
                 (to_js(&grader.runs()), done)
@@ -197,6 +213,7 @@ impl Session {
             Some(Work::Shrink { checker, shrinker, runs }) => {
                 to_js(&checker.report(runs, Some(shrinker.case()))?)
             }
+            Some(Work::CheckAll { mut search, runs }) => to_js(&search.conclude(runs)?),
             Some(Work::Grade(grader)) => to_js(&grader.grade()),
             _ => run_answer(self.run()?),
         }))

@@ -103,6 +103,7 @@ impl Worker {
                 | Request::Grade { .. }
                 | Request::Search { .. }
                 | Request::CheckReport { .. }
+                | Request::CheckAll { .. }
         ) {
             self.stop();
         }
