@@ -77,7 +77,8 @@ fn the_guide_to_the_checker_prints_its_counterexample() {
     fs::write(folder.file("minimum.py"), blocks(guide, &["python"])[0].1).expect("a folder");
     let commands = blocks(guide, &["sh"]);
     assert_eq!(printed(&folder, commands[0].1), blocks(guide, &["text"])[0].1);
-    assert!(printed(&folder, commands[1].1).contains("no proof"));
+    assert_eq!(printed(&folder, commands[1].1), blocks(guide, &["text"])[1].1);
+    assert!(printed(&folder, commands[2].1).contains("no proof"));
 }
 
 #[test]

@@ -31,6 +31,8 @@ class Check(unittest.TestCase):
         self.assertEqual((found["property"], found["model"]["n"]), ("validity", 3))
         self.assertEqual(bivouac.run(found["scenario"]).report["violation"], found["violation"])
         self.assertEqual(bivouac.check(scenario, 50, problem="agreement")["result"], "not_found")
+        found = bivouac.check(scenario, exhaustive=True, memory=10, problem="agreement")
+        self.assertEqual(found["result"], "holds")
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
             bivouac.check(scenario)
 

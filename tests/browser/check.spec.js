@@ -52,6 +52,7 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
   await button.click();
   await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
   await expect(status).toContainText(MODEL);
+  await expect(status).toContainText('does not apply to faults=restart');
   await expect(steps).toHaveCount(0);
 });
 
@@ -74,4 +75,26 @@ test('OM(1) fails among three, and a check that takes long is stopped', async ({
   await expect(page.locator('.program-check progress')).toHaveAttribute('value', /^[1-9]/);
   await button.click();
   await expect(status).toContainText('Stopped');
+});
+
+test('Check goes on to try every run of a program, and that can be stopped', async ({ page }) => {
+  const button = page.locator('[data-action=check]');
+  const status = page.locator('.program-check [role=status]');
+  /** @param {string} algorithm */
+  async function check(algorithm) {
+    await page.goto('about:blank');
+    await page.goto(`./?view=editor#v=1&alg=${algorithm}`);
+    await page.locator('[data-digest]').first().waitFor();
+    await page.locator('[name=check-runs]').selectOption('500');
+    await button.click();
+  }
+  await check('floodset');
+  await expect(status).toContainText('Holds in every run within the bounds below.');
+  await expect(status).toContainText('Judged: agreement, validity');
+
+  await check('eig');
+  await expect(page.locator('[data-states]')).toHaveAttribute('data-states', /^[1-9]/);
+  await button.click();
+  await expect(status).toContainText('The exhaustive search was stopped.');
+  await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
 });

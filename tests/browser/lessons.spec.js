@@ -133,6 +133,13 @@ test('a reader adds the missing line, and then no run breaks the program', async
   await line.press('Enter');
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('A node passes the order on');
+
+  await page.goto('./#lesson=own-rule.4');
+  await expect(page.getByRole('heading', { name: 'Every run' })).toBeVisible();
+  await expect(line).toHaveValue('me.broadcast(message.value)');
+  await tryLine.click();
+  await toEnd(page);
+  await expect(outcomeOf(page)).toContainText('It holds in every run');
 });
 
 /** What is wrong with the areas of the run and the text. This runs in the page. */

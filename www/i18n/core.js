@@ -4,7 +4,7 @@
 import { has, inEnglish, suffixesOf, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Notice } from '../pkg/types.js' */
-/** @import { ModelReport, SearchReport, StoryStep, Violation } from '../pkg/types.js' */
+/** @import { ExhaustiveReport, ModelReport, SearchReport, StoryStep, Violation } from '../pkg/types.js' */
 
 /** Numbers stay as a scenario writes them, because the reader may have to type them.
  * @param {any} value @returns {string | null} null if no sentence can show it */
@@ -67,6 +67,17 @@ export function modelText(model) {
     model.uses_chance && 'chance',
   ];
   return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
+}
+
+/** @param {ExhaustiveReport} report
+ * @returns {string[]} what an exhaustive search has covered, or why it has not tried every run */
+export function exhaustiveTexts(report) {
+  const { reason, sentences, states, node_states } = report;
+  const properties = [...report.properties.map(titleOfProperty), ...report.own_properties];
+  const fields = { ...fieldsOf({ ...report, properties }), states, node_states };
+  const texts = [...sentences, 'states'].map((code) => t(`core-exhaustive.${code}`, fields));
+  if (reason) texts.unshift(t(`core-unfinished.${reason.code}`, fieldsOf(reason)));
+  return texts;
 }
 
 /** @param {StoryStep} step of a counterexample */

@@ -45,7 +45,10 @@ function programPart({ scenario, goal }, lesson, control) {
   }
   const [before, indent, after] = aroundGap(program);
   const task = tasks.find((one) => one.step === step)?.id ?? '';
-  const line = settings[MISSING_LINE] ?? control.progress.of(name).lines?.[task] ?? '';
+  // A later task begins with the line of the one before it.
+  const { lines = {} } = control.progress.of(name);
+  const earlier = tasks.findLast((one) => one.step <= step && one.id in lines);
+  const line = settings[MISSING_LINE] ?? (earlier ? lines[earlier.id] : '');
   const typed = (/** @type {Event} */ { target }) =>
     control.progress.saveLine(name, task, /** @type {HTMLInputElement} */ (target).value);
   const submit = (/** @type {SubmitEvent} */ event) => {

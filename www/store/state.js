@@ -76,6 +76,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {string} text the scenario that is checked
  * @property {number} runs how many are tried at most
  * @property {number} tried @property {boolean} isShrinking
+ * @property {number | null} states that the exhaustive search has seen, once it has begun
  * @property {CheckReport | null} report @property {string} message
  * @property {number | null} step of the counterexample that the reader chose last
  * @property {{ scenario: string, base: string } | null} opened the counterexample that was opened
@@ -266,6 +267,7 @@ const NO_CHECK = Object.freeze({
   runs: 20_000,
   tried: 0,
   isShrinking: false,
+  states: null,
   report: null,
   message: '',
   step: null,

@@ -3,7 +3,7 @@
 
 import { WORKERS_MAX } from './pool.js';
 
-/** @import { CheckFinding, CheckReport } from '../pkg/types.js' */
+/** @import { CheckFinding, CheckReport, ExhaustiveProgress } from '../pkg/types.js' */
 /** @import { Pool } from './pool.js' */
 
 /** Tasks grow until one takes this long, with its time in the queue. Progress is reported as often,
@@ -49,4 +49,24 @@ export async function runCheck(pool, text, runs, { signal, onProgress } = {}) {
   onProgress?.({ tried, isShrinking: found !== null });
   const [report] = await pool.run([{ check_report: { text, runs: end, found } }], { signal });
   return report;
+}
+
+/**
+ * The exhaustive search. It runs in one worker.
+ * @param {Pick<Pool, 'run'>} pool @param {string} text a program with a fault model
+ * @param {number} runs how many random ones were tried before
+ * @param {{ signal?: AbortSignal, onProgress?: (progress: { states: number }) => void }} [options]
+ *   `states` are those of the system and of single nodes together
+ * @returns {Promise<CheckReport>}
+ */
+export async function runExhaustive(pool, text, runs, { signal, onProgress } = {}) {
+  let reported = -Infinity;
+  /** @param {ExhaustiveProgress} progress */
+  function report({ states, node_states }) {
+    if (performance.now() - reported < TASK_MS) return;
+    reported = performance.now();
+    onProgress?.({ states: states + node_states });
+  }
+  const [result] = await pool.run([{ check_all: { text, runs } }], { signal, onProgress: report });
+  return result;
 }

@@ -184,7 +184,6 @@ fn parameters(report: &ExhaustiveReport) -> Value {
     let kinds = given["properties"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let kinds = kinds.map(|kind| filled("property", kind, &Value::Null));
     given["properties"] = kinds.chain(report.own_properties.iter().cloned()).collect();
-    given["count"] = report.lies.len().into();
     given
 }
 

@@ -167,15 +167,22 @@ def sweep(scenario, vary=None, seeds=100, each="cell"):
     return table.assign(**{key: pandas.to_numeric(table[key]) for key in numbers})
 
 
-def check(scenario, runs=20_000, **settings):
+def check(scenario, runs=20_000, *, exhaustive=False, **settings):
     """Searches for a run that violates a property, and returns the result as a dict.
 
     `scenario` may be the path of a program. Settings such as n=5, faults="crash" or seed=2 win over
     its own. `result` is "violated" or "not_found", `text` tells it in sentences, and `scenario` is
     the counterexample, for `run` and `Scene`.
+
+    With exhaustive=True it tries every run in place of `runs` random ones, and `result` may be
+    "holds". The settings `timers`, `repeats` and `memory` are then its bounds.
     """
+    options = ["--exhaustive"] if exhaustive else ["--runs", str(runs)]
+    for key in ("timers", "repeats", "memory"):
+        if key in settings:
+            options += [f"--{key}", str(settings.pop(key))]
     pairs = [f"{key}={_text(value)}" for key, value in settings.items()]
-    return _report(_call("check", scenario, *pairs, "--runs", str(runs), "--format", "json"))
+    return _report(_call("check", scenario, *pairs, *options, "--format", "json"))
 
 
 def search(scenario, budget=10_000_000):

@@ -618,6 +618,45 @@ core-check =
     .chance = Der Algorithmus nutzt Zufall. Die Frist ist daher nur eine Schranke: Er könnte später
         terminieren.
 
+core-exhaustive =
+    .holds = Gilt in jedem Lauf innerhalb der folgenden Schranken.
+    .not_found = Keine Verletzung gefunden, aber nicht jeder Lauf wurde probiert. Das ist kein Beweis.
+    .violated = Verletzt: { $property }.
+    .states = Zustände des Systems: { $states }. Zustände einzelner Knoten: { $node_states }.
+    .variable = Die Variable mit den meisten Werten ist me.{ $variable }.
+    .properties = Geprüft: { $properties }.
+    .unjudged_lossy = Die Terminierung wurde nicht geprüft, weil die Kanäle jede Nachricht verlieren
+        können.
+    .unjudged_cut = Die Terminierung wurde nicht geprüft, weil eine Schranke manche Läufe beendet hat.
+    .unjudged_endless = Die Terminierung wurde nicht geprüft, weil die Knoten einander endlos antworten
+        könnten.
+    .covered = Probiert: alle Fehler des Modells, alle Reihenfolgen der Zustellung und alle Münzwürfe.
+    .values = Eingaben: alle Kombinationen von { $values }.
+    .rounds = Schranke: Ein Lauf, in dem ein Knoten nicht fertig ist, wird { $rounds } Runden lang
+        verfolgt.
+    .timers = Schranke für die Timer, die in einem Lauf an allen Knoten zusammen ablaufen:
+        { $timers }.
+    .lies = Schranke: Byzantinische Knoten senden nur diese Nachrichten, an jeden Nachbarn und zu jeder
+        Zeit: { $lies }.
+    .repeats = Schranke für die Lügen eines Knotens an einen anderen in einer Runde und dafür, wie oft
+        eine Nachricht ankommt: { $repeats }.
+    .assumed = Ein Knoten empfängt seine eigenen Nachrichten vor allen anderen. Grenzen für die Zeit und
+        die Schritte eines ganzen Laufs wurden nicht geprüft.
+    .unused_lines = Zeilen, die kein Handler je ausgeführt hat: { $unused_lines }.
+
+core-unfinished =
+    .built_in = Die vollständige Suche gibt es nur für Programme.
+    .uses = Die vollständige Suche ist auf { $name } nicht anwendbar.
+    .sync_timers = Auf Timer ist die vollständige Suche nur im asynchronen Modell anwendbar.
+    .too_large = Für die vollständige Suche sind es zu viele Knoten oder Eingaben.
+    .too_many_lies = Byzantinische Knoten könnten mehr als { $most } verschiedene Nachrichten senden.
+    .grows = Jede wiederholte Nachricht führt zu einem neuen Zustand. Daher kann die vollständige Suche
+        nicht enden.
+    .memory = Die vollständige Suche hat ihre { $megabytes } MB verbraucht.
+    .unconfirmed = Die vollständige Suche hat eine Reihenfolge von Ereignissen gefunden, die eine
+        Eigenschaft verletzt, konnte sie aber in der Simulation nicht wiederholen. Die Laufzeiten der
+        Nachrichten schließen sie vielleicht aus.
+
 core-grade =
     .passed = Bestanden. Läufe: { $runs }.
     .violated = Verletzt: { $property }.
@@ -649,6 +688,7 @@ core-story =
     .crash_within = Bei { $ms } ms stürzt Knoten { $node } beim Senden ab. Ab seiner Nachricht an
         Knoten { $peer } gehen nur noch die an diese Knoten hinaus: { $value }.
     .restart = Bei { $ms } ms startet Knoten { $node } neu.
+    .fire = Bei { $ms } ms läuft der Timer { $value } von Knoten { $node } vorzeitig ab.
     .inject = Bei { $ms } ms sendet Knoten { $node } zusätzlich { $message } an Knoten { $peer }.
     .alter = Bei { $ms } ms belügt Knoten { $node } Knoten { $peer }: Er sendet { $message }.
     .duplicate = Bei { $ms } ms wird { $message } von Knoten { $node } an Knoten { $peer }

@@ -2,7 +2,7 @@
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { runCheck } from '../../worker/checker.js';
+import { runCheck, runExhaustive } from '../../worker/checker.js';
 import { baseScenario, checkText, showsCounterexample } from '../fault-model.js';
 import { programOf } from '../state.js';
 import { createTask } from './task.js';
@@ -23,16 +23,23 @@ export function createCheck(store, pool, openRun, runProgram) {
   async function check({ signal, update }) {
     const state = store.state();
     const text = checkText(state);
-    update({ text, report: null, tried: 0, isShrinking: false, step: null });
+    update({ text, report: null, tried: 0, isShrinking: false, states: null, step: null });
     dispatch({ type: 'editProgram', change: { error: null } });
-    update({
-      report: await runCheck(pool, text, state.check.runs, { signal, onProgress: update }),
-    });
+    const options = { signal, onProgress: update };
+    const report = await runCheck(pool, text, state.check.runs, options);
+    update({ report });
+    // Only programs have a problem. If the second search is stopped, the first result stays.
+    if (report.violation || !report.model.problem) return;
+    update({ states: 0 });
+    update({ report: await runExhaustive(pool, text, report.runs, options) });
   }
 
   /** @param {Failure & { errors?: InputError[] }} failure */
   function onFailure({ code, message, errors = [] }) {
-    const { tried } = store.state().check;
+    const { tried, states } = store.state().check;
+    if (code === 'STOPPED' && states !== null) {
+      return { message: t('check-exhaustive-stopped', { states }) };
+    }
     if (code === 'STOPPED') return { message: t('check-stopped', { tried }) };
     const error = errors.find(({ key }) => key === 'py');
     if (error) dispatch({ type: 'editProgram', change: { error } });

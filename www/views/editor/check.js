@@ -1,7 +1,7 @@
 // Check: the fault model, the progress, the result, and the steps of a counterexample.
 
 import { html, nothing } from 'lit';
-import { modelText, propertyName, storyText, violationText } from '../../i18n/core.js';
+import { exhaustiveTexts, modelText, propertyName, storyText, violationText } from '../../i18n/core.js';
 import { formatNumber, suffixesOf, t } from '../../i18n/index.js';
 import {
   checkText,
@@ -48,10 +48,17 @@ function modelFields(store, { openRun }, editor) {
   return [number('n', 1), number('f', 0), [...REQUIRED, 'channels', 'signatures'].map(choice)];
 }
 
+/** Nobody knows how many states there are. @param {Check} check */
+function progress({ runs, tried, states }) {
+  if (states !== null) return html`<span data-states=${states}>${t('check-states', { states })}</span>`;
+  return html`<progress max=${runs} value=${tried} aria-label=${t('check-runs')}></progress>
+    <span>${t('check-progress', { tried, runs })}</span>`;
+}
+
 /** @param {Store} store @param {Commands} commands @param {Editor | null} editor */
 function form(store, commands, editor) {
   const { check } = commands;
-  const { phase, runs, tried } = store.state().check;
+  const { phase, runs } = store.state().check;
   const isBusy = phase === 'running';
   /** One button starts and stops, so that it keeps the focus. @param {Event} event */
   function onClick(event) {
@@ -70,22 +77,26 @@ function form(store, commands, editor) {
       @click=${onClick}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
       ${
         isBusy
-          ? html`<progress max=${runs} value=${tried} aria-label=${t('check-runs')}></progress>
-          <span>${t('check-progress', { tried, runs })}</span>`
+          ? progress(store.state().check)
           : html`<span class="small quiet">${t('check-hint')}</span>`
       }</p></form>`;
 }
 
 /** @param {Check} check @param {boolean} isCurrent whether it is of this program and model */
-function status({ phase, isShrinking, report, message }, isCurrent) {
+function status({ phase, isShrinking, tried, states, report, message }, isCurrent) {
+  if (phase === 'running' && states !== null) return t('check-exhaustive', { tried });
   if (phase === 'running') return t(isShrinking ? 'check-shrinking' : 'check-searching');
   if (!isCurrent) return report ? t('check-outdated') : nothing;
   if (!report) return message;
-  const { violation, runs, model } = report;
+  const { result, violation, runs, model, exhaustive } = report;
   const property = violation && propertyName(violation);
-  return html`<b class=${violation ? 'broken' : ''}>
-      ${t(`core-check.${report.result}`, { property, runs })}</b>
-    <p class="small">${modelText(model)}</p>`;
+  const head =
+    exhaustive && result !== 'not_found'
+      ? t(`core-exhaustive.${result}`, { property })
+      : t(`core-check.${result}`, { property, runs });
+  const notes = [modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : []), message];
+  return html`<b class=${violation ? 'broken' : ''}>${head}</b>
+    ${notes.filter(Boolean).map((note) => html`<p class="small">${note}</p>`)}`;
 }
 
 /** @param {State} state

@@ -13,6 +13,7 @@ struct Word<'a> {
     /// The word before it, if there is a dot between them.
     owner: Option<&'a str>,
     is_in_start: bool,
+    is_imported: bool,
 }
 
 /// The words of a program, without most comments.
@@ -31,11 +32,12 @@ impl<'a> Reads<'a> {
             if code.starts_with(|it: char| !it.is_whitespace()) {
                 is_in_start = code.starts_with("def start(");
             }
+            let is_imported = code.contains("import");
             for piece in code.split_inclusive(|it| !is_letter(it)) {
                 let text = piece.trim_end_matches(|it| !is_letter(it));
                 if !text.is_empty() {
                     let owner = has_dot.then(|| words.last().map_or("", |word| word.text));
-                    words.push(Word { text, owner, is_in_start });
+                    words.push(Word { text, owner, is_in_start, is_imported });
                     has_dot = false;
                 }
                 has_dot |= piece.ends_with('.');
@@ -60,6 +62,12 @@ impl<'a> Reads<'a> {
 
     pub(super) fn field_of_message(&self, field: &str) -> bool {
         self.uses(field).any(|word| word.owner != Some("me"))
+    }
+
+    /// How it may read the time.
+    pub(super) fn clock(&self) -> Option<&'static str> {
+        let imports = self.0.iter().any(|word| word.is_imported && word.text == "time");
+        self.field("now").then_some("me.now").or(imports.then_some("time"))
     }
 
     pub(super) fn reflection(&self) -> Option<&'static str> {
@@ -99,6 +107,12 @@ mod tests {
                 == [true; 4]
         );
         assert!(["now = 1", "x = 1 # me.now", "me.known"].map(reads_now) == [false; 3]);
+    }
+
+    #[test]
+    fn the_module_time_is_a_clock() {
+        let clocks = ["from time import monotonic", "time = 1"].map(|it| Reads::of(it).clock());
+        assert_eq!(clocks, [Some("time"), None]);
     }
 
     #[test]

@@ -1,16 +1,16 @@
 //! Single steps of a program's nodes, for the exhaustive search. A step runs the same node and the
 //! same handlers as the engine does. States of nodes and messages are known by their numbers.
 
-use super::ProgramConfig;
-use super::node::{Fields, ProgramMessage, ProgramNode, nodes};
+use super::node::{ProgramMessage, ProgramNode, nodes};
 use super::properties::{self, EVENTUALLY, INVARIANT, NodeState, Properties};
 use super::reads::Reads;
 use super::run::Shared;
 use super::table::Table;
+use super::{ProgramConfig, write_fields};
 use crate::protocol::Scenario;
 use bivouac_interpreter::{Budget, Data, Distinctions, Machine};
 use bivouac_sim::engine::Faults;
-use bivouac_sim::message_key::Step;
+use bivouac_sim::message_key::{MessageKey, Step};
 use bivouac_sim::node::{Context, Effect, Node, Randomness, Timer};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use rustc_hash::FxHashMap;
@@ -221,7 +221,7 @@ impl Steps {
     ) -> Result<Self, &'static str> {
         let config: &ProgramConfig = scenario.config();
         let reads = Reads::of(&config.text);
-        let refused = reads.field("now").then_some("me.now").or(reads.reflection());
+        let refused = reads.clock().or(reads.reflection());
         if let Some(name) = refused.or(config.properties.as_ref().map(|_| "properties")) {
             return Err(name);
         }
@@ -616,13 +616,19 @@ impl Steps {
         if !self.visible.phases {
             message.step.phase = 1;
         }
-        let (step, value) = (message.step, message.data());
-        let (number, is_new) = self.letter_number(step, &value, &message.fields.named);
+        let (step, value, fields) = (message.step, message.data(), message.fields.clone());
+        let (value, fields) = match fields.named.split_last() {
+            Some(((name, value), others)) if name == "value" => (value, others),
+            _ => (&value, &fields.named[..]),
+        };
+        let (number, is_new) = self.letter_number(step, value, fields);
         if is_new {
-            let fields = message.fields.named.clone();
-            self.letters.push((Letter { step, value, fields }, Some(message)));
+            self.letters
+                .push((Letter { step, value: value.clone(), fields: fields.to_vec() }, None));
         }
-        self.sent.insert(number);
+        if self.sent.insert(number) {
+            self.letters[number as usize].1 = Some(message);
+        }
         number
     }
 
@@ -716,21 +722,11 @@ impl State {
     }
 }
 
-/// A message that no node has sent.
-fn made_up(letter: &Letter, receiver: &ProgramNode) -> Option<ProgramMessage> {
-    let table = receiver.outbox.table.clone();
-    let value = table.borrow_mut().intern(&letter.value).ok()?;
-    Some(ProgramMessage {
-        step: letter.step,
-        value,
-        exact: Some(Rc::new(letter.value.clone())),
-        table,
-        fields: Fields::new(letter.fields.clone(), 1, Budget::default()).ok()?,
-        signers: Rc::default(),
-        signatures: receiver.outbox.signatures.clone(),
-        forged: false,
-        forged_field: false,
-    })
+/// A message that no node has sent, as the engine would inject it.
+fn made_up(letter: &Letter, node: &ProgramNode) -> Option<ProgramMessage> {
+    let value = ("value".into(), letter.value.clone());
+    let fields = write_fields(letter.fields.iter().cloned().chain([value]).collect());
+    node.forge(MessageKey::Step(letter.step), NO_PROPOSAL, &fields)
 }
 
 /// The nodes of a run that no engine runs.
