@@ -191,6 +191,10 @@ fn what_the_engine_keeps_for_a_program_is_seen() {
         "def start(me):\n me.broadcast('a')\ndef end_round(me, round):\n assert not me.silent(1)";
     assert!(!holds(silent, model));
     assert_eq!(violated(silent, &model.replace("f=0", "f=1")), PropertyKind::Error);
+    let trusting = "def start(me):\n me.broadcast('a')\n\
+        def receive(me, message):\n assert message.round == 1";
+    let lies = "n=2 f=1 faults=byzantine timing=async problem=custom";
+    assert_eq!(violated(trusting, lies), PropertyKind::Error);
     // A run goes on for two rounds after termination.
     let late = "def end_round(me, round):\n me.decide(me.values[round == 3])";
     assert_eq!(
@@ -314,11 +318,11 @@ fn mutants(program: &str) -> Vec<String> {
 #[test]
 fn no_mutant_holds_against_the_random_search() {
     let mut programs =
-        vec![("floodset", "n=3 f=1"), ("two-phase-commit", "trusted=0"), ("leader", "f=1")];
+        vec![("floodset", "n=3 f=1"), ("two-phase-commit", "trusted=0"), ("chang-roberts", "n=3")];
     if is_long() {
         programs.extend([
             ("three-phase-commit", "n=3 f=2"),
-            ("chang-roberts", "n=4"),
+            ("leader", "f=1"),
             ("missing-line", ""),
             ("reliable-broadcast", "trusted=2.3"),
             ("phase-king", "trusted=1.2.3.4"),
@@ -408,5 +412,7 @@ fn the_command_names_the_bounds_and_the_lines_that_never_ran() {
             && report["exhaustive"]["unused_lines"] == serde_json::json!([line])
     );
     assert_eq!(call(&["alg=floodset", "f=1", "t=2"]).code, 1);
+    let answer = call(&["alg=two-phase-commit", "channels=lossy"]);
+    assert!(answer.out.starts_with("Safety holds"), "{answer:?}");
     assert!(call(&["alg=om", "n=4"]).out.contains("applies only to programs"));
 }

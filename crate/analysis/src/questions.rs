@@ -28,7 +28,7 @@
 
 mod facts;
 
-use crate::check::exhaustive::{Exhaustive, Options};
+use crate::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use crate::check::{self, CheckResult, Checker};
 use crate::map::{self, Finding, Ground};
 use crate::search::Search;
@@ -306,7 +306,8 @@ fn holds(text: &str) -> Result<QuestionAnswer, Vec<InputError>> {
     let checker = Checker::new(&check::of_run(&Scenario::parse(text)?))?;
     let options = Options { megabytes: MEGABYTES, ..Options::DEFAULT };
     let report = Exhaustive::new(&checker, options).conclude(0)?;
-    let is_whole = report.exhaustive.is_some_and(|it| it.rounds.is_none() && it.timers.is_none());
+    let is_whole = |it: ExhaustiveReport| !it.is_safety_only && it.rounds.or(it.timers).is_none();
+    let is_whole = report.exhaustive.is_some_and(is_whole);
     let answer = match report.result {
         CheckResult::Holds if is_whole => "yes",
         CheckResult::Violated if report.property == Some(PropertyKind::Error) => ERROR,

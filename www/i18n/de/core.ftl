@@ -619,7 +619,10 @@ core-check =
         terminieren.
 
 core-exhaustive =
-    .holds = Gilt in jedem Lauf innerhalb der folgenden Schranken.
+    .holds = { $is_safety_only ->
+            [true] Die Sicherheit gilt
+           *[false] Gilt
+        } in jedem Lauf innerhalb der folgenden Schranken.
     .not_found = Keine Verletzung gefunden, aber nicht jeder Lauf wurde probiert. Das ist kein Beweis.
     .violated = Verletzt: { $property }.
     .states = Zustände des Systems: { $states }. Zustände einzelner Knoten: { $node_states }.
@@ -638,6 +641,9 @@ core-exhaustive =
         { $timers }.
     .lies = Schranke: Byzantinische Knoten senden nur diese Nachrichten, an jeden Nachbarn und zu jeder
         Zeit: { $lies }.
+    .no_lies = Schranke: Byzantinische Knoten senden nichts, weil ehrliche Knoten es nie tun.
+    .stamps = Jede darf die aktuelle Runde oder eine von { $lie_rounds } angeben, und eine der Phasen
+        { $lie_phases }.
     .repeats = Schranke für die Lügen eines Knotens an einen anderen in einer Runde und dafür, wie oft
         eine Nachricht ankommt: { $repeats }.
     .assumed = Ein Knoten empfängt seine eigenen Nachrichten vor allen anderen. Grenzen für die Zeit und

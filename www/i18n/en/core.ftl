@@ -580,7 +580,10 @@ core-check =
 
 # The result of an exhaustive search.
 core-exhaustive =
-    .holds = Holds in every run within the bounds below.
+    .holds = { $is_safety_only ->
+            [true] Safety holds
+           *[false] Holds
+        } in every run within the bounds below.
     .not_found = No violation was found, but not every run was tried. That is no proof.
     .violated = Violated: { $property }.
     .states = States of the system: { $states }. States of single nodes: { $node_states }.
@@ -594,6 +597,9 @@ core-exhaustive =
     .rounds = Bound: a run in which a node is not done is followed for { $rounds } rounds.
     .timers = Bound on the timers that fire in a run, at all nodes together: { $timers }.
     .lies = Bound: Byzantine nodes send only these messages, to any neighbour at any time: { $lies }.
+    .no_lies = Bound: Byzantine nodes send nothing, because honest nodes never do.
+    .stamps = Each may claim the current round or one of { $lie_rounds }, and one of the phases
+        { $lie_phases }.
     .repeats = Bound on the lies from one node to another in a round, and on how often a message
         arrives: { $repeats }.
     .assumed = A node receives its own messages before any others. Limits on the time and the steps of

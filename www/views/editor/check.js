@@ -92,7 +92,7 @@ function status({ phase, isShrinking, tried, states, report, message }, isCurren
   const property = violation && propertyName(violation);
   const head =
     exhaustive && result !== 'not_found'
-      ? t(`core-exhaustive.${result}`, { property })
+      ? t(`core-exhaustive.${result}`, { property, is_safety_only: `${exhaustive.is_safety_only}` })
       : t(`core-check.${result}`, { property, runs });
   const notes = [modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : []), message];
   return html`<b class=${violation ? 'broken' : ''}>${head}</b>

@@ -155,6 +155,8 @@ pub struct ExhaustiveReport {
     pub reason: Option<Reason>,
     /// The field of `me` with the most values, if there were too many states.
     pub variable: Option<String>,
+    /// Whether there is a property of termination, and it was not judged.
+    pub is_safety_only: bool,
     /// The kinds of property that were judged.
     pub properties: Vec<PropertyKind>,
     /// The names of the program's own properties that were judged.
@@ -169,6 +171,10 @@ pub struct ExhaustiveReport {
     pub repeats: Option<u8>,
     /// All that Byzantine nodes could send.
     pub lies: Vec<String>,
+    /// The rounds that these messages could claim beside the current one, if the program reads them.
+    pub lie_rounds: Vec<Round>,
+    /// The same for phases.
+    pub lie_phases: Vec<u8>,
     /// The lines of functions that no handler has run.
     pub unused_lines: Vec<u32>,
 }
@@ -252,7 +258,7 @@ impl Exhaustive {
         let (n, model) = (self.checker.base.n, self.checker.model());
         let (liars, crashes) =
             if model.faults == FaultKind::Byzantine { (model.t, 0) } else { (0, model.t) };
-        let members = |bits: u32| Vec::from_iter((0..n).filter(|node| bits >> node & 1 == 1));
+        let members = |bits: u32| (0..n).filter(|node| bits >> node & 1 == 1).collect::<Vec<_>>();
         let mut sets: Vec<_> =
             (0..1_u32 << n).filter(|it| it.count_ones() <= liars).map(members).collect();
         sets.retain(|set| !set.iter().any(|node| model.trusted.contains(node)));
@@ -479,23 +485,29 @@ impl Exhaustive {
             (has_decisions && obstacle.is_none(), PropertyKind::Termination),
         ];
         own.properties = properties.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        own.is_safety_only = has_goal && obstacle.is_some();
         own.own_properties = invariants;
         own.own_properties.extend(eventually.into_iter().filter(|_| obstacle.is_none()));
         own.values = steps.values().iter().map(ToString::to_string).collect();
         own.rounds = self.cuts.rounds.then(|| self.rounds(steps));
         own.timers = self.cuts.timers.then_some(self.options.timers);
         let liars = self.passes.last().filter(|(faults, _)| !faults.byzantine.is_empty());
-        own.lies = liars.and_then(|it| it.1.as_ref()).map(Alphabet::texts).unwrap_or_default();
+        if let Some((_, Some(alphabet))) = liars {
+            own.lies = alphabet.texts();
+            own.lie_rounds.extend(&alphabet.rounds);
+            own.lie_phases.extend(&alphabet.phases);
+        }
         own.repeats = self.options.repeats.filter(|_| liars.is_some() || model.lossy);
         own.unused_lines = steps.unused_lines();
         let sentences = [
             (true, "properties"),
-            (has_goal && obstacle.is_some(), obstacle.unwrap_or_default()),
+            (own.is_safety_only, obstacle.unwrap_or_default()),
             (true, "covered"),
             (!self.checker.base.settings.has("inputs"), "values"),
             (own.rounds.is_some(), "rounds"),
             (own.timers.is_some(), "timers"),
-            (!own.lies.is_empty(), "lies"),
+            (liars.is_some(), if own.lies.is_empty() { "no_lies" } else { "lies" }),
+            (!own.lie_rounds.is_empty(), "stamps"),
             (own.repeats.is_some(), "repeats"),
             (true, "assumed"),
             (!own.unused_lines.is_empty(), "unused_lines"),

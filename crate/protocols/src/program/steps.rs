@@ -189,7 +189,9 @@ fn encode(data: &Data, out: &mut Vec<u8>) {
         Data::Text(text) => out.extend([2].into_iter().chain(text.bytes()).chain([0xff])),
         Data::List(items) | Data::Tuple(items) => {
             out.push(if matches!(data, Data::List(_)) { 3 } else { 4 });
-            items.iter().for_each(|item| encode(item, out));
+            for item in items {
+                encode(item, out);
+            }
             out.push(0xff);
         }
         Data::Record("node", fields) => {
@@ -584,9 +586,9 @@ impl Steps {
                 Effect::Send(to, slot) => {
                     let number = self.take_message(slot);
                     if to == id {
-                        rest.own.push_back(number)
+                        rest.own.push_back(number);
                     } else {
-                        acts.push(Act::Send(to, number))
+                        acts.push(Act::Send(to, number));
                     }
                 }
                 Effect::Wake(ticks, timer) => {

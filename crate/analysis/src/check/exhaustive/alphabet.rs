@@ -16,12 +16,16 @@ pub(super) const LIES_MAX: usize = 2_000;
 /// The value of a message, under that name, and then its fields.
 type Contents = Vec<(String, Data)>;
 
+/// The name of each field, and its string if that tells kinds apart.
+type Kind<'a> = Vec<(&'a str, String)>;
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Alphabet {
     contents: Vec<Contents>,
-    /// The rounds and phases of honest messages; empty unless the program reads them.
-    rounds: BTreeSet<Round>,
-    phases: BTreeSet<u8>,
+    /// The rounds of honest messages and the next ones, and their phases. Both are empty unless the
+    /// program reads them.
+    pub(super) rounds: BTreeSet<Round>,
+    pub(super) phases: BTreeSet<u8>,
 }
 
 impl Alphabet {
@@ -31,8 +35,7 @@ impl Alphabet {
         let is_tag =
             |it: &Data| matches!(it, Data::Text(_) | Data::Name(_)) && !values.contains(it);
         // For each kind and field, its contents by their text.
-        let mut kinds: BTreeMap<Vec<(&str, String)>, Vec<BTreeMap<String, &Data>>> =
-            BTreeMap::new();
+        let mut kinds: BTreeMap<Kind, Vec<BTreeMap<String, &Data>>> = BTreeMap::new();
         for Letter { step, value, fields } in steps.sent.iter().map(|&it| steps.letter(it)) {
             let named = fields.iter().map(|(name, data)| (name.as_str(), data));
             let all: Vec<_> = [("value", value)].into_iter().chain(named).collect();
@@ -45,7 +48,7 @@ impl Alphabet {
                 seen.extend(alike.chain([data]).map(|it| (format!("{it:?}"), it)));
             }
             if steps.reads_stamps() {
-                alphabet.rounds.insert(step.round);
+                alphabet.rounds.extend([step.round, step.round.saturating_add(1)]);
                 alphabet.phases.insert(step.phase);
             }
         }

@@ -292,7 +292,8 @@ impl<'a> Planner<'a> {
     }
 
     fn act(&mut self, event: &Event, now: Tick) {
-        let (node, seen) = (event.node, Vec::from_iter(event.acts.iter().copied().filter(is_seen)));
+        let node = event.node;
+        let seen: Vec<Act> = event.acts.iter().copied().filter(is_seen).collect();
         for act in &event.acts {
             match *act {
                 Act::Set(timer, ticks) => self.timers.push((now + ticks, node, timer)),

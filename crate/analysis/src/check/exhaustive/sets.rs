@@ -72,7 +72,7 @@ pub(super) struct Sets {
     edges: Vec<Edge>,
     closures: u32,
     unfinished: Option<Unfinished>,
-    sets: Table<Configuration>,
+    members: Table<Configuration>,
     unions: FxHashMap<(Inbox, Inbox), Inbox>,
     delivered: FxHashMap<(Set, Inbox, bool), Set>,
     quiet: FxHashMap<Set, Set>,
@@ -84,14 +84,14 @@ impl Sets {
     pub(super) fn new(merges: bool) -> Self {
         let mut new = Self { merges, ..Self::default() };
         new.inboxes.number(&[]);
-        new.sets.number(&[]);
+        new.members.number(&[]);
         new
     }
 
     pub(super) fn bytes(&self) -> u64 {
         let entries = self.unions.len() + self.delivered.len() + self.quiet.len();
         let lists = 32 * (self.nodes.len() + self.edges.len()) + 12 * self.move_count;
-        let tables = self.inboxes.bytes() + self.configurations.bytes() + self.sets.bytes();
+        let tables = self.inboxes.bytes() + self.configurations.bytes() + self.members.bytes();
         tables + (lists + 40 * entries + 96 * self.moves.len()) as u64
     }
 
@@ -122,13 +122,13 @@ impl Sets {
     }
 
     pub(super) fn members(&self, set: Set) -> &[Configuration] {
-        &self.sets[set]
+        &self.members[set]
     }
 
     fn set(&mut self, mut members: Vec<Configuration>) -> Set {
         members.sort_unstable();
         members.dedup();
-        self.sets.number(&members)
+        self.members.number(&members)
     }
 
     /// The set of one state with an empty inbox.
@@ -177,7 +177,7 @@ impl Sets {
         if let Some(&known) = self.quiet.get(&set) {
             return known;
         }
-        let members = self.sets[set].to_vec();
+        let members = self.members[set].to_vec();
         let members = members.into_iter().filter_map(|it| self.emptied(it)).collect();
         let emptied = self.set(members);
         self.quiet.insert(set, emptied);
@@ -207,7 +207,8 @@ impl Sets {
                     // That is the same as if it had not arrived.
                     if item.times() != Times::Once && (after, label) == (local, SILENT) {
                         continue;
-                    } else if item.times() == Times::Any {
+                    }
+                    if item.times() == Times::Any {
                         transitions.check_copies(after, trigger)?;
                     }
                     let rest = *rest.get_or_insert_with(|| {
@@ -270,8 +271,8 @@ impl Sets {
         let (_, mut members, mut done) = resumed.unwrap_or((key, Vec::new(), 0));
         if members.is_empty() {
             self.closures += 1;
-            for index in 0..self.sets[set].len() {
-                let member = self.put(self.sets[set][index], mail)?;
+            for index in 0..self.members[set].len() {
+                let member = self.put(self.members[set][index], mail)?;
                 self.visit(member, &mut members);
             }
         }
@@ -311,12 +312,12 @@ impl Sets {
         }
         let (mut all, before) = (Vec::new(), transitions.work);
         let end = |it: &Edge| (matches!(it.trigger, Trigger::Wake(_)), it.label, it.to);
-        for index in 0..self.sets[set].len() {
+        for index in 0..self.members[set].len() {
             // Only new steps are work, so the call gets further after each pause.
             if transitions.work >= before + SLICE {
                 return Err(Halt::Pause);
             }
-            let member = self.sets[set][index];
+            let member = self.members[set][index];
             if let Some(trigger) = trigger {
                 all.extend(self.edges_by(transitions, member, trigger)?.iter().map(end));
             } else {
