@@ -3,13 +3,13 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { modelText, storyText, violationText } from '../../www/i18n/core.js';
+import { exhaustiveTexts, modelText, storyText, violationText } from '../../www/i18n/core.js';
 import { LIBRARY, scenarioOf } from '../../www/programs/index.js';
 import { checkText, numberedSteps } from '../../www/store/fault-model.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
 import { viewsOf } from '../../www/views/index.js';
 import { runCheck } from '../../www/worker/checker.js';
-import { call, parse } from './core.js';
+import { call, memoryBytes, parse } from './core.js';
 
 const RUN = 'v=1&alg=program&n=4&bad=0&adv=flip&inputs=a.a.a.a&seed=9&loss_pm=100&promise=any';
 const pool = { run: async (/** @type {any[]} */ requests) => requests.map((one) => call(one)) };
@@ -86,4 +86,12 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
     [...report.story, report.violation].map((_, index) => index + 1),
   );
   assert.deepEqual(numberedSteps(stateOf(base, { report })), []);
+});
+
+test('the exhaustive search stays within the memory of a worker, and says why it ends', () => {
+  const text = 'alg=floodset&n=8&f=4';
+  const { result, exhaustive } = call({ check_all: { text, runs: 0 } });
+  assert.equal(result, 'not_found');
+  assert.match(exhaustiveTexts(exhaustive).join(' '), /used up its 150 MB\. .* is me\.\w+\./);
+  assert.ok(memoryBytes() < 200e6, `${memoryBytes()}`);
 });

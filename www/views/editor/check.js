@@ -1,7 +1,13 @@
 // Check: the fault model, the progress, the result, and the steps of a counterexample.
 
 import { html, nothing } from 'lit';
-import { exhaustiveTexts, modelText, propertyName, storyText, violationText } from '../../i18n/core.js';
+import {
+  exhaustiveTexts,
+  modelText,
+  propertyName,
+  storyText,
+  violationText,
+} from '../../i18n/core.js';
 import { formatNumber, suffixesOf, t } from '../../i18n/index.js';
 import {
   checkText,
@@ -50,7 +56,8 @@ function modelFields(store, { openRun }, editor) {
 
 /** Nobody knows how many states there are. @param {Check} check */
 function progress({ runs, tried, states }) {
-  if (states !== null) return html`<span data-states=${states}>${t('check-states', { states })}</span>`;
+  if (states !== null)
+    return html`<span data-states=${states}>${t('check-states', { states })}</span>`;
   return html`<progress max=${runs} value=${tried} aria-label=${t('check-runs')}></progress>
     <span>${t('check-progress', { tried, runs })}</span>`;
 }
