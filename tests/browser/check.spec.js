@@ -83,7 +83,7 @@ test('Check goes on to try every run of a program, and that can be stopped', asy
   /** @param {string} algorithm */
   async function check(algorithm) {
     await page.goto('about:blank');
-    await page.goto(`./?view=editor#v=1&alg=${algorithm}`);
+    await page.goto(`./?view=editor#v=1&alg=${algorithm}&n=4`);
     await page.locator('[data-digest]').first().waitFor();
     await page.locator('[name=check-runs]').selectOption('500');
     await button.click();
