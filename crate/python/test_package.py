@@ -41,6 +41,8 @@ class Check(unittest.TestCase):
         self.assertRegex(repr(found), "^Violated: validity")
         nothing = bivouac.check(scenario, runs=50, problem="agreement")
         self.assertEqual(nothing.result, "not_found")
+        holds = bivouac.check(scenario, exhaustive=True, memory=10, problem="agreement")
+        self.assertEqual(holds.result, "holds")
         with self.assertRaisesRegex(ValueError, "nothing was found"):
             bivouac.run(nothing, n=3)
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):

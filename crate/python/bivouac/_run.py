@@ -189,12 +189,27 @@ def run(scenario=None, /, **settings) -> Run:
     )
 
 
-def check(scenario=None, /, *, runs=20_000, threads=None, progress=True, **settings) -> CheckResult:
+def check(
+    scenario=None,
+    /,
+    *,
+    runs=None,
+    threads=None,
+    exhaustive=False,
+    timers=None,
+    repeats=None,
+    memory=None,
+    progress=True,
+    **settings,
+) -> CheckResult:
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
-    `run` and `Scene` take the result, and repeat its counterexample.
+    It tries 20,000 random `runs`. With exhaustive=True it tries every run instead, within the bounds
+    `timers`, `repeats` and `memory` (in MB). `run` and `Scene` take the result, and repeat its
+    counterexample.
     """
-    given = [*words(scenario, settings), *options(runs=runs, threads=threads), "--format", "json"]
+    given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]
+    given += options(runs=runs, threads=threads, timers=timers, repeats=repeats, memory=memory)
     report = _report(call("check", *given, progress=progress).warn())
     known = {key: report[key] for key in ("result", "runs", "scenario", "faults")}
     return CheckResult(**known, violation=_violation(report), report=report)

@@ -92,8 +92,8 @@ def pairs(settings):
 def options(**counts):
     """The options of the command for whole numbers that are not None."""
     for name, count in counts.items():
-        if count is not None and not (isinstance(count, Real) and count >= 1 and count % 1 == 0):
-            raise ValueError(f"{name}: got {count!r}; allowed is a whole number from 1")
+        if count is not None and not (isinstance(count, Real) and count % 1 == 0):
+            raise ValueError(f"{name}: got {count!r}; allowed is a whole number")
     return [f"--{name}={int(count)}" for name, count in counts.items() if count is not None]
 
 

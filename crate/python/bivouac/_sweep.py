@@ -48,7 +48,8 @@ def sweep(
     if executor is None:
         answer = call("sweep", *given, *grid, *options(threads=threads), *form, progress=progress)
     else:
-        options(tasks=tasks)
+        if tasks is not None and tasks not in range(1, 100_001):
+            raise ValueError(f"tasks: got {tasks!r}; allowed is a whole number from 1 to 100000")
         with tempfile.TemporaryDirectory() as folder:
             shards = _write_shards(executor, given, grid, int(tasks or 64), Path(folder), progress)
             answer = call("merge", *shards, *form)
