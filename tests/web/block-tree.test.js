@@ -75,6 +75,7 @@ test('a long tree keeps the important heights, and fills up with the latest', ()
   assert.deepEqual([...columnsOf([3, 2], 4).values()], [0, 1, 2, 3]);
   const columns = [...columnsOf([30, 29, 1, 0], 5.5)];
   assert.deepEqual(columns.flat(), [0, 0, 1, 1, 28, 2.5, 29, 3.5, 30, 4.5]);
+  assert.deepEqual([...columnsOf([30, 2, 0], 5.5).keys()], [0, 1, 2, 29, 30], 'no gap of one');
 });
 
 test('the share of a selfish miner is the one that the core measures', () => {
@@ -82,9 +83,24 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
   assert.ok(own > 0 && text.includes(`it has ${own} of ${height} (`));
-  const mined = (run.index.chain?.blocks ?? []).filter(({ height: at }) => at <= height);
+  const mined = run.index.chain?.blocks ?? [];
   const found = mined.filter(({ miner }) => miner === 2).length;
   assert.ok(found > own && text.includes(`found ${found} of ${mined.length} blocks`));
+});
+
+test('the ties are those of the states of Eyal and Sirer', () => {
+  const run = load(SELFISH.replace('blocks=40', 'blocks=100'));
+  let [lead, isTie, won, all] = [0, false, 0, 0];
+  for (const { miner, parent } of run.index.chain?.blocks ?? []) {
+    if (isTie) {
+      won += Number(run.index.chain?.blocks[parent].miner === 2);
+      all += 1;
+      isTie = false;
+    } else if (miner === 2) lead += 1;
+    else [isTie, lead] = [lead === 1, lead > 2 ? lead - 1 : 0];
+  }
+  const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
+  assert.ok(won > 0 && won < all && text.includes(`it won ${won} of ${all}.`), text);
 });
 
 test('an honest miner that extends the attacker’s block in a tie is named', () => {

@@ -191,6 +191,14 @@ test('a view change names the value that it proves, if it proves one', () => {
   assert.deepEqual(proven, [[null], ['a']]);
 });
 
+test('a promise names the ballot in which its value was accepted', () => {
+  const earlier = [1, 2].map((step) => {
+    const { trace, index } = runOf('paxos', step);
+    return Array.from(index.inFlight(65_000), (id) => contentOf(trace, id).earlier);
+  });
+  assert.deepEqual(earlier, [[{ name: 'accepted', epoch: 3 }], [null]]);
+});
+
 test('the command of an isolated leader is open until it is replaced', () => {
   const run = runOf('raft-log', 2);
   const fates = (/** @type {number} */ t) => ['x', 'y', 'z'].map((one) => fateOf(run, t, one));

@@ -6,8 +6,12 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { parseLesson } from '../../www/lessons/parse.js';
+import { withSettings } from '../../www/lessons/tasks.js';
+import { remarksOn } from '../../www/store/lesson-state.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { ask, run } from './core.js';
+import { draw, sceneAt } from './stage.js';
+import { load } from './store.js';
 
 /** @param {string} name */
 const textOf = (name, language = 'en') =>
@@ -85,6 +89,62 @@ test('the shares of selfish miners are as the lessons say, and near the formula'
     assertStates(name, Number(answer), Number(paramsOf(scenario).power.split('.')[2]));
     assert.ok(Math.abs(Number(answer) - (runs[0].formula?.mean_pm ?? NaN) / 1000) < 1.5);
   }
+});
+
+/** The run that a question shows, and the remarks that are only about it.
+ * @param {string} name @param {number} step from 0 */
+function shownAfter(name, step) {
+  const { question, scenario, remarks } = parseLesson(textOf(name)).steps[step];
+  const shown = ask(question?.ask ?? '', scenario).scenario ?? '';
+  const own = remarks.filter(({ settings }) => settings.seed);
+  assert.deepEqual([...new Set(own.map(({ settings }) => settings.seed))], [paramsOf(shown).seed]);
+  return { ...load(shown), own };
+}
+
+test('the remarks on the merchant state the luck and the odds of the runs', () => {
+  const { index, own } = shownAfter('longest-chain', 0);
+  const next = index.chain?.blocks.filter(({ tick }) => tick > 0 && tick <= (own[0].from ?? 0));
+  const found = next?.filter(({ miner }) => miner === 3).length;
+  assert.match(own[0].text, RegExp(`${found} of the next ${next?.length}.* 17 of 100`));
+  const [, wait, last] = parseLesson(textOf('longest-chain')).steps;
+  const odds = [1, 2, 3].map((ship) => ask(LOSSES, withParams(wait.scenario, { ship })).answer);
+  for (const { text, settings } of [...wait.remarks.slice(1), ...last.remarks]) {
+    const stated = [...text.matchAll(/(\d+) (?:if|of 100)/g)].map(([, count]) => count);
+    assert.deepEqual(stated, odds.slice(0, Number(settings.ship ?? 3)));
+  }
+  const lost = [2, 3].map((ship) => measuresOf(withParams(last.scenario, { ship })).shipped_lost);
+  assert.deepEqual(lost, [1, 0]);
+});
+
+test('the selfish miners lose the ties that the remarks speak of', () => {
+  const { blocks = [] } = shownAfter('selfish-miner', 0).index.chain ?? {};
+  const [own, honest] = blocks.filter(({ height }) => height === 9);
+  assert.deepEqual([own.miner, honest.miner, blocks[10].parent], [2, 0, honest.position]);
+  const monero = shownAfter('incidents', 2);
+  const { text } = draw(sceneAt(monero, { t: monero.trace.header.ticks }));
+  const [, won, all] = /it won (\d+) of (\d+)/.exec(text) ?? [];
+  assert.ok(2 * Number(won) < Number(all) && text.includes('shrinks'), text);
+});
+
+test('the liars withhold the messages that the remarks name', () => {
+  const unheard = [0, 2].map((step) => {
+    const { header, messages } = shownAfter('own-rule', step).trace;
+    const links = Array.from(messages.from, (from, id) => `${from}-${messages.to[id]}`);
+    const heard = links.filter((_, id) => header.outcomes[messages.outcome[id]] === 'delivered');
+    return links.filter((link) => !heard.includes(link));
+  });
+  assert.deepEqual(unheard, [['0-1'], ['0-6', '1-3']]);
+});
+
+test('the run without the missing line and the run with it end with different remarks', () => {
+  const { scenario, remarks, goal } = parseLesson(textOf('own-rule')).steps[1];
+  const [before, after] = ['', goal?.solution ?? ''].map((settings) => {
+    const shown = load(withSettings(scenario, paramsOf(settings)));
+    const state = /** @type {any} */ ({ lesson: { remarks }, t: shown.trace.header.ticks });
+    return remarksOn(state, shown).at(-1)?.text ?? '';
+  });
+  assert.match(before, /Nobody passes/);
+  assert.match(after, /each node passes/);
 });
 
 test('a selfish miner with a larger share of the blocks gets no more blocks per hour', () => {

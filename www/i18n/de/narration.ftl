@@ -147,8 +147,12 @@ narration-chains =
     { $all ->
         [true] Alle { $peers } ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
        *[false]
-            { $same } von { $peers } ehrlichen Knoten haben dieselbe Kette mit { narration-blocks }.
-            Die anderen haben eine andere.
+            { $same ->
+                [1] Jeder der { $peers } ehrlichen Knoten hat eine andere Kette.
+               *[other]
+                    { $same } von { $peers } ehrlichen Knoten haben dieselbe Kette mit
+                    { narration-blocks }. Die anderen haben eine andere.
+            }
     }
     .hidden = { $same } von { $peers } Knoten haben dieselbe Kette mit { narration-blocks }.
 

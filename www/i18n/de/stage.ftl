@@ -119,6 +119,9 @@ stage-log =
     .committed = festgeschrieben
     .uncommitted = offen
 stage-timer = Restzeit
+    .named = Restzeit bis { $name }
+stage-no-answers = keine
+stage-lost-or-withheld = verloren oder verschwiegen
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 

@@ -2,8 +2,8 @@
 
 blocks-genesis = genesis
 blocks-stale = stale
-blocks-premined = in advance
-blocks-by = by { $name }
+blocks-premined = head start
+blocks-by = miner { $name }
 blocks-more = +{ $count }
 blocks-pays = pays the
     .merchant = merchant
@@ -70,9 +70,10 @@ blocks-merchant-lost = Payment reversed: the merchant loses
     .note = It shipped after { blocks-confirmations }. Then a longer chain won.
 blocks-tally = Blocks in the longest chain: { $all }
     .found = By power and luck, the attacker found { $count } of { $all } blocks ({ $share })
-    .attacker = Without the stale ones, it has { $count } of { $all } ({ $share })
+    .attacker = In the longest public chain, it has { $count } of { $all } ({ $share })
 blocks-lost = Stale blocks, which no longer count: { $count }
     .attacker = Stale: { $own } of its blocks, { $others } of the others’.
+    .ties = Ties: it won { $won } of { $all }.
     .gain = So its share grows.
     .loss = So its share shrinks.
 blocks-power = its hash power: { $share }

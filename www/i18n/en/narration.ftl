@@ -155,8 +155,12 @@ narration-chains =
     { $all ->
         [true] All { $peers } honest nodes have the same chain of { narration-blocks }.
        *[false]
-            { $same } of { $peers } honest nodes have the same chain of { narration-blocks }. The
-            others have another one.
+            { $same ->
+                [1] Each of the { $peers } honest nodes has a different chain.
+               *[other]
+                    { $same } of { $peers } honest nodes have the same chain of { narration-blocks }.
+                    The others have another one.
+            }
     }
     .hidden = { $same } of { $peers } nodes have the same chain of { narration-blocks }.
 

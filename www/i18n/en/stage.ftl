@@ -115,6 +115,9 @@ stage-log =
     .committed = committed
     .uncommitted = not committed
 stage-timer = time left
+    .named = time left until { $name }
+stage-no-answers = none
+stage-lost-or-withheld = lost or withheld
 
 ## Labels of messages. $held is what an honest node would say, $before the label so far.
 

@@ -111,7 +111,12 @@ export function drawRemarks(pen, frame) {
   const { nodes, outline, size, legend } = layout;
   const remarks = frame.remarks.flatMap(({ text, node }) => {
     const at = nodes[node ?? -1];
-    return at ? { text, node: { ...outline, x: at.x + outline.x, y: at.y + outline.y } } : [];
+    if (!at || node === null) return [];
+    // A pointer ends below the decision on the lower edge of a card.
+    const more =
+      outline.isBox && frame.index.decision(frame.t, node) !== null ? outline.rx / 16 : 0;
+    const [x, y] = [at.x + outline.x, at.y + outline.y + more];
+    return { text, node: { ...outline, x, y, ry: outline.ry + more } };
   });
   if (remarks.length === 0) return;
   const { from, to, length } = trace.messages;

@@ -8,6 +8,7 @@ import { formatShortPercent, t } from '../../../i18n/index.js';
 import { minersOf } from '../../../trace/miners.js';
 import { itemName, nodeName } from '../../../ui/names.js';
 import { sum } from '../scene.js';
+import { tiesOf } from './tree.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Placed } from './layout.js' */
@@ -205,7 +206,8 @@ function drawTally(pen, tree) {
   const [kept, lost] = [main, stale].map(
     (all) => all.filter(({ miner }) => isAttacker(miner)).length,
   );
-  const found = { id: 'found', count: kept + lost, all: main.length + stale.length };
+  const count = mined.filter(({ miner }) => isAttacker(miner)).length;
+  const found = { id: 'found', count, all: mined.length };
   drawShares(
     pen,
     tree,
@@ -219,7 +221,9 @@ function drawTally(pen, tree) {
   ];
   const shares = { own: formatShortPercent(own), others: formatShortPercent(others) };
   const effect = own < others ? 'gain' : own > others ? 'loss' : null;
+  const ties = tiesOf(chain, tree);
   const text = [
+    grid.isRoomy && ties.all > 0 && t('blocks-lost.ties', ties),
     t('blocks-lost.attacker', shares),
     grid.isRoomy && scene.t >= scene.trace.header.ticks && effect && t(`blocks-lost.${effect}`),
   ]
@@ -237,8 +241,8 @@ function drawTally(pen, tree) {
  */
 function drawShares(pen, { grid: { margin, isRoomy }, scene }, rows, power, bottom) {
   const whole = scene.layout.size.width - 2 * margin;
-  const widthOf = (/** @type {number} */ share) =>
-    whole * Math.min(1, share / Math.min(1, 1.3 * power));
+  const most = Math.max(1.3 * power, ...rows.map(({ count, all }) => count / Math.max(1, all)));
+  const widthOf = (/** @type {number} */ share) => (whole * share) / Math.min(1, most);
   const [pitch, top] = isRoomy ? [42, bottom - 66] : [14, bottom - 14];
   rows.forEach(({ id, count, all }, i) => {
     const [share, y] = [count / Math.max(1, all), top + i * pitch];

@@ -157,6 +157,20 @@ function teamsOf(scene, lanes, ends) {
   });
 }
 
+/** The ties that are over: an honest block and one of the attacker were the highest at once.
+ * @param {Chain} chain @param {Tree} tree */
+export function tiesOf(chain, { mined, best, isAttacker }) {
+  let top = 0;
+  const tied = mined.flatMap((block, i) => {
+    const pair = block.height === top && mined[i - 1].height === top ? [mined[i - 1], block] : [];
+    top = Math.max(top, block.height);
+    const own = pair.filter(({ miner }) => isAttacker(miner));
+    return own.length === 1 && top < chain.heightOf(best) ? own : [];
+  });
+  const won = tied.filter(({ position }) => chain.within(position, best)).length;
+  return { won, all: tied.length };
+}
+
 /** The followed payment; else one that is lost, the next to be shipped, or the last.
  * @param {Scene} scene @returns {Payment | null} */
 function paymentOf(scene) {
@@ -202,7 +216,7 @@ function pinnedHeights(scene, teams, payment, isOpen) {
 
 /**
  * Chooses the heights that fit into some columns: the important ones, then the latest. Where heights
- * are left out, a gap takes half a column.
+ * are left out, a gap takes half a column. No gap stands for a single height.
  * @param {number[]} important the greatest first @param {number} capacity
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
@@ -211,7 +225,8 @@ export function columnsOf(important, capacity) {
   const latest = Array.from({ length: Math.min(top, Math.ceil(capacity)) }, (_, i) => top - 1 - i);
   /** @param {number[]} heights */
   const place = (heights) => {
-    const sorted = [...new Set(heights)].sort((a, b) => a - b);
+    const between = heights.filter((one) => heights.includes(one + 2)).map((one) => one + 1);
+    const sorted = [...new Set([...heights, ...between])].sort((a, b) => a - b);
     let column = -1;
     return sorted.map((height, i) => {
       column += height === (sorted[i - 1] ?? -1) + 1 ? 1 : 1.5;

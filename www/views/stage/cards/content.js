@@ -26,6 +26,8 @@ const LEADERS = ['leader', 'primary', 'coordinator'];
 /** These fields have their own place on a card. */
 const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
 const TALLIES_MAX = 2;
+/** A longer name of a timer would run into the field beside it. */
+const TIMER_MAX = 9;
 /** Epochs take the colours of these values in turn. */
 const HUES = 'abcdeg';
 
@@ -132,6 +134,10 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     tallies,
     /** How many tallies a card has space for. */
     slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
+    /** The name of a timer that stands in the legend, and not on the cards. */
+    longTimer: Array.from({ length: trace.header.n }, (_, id) => statesAt(trace, 0, id)[0])
+      .map((state) => state?.timers[0]?.name ?? '')
+      .find((name) => name.length > TIMER_MAX),
     hasRole: history.has('role'),
     /** The role in which most nodes start. All others stand out. */
     usualRole: usual.length > 0 ? shortText(JSON.parse(usual[0])) : '',
@@ -182,6 +188,17 @@ function provenIn(trace, [, data]) {
   return value && others.every((other) => other === value) ? value : null;
 }
 
+/** A field such as `accepted_ballot` says that the value of a message is from an earlier epoch.
+ * @param {Field[]} fields @returns {{name: string, epoch: number} | null} */
+function earlierIn(fields) {
+  for (const [field, data] of fields) {
+    const [, name, kind] = /^(.+)_(.+)$/.exec(field) ?? [];
+    if (EPOCHS.includes(kind) && Number.isInteger(data) && Number(data) < (epochIn(fields) ?? 0))
+      return { name, epoch: Number(data) };
+  }
+  return null;
+}
+
 /** @param {Trace} trace @param {number} id a message */
 export function contentOf(trace, id) {
   const { hasLog } = formatOf(trace);
@@ -194,6 +211,7 @@ export function contentOf(trace, id) {
   return {
     epoch,
     proven,
+    earlier: hasLog || value === 'u' ? null : earlierIn(fields),
     value: value === 'u' ? proven : value,
     hue: hasLog && epoch !== null ? hueOf(epoch) : value === 'u' ? (proven ?? 'u') : value,
     /** Yes or no, if exactly one field is a Boolean. */

@@ -4,8 +4,9 @@
 import { cross, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, overlap } from '../../../draw/text-layout.js';
-import { messageLabel, valueStyle } from '../../../draw/values.js';
+import { KIND_MAX, messageLabel, valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { clipped, programKindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 import { nodeName } from '../../../ui/names.js';
@@ -39,15 +40,18 @@ const LOSS_MS = 600;
 function createLabel({ trace, index, names }, { scale }, id) {
   const content = contentOf(trace, id);
   const { hasLog, epochName } = formatOf(trace);
-  const { epoch, proven } = content;
+  const { epoch, proven, earlier, value } = content;
   const signers = index.signers(id).map((node) => nodeName(names, node));
   const text = [
-    messageLabel(trace, id),
+    earlier ? clipped(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
     proven && t('stage-proof', { value: valueStyle(proven).letter }),
     !hasLog &&
       !proven &&
       epoch !== null &&
       `(${scale >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+    earlier &&
+      value &&
+      `· ${clipped(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
     signers.join('·'),
   ]
     .filter(Boolean)
@@ -191,7 +195,10 @@ export function drawLosses(pen, frame) {
     const reach = reachOf(frame, layout, id);
     if (progress(frame, id) < 1 && shareOf(frame, layout, id) < reach) continue;
     const route = layout.route(from[id], to[id]);
-    const { x, y } = route.at(reach);
+    // The mark keeps clear of the tags of a card.
+    const card = withTags(layout)[to[id]];
+    const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
+    const { x, y } = route.at(reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1));
     along(pen, route).paint('route-lost');
     pen.group({ x, y, data: { undelivered: id } }, () => drawLoss(pen));
   }

@@ -101,14 +101,14 @@ export function drawTimer(pen, r, left) {
 }
 
 /** @param {Pen} pen @param {CardFrame} frame @param {number} id @param {Card} card */
-function drawName(pen, { names, layout }, id, { timer }) {
+function drawName(pen, { trace, names, layout }, id, { timer }) {
   const name = nodeName(names, id);
   const size = name.length <= 2 ? 18 : 11;
   pen.group({ x: DISC.x, y: DISC.y }, () => {
     if (timer) drawTimer(pen, DISC.r, timer.left);
     else pen.ellipse(0, 0, DISC.r).paint('timer-track', { width: 1.5 });
     pen.text(clipped(name, 6), 0, 0.36 * size, 'card-name', { size });
-    if (timer && layout.lines >= BESIDE.lines)
+    if (timer && timer.name !== formatOf(trace).longTimer && layout.lines >= BESIDE.lines)
       pen.text(clipped(timer.name, 11), 0, DISC.r + 14, 'card-note');
   });
 }

@@ -86,7 +86,7 @@ const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
 /** @param {CardFrame} frame */
 function legend(frame) {
   const { trace } = frame;
-  const { hasLog, epochName } = formatOf(trace);
+  const { hasLog, epochName, longTimer } = formatOf(trace);
   const unnamed = frame.messages
     .filter(({ box }) => !box)
     .map(({ id }) => programKindOf(trace, id));
@@ -110,8 +110,17 @@ function legend(frame) {
         { optional: true },
       ),
     trace.header.capabilities.timers &&
-      symbol('stage-timer', (pen) => drawTimer(pen, 6.5, 0.7), { optional: true }),
-    hasLosses(trace) && symbol('stage-lost', drawLoss, { isFault: true }),
+      entry(
+        longTimer
+          ? t('stage-timer.named', { name: clipped(longTimer, KIND_MAX) })
+          : t('stage-timer'),
+        (pen) => drawTimer(pen, 6.5, 0.7),
+        { width: 14, optional: true },
+      ),
+    hasLosses(trace) &&
+      symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
+        isFault: true,
+      }),
     singleCuts(frame).length > 0 && symbol('stage-cut', cut, { isFault: true }),
     faults.includes('byzantine') &&
       symbol('stage-byzantine', (pen) => pen.group({ scale: 0.65 }, () => mask(pen))),

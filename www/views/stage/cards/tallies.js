@@ -18,7 +18,8 @@ const SIZE = 11.5;
 export function tallyText({ values, count, quorum }) {
   const byValue = values.map(([value, times]) => `${times}×${valueStyle(value).letter}`);
   const counted = values.length > 1 || values[0]?.[1] === count ? byValue.join(' ') : `${count}`;
-  return quorum === null ? counted : t('stage-quorum', { counted, quorum });
+  if (quorum !== null) return t('stage-quorum', { counted, quorum });
+  return count === 0 ? t('stage-no-answers') : counted;
 }
 
 /** @param {Pen} pen @param {Tally} tally @param {boolean} hasChips */
