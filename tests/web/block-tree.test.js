@@ -89,7 +89,8 @@ test('the share of a selfish miner is the one that the core measures', () => {
 });
 
 test('the ties are those of the states of Eyal and Sirer', () => {
-  const run = load(SELFISH.replace('blocks=40', 'blocks=100'));
+  // Their model has no delay, so no two blocks are found at once.
+  const run = load(`${SELFISH.replace('blocks=40', 'blocks=100')}&delay=10&bandwidth=free`);
   let [lead, isTie, won, all] = [0, false, 0, 0];
   for (const { miner, parent } of run.index.chain?.blocks ?? []) {
     if (isTie) {
@@ -100,7 +101,8 @@ test('the ties are those of the states of Eyal and Sirer', () => {
     else [isTie, lead] = [lead === 1, lead > 2 ? lead - 1 : 0];
   }
   const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
-  assert.ok(won > 0 && won < all && text.includes(`it won ${won} of ${all}.`), text);
+  assert.equal(/it won \d+ of \d+/.exec(text)?.[0], `it won ${won} of ${all}`);
+  assert.ok(won > 0 && won < all);
 });
 
 test('an honest miner that extends the attacker’s block in a tie is named', () => {

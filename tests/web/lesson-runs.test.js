@@ -8,6 +8,7 @@ import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { withSettings } from '../../www/lessons/tasks.js';
 import { remarksOn } from '../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { ask, run } from './core.js';
 import { draw, sceneAt } from './stage.js';
@@ -140,7 +141,11 @@ test('the run without the missing line and the run with it end with different re
   const { scenario, remarks, goal } = parseLesson(textOf('own-rule')).steps[1];
   const [before, after] = ['', goal?.solution ?? ''].map((settings) => {
     const shown = load(withSettings(scenario, paramsOf(settings)));
-    const state = /** @type {any} */ ({ lesson: { remarks }, t: shown.trace.header.ticks });
+    const state = /** @type {any} */ ({
+      ...INITIAL_STATE,
+      lesson: { remarks },
+      t: shown.trace.header.ticks,
+    });
     return remarksOn(state, shown).at(-1)?.text ?? '';
   });
   assert.match(before, /Nobody passes/);

@@ -23,6 +23,8 @@ const GAPS = [12, 22, 40, 64, 100, 150];
 const WIDTHS = [16, 11, 24];
 /** A bubble covers at most this share of an obstacle. */
 const COVERED_MAX = 0.15;
+/** The same among cards, which have text up to their edges. */
+const CARD_COVERED_MAX = 0.06;
 /** Among more messages or links, there is no free space between them. */
 const ROUTES_MAX = 200;
 
@@ -57,11 +59,16 @@ function boxesAround(node, { width, height }, size) {
   );
 }
 
-/** @param {string} text @param {number} font its size @param {Ellipse} node @param {Space} space */
+/** @param {string} text @param {number} font its size @param {Ellipse & { isBox?: boolean }} node
+ * @param {Space} space */
 function placeBubble(text, font, node, { size, obstacles, routes, routeWidth = 16 }) {
   const lines = routes.flatMap((route) =>
     Array.from({ length: 13 }, (_, i) => boxAround(route.at(i / 12), routeWidth / 2)),
   );
+  const limit = node.isBox ? CARD_COVERED_MAX : COVERED_MAX;
+  const otherCards = node.isBox
+    ? obstacles.filter((one) => !coveredBy(boxAround(node, 1), [one]))
+    : [];
   const options = WIDTHS.flatMap((most, rank) => {
     const rows = wrapText(text, most * font, font);
     const width = Math.max(...rows.map((row) => textWidth(row, font, 500))) + 1.4 * font;
@@ -69,10 +76,15 @@ function placeBubble(text, font, node, { size, obstacles, routes, routeWidth = 1
     return boxesAround(node, { width, height }, size).flatMap((box) => {
       const covered = coveredBy(box, obstacles);
       const hides = (/** @type {Box} */ other) =>
-        coveredBy(box, [other]) >
-        COVERED_MAX * Math.min(width * height, other.width * other.height);
+        coveredBy(box, [other]) > limit * Math.min(width * height, other.width * other.height);
       if (covered > 0 && obstacles.some(hides)) return [];
       const { x, y } = nearestIn(node, box);
+      const crosses = (/** @type {number} */ share) =>
+        coveredBy(
+          boxAround({ x: x + share * (node.x - x), y: y + share * (node.y - y) }, 1),
+          otherCards,
+        ) > 0;
+      if ([0.2, 0.4, 0.6].some(crosses)) return [];
       const distance = Math.hypot(x - node.x, y - node.y);
       return { rows, box, cost: 4 * covered + coveredBy(box, lines) + 5 * distance + 150 * rank };
     });
@@ -123,12 +135,13 @@ export function drawRemarks(pen, frame) {
   const hasRoutes = length <= ROUTES_MAX && (frame.generals || outline.isBox);
   const sent = hasRoutes ? Array.from(from, (sender, id) => [sender, to[id]]) : [];
   const pairs = trace.header.edges.length > 0 ? trace.header.edges : sent;
+  const foot = 9 + 19 * (legend?.rows ?? 1);
   drawBubbles(pen, remarks, {
     size,
     obstacles: [
       ...skin.obstacles(layout),
       ...(skin.occupied?.(frame) ?? []),
-      ...(legend ? [{ x: 0, y: size.height - 28, width: size.width, height: 28 }] : []),
+      ...(legend ? [{ x: 0, y: size.height - foot, width: size.width, height: foot }] : []),
     ],
     routes: pairs.length > ROUTES_MAX ? [] : pairs.map(([a, b]) => layout.route(a, b)),
     routeWidth: outline.isBox ? 56 : undefined,

@@ -216,7 +216,7 @@ function pinnedHeights(scene, teams, payment, isOpen) {
 
 /**
  * Chooses the heights that fit into some columns: the important ones, then the latest. Where heights
- * are left out, a gap takes half a column. No gap stands for a single height.
+ * are left out, a gap takes half a column. If there is space, no gap hides a single height.
  * @param {number[]} important the greatest first @param {number} capacity
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
@@ -225,8 +225,7 @@ export function columnsOf(important, capacity) {
   const latest = Array.from({ length: Math.min(top, Math.ceil(capacity)) }, (_, i) => top - 1 - i);
   /** @param {number[]} heights */
   const place = (heights) => {
-    const between = heights.filter((one) => heights.includes(one + 2)).map((one) => one + 1);
-    const sorted = [...new Set([...heights, ...between])].sort((a, b) => a - b);
+    const sorted = [...new Set(heights)].sort((a, b) => a - b);
     let column = -1;
     return sorted.map((height, i) => {
       column += height === (sorted[i - 1] ?? -1) + 1 ? 1 : 1.5;
@@ -235,8 +234,11 @@ export function columnsOf(important, capacity) {
   };
   if (top + 1 <= capacity) return new Map(place([top, ...latest]));
   const chosen = [top];
-  for (const height of [...important, ...latest]) {
-    if ((place([...chosen, height]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(height);
-  }
+  const add = (/** @type {number[]} */ ...more) => {
+    if ((place([...chosen, ...more]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(...more);
+  };
+  for (const height of important) add(height);
+  for (const height of chosen.filter((one) => chosen.includes(one + 2))) add(height + 1);
+  for (const height of latest) add(height, chosen.includes(height - 2) ? height - 1 : height);
   return new Map(place(chosen));
 }
