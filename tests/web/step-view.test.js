@@ -158,7 +158,11 @@ test('each remark of the lessons on generals and votes fits a run that its step 
     const asked = question?.ask ?? goal?.want;
     const texts = show.worlds.map((world) => worldScenario(plain, world));
     if (texts.length === 0) texts.push(plain, (asked && ask(asked, solved).scenario) || plain);
-    const state = /** @type {any} */ ({ lesson: { remarks, phase: 'done' }, t: Infinity });
+    const state = /** @type {any} */ ({
+      ...INITIAL_STATE,
+      lesson: { remarks, phase: 'done' },
+      t: Infinity,
+    });
     const fitting = texts.flatMap((text) => remarksOn(state, load(text)));
     assert.deepEqual(
       remarks.filter((remark) => !fitting.includes(remark)),
