@@ -158,12 +158,14 @@ test('each remark of the lessons on generals and votes fits a run that its step 
     const asked = question?.ask ?? goal?.want;
     const texts = show.worlds.map((world) => worldScenario(plain, world));
     if (texts.length === 0) texts.push(plain, (asked && ask(asked, solved).scenario) || plain);
-    const state = /** @type {any} */ ({
-      ...INITIAL_STATE,
-      lesson: { remarks, phase: 'done' },
-      t: Infinity,
-    });
-    const fitting = texts.flatMap((text) => remarksOn(state, load(text)));
+    const lesson = /** @type {any} */ ({ remarks, phase: 'done' });
+    const fitting = texts
+      .map((text) => load(text))
+      .flatMap((run) =>
+        remarks.flatMap(({ from }) =>
+          remarksOn({ ...INITIAL_STATE, lesson, t: from ?? run.trace.header.ticks }, run),
+        ),
+      );
     assert.deepEqual(
       remarks.filter((remark) => !fitting.includes(remark)),
       [],
