@@ -157,6 +157,20 @@ function teamsOf(scene, lanes, ends) {
   });
 }
 
+/** The ties that are over: an honest block and one of the attacker were the highest at once.
+ * @param {Chain} chain @param {Tree} tree */
+export function tiesOf(chain, { mined, best, isAttacker }) {
+  let top = 0;
+  const tied = mined.flatMap((block, i) => {
+    const pair = block.height === top && mined[i - 1].height === top ? [mined[i - 1], block] : [];
+    top = Math.max(top, block.height);
+    const own = pair.filter(({ miner }) => isAttacker(miner));
+    return own.length === 1 && top < chain.heightOf(best) ? own : [];
+  });
+  const won = tied.filter(({ position }) => chain.within(position, best)).length;
+  return { won, all: tied.length };
+}
+
 /** The followed payment; else one that is lost, the next to be shipped, or the last.
  * @param {Scene} scene @returns {Payment | null} */
 function paymentOf(scene) {
@@ -202,7 +216,7 @@ function pinnedHeights(scene, teams, payment, isOpen) {
 
 /**
  * Chooses the heights that fit into some columns: the important ones, then the latest. Where heights
- * are left out, a gap takes half a column.
+ * are left out, a gap takes half a column. If there is space, no gap hides a single height.
  * @param {number[]} important the greatest first @param {number} capacity
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
@@ -220,8 +234,11 @@ export function columnsOf(important, capacity) {
   };
   if (top + 1 <= capacity) return new Map(place([top, ...latest]));
   const chosen = [top];
-  for (const height of [...important, ...latest]) {
-    if ((place([...chosen, height]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(height);
-  }
+  const add = (/** @type {number[]} */ ...more) => {
+    if ((place([...chosen, ...more]).at(-1)?.[1] ?? 0) + 1 <= capacity) chosen.push(...more);
+  };
+  for (const height of important) add(height);
+  for (const height of chosen.filter((one) => chosen.includes(one + 2))) add(height + 1);
+  for (const height of latest) add(height, chosen.includes(height - 2) ? height - 1 : height);
   return new Map(place(chosen));
 }
