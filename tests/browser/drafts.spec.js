@@ -77,7 +77,7 @@ async function expectAnswers(page) {
   await press(page, 'lesson-next');
   await expect(page.locator('#lesson h2')).toHaveText('More liars');
   await press(page, 'lesson-next');
-  await expect(page.locator('.homework')).toContainText(/1 (of|von) 3/);
+  await expect(page.locator('.homework')).toContainText(/1 (of|von) 4/);
 }
 
 /** @param {Page} page @param {string} title */

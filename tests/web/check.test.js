@@ -91,7 +91,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
 test('the exhaustive search stays within the memory of a worker, and says why it ends', () => {
   const text = 'alg=floodset&n=8&f=4';
   const { result, exhaustive } = call({ check_all: { text, runs: 0 } });
-  assert.equal(result, 'not_found');
+  assert.ok(result === 'not_found' && exhaustive);
   assert.match(exhaustiveTexts(exhaustive).join(' '), /used up its 150 MB\. .* is me\.\w+\./);
   assert.ok(memoryBytes() < 200e6, `${memoryBytes()}`);
 });
