@@ -77,6 +77,8 @@ async function expectAnswers(page) {
   await press(page, 'lesson-next');
   await expect(page.locator('#lesson h2')).toHaveText('More liars');
   await press(page, 'lesson-next');
+  await expect(page.locator('#lesson h2')).toHaveText('Every run');
+  await press(page, 'lesson-next');
   await expect(page.locator('.homework')).toContainText(/1 (of|von) 4/);
 }
 
