@@ -18,6 +18,8 @@ pub struct Program {
     pub(crate) definitions: Vec<Definition>,
     /// The names that occur in its expressions.
     pub(crate) used: BTreeSet<Arc<str>>,
+    /// The handlers that get their function by an assignment.
+    pub(crate) assigned: Vec<Arc<str>>,
 }
 
 /// A `def`, or an assignment outside all functions.
@@ -29,6 +31,8 @@ pub(crate) struct Definition {
     pub(crate) function: Option<usize>,
     /// Whether it is outside all functions.
     pub(crate) global: bool,
+    /// Whether it assigns a number, a list or the like, which cannot be called.
+    pub(crate) is_data: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -43,6 +47,8 @@ pub(crate) struct Function {
     pub(crate) parameters: Vec<Parameter>,
     pub(crate) body: Vec<Statement>,
     pub(crate) decorators: Vec<Expression>,
+    /// Whether it is an `async def`: a generator function whose result is wrapped in a coroutine.
+    pub(crate) is_async: bool,
     /// Its variables by slot; the parameters come first. The parser lists those that are bound by
     /// other means than an assignment statement, and the resolver adds the rest.
     pub(crate) variables: Vec<Arc<str>>,
@@ -211,6 +217,11 @@ pub(crate) enum ExpressionKind {
     Comprehension(Arc<Comprehension>),
     /// The number of a function that returns an expression.
     Lambda(usize),
+    /// `yield`, or `yield from` if it delegates. The parser moves it to a statement of its own.
+    Yield {
+        value: Box<Expression>,
+        delegates: bool,
+    },
 }
 
 #[derive(Clone, Debug)]
@@ -338,6 +349,7 @@ impl Expression {
             }),
             ExpressionKind::Not(one)
             | ExpressionKind::Starred(one)
+            | ExpressionKind::Yield { value: one, .. }
             | ExpressionKind::Negative(one)
             | ExpressionKind::Positive(one)
             | ExpressionKind::Invert(one)
@@ -388,7 +400,7 @@ impl Program {
 
     /// Whether it defines a function of this name.
     pub fn defines(&self, name: &str) -> bool {
-        self.top_level(name).is_some()
+        self.top_level(name).is_some() || self.assigned.iter().any(|known| **known == *name)
     }
 
     /// The names of the functions whose `def` is not indented.

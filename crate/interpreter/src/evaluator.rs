@@ -26,7 +26,7 @@ pub(crate) use repr::{float_repr, str_repr};
 use crate::ast::{Expression, ExpressionKind, Import, Operator, Program, Statement, StatementKind};
 use crate::budget::Budget;
 use crate::error::{At, Error, Problem, Result, error};
-use crate::heap::{Handle, Heap, Iter, Object};
+use crate::heap::{Handle, Heap, Object};
 use crate::library::Module;
 use crate::machine::Host;
 use crate::value::Value;
@@ -196,8 +196,7 @@ impl<'a> Evaluator<'a> {
                 return self.with_statement(manager, target.as_ref(), body, frame);
             }
             StatementKind::Generator(number, _) => {
-                let generator = Iter::Function((self.module, *number), frame, Vec::new());
-                return Ok(Flow::Return(self.add(Object::Iterator(generator))));
+                return self.new_generator(*number, frame).map(Flow::Return);
             }
             StatementKind::Yield(_) => unreachable!("only the body of a generator has it"),
             StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),

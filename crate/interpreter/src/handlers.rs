@@ -31,11 +31,16 @@ impl Program {
         handlers: &[Handler],
         rare: &[Handler],
     ) -> Result<Self, Error> {
-        let program = Self::parse(text)?;
-        for definition in &program.definitions {
+        let mut program = Self::parse(text)?;
+        let handler_of = |definition: &Definition| {
             let unused = rare.iter().filter(|_| !program.used.contains(&definition.name));
-            let mut known = handlers.iter().chain(unused);
-            let problem = match known.find(|(name, _)| **name == *definition.name) {
+            handlers.iter().chain(unused).find(|(name, _)| **name == *definition.name)
+        };
+        let assigned = program.definitions.iter().filter(|one| one.function.is_none());
+        let assigned = assigned.filter(|one| handler_of(one).is_some());
+        program.assigned = assigned.map(|one| one.name.clone()).collect();
+        for definition in &program.definitions {
+            let problem = match handler_of(definition) {
                 Some(handler) => program.check_signature(definition, handler),
                 None => program.check_name(definition, handlers, rare, text),
             };
@@ -49,6 +54,9 @@ impl Program {
     /// What is wrong with a definition that has the name of a handler.
     fn check_signature(&self, definition: &Definition, handler: &Handler) -> Option<Problem> {
         if !definition.global && self.used.contains(&definition.name) {
+            return None;
+        }
+        if definition.function.is_none() && !definition.is_data {
             return None;
         }
         let first = self.top_level(handler.0);

@@ -19,8 +19,11 @@ const SOURCES: &[(&str, &str)] = sources! {
     "builtins" "collections" "abc" "bisect" "bivouac" "collections.abc" "contextlib" "copy" "dataclasses"
     "enum" "fractions" "functools" "hashlib" "heapq" "hmac" "itertools" "json" "logging" "math"
     "operator" "queue" "random" "secrets" "statistics" "string" "struct" "sys" "time" "types" "typing"
-    "uuid" "warnings"
+    "uuid" "warnings" "base64" "binascii" "datetime" "graphlib" "numbers" "os" "pprint" "re" "textwrap" "zlib"
 };
+
+// A handle has six bits for its module, and the program is one of them.
+const _: () = assert!(SOURCES.len() < 64);
 
 static PROGRAMS: [OnceLock<Arc<Program>>; SOURCES.len()] = [const { OnceLock::new() }; _];
 static OBJECTS: [OnceLock<(Vec<Object>, Handle)>; SOURCES.len()] = [const { OnceLock::new() }; _];

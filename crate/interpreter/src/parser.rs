@@ -3,15 +3,15 @@
 mod expressions;
 mod patterns;
 mod strings;
+mod yields;
 
 use crate::ast::{
     Block, ClassDef, Comparison, Constant, Except, Expression, ExpressionKind, Function, Import,
-    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try, Yield,
+    Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
 use crate::lexer::{Token, tokens};
 use crate::library::Module;
-use crate::value::Value;
 use std::sync::Arc;
 
 #[rustfmt::skip]
@@ -22,8 +22,6 @@ const KEYWORDS: [&str; 35] = [
     "with", "yield",
 ];
 
-/// The keywords that this subset does not have, or not within an expression.
-const MISSING: [&str; 3] = ["yield", "async", "await"];
 /// Special methods that Python would call, and this interpreter would not.
 #[rustfmt::skip]
 const MISSING_METHODS: [&str; 11] = [
@@ -41,11 +39,7 @@ const DEPTH_MAX: u32 = 40;
 struct Scope {
     is_function: bool,
     loops: u32,
-    /// How many `try` and `with` statements are open. A generator cannot pause within them, because
-    /// `CPython` leaves them when it frees the generator.
-    guards: u32,
-    /// Whether `contextmanager` decorates it. Then it always ends, and may pause in the body of `try`.
-    is_manager: bool,
+    is_async: bool,
     yields: bool,
     /// The innermost class around it.
     class: Option<Arc<str>>,
@@ -214,9 +208,9 @@ impl Parser {
                 let (body, orelse) = self.loop_blocks()?;
                 StatementKind::For(target, source, body, orelse)
             }
-            Some("with") => self.guarded(Self::with_statement)?,
-            Some(_) => self.guarded(Self::try_statement)?,
-            None if ["@", "def", "class"].iter().any(|word| self.check(word)) => {
+            Some("with") => self.nested(Self::with_statement)?,
+            Some(_) => self.nested(Self::try_statement)?,
+            None if ["@", "async", "def", "class"].iter().any(|word| self.check(word)) => {
                 self.nested(Self::definition)?
             }
             None if self.at_match() => self.nested(Self::match_statement)?,
@@ -224,13 +218,6 @@ impl Parser {
         };
         out.push(Statement { location, kind });
         Ok(())
-    }
-
-    fn guarded(&mut self, read: fn(&mut Self) -> Result<StatementKind>) -> Result<StatementKind> {
-        self.scope.guards += 1;
-        let statement = self.nested(read)?;
-        self.scope.guards -= 1;
-        Ok(statement)
     }
 
     /// What follows `with`. Several context managers become nested statements.
@@ -246,37 +233,8 @@ impl Parser {
         Ok(StatementKind::With(manager, target, body))
     }
 
-    /// Whether `yield` or `(yield` comes next.
-    fn at_yield(&self) -> bool {
-        let token = if self.check("(") { self.peek_second() } else { self.peek() };
-        matches!(token, Token::Name(word) if **word == *"yield")
-    }
-
     fn at_statement_end(&self) -> bool {
         matches!(self.peek(), Token::Newline | Token::Symbol(";"))
-    }
-
-    fn yield_statement(&mut self, target: Option<Expression>) -> Result<StatementKind> {
-        let (location, parenthesized) = (self.location(), self.eat("("));
-        if !self.scope.is_function {
-            return error(location, Problem::OutsideFunction { word: "yield" });
-        }
-        target.iter().try_for_each(assignable)?;
-        self.expect("yield")?;
-        let delegates = self.eat("from");
-        let value = if !delegates && (self.at_statement_end() || self.check(")")) {
-            Expression::new(location, ExpressionKind::Value(Value::None))?
-        } else {
-            self.expressions()?
-        };
-        if parenthesized {
-            self.expect(")")?;
-        }
-        if self.scope.guards > 0 || (parenthesized && !self.at_statement_end()) {
-            return error(location, unsupported("yield"));
-        }
-        self.scope.yields = true;
-        Ok(StatementKind::Yield(Box::new(Yield { target, value, delegates })))
     }
 
     /// What follows `if`.
@@ -422,10 +380,7 @@ impl Parser {
 
     /// An assignment, or an expression by itself.
     fn assignment(&mut self) -> Result<StatementKind> {
-        if self.at_yield() {
-            return self.yield_statement(None);
-        }
-        let first = self.expressions()?;
+        let first = self.yield_or_expressions()?;
         if let Some(operator) = self.augmented() {
             let one = matches!(
                 first.kind,
@@ -436,7 +391,7 @@ impl Parser {
             if !one {
                 return error(first.location, Problem::NotAssignable);
             }
-            return Ok(StatementKind::AugAssign(first, operator, self.expressions()?));
+            return Ok(StatementKind::AugAssign(first, operator, self.yield_or_expressions()?));
         }
         if self.eat(":") {
             let annotation = self.annotation()?;
@@ -449,10 +404,7 @@ impl Parser {
         }
         let mut all = vec![first];
         while self.eat("=") {
-            if all.len() == 1 && self.at_yield() {
-                return self.yield_statement(all.pop());
-            }
-            all.push(self.expressions()?);
+            all.push(self.yield_or_expressions()?);
         }
         let value = all.pop().expect("there is at least the first one");
         if all.is_empty() {
@@ -557,6 +509,10 @@ impl Parser {
         if self.eat("class") {
             return self.class(location, decorators);
         }
+        let is_async = self.eat("async");
+        if is_async && !self.check("def") {
+            return error(location, unsupported("async"));
+        }
         self.expect("def")?;
         let name = self.name()?;
         if MISSING_METHODS.contains(&&*name) {
@@ -567,22 +523,28 @@ impl Parser {
         if self.eat("->") {
             self.annotation()?;
         }
-        let is_manager = decorators.last().is_some_and(|it| is_named(it, "contextmanager"));
         let (body, variables) = self.function_body(|inner| {
-            inner.scope.is_manager = is_manager;
+            inner.scope.is_async = is_async;
             inner.def_block()
         })?;
-        let number =
-            self.function(Function { name: name.clone(), parameters, body, decorators, variables });
+        let number = self.function(Function {
+            name: name.clone(),
+            parameters,
+            body,
+            decorators,
+            is_async,
+            variables,
+        });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
     }
 
     /// The block of the function that gets the next number.
     fn def_block(&mut self) -> Result<Block> {
         let (location, body) = (self.location(), self.block()?);
-        if !self.scope.yields {
+        if !self.scope.yields && !self.scope.is_async {
             return Ok(body);
         }
+        let body = yields::hoist(body)?;
         Ok(vec![Statement { location, kind: StatementKind::Generator(self.functions.len(), body) }])
     }
 
@@ -628,10 +590,7 @@ impl Parser {
     }
 
     fn try_statement(&mut self) -> Result<StatementKind> {
-        let exempt = u32::from(self.scope.is_manager);
-        self.scope.guards -= exempt;
         let (body, mut handlers) = (self.block()?, Vec::<Except>::new());
-        self.scope.guards += exempt;
         while handlers.last().is_none_or(|last| last.class.is_some()) && self.eat("except") {
             if self.check("*") {
                 return error(self.location(), unsupported("except*"));
@@ -669,8 +628,12 @@ impl Parser {
             }
             _ => self.aliases()?,
         };
-        let import = |(name, alias): (Arc<str>, _)| {
-            let module = from.map_or_else(|| Module::named(&name), Ok)?;
+        let import = |(name, mut alias): (Arc<str>, Arc<str>)| {
+            let mut module = from.map_or_else(|| Module::named(&name), Ok)?;
+            // `import collections.abc` binds `collections`.
+            if let Some((package, _)) = name.split_once('.').filter(|_| name == alias) {
+                (module, alias) = (Module::named(package)?, package.into());
+            }
             let slot = from.map(|module| module.export(&name, self.module)).transpose()?;
             Ok(Import { target: self.declare(location, alias)?, module, slot })
         };

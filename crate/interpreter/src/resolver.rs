@@ -15,9 +15,9 @@ type Names = Vec<Arc<str>>;
 
 /// Built-in functions of Python that this interpreter does not have.
 #[rustfmt::skip]
-const MISSING: [&str; 15] = [
-    "ascii", "breakpoint", "bytearray", "compile", "complex", "dir", "eval", "exec", "exit",
-    "globals", "id", "input", "locals", "memoryview", "open",
+const MISSING: [&str; 13] = [
+    "ascii", "breakpoint", "compile", "complex", "dir", "eval", "exec", "exit",
+    "globals", "input", "locals", "memoryview", "open",
 ];
 
 /// The variables of a function or a comprehension.
@@ -58,7 +58,7 @@ pub(crate) fn resolve(program: Program) -> Result<Program> {
     let mut resolver = Resolver { module, functions, ..Resolver::default() };
     resolver.function(0, false)?;
     let Resolver { functions, definitions, used, .. } = resolver;
-    Ok(Program { functions, constants, module, definitions, used })
+    Ok(Program { functions, constants, module, definitions, used, assigned: Vec::new() })
 }
 
 impl Resolver {
@@ -100,7 +100,8 @@ impl Resolver {
             }
             StatementKind::Assign(targets, value) => {
                 self.expression(value)?;
-                targets.iter_mut().try_for_each(|target| self.define(target, None))
+                let is_data = is_data(value);
+                targets.iter_mut().try_for_each(|target| self.define(target, None, is_data))
             }
             StatementKind::AugAssign(target, _, value) => {
                 self.target(target)?;
@@ -149,7 +150,7 @@ impl Resolver {
             }
             StatementKind::FunctionDef(target, number) => {
                 self.function(*number, false)?;
-                self.define(target, Some(*number))
+                self.define(target, Some(*number), false)
             }
             StatementKind::Assert(condition, message) => {
                 self.expression(condition)?;
@@ -168,7 +169,7 @@ impl Resolver {
         self.items(&mut class.bases)?;
         self.all(class.keywords.iter_mut().map(|(_, argument)| argument))?;
         self.function(class.body, true)?;
-        self.define(&mut class.target, None)
+        self.define(&mut class.target, None, true)
     }
 
     fn import(&mut self, import: &mut Import) -> Result<()> {
@@ -193,12 +194,24 @@ impl Resolver {
     }
 
     /// The same for an assignment or a definition, which may be that of a handler.
-    fn define(&mut self, target: &mut Expression, function: Option<usize>) -> Result<()> {
-        let (location, global) = (target.location, self.scopes.len() == 1);
-        if let ExpressionKind::Name(name, _) = &target.kind
-            && (global || (function.is_some() && !self.scope().is_class))
-        {
-            self.definitions.push(Definition { name: name.clone(), location, function, global });
+    fn define(
+        &mut self,
+        target: &mut Expression,
+        function: Option<usize>,
+        is_data: bool,
+    ) -> Result<()> {
+        let global = self.scopes.len() == 1;
+        let parts = match &target.kind {
+            ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => parts,
+            _ => std::slice::from_ref(target),
+        };
+        for part in parts {
+            if let ExpressionKind::Name(name, _) = &part.kind
+                && (global || (function.is_some() && !self.scope().is_class))
+            {
+                let (name, location) = (name.clone(), part.location);
+                self.definitions.push(Definition { name, location, function, global, is_data });
+            }
         }
         self.target(target)
     }
@@ -281,6 +294,7 @@ impl Resolver {
                 *binding = self.binding(name, location)?;
                 Ok(())
             }
+            ExpressionKind::Yield { .. } => error(location, unsupported("yield")),
             ExpressionKind::Lambda(number) => self.function(*number, false),
             ExpressionKind::Starred(_) => {
                 error(location, Problem::Unexpected { found: "*".into() })
@@ -371,6 +385,18 @@ impl Resolver {
             Some(nearest) => error(location, Problem::SimilarName { nearest, name }),
             None => error(location, Problem::UnknownName { name }),
         }
+    }
+}
+
+/// Whether an expression surely gives no function.
+fn is_data(value: &Expression) -> bool {
+    use ExpressionKind::{Binary, Constant, Dict, Format, List, Negative, Set, Tuple, Value};
+    match &value.kind {
+        Tuple(parts) | List(parts) => parts.iter().all(is_data),
+        kind => matches!(
+            kind,
+            Value(_) | Constant(_) | Dict(_) | Set(_) | Format(_) | Negative(_) | Binary(..)
+        ),
     }
 }
 

@@ -66,9 +66,10 @@ builtins! {
     Constant { Ellipsis "Ellipsis", NotImplemented "NotImplemented", }
     Intrinsic {
         Annotated "_annotated", Attributes "_attributes", Bind "_bind", Clone "_clone",
+        Digest "_digest",
         Identity "_identity", Libm "_libm", New "_new", Node "_node",
         Plain "_plain", Random "_random",
-        Seed "_seed", Select "_select", Send "_send", Sha256 "_sha256", Storage "_storage",
+        Seed "_seed", Select "_select", Send "_send", Storage "_storage",
         Store "_store", Throw "_throw",
         Unsupported "_unsupported", Utf8 "_utf8",
     }

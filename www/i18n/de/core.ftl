@@ -152,10 +152,9 @@ core-allowed =
     .open_text = SyntaxError: Diesem Text fehlt das schließende Anführungszeichen
     .unsupported =
         Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->
-            [yield] Schreibe „yield x“ oder „y = yield x“ als Anweisung, außerhalb von try und with
+            [yield] Schreibe „y = yield x“ als eigene Anweisung davor
             [sleep] Nimm stattdessen me.wake_in
-            [async] Nimm stattdessen receive und me.wake_in
-            [await] Nimm stattdessen receive und me.wake_in
+            [async] Nimm nur „async def“ und „await“, ohne yield
             [metaclass] Nimm __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC
             [register] Nenne stattdessen die Klasse, wie in @handle.register(Prepare)
             [globals] Nimm stattdessen ein Dictionary deiner Funktionen oder Variablen
@@ -169,11 +168,9 @@ core-allowed =
             [exit] Nimm stattdessen return
             [breakpoint] Nimm stattdessen print
             [ascii] Nimm stattdessen repr
-            [bytearray] Nimm stattdessen bytes oder eine Liste
            *[other] Die Anleitung „Your own algorithm“ nennt, was du verwenden kannst
         }
     .unknown_module = Bivouac hat das Modul „{ $name }“ nicht. { $name ->
-            [datetime] Nimm stattdessen me.now und me.wake_in
             [asyncio] Nimm stattdessen receive und me.wake_in
             [threading] Nimm stattdessen receive und me.wake_in
             [pickle] Sende und speichere Objekte, wie sie sind, oder nimm copy.deepcopy
@@ -232,8 +229,8 @@ core-allowed =
         ohne Einrückung, mit „def { $wanted }:“
     .handler_parameters = Diese Funktion hat die falsche Zahl von Parametern. Schreibe „def
         { $wanted }:“
-    .handler_yields = „{ $wanted }“ kann nicht mit yield anhalten. Kehre zurück und mache in
-        receive weiter, oder nach me.wake_in in wake
+    .handler_yields = „{ $wanted }“ kann nicht mit yield oder await anhalten. Kehre zurück und
+        mache in receive weiter, oder nach me.wake_in in wake
     .similar_handler = Niemand ruft „{ $name }“ auf. Vielleicht meinst du „{ $nearest }“
     .unknown_handler = Niemand ruft „{ $name }“ auf. Rufe die Funktion auf, benenne sie um oder
         entferne sie. Knoten rufen nur diese auf: { $known }

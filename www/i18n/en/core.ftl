@@ -141,10 +141,9 @@ core-allowed =
     .tab = TabError: the indentation mixes tabs and spaces. Use only one of them
     .open_text = SyntaxError: this text has no closing quote
     .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->
-            [yield] Write “yield x” or “y = yield x” as a statement, outside try and with
+            [yield] Write “y = yield x” as a statement before this one
             [sleep] Use me.wake_in instead
-            [async] Use receive and me.wake_in instead
-            [await] Use receive and me.wake_in instead
+            [async] Use only “async def” and “await”, without yield
             [metaclass] Use __init_subclass__ or a decorator instead, or inherit from abc.ABC
             [register] Name the class instead, as in @handle.register(Prepare)
             [globals] Use a dictionary of your functions or variables instead
@@ -158,11 +157,9 @@ core-allowed =
             [exit] Use return instead
             [breakpoint] Use print instead
             [ascii] Use repr instead
-            [bytearray] Use bytes or a list instead
            *[other] The guide “Your own algorithm” lists what you can use
         }
     .unknown_module = Bivouac does not have the module “{ $name }”. { $name ->
-            [datetime] Use me.now and me.wake_in instead
             [asyncio] Use receive and me.wake_in instead
             [threading] Use receive and me.wake_in instead
             [pickle] Send and store objects as they are, or use copy.deepcopy
@@ -213,8 +210,8 @@ core-allowed =
     .handler_place = nodes call the function of this name. Define it only once and without
         indentation, with “def { $wanted }:”
     .handler_parameters = this function has the wrong number of parameters. Write “def { $wanted }:”
-    .handler_yields = “{ $wanted }” cannot pause with yield. Return, and continue in receive, or
-        in wake after me.wake_in
+    .handler_yields = “{ $wanted }” cannot pause with yield or await. Return, and continue in
+        receive, or in wake after me.wake_in
     .similar_handler = nobody calls “{ $name }”. Perhaps you mean “{ $nearest }”
     .unknown_handler = nobody calls “{ $name }”. Call it, rename it or remove it. Nodes call only
         { $known }

@@ -48,7 +48,6 @@ fn methods(kind: &str) -> (&'static [&'static str], &'static [&'static str]) {
         "int" => (&[], &["as_integer_ratio", "denominator", "numerator", "imag", "real"]),
         "float" => (&[], &["as_integer_ratio", "hex", "imag", "real"]),
         "range" => (&[], &["count", "index", "start", "step", "stop"]),
-        "iterator" => (&[], &["close", "throw"]),
         _ => (&[], &[]),
     }
 }
@@ -214,7 +213,11 @@ impl Evaluator<'_> {
     }
 
     /// The built-in value of a mapping. That of a `__dict__` is made from the attributes of now.
+    /// That of a class that inherits from `Mapping` is a copy.
     pub(super) fn plain_mapping(&mut self, value: Value) -> Result<Value> {
+        if let Some(copy) = self.call_special(value, "_as_dict_", &[])? {
+            return Ok(copy);
+        }
         match self.instance(value).and_then(|_| self.own_attribute(value, OWNER)) {
             Some(owner) => self.new_namespace(self.own_attributes(owner).to_vec()),
             None => Ok(self.plain(value)),

@@ -287,7 +287,16 @@ impl Evaluator<'_> {
                 self.is_instance(first, Self::argument(name, args, 1)?).map(Value::Bool)
             }
             Builtin::Issubclass => {
-                self.is_subclass(first, Self::argument(name, args, 1)?).map(Value::Bool)
+                let of = Self::argument(name, args, 1)?;
+                let found = self.is_subclass(first, of)?;
+                if !found && !self.structural_tests(of).is_empty() {
+                    return Err(crate::error::unsupported(&format!(
+                        "issubclass(…, {})",
+                        self.preview(of)
+                    ))
+                    .into());
+                }
+                Ok(Value::Bool(found))
             }
             Builtin::Super => match first {
                 Value::Object(class) if self.class(first).is_some() => {
@@ -364,7 +373,7 @@ impl Evaluator<'_> {
                 let handle = self.as_iterator(name, first)?;
                 return match args.get(1) {
                     Some(&default) => Ok(self.next(handle)?.unwrap_or(default)),
-                    None => self.send_or_stop(handle, Value::None),
+                    None => self.send_or_stop(handle, Ok(Value::None)),
                 };
             }
             Builtin::Iter if let Some(result) = self.call_special(first, "__iter__", &[])? => {

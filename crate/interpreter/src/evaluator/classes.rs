@@ -174,7 +174,30 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn is_instance(&mut self, value: Value, of: Value) -> Result<bool> {
-        self.is_subclass(self.class_of(value).unwrap_or(Value::Builtin(Builtin::Object)), of)
+        if self.is_subclass(self.class_of(value).unwrap_or(Value::Builtin(Builtin::Object)), of)? {
+            return Ok(true);
+        }
+        for test in self.structural_tests(of) {
+            if self.call(test, vec![value], Keywords::new())? == Value::Bool(true) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// An abstract class of the library, such as `Mapping`, also has the instances that its function
+    /// `_accepts_` accepts. These are the functions of a class, or of a tuple of classes that
+    /// `is_subclass` has gone through.
+    pub(super) fn structural_tests(&self, of: Value) -> Vec<Value> {
+        match (of, self.object(self.plain(of))) {
+            (_, Some(Object::Tuple(all))) => {
+                all.iter().flat_map(|&one| self.structural_tests(one)).collect()
+            }
+            (Value::Object(class), _) if self.heap.is_frozen(class) => {
+                self.own_attribute(of, "_accepts_").into_iter().collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     pub(super) fn is_subclass(&mut self, class: Value, of: Value) -> Result<bool> {

@@ -48,18 +48,7 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn try_statement(&mut self, statement: &Try, frame: Handle) -> Result<Flow> {
-        let result = self.block(&statement.body, frame);
-        self.after_try(result, statement, frame)
-    }
-
-    /// Runs the blocks that follow the body of `try`.
-    pub(super) fn after_try(
-        &mut self,
-        body: Result<Flow>,
-        statement: &Try,
-        frame: Handle,
-    ) -> Result<Flow> {
-        let result = match body {
+        let result = match self.block(&statement.body, frame) {
             Ok(Flow::Next) => self.block(&statement.orelse, frame),
             Err(error) => self.handle(error, &statement.handlers, frame),
             jump => jump,
@@ -81,13 +70,22 @@ impl Evaluator<'_> {
         frame: Handle,
     ) -> Result<Flow> {
         let manager = self.eval(manager, frame)?;
+        let value = self.enter_context(manager)?;
+        let assigned = target.map_or(Ok(()), |target| self.assign(target, value, frame));
+        let result = assigned.and_then(|()| self.block(body, frame));
+        self.exit_context(manager, result)
+    }
+
+    pub(super) fn enter_context(&mut self, manager: Value) -> Result<Value> {
         let entered = match self.special(manager, "__exit__") {
             Some(_) => self.call_special(manager, "__enter__", &[])?,
             None => None,
         };
-        let Some(value) = entered else { return self.type_error("with", manager) };
-        let assigned = target.map_or(Ok(()), |target| self.assign(target, value, frame));
-        match assigned.and_then(|()| self.block(body, frame)) {
+        entered.map_or_else(|| self.type_error("with", manager), Ok)
+    }
+
+    pub(super) fn exit_context(&mut self, manager: Value, body: Result<Flow>) -> Result<Flow> {
+        match body {
             Ok(flow) => self.call_special(manager, "__exit__", &[Value::None; 3]).map(|_| flow),
             Err(mut error) => {
                 let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
@@ -109,7 +107,24 @@ impl Evaluator<'_> {
         frame: Handle,
     ) -> Result<Flow> {
         let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
-        for Except { class, target, body } in handlers {
+        let Some(index) = self.matching_handler(exception, handlers, frame)? else {
+            return Err(error);
+        };
+        self.handling.push(*error);
+        let result = self.block(&handlers[index].body, frame);
+        self.handling.pop();
+        self.unbind_exception(&handlers[index], frame);
+        result
+    }
+
+    /// Finds the handler of an exception, and assigns its target.
+    pub(super) fn matching_handler(
+        &mut self,
+        exception: Value,
+        handlers: &[Except],
+        frame: Handle,
+    ) -> Result<Option<usize>> {
+        for (index, Except { class, target, .. }) in handlers.iter().enumerate() {
             if let Some(class) = class {
                 self.spend(1)?;
                 let class = self.eval(class, frame)?;
@@ -120,19 +135,19 @@ impl Evaluator<'_> {
             if let Some(target) = target {
                 self.assign(target, exception, frame)?;
             }
-            self.handling.push(*error);
-            let result = self.block(body, frame);
-            self.handling.pop();
-            if let Some(Expression { kind: ExpressionKind::Name(_, binding), .. }) = target {
-                *self.variable(*binding, frame) = None;
-            }
-            return result;
+            return Ok(Some(index));
         }
-        Err(error)
+        Ok(None)
+    }
+
+    pub(super) fn unbind_exception(&mut self, handler: &Except, frame: Handle) {
+        if let Some(Expression { kind: ExpressionKind::Name(_, binding), .. }) = &handler.target {
+            *self.variable(*binding, frame) = None;
+        }
     }
 
     /// The exception object of an error; `None` if the error cannot be caught.
-    fn exception_of(&mut self, error: &mut Error) -> Result<Option<Value>> {
+    pub(super) fn exception_of(&mut self, error: &mut Error) -> Result<Option<Value>> {
         if error.exception.is_none()
             && let Some((class, message)) = error.problem.catchable()
         {

@@ -79,6 +79,7 @@ impl Evaluator<'_> {
             ExpressionKind::Starred(_) => {
                 unreachable!("the resolver allows a star only among items")
             }
+            ExpressionKind::Yield { .. } => unreachable!("the resolver allows only the statement"),
             ExpressionKind::Walrus(two) => {
                 let value = self.eval(&two[1], frame)?;
                 self.assign(&two[0], value, frame)?;

@@ -1,13 +1,13 @@
-//! Runs generator functions (PEP 255, 342 and 380).
+//! Runs generator functions (PEP 255, 342 and 380), and with them coroutines (PEP 492).
 //!
 //! `yield` is a statement here, so a generator only pauses between statements. On the way out, each
 //! open block notes where it was. The next call follows this path back in.
 
 use super::{Evaluator, Flow};
-use crate::ast::{Statement, StatementKind, Yield};
+use crate::ast::{Except, Statement, StatementKind, Try, Yield};
 use crate::error::{At, Error, Problem, Result, raise};
 use crate::heap::{Handle, Iter, Object};
-use crate::library::Module;
+use crate::library::{self, Module};
 use crate::value::Value;
 use std::ops::ControlFlow::{self, Break, Continue};
 
@@ -17,8 +17,21 @@ type Step = ControlFlow<Value, Value>;
 /// In a path, it stands for the `else` block of a loop.
 const LOOP_ELSE: Value = Value::Bool(false);
 
+/// Where a `try` has paused after its body. Its note is a tuple of this number and a value.
+mod part {
+    pub(super) const ELSE: usize = 0;
+    /// In `finally`, by how the statement goes on afterwards. The value is a result or an exception.
+    pub(super) const NEXT: usize = 1;
+    pub(super) const BREAK: usize = 2;
+    pub(super) const CONTINUE: usize = 3;
+    pub(super) const RETURN: usize = 4;
+    pub(super) const RAISE: usize = 5;
+    /// In the first `except`; the others follow. The value is the exception.
+    pub(super) const HANDLER: usize = 6;
+}
+
 /// What a paused `yield` gets: a value, or an exception to raise.
-type Sent = std::result::Result<Value, Value>;
+pub(super) type Sent = std::result::Result<Value, Value>;
 
 /// A generator while it runs.
 struct Resumption<'p> {
@@ -36,9 +49,19 @@ fn index_of(value: Value) -> usize {
 }
 
 impl Evaluator<'_> {
-    /// `next(iterator)` and `generator.send(value)`.
-    pub(super) fn send_or_stop(&mut self, iterator: Handle, sent: Value) -> Result<Value> {
-        let result = match self.send(iterator, Ok(sent))? {
+    /// The result of a call of a generator function, or of an `async def`.
+    pub(super) fn new_generator(&mut self, number: usize, frame: Handle) -> Result<Value> {
+        let generator = Iter::Function((self.module, number), frame, Vec::new());
+        let generator = self.add(Object::Iterator(generator));
+        if self.code(self.module).functions[number].is_async {
+            return self.call_library("_Coroutine", &[generator]);
+        }
+        Ok(generator)
+    }
+
+    /// `next(iterator)`, `generator.send(value)` and `generator.throw(exception)`.
+    pub(super) fn send_or_stop(&mut self, iterator: Handle, sent: Sent) -> Result<Value> {
+        let result = match self.send(iterator, sent)? {
             Continue(value) => return Ok(value),
             Break(result) => result,
         };
@@ -48,20 +71,29 @@ impl Evaluator<'_> {
         Err(error)
     }
 
-    /// Raises an exception where a generator has paused. Says whether it yields again.
-    pub(super) fn throw(&mut self, generator: Handle, exception: Value) -> Result<Value> {
-        Ok(Value::Bool(self.send(generator, Err(exception))?.is_continue()))
-    }
-
     fn send(&mut self, iterator: Handle, sent: Sent) -> Result<Step> {
         let Object::Iterator(state) = self.heap.get_mut(iterator) else {
             unreachable!("only an iterator has a next value")
         };
+        let is_new = matches!(state, Iter::Function(_, _, path) if path.is_empty());
+        if sent.is_err() && (is_new || matches!(state, Iter::Generator(..))) {
+            *state = Iter::Exhausted;
+        }
+        if let Iter::Instance(of) = *state {
+            let (Ok(value) | Err(value)) = sent;
+            let step = self.call_library("_delegate", &[of, value, Value::Bool(sent.is_err())])?;
+            let step = self.items(step)?;
+            return Ok(if step[0] == Value::Bool(true) {
+                Break(step[1])
+            } else {
+                Continue(step[1])
+            });
+        }
         let Iter::Function(function, frame, ref mut path) = *state else {
             sent.or_else(|exception| self.raise_exception(exception))?;
             return Ok(self.next(iterator)?.map_or(Break(Value::None), Continue));
         };
-        if path.is_empty() && sent != Ok(Value::None) {
+        if is_new && sent != Ok(Value::None) {
             return raise("TypeError", "can't send non-None value to a just-started generator");
         }
         let mut path = std::mem::take(path);
@@ -123,11 +155,11 @@ impl Evaluator<'_> {
     }
 
     fn resume_statement(&mut self, statement: &Statement, at: &mut Resumption) -> Result<Flow> {
-        use StatementKind::{For, If, Match, Try, While};
+        use StatementKind::{For, If, Match, Try, While, With};
         let (frame, note) = (at.frame, at.path.pop());
         if !matches!(
             statement.kind,
-            If(..) | Match(..) | While(..) | For(..) | Try(_) | StatementKind::Yield(_)
+            If(..) | Match(..) | While(..) | For(..) | Try(_) | With(..) | StatementKind::Yield(_)
         ) {
             return self.block(std::slice::from_ref(statement), frame);
         }
@@ -170,13 +202,101 @@ impl Evaluator<'_> {
                     item.map_or(Ok(false), |item| inner.assign(target, item, frame).map(|()| true))
                 })
             }
-            Try(statement) => {
-                let result = self.resume_block(Value::None, &statement.body, at);
-                if at.paused { result } else { self.after_try(result, statement, frame) }
+            Try(statement) => self.resume_try(statement, note, at),
+            With(manager, target, body) => {
+                let (manager, assigned) = if let Some(manager) = note {
+                    (manager, Ok(()))
+                } else {
+                    let manager = self.eval(manager, frame)?;
+                    let value = self.enter_context(manager)?;
+                    (manager, target.iter().try_for_each(|it| self.assign(it, value, frame)))
+                };
+                let result = assigned.and_then(|()| self.resume_block(manager, body, at));
+                if at.paused { result } else { self.exit_context(manager, result) }
             }
             StatementKind::Yield(statement) => self.resume_yield(statement, note, at),
             _ => unreachable!("other statements cannot pause"),
         }
+    }
+
+    fn resume_try(
+        &mut self,
+        statement: &Try,
+        note: Option<Value>,
+        at: &mut Resumption,
+    ) -> Result<Flow> {
+        let paused = match note.and_then(|note| self.object(note)) {
+            Some(Object::Tuple(pair)) => Some((index_of(pair[0]), pair[1])),
+            _ => None,
+        };
+        let mut result = match paused {
+            None => self.resume_block(Value::None, &statement.body, at),
+            Some((part::ELSE | part::NEXT, _)) => Ok(Flow::Next),
+            Some((part::BREAK, _)) => Ok(Flow::Break),
+            Some((part::CONTINUE, _)) => Ok(Flow::Continue),
+            Some((part::RETURN, value)) => Ok(Flow::Return(value)),
+            Some((_, exception)) => self.raise_exception(exception),
+        };
+        if !matches!(paused, Some((part::NEXT..=part::RAISE, _))) {
+            result = match result {
+                Ok(Flow::Next) => self.resume_part(part::ELSE, Value::None, &statement.orelse, at),
+                Err(error) => {
+                    let index = paused.map(|(number, _)| number - part::HANDLER);
+                    self.resume_handler(error, &statement.handlers, index, at)
+                }
+                jump => jump,
+            };
+        }
+        if at.paused {
+            return result;
+        }
+        let (number, value) = match &mut result {
+            Ok(Flow::Next) => (part::NEXT, Value::None),
+            Ok(Flow::Break) => (part::BREAK, Value::None),
+            Ok(Flow::Continue) => (part::CONTINUE, Value::None),
+            Ok(Flow::Return(value)) => (part::RETURN, *value),
+            Err(error) => match self.exception_of(error)? {
+                Some(exception) => (part::RAISE, exception),
+                None => return result,
+            },
+        };
+        match self.resume_part(number, value, &statement.finally, at)? {
+            Flow::Next => result,
+            jump => Ok(jump),
+        }
+    }
+
+    fn resume_part(
+        &mut self,
+        number: usize,
+        value: Value,
+        block: &[Statement],
+        at: &mut Resumption,
+    ) -> Result<Flow> {
+        let note = self.add(Object::Tuple(vec![Value::Int(number as i64), value]));
+        self.resume_block(note, block, at)
+    }
+
+    /// Runs the handler of an error, or goes on in the one with this index.
+    fn resume_handler(
+        &mut self,
+        mut error: Box<Error>,
+        handlers: &[Except],
+        mut index: Option<usize>,
+        at: &mut Resumption,
+    ) -> Result<Flow> {
+        let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
+        if index.is_none() {
+            index = self.matching_handler(exception, handlers, at.frame)?;
+        }
+        let Some(index) = index else { return Err(error) };
+        self.handling.push(*error);
+        let result = self.resume_part(part::HANDLER + index, exception, &handlers[index].body, at);
+        self.handling.pop();
+        if !at.paused {
+            self.unbind_exception(&handlers[index], at.frame);
+        }
+        result
     }
 
     fn resume_loop(
@@ -203,6 +323,12 @@ impl Evaluator<'_> {
         note: Option<Value>,
         at: &mut Resumption,
     ) -> Result<Flow> {
+        if let (Some(source @ Value::Object(_)), Err(exception)) = (note, at.sent)
+            && self.is_instance(exception, library::builtin("GeneratorExit"))?
+        {
+            self.call_library("_close", &[source])?;
+            return self.raise_exception(exception);
+        }
         let (note, step) = match note {
             Some(Value::Object(source)) => (Value::Object(source), self.send(source, at.sent)?),
             Some(_) => (Value::None, Break(at.sent.or_else(|it| self.raise_exception(it))?)),

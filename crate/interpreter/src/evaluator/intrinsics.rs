@@ -5,7 +5,7 @@ use super::Evaluator;
 use crate::error::{Result, unsupported};
 use crate::heap::{Dict, Handle, Instance, Object};
 use crate::value::{Builtin, Value};
-use sha2::{Digest, Sha256};
+use blake2::digest::{Digest, VariableOutput};
 
 impl Evaluator<'_> {
     pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
@@ -16,6 +16,16 @@ impl Evaluator<'_> {
                 Ok(self.add(Object::BoundMethod(receiver, function)))
             }
             (Builtin::Clone, &[value]) => self.shallow_copy(value),
+            (Builtin::Digest, &[name, text, Value::Int(size)]) => {
+                let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
+                self.spend(bytes.len() / 16)?;
+                match digest(&self.str(name)?, &bytes, super::count(size)) {
+                    Some(hash) => {
+                        self.new_str(hash.into_iter().map(char::from).collect::<String>())
+                    }
+                    None => self.type_error("hashlib", name),
+                }
+            }
             (Builtin::Identity, &[value]) => Ok(self
                 .mutable_handle(value)
                 .map_or(Value::None, |handle| Value::Int(handle.index() as i64))),
@@ -48,19 +58,15 @@ impl Evaluator<'_> {
                 Ok(self.add(Object::Tuple(values)))
             }
             (Builtin::Send, &[generator, value]) => {
-                self.as_iterator("send", generator).and_then(|it| self.send_or_stop(it, value))
-            }
-            (Builtin::Sha256, &[text]) => {
-                let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
-                self.new_str(format!("{:x}", Sha256::digest(bytes)))
+                self.as_iterator("send", generator).and_then(|it| self.send_or_stop(it, Ok(value)))
             }
             (Builtin::Storage, []) => Ok(self.storage()),
             (Builtin::Store, &[of, name, value]) => self
                 .store_attribute(of, &self.identifier("setattr", name)?, value)
                 .map(|()| Value::None),
-            (Builtin::Throw, &[generator, exception]) => {
-                self.as_iterator("throw", generator).and_then(|it| self.throw(it, exception))
-            }
+            (Builtin::Throw, &[generator, exception]) => self
+                .as_iterator("throw", generator)
+                .and_then(|it| self.send_or_stop(it, Err(exception))),
             (Builtin::Unsupported, &[feature]) => Err(unsupported(&self.str(feature)?).into()),
             (Builtin::Utf8, &[text]) => {
                 let bytes: String = self.str(text)?.bytes().map(char::from).collect();
@@ -116,6 +122,24 @@ impl Evaluator<'_> {
         }
         Ok(self.add(copy))
     }
+}
+
+/// The hash with this name in `hashlib`. Only BLAKE2 has a choice of the size, in bytes.
+fn digest(name: &str, bytes: &[u8], size: usize) -> Option<Vec<u8>> {
+    fn variable<Hash: VariableOutput>(bytes: &[u8], size: usize) -> Option<Vec<u8>> {
+        let mut hash =
+            vec![0; Some(size).filter(|size| (1..=Hash::MAX_OUTPUT_SIZE).contains(size))?];
+        Hash::digest_variable(bytes, &mut hash).ok().map(|()| hash)
+    }
+    Some(match name {
+        "blake2b" => variable::<blake2::Blake2bVar>(bytes, size)?,
+        "blake2s" => variable::<blake2::Blake2sVar>(bytes, size)?,
+        "md5" => md5::Md5::digest(bytes).to_vec(),
+        "sha1" => sha1::Sha1::digest(bytes).to_vec(),
+        "sha256" => sha2::Sha256::digest(bytes).to_vec(),
+        "sha512" => sha2::Sha512::digest(bytes).to_vec(),
+        _ => return None,
+    })
 }
 
 /// These give the same bits on every machine.

@@ -110,7 +110,7 @@ impl Evaluator<'_> {
         subject: Value,
         attempt: &mut Attempt<'p>,
     ) -> Result<bool> {
-        let subject = self.plain(subject);
+        let subject = self.plain_mapping(subject)?;
         let (Value::Object(dict), Some(Object::Dict(_))) = (subject, self.object(subject)) else {
             return Ok(false);
         };

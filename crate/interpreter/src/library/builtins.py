@@ -69,6 +69,10 @@ class SystemExit(BaseException):
     pass
 
 
+class GeneratorExit(BaseException):
+    pass
+
+
 class KeyboardInterrupt(BaseException):
     pass
 
@@ -199,6 +203,14 @@ def hex(number):
     return format(number, "#x")
 
 
+# Objects are numbered in the order of these calls, and kept so that no other gets their handle.
+def id(instance):
+    if (handle := _identity(instance)) is None:
+        _unsupported("id")
+    known = _storage().setdefault("id", {})
+    return known.setdefault(handle, (len(known) + 1, instance))[0]
+
+
 def vars(instance):
     if not hasattr(instance, "__dict__"):
         raise TypeError("vars() argument must have __dict__ attribute")
@@ -226,8 +238,8 @@ def _inverse(number, mod):
     return x
 
 
-# As much of bytes as hashing needs. `_text` has one character for each byte.
-class bytes:
+# What `bytes` and `bytearray` share. `_text` has one character for each byte.
+class _Bytes:
     def __init__(self, source=(), encoding=None):
         if encoding:
             source = source.encode(encoding)
@@ -236,18 +248,27 @@ class bytes:
             raise ValueError("bytes must be in range(0, 256)")
         self._text = "".join(map(chr, codes))
 
-    @staticmethod
-    def fromhex(text):
-        return bytes(int(text[i : i + 2], 16) for i in range(0, len(text), 2))
+    def _like(self, text):
+        return _bytes(text, type(self))
+
+    @classmethod
+    def fromhex(cls, text):
+        return cls(int(text[i : i + 2], 16) for i in range(0, len(text), 2))
 
     def hex(self):
-        return "".join(format(code, "02x") for code in self)
+        return "".join([format(code, "02x") for code in self])
 
     def join(self, parts):
-        return _bytes(self._text.join(part._text for part in parts))
+        return self._like(self._text.join(map(_text_of, parts)))
+
+    def split(self, sep, maxsplit=-1):
+        return [self._like(part) for part in self._text.split(_text_of(sep), maxsplit)]
+
+    def rstrip(self, chars=None):
+        return self._like(self._text.rstrip(" \t\n\r\f\v" if chars is None else _text_of(chars)))
 
     def startswith(self, prefix):
-        return self._text.startswith(prefix._text)
+        return self._text.startswith(_text_of(prefix))
 
     def __len__(self):
         return len(self._text)
@@ -255,29 +276,26 @@ class bytes:
     def __iter__(self):
         return map(ord, self._text)
 
-    def __hash__(self):
-        return hash(self._text)
-
     def __eq__(self, other):
-        return isinstance(other, bytes) and self._text == other._text
+        return isinstance(other, _Bytes) and self._text == other._text
 
     def __lt__(self, other):
-        return self._text < other._text
+        return self._text < _text_of(other)
 
     def __le__(self, other):
-        return self._text <= other._text
+        return self._text <= _text_of(other)
 
     def __add__(self, other):
-        return _bytes(self._text + other._text)
+        return self._like(self._text + _text_of(other))
 
     def __mul__(self, times):
-        return _bytes(self._text * times)
+        return self._like(self._text * times)
 
     def __contains__(self, x):
-        return (x._text if isinstance(x, bytes) else chr(x)) in self._text
+        return (x._text if isinstance(x, _Bytes) else chr(x)) in self._text
 
     def __getitem__(self, index):
-        return (_bytes if isinstance(index, slice) else ord)(self._text[index])
+        return (self._like if isinstance(index, slice) else ord)(self._text[index])
 
     def __repr__(self):
         return "b" + "".join(c if c < "\x80" else "\\x%x" % ord(c) for c in repr(self._text))
@@ -286,8 +304,54 @@ class bytes:
         return self._text if self._text.encode(encoding) == self else _unsupported("bytes.decode")
 
 
-def _bytes(text):
-    result = _new(bytes)
+class bytes(_Bytes):
+    def __hash__(self):
+        return hash(self._text)
+
+
+# A method of `list` that changes a `bytearray`.
+def _on_codes(name):
+    def method(self, *args):
+        codes = list(self)
+        result = getattr(codes, name)(*args)
+        self._text = bytes(codes)._text
+        return result
+
+    return method
+
+
+class bytearray(_Bytes):
+    __setitem__, __delitem__ = _on_codes("__setitem__"), _on_codes("__delitem__")
+    insert, pop, reverse = _on_codes("insert"), _on_codes("pop"), _on_codes("reverse")
+
+    def __iadd__(self, other):
+        self._text += _text_of(other)
+        return self
+
+    def append(self, code):
+        self.extend([code])
+
+    def extend(self, codes):
+        self += bytes(list(codes))
+
+    def clear(self):
+        self._text = ""
+
+    def copy(self):
+        return self[:]
+
+    def __repr__(self):
+        return f"bytearray({super().__repr__()})"
+
+
+def _text_of(data):
+    if not isinstance(data, _Bytes):
+        raise TypeError("a bytes-like object is required")
+    return data._text
+
+
+def _bytes(text, cls=bytes):
+    result = _new(cls)
     result._text = text
     return result
 
@@ -330,6 +394,16 @@ class _iterator(_object):
 
     def send(self, value):
         return _send(self, value)
+
+    def throw(self, exception):
+        if isinstance(exception, type):
+            exception = exception()
+        if not isinstance(exception, BaseException):
+            raise TypeError("exceptions must derive from BaseException")
+        return _throw(self, exception)
+
+    def close(self):
+        _close(self)
 
 
 class _value(_object):
@@ -751,6 +825,74 @@ class _CallIterator:
             self.function = None
             raise StopIteration
         return item
+
+
+def _close(generator):
+    try:
+        _throw(generator, GeneratorExit())
+    except (GeneratorExit, StopIteration):
+        return
+    raise RuntimeError("generator ignored GeneratorExit")
+
+
+# A step of `yield from` over an instance: whether it has ended, and its value.
+def _delegate(iterator, value, is_exception):
+    try:
+        if not is_exception:
+            return False, iterator.__next__() if value is None else iterator.send(value)
+        if isinstance(value, GeneratorExit):
+            getattr(iterator, "close", tuple)()
+        elif hasattr(iterator, "throw"):
+            return False, iterator.throw(value)
+    except StopIteration as stop:
+        return True, stop.value
+    raise value
+
+
+# The result of an `async def`.
+class _Coroutine:
+    _started = _ended = False
+
+    def __init__(self, generator):
+        self._generator = generator
+
+    def _resume(self, method, value):
+        if self._ended:
+            raise RuntimeError("cannot reuse already awaited coroutine")
+        self._started = self._ended = True
+        result = method(value)
+        self._ended = False
+        return result
+
+    def send(self, value):
+        return self._resume(self._generator.send, value)
+
+    def throw(self, exception):
+        return self._resume(self._generator.throw, exception)
+
+    def close(self):
+        self._started = self._ended = True
+        _close(self._generator)
+
+    def __await__(self):
+        if self._started:
+            raise RuntimeError("cannot reuse already awaited coroutine")
+        self._started = True
+        return self._generator
+
+
+def _await(awaitable):
+    if not hasattr(awaitable, "__await__"):
+        raise TypeError("this object can't be used in 'await' expression")
+    return _Iterable(awaitable.__await__())
+
+
+class _Iterable:
+    def __init__(self, iterator):
+        self.iterator = iterator
+
+    def __iter__(self):
+        return self.iterator
 
 
 class _IndexIterator:

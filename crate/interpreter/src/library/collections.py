@@ -1,5 +1,7 @@
 # Counter, defaultdict, OrderedDict, deque and namedtuple.
 
+import collections.abc as abc
+
 
 class defaultdict(dict):
     def __init__(self, factory=None, /, *args, **keywords):

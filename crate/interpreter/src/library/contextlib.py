@@ -23,7 +23,6 @@ class nullcontext:
         pass
 
 
-# `_throw` raises an exception in a generator, and says whether that yields again.
 class _GeneratorManager:
     def __init__(self, generator):
         self._generator = generator
@@ -35,17 +34,14 @@ class _GeneratorManager:
 
     def __exit__(self, cls, exception, traceback):
         try:
-            if (
-                _throw(self._generator, exception)
-                if cls
-                else next(self._generator, self) is not self
-            ):
-                raise RuntimeError("generator didn't stop")
+            self._generator.throw(exception) if cls else next(self._generator)
+        except StopIteration as stop:
+            return stop is not exception
         except BaseException as raised:
             if raised is exception or cls is StopIteration and type(raised) is RuntimeError:
                 return False
             raise
-        return True
+        raise RuntimeError("generator didn't stop")
 
     def __call__(self, function):
         _unsupported("@contextmanager as a decorator")

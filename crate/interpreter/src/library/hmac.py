@@ -1,28 +1,32 @@
-# HMAC with SHA-256 (RFC 2104).
+# HMAC (RFC 2104).
 
-from hashlib import sha256 as _sha
+from hashlib import new as _named
 
 
 class HMAC:
     def __init__(self, key, msg=None, digestmod=""):
-        if digestmod is not _sha and digestmod != "sha256":
-            _unsupported(f"digestmod={digestmod!r}")
-        key = _sha(key).digest() if len(key) > 64 else key
-        self._inner, self._outer = _sha(_padded(key, 0x36)), _padded(key, 0x5C)
+        if not digestmod:
+            raise TypeError("Missing required parameter 'digestmod'.")
+        new = digestmod if callable(digestmod) else lambda data: _named(digestmod, data)
+        size = new(b"").block_size
+        key = new(key).digest() if len(key) > size else key
+        self._inner, self._outer = new(_padded(key, 0x36, size)), new(_padded(key, 0x5C, size))
         self.update(msg or b"")
 
     def update(self, msg):
         self._inner.update(msg)
 
-    def hexdigest(self):
-        return _sha(self._outer + self._inner.digest()).hexdigest()
-
     def digest(self):
-        return bytes.fromhex(self.hexdigest())
+        outer = self._outer.copy()
+        outer.update(self._inner.digest())
+        return outer.digest()
+
+    def hexdigest(self):
+        return self.digest().hex()
 
 
-def _padded(key, mask):
-    return bytes(code ^ mask for code in key) + bytes([mask]) * (64 - len(key))
+def _padded(key, mask, size):
+    return bytes(code ^ mask for code in key) + bytes([mask]) * (size - len(key))
 
 
 def digest(key, msg, digest):

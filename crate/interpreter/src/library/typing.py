@@ -4,6 +4,24 @@ from collections import Counter, OrderedDict, _name_items, _NamedTuple
 from collections import defaultdict as DefaultDict
 from collections import deque as Deque
 from collections import namedtuple as _namedtuple
+from collections.abc import (
+    Awaitable,
+    Callable,
+    Collection,
+    Container,
+    Coroutine,
+    Generator,
+    Hashable,
+    Iterable,
+    Iterator,
+    Mapping,
+    MutableMapping,
+    MutableSequence,
+    MutableSet,
+    Sequence,
+    Sized,
+)
+from collections.abc import Set as AbstractSet
 
 TYPE_CHECKING = False
 Dict, FrozenSet, List, Set, Tuple, Type = dict, frozenset, list, set, tuple, type
@@ -17,10 +35,8 @@ class _Hint:
     __or__ = __ror__ = __getitem__
 
 
-Annotated = Any = Callable = ClassVar = Collection = Final = Hashable = Iterable = _Hint()
-Iterator = Literal = Mapping = NoReturn = Optional = Self = Sequence = TypeAlias = Union = Any
-AbstractSet = Container = Generator = MutableMapping = MutableSequence = MutableSet = Any
-Never = NotRequired = Required = Sized = TypeGuard = Any
+Annotated = Any = ClassVar = Final = Literal = NoReturn = Optional = Self = _Hint()
+TypeAlias = Union = Never = NotRequired = Required = TypeGuard = Any
 
 
 def assert_never(value):

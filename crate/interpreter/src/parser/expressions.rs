@@ -1,6 +1,6 @@
 //! Parses expressions. Each function reads the operators of one precedence, the lowest first.
 
-use super::{KEYWORDS, MISSING, Parser, assignable, operator, variable};
+use super::{KEYWORDS, Parser, assignable, operator, variable};
 use crate::ast::{
     Binding, Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
     ExpressionKind, Function, Operator, Statement, StatementKind,
@@ -16,7 +16,51 @@ use std::sync::Arc;
 const LEVELS: [&[&str]; 6] =
     [&["|"], &["^"], &["&"], &["<<", ">>"], &["+", "-"], &["*", "//", "/", "%"]];
 
+/// A call of a function of `builtins.py`.
+fn library_call(name: &str, argument: Expression) -> Result<ExpressionKind> {
+    let binding = Binding::Library(Module::BUILTINS.slot(name).expect("it is defined") as u32);
+    let function = Expression::new(argument.location, ExpressionKind::Name(name.into(), binding))?;
+    Ok(ExpressionKind::Call(Box::new(Call {
+        function,
+        arguments: vec![argument],
+        named: Vec::new(),
+    })))
+}
+
 impl Parser {
+    /// What may stand in parentheses, or on the right side of an assignment.
+    pub(super) fn yield_or_expressions(&mut self) -> Result<Expression> {
+        let location = self.location();
+        if !self.eat("yield") {
+            return self.expressions();
+        }
+        if !self.scope.is_function {
+            return error(location, Problem::OutsideFunction { word: "yield" });
+        }
+        if self.scope.is_async {
+            return error(location, unsupported("async"));
+        }
+        self.scope.yields = true;
+        let delegates = self.eat("from");
+        let value = if !delegates && (self.at_statement_end() || self.check(")")) {
+            Expression::new(location, ExpressionKind::Value(Value::None))?
+        } else {
+            self.expressions()?
+        };
+        Expression::new(location, ExpressionKind::Yield { value: Box::new(value), delegates })
+    }
+
+    /// `await x` is `yield from _await(x)` (PEP 492).
+    fn await_expression(&mut self) -> Result<Expression> {
+        let location = self.location();
+        if !self.scope.is_async {
+            return error(location, Problem::Unexpected { found: self.found() });
+        }
+        self.advance();
+        let value = Box::new(Expression::new(location, library_call("_await", self.postfix()?)?)?);
+        Expression::new(location, ExpressionKind::Yield { value, delegates: true })
+    }
+
     /// One expression, or several with commas, which are a tuple.
     pub(super) fn expressions(&mut self) -> Result<Expression> {
         let location = self.location();
@@ -83,7 +127,7 @@ impl Parser {
             parameters,
             body,
             variables,
-            decorators: Vec::new(),
+            ..Function::default()
         });
         Expression::new(location, ExpressionKind::Lambda(number))
     }
@@ -182,7 +226,7 @@ impl Parser {
     }
 
     fn power(&mut self) -> Result<Expression> {
-        let base = self.postfix()?;
+        let base = if self.check("await") { self.await_expression()? } else { self.postfix()? };
         if !self.eat("**") {
             return Ok(base);
         }
@@ -264,7 +308,6 @@ impl Parser {
                 "None" => ExpressionKind::Value(Value::None),
                 "True" => ExpressionKind::Value(Value::Bool(true)),
                 "False" => ExpressionKind::Value(Value::Bool(false)),
-                word if MISSING.contains(&word) => return error(location, unsupported(word)),
                 word if KEYWORDS.contains(&word) => {
                     return error(location, Problem::Unexpected { found });
                 }
@@ -292,11 +335,7 @@ impl Parser {
 
     /// A literal such as `b'a'` is a call, because `bytes` is a class of the library.
     fn bytes(&mut self, location: Location, text: String) -> Result<ExpressionKind> {
-        let binding =
-            Binding::Library(Module::BUILTINS.slot("_bytes").expect("it is defined") as u32);
-        let function = Expression::new(location, ExpressionKind::Name("_bytes".into(), binding))?;
-        let arguments = vec![Expression::new(location, self.constant(Constant::Str(text)))?];
-        Ok(ExpressionKind::Call(Box::new(Call { function, arguments, named: Vec::new() })))
+        library_call("_bytes", Expression::new(location, self.constant(Constant::Str(text)))?)
     }
 
     pub(super) fn constant(&mut self, constant: Constant) -> ExpressionKind {
@@ -311,7 +350,7 @@ impl Parser {
         if self.eat(")") {
             return Expression::new(location, ExpressionKind::Tuple(Vec::new()));
         }
-        let mut inside = self.expressions()?;
+        let mut inside = self.yield_or_expressions()?;
         if self.check("for") {
             inside = self.comprehension(location, ComprehensionKind::Generator, vec![inside])?;
         }

@@ -1,0 +1,261 @@
+//! Moves each `yield` within an expression to a statement of its own, because a generator only pauses
+//! between statements. What Python evaluates before the `yield` goes to temporary variables first.
+//!
+//! The resolver refuses a `yield` that is left, as in a comprehension or in the guard of a `case`.
+
+use super::variable;
+use crate::ast::{Block, Expression, ExpressionKind, FormatPart, Statement, StatementKind, Yield};
+use crate::error::{Location, Problem, Result, error, unsupported};
+use crate::value::Value;
+use std::mem::{replace, take};
+
+/// How deep the blocks of the result may be nested, and how many variables it may add.
+const DEPTH_MAX: u32 = 80;
+const TEMPORARIES_MAX: usize = 1000;
+
+/// The body of a generator function, with `yield` only as a statement.
+pub(super) fn hoist(mut body: Block) -> Result<Block> {
+    Hoister::default().block(&mut body).map(|()| body)
+}
+
+#[derive(Default)]
+struct Hoister {
+    /// The statements of the current block so far.
+    out: Block,
+    depth: u32,
+    temporaries: usize,
+}
+
+fn has_yield(expression: &mut Expression) -> bool {
+    let mut found = matches!(expression.kind, ExpressionKind::Yield { .. });
+    let visited = expression.each_child(&mut |child| {
+        found = found || has_yield(child);
+        Ok(())
+    });
+    visited.is_ok() && found
+}
+
+fn negated(condition: Expression) -> Result<Expression> {
+    Expression::new(condition.location, ExpressionKind::Not(Box::new(condition)))
+}
+
+impl Hoister {
+    fn push(&mut self, location: Location, kind: StatementKind) {
+        self.out.push(Statement { location, kind });
+    }
+
+    /// The statements that `write` adds, as a block of their own.
+    fn collect(&mut self, write: impl FnOnce(&mut Self) -> Result<()>) -> Result<Block> {
+        let outer = take(&mut self.out);
+        self.depth += 1;
+        write(self)?;
+        self.depth -= 1;
+        Ok(replace(&mut self.out, outer))
+    }
+
+    /// A new variable, with a name that no program can write.
+    fn temporary(&mut self, location: Location) -> Result<Expression> {
+        self.temporaries += 1;
+        if self.temporaries > TEMPORARIES_MAX {
+            return error(location, Problem::TooLarge);
+        }
+        variable(location, format!("<{}>", self.temporaries).into())
+    }
+
+    fn assign(&mut self, target: &Expression, value: Expression) -> Result<()> {
+        self.statement(value.location, StatementKind::Assign(vec![target.clone()], value))
+    }
+
+    /// Evaluates an expression now, and replaces it by the variable that has its value.
+    fn save(&mut self, expression: &mut Expression) -> Result<()> {
+        let location = expression.location;
+        match &mut expression.kind {
+            ExpressionKind::Value(_) | ExpressionKind::Constant(_) => Ok(()),
+            ExpressionKind::Starred(_) => error(location, unsupported("yield")),
+            _ => {
+                let temporary = self.temporary(location)?;
+                self.assign(&temporary, replace(expression, temporary.clone()))
+            }
+        }
+    }
+
+    fn block(&mut self, block: &mut Block) -> Result<()> {
+        let mut statements = take(block).into_iter();
+        *block =
+            self.collect(|it| statements.try_for_each(|one| it.statement(one.location, one.kind)))?;
+        Ok(())
+    }
+
+    fn statement(&mut self, location: Location, mut kind: StatementKind) -> Result<()> {
+        use StatementKind::{
+            Assert, Assign, AugAssign, For, If, Match, Raise, Return, Try, While, With,
+        };
+        if self.depth > DEPTH_MAX {
+            return error(location, Problem::TooDeep);
+        }
+        match &mut kind {
+            StatementKind::Expression(value) => {
+                if self.pause(None, value)? {
+                    return Ok(());
+                }
+                self.expression(value)?;
+            }
+            Assign(targets, value) => {
+                if targets.len() == 1 && self.pause(targets.first(), value)? {
+                    return Ok(());
+                }
+                self.expression(value)?;
+            }
+            AugAssign(target, operator, value) => {
+                if has_yield(value) {
+                    target.each_child(&mut |part| self.save(part))?;
+                    let mut result = target.clone();
+                    self.save(&mut result)?;
+                    self.expression(value)?;
+                    self.push(location, AugAssign(result.clone(), *operator, value.clone()));
+                    return self.assign(target, result);
+                }
+            }
+            Return(Some(value)) | Assert(value, _) => self.expression(value)?,
+            Raise(parts) => parts.iter_mut().take(1).try_for_each(|it| self.expression(it))?,
+            If(branches, orelse) => self.branches(branches, orelse)?,
+            While(condition, body, orelse) => {
+                self.block(body)?;
+                self.block(orelse)?;
+                if has_yield(condition) {
+                    return self.while_loop(condition.clone(), take(body), take(orelse));
+                }
+            }
+            For(_, source, body, orelse) => {
+                self.expression(source)?;
+                self.block(body)?;
+                self.block(orelse)?;
+            }
+            With(manager, _, body) => {
+                self.expression(manager)?;
+                self.block(body)?;
+            }
+            Match(subject, cases) => {
+                self.expression(subject)?;
+                cases.iter_mut().try_for_each(|case| self.block(&mut case.body))?;
+            }
+            Try(it) => {
+                let handlers = it.handlers.iter_mut().map(|handler| &mut handler.body);
+                let mut blocks = handlers.chain([&mut it.body, &mut it.orelse, &mut it.finally]);
+                blocks.try_for_each(|block| self.block(block))?;
+            }
+            _ => {}
+        }
+        self.push(location, kind);
+        Ok(())
+    }
+
+    /// Adds `target = value` as a statement if the value is a `yield`, and says so.
+    fn pause(&mut self, target: Option<&Expression>, value: &mut Expression) -> Result<bool> {
+        let ExpressionKind::Yield { value: inner, delegates } = &mut value.kind else {
+            return Ok(false);
+        };
+        self.expression(inner)?;
+        let statement =
+            Yield { target: target.cloned(), value: (**inner).clone(), delegates: *delegates };
+        self.push(value.location, StatementKind::Yield(Box::new(statement)));
+        Ok(true)
+    }
+
+    /// An `elif` with `yield` in its condition becomes an `if` within `else`.
+    fn branches(
+        &mut self,
+        branches: &mut Vec<(Expression, Block)>,
+        orelse: &mut Block,
+    ) -> Result<()> {
+        if let Some(index) = (1..branches.len()).find(|&index| has_yield(&mut branches[index].0)) {
+            let rest = branches.split_off(index);
+            let location = rest[0].0.location;
+            *orelse = vec![Statement { location, kind: StatementKind::If(rest, take(orelse)) }];
+        }
+        self.expression(&mut branches[0].0)?;
+        branches.iter_mut().try_for_each(|(_, body)| self.block(body))?;
+        self.block(orelse)
+    }
+
+    /// `while True: done = not condition; if done: break; body`, and then `if done: orelse`.
+    fn while_loop(&mut self, condition: Expression, body: Block, orelse: Block) -> Result<()> {
+        let location = condition.location;
+        let done = self.temporary(location)?;
+        let if_done = |block| StatementKind::If(vec![(done.clone(), block)], Block::new());
+        let body = self.collect(|it| {
+            it.assign(&done, negated(condition)?)?;
+            it.push(location, if_done(vec![Statement { location, kind: StatementKind::Break }]));
+            it.out.extend(body);
+            Ok(())
+        })?;
+        let always = Expression::new(location, ExpressionKind::Value(Value::Bool(true)))?;
+        self.push(location, StatementKind::While(always, body, Block::new()));
+        self.push(location, if_done(orelse));
+        Ok(())
+    }
+
+    fn expression(&mut self, expression: &mut Expression) -> Result<()> {
+        if !has_yield(expression) {
+            return Ok(());
+        }
+        let location = expression.location;
+        let is_or = matches!(expression.kind, ExpressionKind::Or(_));
+        match &mut expression.kind {
+            ExpressionKind::Yield { .. } => self.save(expression),
+            ExpressionKind::And(two) | ExpressionKind::Or(two) => {
+                let result = self.temporary(location)?;
+                self.assign(&result, two[0].clone())?;
+                let right = self.collect(|it| it.assign(&result, two[1].clone()))?;
+                let condition = if is_or { negated(result.clone())? } else { result.clone() };
+                self.push(location, StatementKind::If(vec![(condition, right)], Block::new()));
+                *expression = result;
+                Ok(())
+            }
+            ExpressionKind::If(three) => {
+                let result = self.temporary(location)?;
+                self.expression(&mut three[0])?;
+                let body = self.collect(|it| it.assign(&result, three[1].clone()))?;
+                let orelse = self.collect(|it| it.assign(&result, three[2].clone()))?;
+                self.push(location, StatementKind::If(vec![(three[0].clone(), body)], orelse));
+                *expression = result;
+                Ok(())
+            }
+            ExpressionKind::Walrus(two) => self.expression(&mut two[1]),
+            ExpressionKind::Comprehension(code) => {
+                self.expression(&mut std::sync::Arc::make_mut(code).clauses[0].source)
+            }
+            // A chain may end before its third operand.
+            ExpressionKind::Compare(operands, _) => {
+                if operands[2..].iter_mut().any(has_yield) {
+                    Ok(())
+                } else {
+                    self.in_order(expression)
+                }
+            }
+            // Each value becomes a text before the next one is evaluated.
+            ExpressionKind::Format(pieces) if pieces.len() > 1 => {
+                for piece in pieces {
+                    let value =
+                        Expression::new(location, ExpressionKind::Format(vec![piece.clone()]))?;
+                    *piece = FormatPart::Value { value, conversion: None, format: None };
+                }
+                self.in_order(expression)
+            }
+            _ => self.in_order(expression),
+        }
+    }
+
+    /// Hoists from an expression that evaluates all its parts from left to right.
+    fn in_order(&mut self, expression: &mut Expression) -> Result<()> {
+        let mut left = 0;
+        expression.each_child(&mut |child| {
+            left += usize::from(has_yield(child));
+            Ok(())
+        })?;
+        expression.each_child(&mut |child| {
+            left -= usize::from(has_yield(child));
+            if left > 0 { self.save(child) } else { self.expression(child) }
+        })
+    }
+}
