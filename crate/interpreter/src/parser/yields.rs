@@ -107,7 +107,8 @@ impl Hoister {
                 self.expression(value)?;
             }
             AugAssign(target, operator, value) => {
-                if has_yield(value) {
+                let pauses = has_yield(value);
+                if pauses {
                     target.each_child(&mut |part| self.save(part))?;
                     let mut result = target.clone();
                     self.save(&mut result)?;
