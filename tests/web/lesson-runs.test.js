@@ -134,7 +134,7 @@ test('the liars withhold the messages that the remarks name', () => {
     const heard = links.filter((_, id) => header.outcomes[messages.outcome[id]] === 'delivered');
     return links.filter((link) => !heard.includes(link));
   });
-  assert.deepEqual(unheard, [['0-1'], ['0-6', '1-3']]);
+  assert.deepEqual(unheard, [['0-1'], ['0-1', '0-3', '0-6', '4-1']]);
 });
 
 test('the run without the missing line and the run with it end with different remarks', () => {
