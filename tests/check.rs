@@ -383,7 +383,7 @@ def receive(me, m):
     let model =
         |faults| format!("n=4 f=1 trusted=0 faults={faults} timing=async problem=agreement");
     assert_eq!(violated(&with_model(&model("crash"), program), 200), "");
-    assert_eq!(violated(&with_model(&model("byzantine"), program), 2_000), "agreement");
+    assert_eq!(violated(&with_model(&model("byzantine"), program), 2_000), "Agreement");
 }
 
 /// No honest node sends these messages, so a liar must change a field to get them.

@@ -575,7 +575,7 @@ fn the_command_names_interventions_without_effect() {
         "{}",
         answer.err
     );
-    assert!(answer.out.contains("drop-0-1-1 done at tick 0, row 1"), "{}", answer.out);
+    assert!(answer.out.contains("\n0 ms  drop-0-1-1\n\n"), "{}", answer.out);
     let json = &reports(&[text])[0];
     assert_eq!(json["interventions"][1]["missed"], "no_message");
     assert_eq!(json["measures"]["missed_interventions"], 1);

@@ -189,9 +189,14 @@ fn the_table_for_the_terminal_shows_the_chosen_measures() {
 fn a_terminal_gets_the_table_for_the_terminal() {
     let sweep = "sweep 'v=1&alg=benor&n=6&adv=split' --vary t=0..1 --seeds 200";
     let sweep = format!("{} {sweep}", env!("CARGO_BIN_EXE_bivouac"));
-    let script = std::process::Command::new("script").args(["-qec", &sweep, "/dev/null"]).output();
-    let out = String::from_utf8(script.expect("script is there").stdout).expect("UTF-8");
-    assert!(out.contains("t  runs  agreed  ") && !out.contains("agreed,"), "{out}");
+    for (no_color, heading) in [("1", "t  runs  agreed  "), ("", "\u{1b}[1magreed\u{1b}[0m  ")] {
+        let mut script = std::process::Command::new("script");
+        script
+            .args(["-qec", &sweep, "/dev/null"])
+            .envs([("TERM", "xterm"), ("NO_COLOR", no_color)]);
+        let out = String::from_utf8(script.output().expect("script is there").stdout).unwrap();
+        assert!(out.contains(heading) && !out.contains("agreed,"), "{out}");
+    }
 }
 
 /// 4,993 of 5,000 are 99.86 %.

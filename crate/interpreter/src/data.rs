@@ -38,6 +38,16 @@ pub enum Data {
 }
 
 impl Data {
+    /// A value of a built-in type that has no variant, by the arguments that make it.
+    pub(crate) fn call_of(class: &str, values: Vec<Self>) -> Self {
+        Self::Instance(class.into(), Box::new(Arguments { values, named: Vec::new() }))
+    }
+
+    /// An integer that needs more than 64 bits.
+    pub(crate) fn big_int(digits: String) -> Self {
+        Self::call_of("int", vec![Self::Text(digits)])
+    }
+
     /// As Python's `str` writes it: a string has no quotes.
     pub fn to_text(&self) -> String {
         if let Self::Text(text) = self { text.clone() } else { self.to_string() }
@@ -125,6 +135,11 @@ impl fmt::Display for Data {
             Self::Tuple(items) => write!(f, "({})", list(items)),
             Self::Set(items) if items.is_empty() => f.write_str("set()"),
             Self::Set(items) => write!(f, "{{{}}}", list(items)),
+            Self::Instance(class, state)
+                if let ("int", [Self::Text(digits)]) = (&**class, &state.values[..]) =>
+            {
+                f.write_str(digits)
+            }
             Self::Instance(class, state) => write!(f, "{class}({state})"),
             Self::Name(name) => f.write_str(name),
             Self::Record(kind, _) => f.write_str(kind),

@@ -31,7 +31,7 @@ impl fmt::Display for Arguments {
 /// Whether a name looks like that of a class. Only the program that gets the data can tell.
 fn is_class_name(name: &str) -> bool {
     name.starts_with(char::is_uppercase)
-        || ["bytes", "defaultdict", "deque", "frozenset", "int"].contains(&name)
+        || ["bytes", "defaultdict", "deque", "frozenset"].contains(&name)
 }
 
 impl Program {
@@ -59,11 +59,16 @@ impl Program {
             }
             ExpressionKind::Constant(index) => match &self.constants[*index] {
                 Constant::Str(text) => Data::Text(text.clone()),
-                Constant::Big(_) => return None,
+                Constant::Big(int) => Data::big_int(int.to_string()),
             },
             ExpressionKind::Negative(inner) => match self.literal(inner)? {
                 Data::Int(int) => Data::Int(int.checked_neg()?),
                 Data::Float(number) => Data::Float(-number),
+                big if matches!(inner.kind, ExpressionKind::Constant(_))
+                    && !matches!(big, Data::Text(_)) =>
+                {
+                    Data::big_int(format!("-{big}"))
+                }
                 _ => return None,
             },
             ExpressionKind::List(items) => Data::List(self.literals(items)?),

@@ -12,11 +12,6 @@ use crate::value::{Builtin, Value};
 use num_traits::ToPrimitive;
 use std::sync::Arc;
 
-/// A built-in value that is made by a call of its type.
-fn call_of(class: &str, values: Vec<Data>) -> Data {
-    Data::Instance(class.into(), Box::new(Arguments { values, named: Vec::new() }))
-}
-
 impl Evaluator<'_> {
     /// The value as [`Data`]. Functions and the node itself cannot leave the program.
     pub(crate) fn export(&mut self, value: Value) -> Result<Data> {
@@ -49,7 +44,7 @@ impl Evaluator<'_> {
             Object::Set(set) => {
                 let immutable = set.immutable;
                 let set = Data::Set(self.export_all(set.elements(set.len()))?);
-                Ok(if immutable { call_of("frozenset", vec![set]) } else { set })
+                Ok(if immutable { Data::call_of("frozenset", vec![set]) } else { set })
             }
             Object::Instance(_) => self.nested(|inner| inner.export_instance(value)),
             Object::Dict(dict) => {
@@ -62,9 +57,12 @@ impl Evaluator<'_> {
             }
             Object::Big(int) => match int.to_i64() {
                 Some(small) => Ok(Data::Int(small)),
-                None => Ok(call_of("int", vec![Data::Text(self.repr(value)?)])),
+                None => Ok(Data::big_int(self.repr(value)?)),
             },
-            Object::Range(range) => Ok(call_of("range", range.map(Data::Int).into())),
+            Object::Range(range) => {
+                let given = &range[..if range[2] == 1 { 2 } else { 3 }];
+                Ok(Data::call_of("range", given.iter().copied().map(Data::Int).collect()))
+            }
             _ => self.type_error("send", value),
         }
     }

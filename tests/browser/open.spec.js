@@ -1,0 +1,32 @@
+// `bivouac open` serves the page, and the page shows the run that the command computes.
+
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { expect, test } from './test.js';
+import { built } from './site.js';
+
+const PROGRAM = new URL('../corpus/right-paxos.py', import.meta.url).pathname;
+
+for (const words of [
+  ['four-one', 'loss=5%'],
+  [PROGRAM, 'seed=2'],
+]) {
+  test(`the command opens a run with ${words[1]}, and serves only the page`, async ({ page }) => {
+    const command = built('debug/bivouac');
+    const report = execFileSync(command, ['run', ...words, '--format', 'json']);
+    const server = spawn(command, ['open', ...words, '--no-browser', '--port', '0']);
+    try {
+      const address = String(await once(server.stdout, 'data')).trim();
+      await page.goto(address);
+      const { digest } = JSON.parse(String(report));
+      await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', digest);
+      const { hostname, port } = new URL(address);
+      expect(hostname).toBe('127.0.0.1');
+      const [response] = await once(get({ hostname, port, path: '/../Cargo.toml' }), 'response');
+      expect(response.statusCode).toBe(404);
+    } finally {
+      server.kill();
+    }
+  });
+}
