@@ -79,9 +79,9 @@ fn a_table_for_people_has_only_the_columns_of_its_algorithm() {
         ("majority t=1", "node role heard decides"),
         ("gossip topo=complete", "payment honest nodes by version agreement"),
     ] {
-        let out = call(&Vec::from_iter(["run"].into_iter().chain(words.split(' '))), "").out;
+        let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;
         let line = out.lines().nth(2).expect(&out).split_whitespace();
-        assert_eq!(Vec::from_iter(line).join(" "), heading, "{out}");
+        assert_eq!(line.collect::<Vec<_>>().join(" "), heading, "{out}");
         assert!(!out.contains('\u{1b}'), "only a terminal gets colours: {out}");
     }
 }
@@ -120,7 +120,7 @@ fn settings_take_units() {
 fn each_name_of_the_list_is_a_scenario() {
     let list = call(&["list"], "").out;
     let names = list.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
-    let names = Vec::from_iter(names);
+    let names: Vec<&str> = names.collect();
     assert!(names.contains(&"raft") && names.contains(&"raft-holds") && names.contains(&"slots"));
     for name in &names {
         assert_eq!(names.iter().filter(|it| *it == name).count(), 1, "{name} has two meanings");
