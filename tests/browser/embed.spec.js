@@ -60,18 +60,14 @@ test('in a sandbox, Enter submits a form', async ({ page }) => {
   await page.evaluate(() => {
     const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 700 });
     frame.setAttribute('sandbox', 'allow-scripts');
-    frame.src = '../embed.html?controls=full#v=1&alg=om&n=4&t=1';
+    frame.src = '../embed.html#lesson=own-rule.2';
     document.body.append(frame);
   });
   const frame = page.frameLocator('iframe');
-  await expect(shown(frame)).toBeAttached();
-  await frame.locator('[data-action=settings]').first().click();
-  const nodes = frame.locator('#field-n');
-  await nodes.fill('7');
-  await expect(frame.locator('[data-action=run]')).toBeEnabled();
-  await nodes.press('Enter');
-  await expect(frame.locator('.settings-form')).toBeHidden();
-  await expect(frame.getByText('General 6').first()).toBeAttached();
+  const line = frame.getByRole('textbox', { name: 'The missing line' });
+  await line.fill('me.send(1, message.value)');
+  await line.press('Enter');
+  await expect(frame.getByText('Not yet').first()).toBeVisible();
 });
 
 test('every example shows its run', async ({ page }) => {
