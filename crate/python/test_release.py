@@ -115,8 +115,9 @@ class TheZipOfTheSite(unittest.TestCase):
 
 
 def texts(notebook):
-    """What each cell of a notebook shows as text."""
+    """What each cell of a notebook shows as text, without progress bars: they depend on speed."""
     outputs = [output for cell in notebook.cells for output in cell.get("outputs", [])]
+    outputs = [it for it in outputs if "%|" not in it.get("data", {}).get("text/plain", "")]
     return [output.get("text") or output.data["text/plain"] for output in outputs]
 
 
