@@ -60,7 +60,7 @@ export function votesOf({ run, votes, tick }, node) {
   const round = tick >= decidedAt ? votes.decidedIn(node) : messages.round[proposals.at(-1) ?? -1];
   const { relays } = header.capabilities;
   const counted = relays ? arrived : proposals.filter((id) => messages.round[id] === round);
-  // The trace has no messages of a node to itself.
+  // The trace does not record a node's messages to itself.
   const sent = messages.from.findIndex(
     (from, id) => from === node && messages.round[id] === round && messages.phase[id] === 2,
   );

@@ -113,7 +113,7 @@ const COMMIT: Value = Value(0);
 /// Whether faulty nodes only crash. Until then they tell the truth, so their values count, too.
 fn nobody_lies(scenario: &Scenario) -> bool {
     let adversary = &scenario.adversary_config;
-    // A node that only the schedule makes faulty follows no strategy.
+    // The strategy applies only to the faulty nodes of `t`, `t_pm` or `bad`.
     let is_set = |key| scenario.settings.has(key) && scenario.settings.int(key) != Some(0);
     (matches!(adversary.strategy, Strategy::Honest | Strategy::Crash | Strategy::Scripted)
         || !["t", "t_pm", "bad"].into_iter().any(is_set))

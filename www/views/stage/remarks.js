@@ -1,5 +1,5 @@
-// Draws the remarks of a lesson as bubbles that point at nodes. A bubble stands where it covers
-// least. If it would hide a node wherever it stands, it is left out.
+// Draws the remarks of a lesson as bubbles that point at nodes. A bubble takes the position with
+// the least overlap. If it would hide a node in every position, it is left out.
 
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, wrapText } from '../../draw/text-layout.js';
@@ -12,8 +12,8 @@ import { boxAround, wrapText } from '../../draw/text-layout.js';
  * @typedef {object} Space
  * @property {Size} size
  * @property {Box[]} obstacles what a bubble must not cover
- * @property {Route[]} routes what it should not cover
- * @property {number} [routeWidth] with the messages on it
+ * @property {Route[]} routes the paths of messages, which a bubble avoids if it can
+ * @property {number} [routeWidth] the width of a path, with the messages on it
  */
 
 const DIRECTIONS = 24;

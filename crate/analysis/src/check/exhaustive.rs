@@ -184,7 +184,7 @@ pub struct ExhaustiveReport {
 pub struct Exhaustive {
     checker: Checker,
     options: Options,
-    /// Whether `options.repeats` is not what was asked for, so that only a violation is a result.
+    /// Whether the search had to limit `options.repeats` by itself. Then the result cannot be `holds`.
     has_grown: bool,
     transitions: Option<Transitions>,
     /// Each set of faults, and the lies with which it has been searched.

@@ -185,9 +185,9 @@ impl Evaluator<'_> {
         Ok(false)
     }
 
-    /// An abstract class of the library, such as `Mapping`, also has the instances that its function
-    /// `_accepts_` accepts. These are the functions of a class, or of a tuple of classes that
-    /// `is_subclass` has gone through.
+    /// An abstract class of the library, such as `Mapping`, tests its instances with a function
+    /// `_accepts_`. Returns these functions for a class or a tuple of classes. `is_subclass` must
+    /// have checked the tuple first.
     pub(super) fn structural_tests(&self, of: Value) -> Vec<Value> {
         match (of, self.object(self.plain(of))) {
             (_, Some(Object::Tuple(all))) => {

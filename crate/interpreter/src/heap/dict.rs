@@ -191,7 +191,7 @@ impl Dict {
         self.unsortable > 0 && matches!(self.indices.last_key_value(), Some((Key::Bucket(..), _)))
     }
 
-    /// The other keys, each with the value from which it was made.
+    /// The keys that need no `__eq__`, each with its Python value.
     pub(crate) fn plain_keys(&self) -> Vec<(Key, Value)> {
         let plain = self.indices.range(..Key::Bucket(i64::MIN, 0));
         plain.filter_map(|(key, &index)| Some((key.clone(), self.entry(index)?.0))).collect()

@@ -23,7 +23,7 @@ const HANDLERS_MAX: usize = 1_000;
 /// The most coins that a step may toss, and the most seeds that are tried to see them all.
 const TOSSES_MAX: u32 = 8;
 const SEEDS_MAX: u64 = 10_000;
-/// In how many states the variable with the most values is sought.
+/// How many states are sampled to find the variable with the most values.
 const SAMPLE_MAX: usize = 2_000;
 
 /// The number of the state of a node. The first ones are the nodes before their start, by id.

@@ -115,7 +115,7 @@ impl Engine {
         self.instances.iter().any(|instance| instance.rounds > 0)
     }
 
-    /// Of how many rounds nodes have been told the end.
+    /// How many rounds have ended.
     pub fn rounds_ended(&self) -> Round {
         self.instances.iter().map(|instance| instance.ended).max().unwrap_or(0)
     }

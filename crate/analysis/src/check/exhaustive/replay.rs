@@ -27,7 +27,8 @@ use std::sync::Arc;
 const SEEDS: u64 = 200;
 /// The same for a path that may only need more rounds.
 const SEEDS_IF_CUT: u64 = 5;
-/// Among so many phases, a lie gets the one with which it travels fastest.
+/// The delay of a message depends on its phase. For a lie, this many phases are tried, and the one
+/// with the shortest delay is used.
 const PHASES: u8 = 32;
 /// If timers expire too soon for a path, messages are made so many times faster.
 const SPEED_UP: Tick = 100;
