@@ -43,12 +43,15 @@ pub(crate) fn everything(tally: &mut Tally, long: bool) {
 
 fn native(tally: &mut Tally, long: bool) {
     tally.count("tests of the core and the command", || {
-        tally::printed(all_cases(&mut cargo(&[]), long), tally::cargo)
+        tally::printed(&mut cargo(&[]), tally::cargo)
     });
     tally.count("tests of the build driver", || {
         tally::printed(&mut cargo(&["--package", "xtask", "--profile", "dev"]), tally::cargo)
     });
     if long {
+        tally.count("the same with all cases", || {
+            tally::printed(all_cases(&mut cargo(&["--profile", "long"]), long), tally::cargo)
+        });
         // The digests must be the same in a release build, which the compiler optimises more.
         let release = ["--release", "--package", "bivouac-cli", "--test", "determinism"];
         tally.count("digests in a release build", || {
