@@ -27,7 +27,7 @@ import { costCard } from '../../www/ui/cost.js';
 import { programFault } from '../../www/ui/many-runs.js';
 import { drawMap, layOutMap } from '../../www/views/map/diagram.js';
 import {
-  cellDescription,
+  cellDescriptions,
   cellLabel,
   cellSentence,
   mapCells,
@@ -321,7 +321,7 @@ test('as a table the map has a line a cell, and as a picture its cells, signs an
   assert.match(svg, /the bound n = 3m \+ 1/);
   assert.match(svg, new RegExp(`stroke="${LIGHT.accent}"`));
   assert.doesNotMatch(svg, /NaN|undefined|Infinity/);
-  assert.match(cellDescription(state, 0), /^n = 4, t = 1\. Safe: n is at least 3m/);
+  assert.match(cellDescriptions(state)[0], /^n = 4, t = 1\. Safe: n is at least 3m/);
 });
 
 test('every state of a cell is a sentence, and every measure has a name', () => {

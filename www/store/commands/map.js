@@ -1,5 +1,5 @@
-// Draws the map over two settings: judges or samples each cell, and shows it as soon as it is
-// known.
+// Draws the map over two settings: judges or samples each cell, and shows the cells that are known
+// while it works.
 
 import { chunkFor, sampleAll } from '../../worker/sampler.js';
 import { algorithmIn } from '../algorithms.js';
@@ -24,6 +24,10 @@ import { failureText } from './sweep.js';
 
 /** How many tables of lies are tried for each choice of traitors. */
 const TRIES = 50_000;
+/** New cells are shown at most this often. A worker gets no task while the page draws the map. */
+const SHOW_MS = 250;
+/** A task has this many times as many runs if only their verdicts are computed. */
+const VERDICTS_PER_RUN = 4;
 
 /** @param {State} state @returns {{ request: MapRequest, plan: Plan } | null} */
 function planFor(state) {
@@ -42,7 +46,7 @@ function largestSize(plan) {
 }
 
 /**
- * Draws one map: judges or samples every cell, and shows each result at once.
+ * Draws one map: judges or samples every cell.
  * @param {Pool} pool @param {Plan} plan @param {number} chunk how many runs a task has at most
  * @param {TaskContext<MapState>} context
  */
@@ -51,12 +55,19 @@ async function draw(pool, plan, chunk, { signal, update }) {
   /** @type {MapCell[]} */
   let cells = texts.map(() => EMPTY);
   let left = texts.length;
-  update({ cells, left });
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+
+  function show() {
+    clearTimeout(timer);
+    timer = undefined;
+    update({ cells, left });
+  }
 
   /** @param {number} index @param {Partial<MapCell>} change */
   function put(index, change) {
     cells = cells.map((cell, at) => (at === index ? { ...cell, ...change } : cell));
-    update({ cells, left });
+    timer ??= setTimeout(show, SHOW_MS);
   }
 
   /** @param {number[]} indexes @param {'sample' | 'verdicts'} request */
@@ -67,7 +78,7 @@ async function draw(pool, plan, chunk, { signal, update }) {
     return sampleAll(pool, sampled, {
       request,
       seeds: plan.seeds,
-      chunk,
+      chunk: request === 'sample' ? chunk : VERDICTS_PER_RUN * chunk,
       signal,
       onOutcome: (index, outcome, fault) => {
         left -= 1;
@@ -93,7 +104,8 @@ async function draw(pool, plan, chunk, { signal, update }) {
     );
   }
 
-  await (plan.about === 'runs' ? sample([...texts.keys()], 'sample') : tryAllLies());
+  show();
+  await (plan.about === 'runs' ? sample([...texts.keys()], 'sample') : tryAllLies()).finally(show);
 }
 
 /** Whether the map must be drawn again without a click: it shows another scenario, or its runs are

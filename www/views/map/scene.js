@@ -113,14 +113,14 @@ export function sceneOf(state, width, touch) {
   };
 }
 
-/** @param {State} state @param {number} index @returns {string} the cell in words, for screen
- * readers */
-export function cellDescription(state, index) {
+/** @param {State} state @returns {string[]} each cell in words, for screen readers */
+export function cellDescriptions(state) {
   const plan = planShown(state);
-  const cell = plan && statesOf(state.map, plan)[index];
-  if (!plan || !cell) return '';
-  const what = subjectName(plan, shownOf(state.map, plan));
-  return `${settingsText(cellsOf(plan)[index])}. ${cellSentence(cell, what)}`;
+  if (!plan) return [];
+  const [settings, what] = [cellsOf(plan), subjectName(plan, shownOf(state.map, plan))];
+  return statesOf(state.map, plan).map(
+    (cell, index) => `${settingsText(settings[index])}. ${cellSentence(cell, what)}`,
+  );
 }
 
 /** @param {number} value @returns {string} such as 2.5, 12k or 1.3M */

@@ -22,7 +22,7 @@ import { behaviourLine, fewHonestNote, programFault, settingsText } from '../../
 import { defineView, inputValue, paint } from '../../ui/view.js';
 import { drawMap } from './diagram.js';
 import {
-  cellDescription,
+  cellDescriptions,
   cellSentence,
   formatCompact,
   mapCells,
@@ -82,7 +82,7 @@ function handlers(store, commands) {
   const choose = (/** @type {number} */ selectedCell) =>
     store.dispatch({ type: 'map', change: { selectedCell } });
   return {
-    describe: (/** @type {number} */ index) => cellDescription(store.state(), index),
+    descriptions: cellDescriptions(store.state()),
     choose,
     open(/** @type {number} */ index) {
       choose(index);
@@ -273,7 +273,7 @@ export function tools(state, store, { drawMap }) {
 
 /**
  * @typedef {object} Handlers
- * @property {(index: number) => string} describe
+ * @property {string[]} descriptions of the cells
  * @property {(index: number) => void} choose
  * @property {(index: number) => void} open
  */
@@ -300,7 +300,7 @@ export function cellAfter(key, at, { columns, rows }) {
  * @param {HTMLElement} el
  * @param {MapScene} scene @param {MapLayout} layout @param {Handlers} handlers
  */
-function drawGrid(el, scene, layout, { describe, choose, open }) {
+function drawGrid(el, scene, layout, { descriptions, choose, open }) {
   const { columns, rows, left, top, cellWidth, cellHeight } = layout;
   const measures = { left, top, wide: cellWidth, high: cellHeight };
   for (const [name, value] of Object.entries(measures)) {
@@ -331,7 +331,7 @@ function drawGrid(el, scene, layout, { describe, choose, open }) {
           const index = row * columns + column;
           return html`<div role="gridcell" data-at=${index} data-kind=${scene.states[index].kind}
           tabindex=${index === at ? 0 : -1} aria-selected=${index === at}
-          aria-label=${describe(index)} @click=${() => open(index)}></div>`;
+          aria-label=${descriptions[index]} @click=${() => open(index)}></div>`;
         })}</div>`,
     )}</div>`,
     el,

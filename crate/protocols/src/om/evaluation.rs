@@ -222,7 +222,8 @@ impl Evaluator {
 }
 
 /// One pass over the paths. In its methods, `to` are the generals that are not on the path, and
-/// `heard` those of them that received ATTACK along it.
+/// `heard` those of them that received ATTACK along it. If paths are pruned, the result is right
+/// only for the generals in `wanted`.
 struct Walk<'a, L, C> {
     evaluator: Evaluator,
     lies: &'a L,
@@ -240,19 +241,19 @@ impl<L: Lies, C: Counter> Walk<'_, L, C> {
             self.counter.attack(order.attack);
             return order.attack;
         }
-        self.resolve(&Path::from_origin(COMMANDER), order.attack, to)
+        self.resolve(&Path::from_origin(COMMANDER), order.attack, to, om.loyal_lieutenants())
     }
 
     /// OM(m), step 3, for a path that is relayed: who resolves ATTACK.
     #[inline]
-    fn resolve(&mut self, path: &Path, heard: u64, to: u64) -> u64 {
+    fn resolve(&mut self, path: &Path, heard: u64, to: u64, wanted: u64) -> u64 {
         if u32::from(path.round()) < self.evaluator.m {
-            self.majority::<false, 7>(path, heard, to)
+            self.majority::<false, 7>(path, heard, to, wanted)
         } else if !C::PRUNES && self.evaluator.traitors.count_ones() <= 6 {
             // Seven votes fit into four digits, which are faster.
-            self.majority::<true, 4>(path, heard, to)
+            self.majority::<true, 4>(path, heard, to, wanted)
         } else {
-            self.majority::<true, 7>(path, heard, to)
+            self.majority::<true, 7>(path, heard, to, wanted)
         }
     }
 
@@ -262,6 +263,7 @@ impl<L: Lies, C: Counter> Walk<'_, L, C> {
         path: &Path,
         heard: u64,
         to: u64,
+        wanted: u64,
     ) -> u64 {
         let om = self.evaluator;
         // In the last round, or by Lemma 1, everybody gets the same vote from a loyal relay.
@@ -282,14 +284,17 @@ impl<L: Lies, C: Counter> Walk<'_, L, C> {
         votes.add(heard & relays);
         self.counter.attack(heard & relays);
         self.counter.attack_to_all(common);
-        let loyal = to & !om.traitors;
-        let receivers = if C::PRUNES && LAST { loyal } else { to };
-        while relays != 0 && !(C::PRUNES && votes.undecided(relays.count_ones()) & loyal == 0) {
+        while relays != 0 {
+            // Further votes matter only to a general whose majority is still open.
+            let open = if C::PRUNES { wanted & votes.undecided(relays.count_ones()) } else { to };
+            if open == 0 {
+                break;
+            }
             // Traitors come first: fewer paths continue theirs.
             let traitors = relays & om.traitors;
             let relay = if LAST || traitors == 0 { relays } else { traitors }.trailing_zeros();
             relays &= !(1 << relay);
-            let rest = receivers & !(1 << relay);
+            let rest = if LAST { open } else { to } & !(1 << relay);
             let sent = om.sent(self.lies, Some(path), relay, heard >> relay & 1 == 1, rest);
             self.counter.silence(path.round() + 1, sent.silence);
             if LAST {
@@ -297,7 +302,7 @@ impl<L: Lies, C: Counter> Walk<'_, L, C> {
                 votes.add(sent.attack);
             } else {
                 self.counter.enter(relay);
-                votes.add(self.resolve(&path.then(relay), sent.attack, rest));
+                votes.add(self.resolve(&path.then(relay), sent.attack, rest, open & rest));
                 self.counter.leave(relay);
             }
         }
