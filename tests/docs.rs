@@ -29,32 +29,34 @@ fn printed(folder: &Folder, commands: &str) -> String {
     String::from_utf8(output.stdout).expect("text")
 }
 
-#[test]
-fn the_commands_of_the_guides_print_their_output() {
-    for guide in [include_str!("../docs/sweeps.md"), include_str!("../docs/command.md")] {
-        let (folder, mut output) = (Folder::new("docs"), String::new());
-        let blocks = blocks(guide, &["sh", "text"]);
-        assert!(blocks.iter().any(|(language, _)| *language == "text"));
-        for (language, block) in blocks {
-            if language == "text" {
-                assert!(output.starts_with(block), "said:\n{block}printed:\n{output}");
-            } else {
-                output = printed(&folder, block);
+/// Follows a guide as a reader does. Its Python is the file `minimum.py`, and a text is how the
+/// output of the commands before it begins.
+fn follow(name: &str, guide: &str) {
+    let (folder, mut output) = (Folder::new(name), String::new());
+    let blocks = blocks(guide, &["python", "sh", "text"]);
+    assert!(blocks.iter().any(|(language, _)| *language == "sh"), "{name}");
+    for (language, block) in blocks {
+        match language {
+            "python" => fs::write(folder.file("minimum.py"), block).expect("a writable folder"),
+            "text" => assert!(output.starts_with(block), "said:\n{block}printed:\n{output}"),
+            // A check that finds a violation exits with 1.
+            _ if block.starts_with("bivouac check") => {
+                output = printed(&folder, &format!("{} || test $? = 1", block.trim_end()));
             }
+            // `open` never ends, and takes the same arguments as `run`.
+            _ => output = printed(&folder, &block.replace("bivouac open", "bivouac run")),
         }
     }
 }
 
 #[test]
-fn the_commands_of_the_readme_run() {
-    let folder = Folder::new("readme");
-    let blocks = blocks(include_str!("../README.md"), &["sh"]);
-    assert!(!blocks.is_empty());
-    for (_, block) in blocks {
-        let commands = block.replace("cargo run --release --", "bivouac");
-        assert_eq!(commands.lines().count(), commands.matches("bivouac ").count(), "{commands}");
-        assert!(!printed(&folder, &commands).is_empty());
-    }
+fn the_commands_of_the_guides_print_their_output() {
+    follow("readme", include_str!("../README.md"));
+    follow("tutorial", include_str!("../docs/tutorial.md"));
+    follow("check", include_str!("../docs/check.md"));
+    follow("models", include_str!("../docs/models.md"));
+    follow("sweeps", include_str!("../docs/sweeps.md"));
+    follow("command", include_str!("../docs/command.md"));
 }
 
 #[test]
@@ -68,16 +70,6 @@ fn the_programs_of_the_guide_run_with_its_command() {
         fs::write(folder.file("my-algorithm.py"), program).expect("a writable folder");
         assert!(printed(&folder, command).contains("digest"));
     }
-}
-
-#[test]
-fn the_guide_to_the_checker_prints_its_counterexample() {
-    let (guide, folder) = (include_str!("../docs/check.md"), Folder::new("check"));
-    fs::write(folder.file("minimum.py"), blocks(guide, &["python"])[0].1).expect("a folder");
-    let commands = blocks(guide, &["sh"]);
-    assert_eq!(printed(&folder, commands[0].1), blocks(guide, &["text"])[0].1);
-    assert_eq!(printed(&folder, commands[1].1), blocks(guide, &["text"])[1].1);
-    assert!(printed(&folder, commands[2].1).contains("no proof"));
 }
 
 #[test]

@@ -1,60 +1,52 @@
-// Takes the moving picture of the README, docs/run.gif, from the built site in Chromium. It needs
-// ImageMagick: node tests/browser/picture.js
+// Takes the pictures of README.md and www/preview.png from the built site in Chromium. Each picture
+// of the README shows what its link opens. By hand: node tests/browser/picture.js
 
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import config from './playwright.config.js';
 import { serve } from './site.js';
 
-/** Four generals tolerate one traitor. */
-const RUN = 'v=1&alg=om&n=4&bad=3&order=a&messengers=each&adv=flip';
-const FRAMES = 50;
-const FRAME_CS = 12;
-const LAST_FRAME_CS = 300;
-const DOCS = fileURLToPath(new URL('../../docs/', import.meta.url));
+/** @typedef {import('@playwright/test').Page} Page */
+
+const ROOT = new URL('../../', import.meta.url);
+const README = readFileSync(new URL('README.md', ROOT), 'utf8');
+const PREVIEW = 'embed.html?controls=none&links=off#v=1&alg=om&n=7&t=2&at=60000';
+/** How long the page may need to finish its transitions. */
+const SETTLE_MS = 1000;
+
+/** What a reader does after the link has opened.
+ * @type {Record<string, (page: Page) => Promise<unknown>>} */
+const STEPS = {
+  async check(page) {
+    await page.locator('[data-action=check]').click();
+    await page.locator('[data-action=open-counterexample]').click();
+    await page.locator('[data-violation]').waitFor();
+  },
+};
 
 const site = await serve();
 const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
-const folder = mkdtempSync(join(tmpdir(), 'bivouac-'));
-try {
-  const page = await browser.newPage({ viewport: { width: 760, height: 560 } });
-  await page.goto(`${site.url}embed.html?controls=basic#${RUN}`);
+
+/** @param {string} file @param {string} link @param {{ width: number, height: number }} viewport
+ * @param {(page: Page) => Promise<unknown>} [steps] */
+async function take(file, link, viewport, steps) {
+  const page = await browser.newPage({ viewport, locale: 'en-US' });
+  await page.goto(site.url + link);
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
-  const slider = page.getByRole('slider', { name: 'Time' });
-  const box = await slider.boundingBox();
-  if (!box) throw new Error('The frame has no timeline.');
-  const files = [];
-  for (let at = 0; at <= FRAMES; at++) {
-    await page.mouse.click(box.x + 1 + ((box.width - 2) * at) / FRAMES, box.y + 8);
-    await page.mouse.move(0, 0);
-    if (at === FRAMES) await page.keyboard.press('End');
-    await page.waitForTimeout(60);
-    files.push(join(folder, `${String(at).padStart(3, '0')}.png`));
-    await page.screenshot({ path: files.at(-1) });
+  await steps?.(page);
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(SETTLE_MS);
+  await page.screenshot({ path: fileURLToPath(new URL(file, ROOT)) });
+  await page.close();
+}
+
+try {
+  for (const [, name, link] of README.matchAll(/^\[(\w+)\]: http:\/\/[^/]+\/(.*)$/gm)) {
+    await take(`docs/${name}.png`, link, { width: 1366, height: 820 }, STEPS[name]);
   }
-  const last = /** @type {string} */ (files.pop());
-  execFileSync('convert', [
-    '-loop',
-    '0',
-    '-delay',
-    String(FRAME_CS),
-    ...files,
-    '-delay',
-    String(LAST_FRAME_CS),
-    last,
-    '+dither',
-    '-colors',
-    '48',
-    '-layers',
-    'Optimize',
-    join(DOCS, 'run.gif'),
-  ]);
+  await take('www/preview.png', PREVIEW, { width: 1200, height: 630 });
 } finally {
-  rmSync(folder, { recursive: true });
   await browser.close();
   await site.close();
 }

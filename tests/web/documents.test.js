@@ -5,13 +5,15 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { idOf } from '../../crate/xtask/build/guides.js';
+import { groupsOfGuides, idOf } from '../../crate/xtask/build/guides.js';
 import { parse, run } from './core.js';
 
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'crate/python/', 'www/embed/npm/'];
 /** This document shows a scenario that is refused on purpose. */
 const REFUSED = 'v=1&alg=om&n=0';
+/** A table for contributors, which tests write. */
+const NO_GUIDE = 'docs/seed-rows.md';
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
 
@@ -44,6 +46,15 @@ test('every link leads to a file, and to a heading in it', () => {
   assert.deepEqual(
     dead.map(({ path, part }) => `${path}: ${part}`),
     [],
+  );
+});
+
+test('the README lists every guide by its title', () => {
+  const listed = groupsOfGuides().flatMap(({ entries }) => entries);
+  const guides = documents.filter(({ path }) => path.startsWith('docs/') && path !== NO_GUIDE);
+  assert.deepEqual(
+    listed.map(({ name, title }) => `docs/${name}.md # ${title}`).sort(),
+    guides.map(({ path, text }) => `${path} ${text.split('\n')[0]}`).sort(),
   );
 });
 

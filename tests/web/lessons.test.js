@@ -412,7 +412,9 @@ test('a package for learning platforms holds the lesson and its title', async ()
   assert.ok(files['embed.html'].length > 1e6);
 });
 
-const GUIDE = readFileSync(new URL('../../docs/teaching.md', import.meta.url), 'utf8');
+const GUIDE = ['teaching', 'lessons']
+  .map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8'))
+  .join('\n');
 
 /** @param {string} language @returns {string[]} the blocks of the guide in this language */
 const blocksOf = (language) =>

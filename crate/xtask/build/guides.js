@@ -1,5 +1,5 @@
-// Builds the guides of docs/ as pages of the site, with a search. README.md lists them and says
-// what each is for.
+// Builds the guides of docs/ as pages of the site, with a search. README.md lists them in groups and
+// says what each is for.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { micromark } from 'micromark';
@@ -11,8 +11,8 @@ const WWW = new URL('www/', ROOT);
 const FILES = ['notebooks/agreement.ipynb', 'speed.svg'];
 
 /** @typedef {{ id: string, title: string, text: string }} Section */
-/** @typedef {{ name: string, title: string, about: string, html: string,
- *   sections: Section[] }} Guide */
+/** @typedef {{ name: string, title: string, about: string }} Entry */
+/** @typedef {{ heading: string, entries: Entry[] }} Group */
 
 /** @param {string} path @returns {string} */
 const read = (path) => readFileSync(new URL(path, ROOT), 'utf8');
@@ -45,8 +45,18 @@ export const idOf = (title) =>
     .replace(/[^\w\s-]/g, '')
     .replace(/\s/g, '-');
 
-/** @param {string} name @param {string} about @returns {Guide} */
-function guide(name, about) {
+/** The list of README.md: each heading of the third level, with the guides below it.
+ * @returns {Group[]} */
+export const groupsOfGuides = () =>
+  [...read('README.md').matchAll(/^### (.*)\n([^#]*)/gm)].map(([, heading, list]) => ({
+    heading,
+    entries: [...list.matchAll(/^\* \[(.*?)\]\(docs\/(\w+)\.md\): (.*)$/gm)].map(
+      ([, title, name, about]) => ({ name, title, about }),
+    ),
+  }));
+
+/** @param {string} name @returns {{ html: string, sections: Section[] }} */
+function guide(name) {
   /** @type {Section[]} */
   const sections = [];
   const html = toHtml(read(`docs/${name}.md`))
@@ -61,11 +71,20 @@ function guide(name, about) {
       }),
     )
     .join('');
-  return { name, title: sections[0].title, about, html, sections };
+  return { html, sections };
 }
 
-/** @param {Guide[]} all @param {string} title @param {string} body @param {string} [here] */
-const page = (all, title, body, here) => `<!doctype html>
+/** @param {Group[]} groups @param {string} tag of each list @param {(entry: Entry) => string} item */
+const lists = (groups, tag, item) =>
+  groups
+    .map(
+      ({ heading, entries }) =>
+        `<h2>${heading}</h2>\n<${tag}>\n${entries.map(item).join('\n')}\n</${tag}>`,
+    )
+    .join('\n');
+
+/** @param {Group[]} groups @param {string} title @param {string} body @param {string} [here] */
+const page = (groups, title, body, here) => `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -81,14 +100,12 @@ const page = (all, title, body, here) => `<!doctype html>
 <nav aria-label="Guides">
 <a href="../index.html">Bivouac</a>
 <label>Search <input type="search" id="search" autocomplete="off"></label>
-<ul>
-${all
-  .map(
-    ({ name, title: other }) =>
-      `<li><a href="${name}.html"${name === here ? ' aria-current="page"' : ''}>${other}</a></li>`,
-  )
-  .join('\n')}
-</ul>
+${lists(
+  groups,
+  'ul',
+  ({ name, title: other }) =>
+    `<li><a href="${name}.html"${name === here ? ' aria-current="page"' : ''}>${other}</a></li>`,
+)}
 </nav>
 <main>
 <ul id="found" aria-live="polite" hidden></ul>
@@ -105,9 +122,13 @@ export function writeGuides(site) {
   const folder = new URL('docs/', site);
   const write = (/** @type {string} */ name, /** @type {string} */ text) =>
     writeFileSync(new URL(name, folder), text);
-  const rows = [...read('README.md').matchAll(/^\| \[docs\/(\w+)\.md\]\(.*?\) \| (.*) \|$/gm)];
-  const guides = rows.map(([, name, about]) => guide(name, about));
-  const list = guides.map(
+  const groups = groupsOfGuides();
+  const guides = groups
+    .flatMap(({ entries }) => entries)
+    .map((entry) => ({ ...entry, ...guide(entry.name) }));
+  const index = lists(
+    groups,
+    'dl',
     ({ name, title, about }) => `<dt><a href="${name}.html">${title}</a></dt><dd>${about}</dd>`,
   );
   const sections = guides.flatMap(({ name, title: of, sections: parts }) =>
@@ -115,9 +136,9 @@ export function writeGuides(site) {
   );
 
   mkdirSync(folder, { recursive: true });
-  write('index.html', page(guides, 'Guides', `<h1>Guides</h1>\n<dl>${list.join('\n')}</dl>`));
+  write('index.html', page(groups, 'Guides', `<h1>Guides</h1>\n${index}`));
   for (const { name, title, html } of guides) {
-    write(`${name}.html`, page(guides, title, html, name));
+    write(`${name}.html`, page(groups, title, html, name));
   }
   write('sections.js', `window.SECTIONS = ${JSON.stringify(sections, null, 1)};\n`);
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));

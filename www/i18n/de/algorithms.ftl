@@ -171,8 +171,8 @@ about-lottery = { core-algorithms.lottery }
 
 ## Questions. The button .see opens a run that shows the answer.
 
-question-three-m = 3m Generäle sind zu wenige. Warum scheitern sie im Notebook nicht?
-    .answer = Die Verräter des Notebooks sagen immer „Rückzug“, allen dasselbe. Darum sind sich die
+question-three-m = 3m Generäle sind zu wenige. Warum sind sie sich manchmal trotzdem einig?
+    .answer = Wenn die Verräter immer „Rückzug“ sagen, allen dasselbe, sind sich die
         loyalen Generäle trotzdem einig. Wenn der Befehl aber „Angriff“ ist, gehorchen sie nicht.
         Verräter, die Beliebiges sagen, können Übereinstimmung und Gültigkeit verletzen.
     .see = 3m Generäle scheitern sehen
@@ -184,19 +184,18 @@ question-counting = Warum reicht es nicht, jede Nachricht als Stimme zu zählen?
 
 question-finished = Woher wissen die Generäle, wann sie fertig sind?
     .answer = Sie zählen Runden. Nach m + 1 Runden ist jede Nachricht angekommen, oder sie kommt
-        nie. Das Notebook wartet stattdessen zwei Sekunden. Auf dieser Seite endet ein Lauf, wenn
+        nie. Ein echtes System braucht dafür ein Zeitlimit. Auf dieser Seite endet ein Lauf, wenn
         keine Nachricht mehr unterwegs ist.
     .see = Die letzte Nachricht ankommen sehen
 
 question-rounds = Wie viele Runden dauert es?
     .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn die fehlerhaften Knoten allen
         dasselbe sagen. Die Mehrheit der Nachbarn braucht meist zwei oder drei, manchmal viele. Beim
-        Ben-Or-Algorithmus entscheidet der Zufall: im Mittel etwa 18 Runden im Notebook, 7 im
-        Lehrbuch.
+        Ben-Or-Algorithmus entscheidet der Zufall: Es kann eine Runde dauern oder sehr viele.
     .see = Zwei Runden sehen
 
 question-stopping = Woher weiß ein Knoten, wann er aufhören kann?
-    .answer = Er kann es nicht wissen. Das Notebook sieht alle Knoten zugleich, ein Knoten aber nicht.
+    .answer = Er kann es nicht wissen. Ein Beobachter sieht alle Knoten zugleich, ein Knoten aber nicht.
         Ein Knoten kann aufhören, wenn sich einige Runden lang nichts geändert hat. Das kann falsch
         sein, und die Seite zählt, wie oft.
     .see = Jeden Knoten selbst aufhören lassen

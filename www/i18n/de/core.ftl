@@ -302,7 +302,7 @@ core-help =
     .share_pm = Wie wahrscheinlich jeder Wert am Anfang ist, in Tausendsteln, a zuerst. Ohne Angabe
         sind alle gleich wahrscheinlich.
     .mode = Welche Version des Algorithmus läuft: b wird mit Lügen fertig, a mit Ausfällen, seed ist
-        die des Kurses.
+        wie b, übernimmt einen Wert aber bei mehr als 5 Vorschlägen und entscheidet bei mehr als 15.
     .consistency-f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertig wird. Mit 1 geben die
         Knoten auch weiter, welche Werte sie gehört haben.
     .f = Mit wie vielen fehlerhaften Knoten der Algorithmus fertigwerden soll. Jeder Knoten wartet auf
@@ -351,10 +351,10 @@ core-help =
         gewählt.
     .timeout = Bei diesem Tick warten die Generäle nicht länger. Nachrichten, die noch unterwegs
         sind, gehen verloren.
-    .gossip = Wie Knoten Neues verbreiten. Die Dienste des Kurses: push (jede Kopie weitergeben),
-        pull und ranged (Listen vergleichen, dann senden beide, was dem anderen fehlt), push_pull.
-        Außerdem flood (allen Nachbarn sagen) und direct (nur der erste Sender sagt es seinen
-        Nachbarn). Die Dienste des Lehrbuchs uniform_push, uniform_pull und uniform_push_pull: In
+    .gossip = Wie Knoten Neues verbreiten. Mit push (jede Kopie weitergeben),
+        pull und ranged (Listen vergleichen, dann senden beide, was dem anderen fehlt), push_pull,
+        flood (allen Nachbarn sagen) und direct (nur der erste Sender sagt es seinen
+        Nachbarn). Oder mit uniform_push, uniform_pull und uniform_push_pull: In
         jeder Runde sagt jeder Knoten einem zufälligen Knoten, was er hat, fragt ihn oder tut beides.
     .fanout = An wie viele Knoten eine Zahlung weitergegeben wird, oder wie viele Knoten auf einmal
         gefragt werden.
@@ -405,7 +405,7 @@ core-help =
     .ping_every = Wie oft ein Knoten seine Verbindungen prüft. Er pingt Knoten an, die so lange
         geschwiegen haben.
     .silence = Eine Verbindung endet, wenn so lange nichts angekommen ist.
-    .loc = Wo die Knoten sind: alle an einem Ort, an den drei Orten des Kurses oder an den Orten von
+    .loc = Wo die Knoten sind: alle an einem Ort, in Ohio, Irland und Tokio (course) oder an den Orten von
         lat.
     .lat = Wie lange eine Nachricht von einem Ort zu einem anderen und zurück braucht, zum Beispiel
         0-1-n-80000000-2000000.

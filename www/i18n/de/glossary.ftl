@@ -35,7 +35,7 @@ term-om = OM
         OM gibt jedem General eine Stimme, egal wie oft eine Nachricht weitergegeben wird.
 term-flat = jede Nachricht zählen
     .text = Jede Nachricht zählt als eine Stimme. Eine Lüge, die fünfmal weitergegeben wird, zählt
-        also fünfmal. So zählt das Notebook des Kurses.
+        also fünfmal.
 term-silence = fehlende Nachricht
     .text = Eine Nachricht, die kommen sollte, aber nicht kommt. Der Empfänger bemerkt das und zählt
         sie als Rückzug.

@@ -158,9 +158,9 @@ about-lottery = { core-algorithms.lottery }
 
 ## Questions. The button .see opens a run that shows the answer.
 
-question-three-m = 3m generals are too few. Why do they not fail in the notebook?
-    .answer = The traitors of the notebook always say “retreat”, the same to everyone. So the loyal
-        generals still agree. But if the order is “attack”, they do not obey it. Traitors that say
+question-three-m = 3m generals are too few. Why do they sometimes agree all the same?
+    .answer = If the traitors always say “retreat”, the same to everyone, the loyal generals
+        still agree. But if the order is “attack”, they do not obey it. Traitors that say
         anything can break both agreement and validity.
     .see = See 3m generals fail
 
@@ -171,18 +171,18 @@ question-counting = Why is it not enough to count every message as a vote?
 
 question-finished = How do the generals know when they are finished?
     .answer = They count rounds. After m + 1 rounds every message has arrived or will never come.
-        The notebook waits two seconds instead. On this page a run ends when no message is on its
+        A real system needs a time-out for this. On this page a run ends when no message is on its
         way.
     .see = See the last message arrive
 
 question-rounds = How many rounds does it take?
     .answer = A majority of all nodes takes one round, if the faulty nodes say the same to all. A
         majority of neighbours usually takes two or three, sometimes many. With Ben-Or’s algorithm
-        chance decides: about 18 rounds on average in the notebook, 7 in the textbook.
+        chance decides: it may take one round or very many.
     .see = See two rounds
 
 question-stopping = How does a node know when to stop?
-    .answer = It cannot know. The notebook sees all nodes at once, but a node does not. A node can
+    .answer = It cannot know. An observer sees all nodes at once, but a node does not. A node can
         stop when nothing has changed for some rounds. This can be wrong, and the page counts how
         often.
     .see = Let every node stop on its own

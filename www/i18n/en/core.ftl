@@ -280,7 +280,7 @@ core-help =
     .share_pm = How likely each value is at the start, in thousandths, beginning with a. Without
         them, all are equally likely.
     .mode = Which version of the algorithm runs: b tolerates lies, a tolerates crashes, seed is
-        the one of the course.
+        like b, but adopts a value with more than 5 proposals and decides it with more than 15.
     .consistency-f = How many faulty nodes the algorithm tolerates. With 1, the nodes also pass on
         the values that they heard.
     .f = How many faulty nodes the algorithm is built to tolerate. Each node waits for n - f
@@ -324,9 +324,9 @@ core-help =
     .miss = How many of the n messages of each phase do not reach a node. They are chosen at random.
     .timeout = At this tick all generals stop waiting. Messages that are still on their way are
         lost.
-    .gossip = How nodes spread news. The course’s services: push (pass on every copy), pull and
-        ranged (compare lists, then both send what the other lacks), push_pull. Also flood (tell all
-        neighbours) and direct (only the first sender tells its neighbours). The textbook’s
+    .gossip = How nodes spread news. With push (pass on every copy), pull and
+        ranged (compare lists, then both send what the other lacks), push_pull, flood (tell all
+        neighbours) and direct (only the first sender tells its neighbours). Or with
         uniform_push, uniform_pull and uniform_push_pull: in each round every node tells one random
         node, asks it, or does both.
     .fanout = How many nodes a payment is passed on to, or how many nodes are asked at a time.
@@ -376,7 +376,7 @@ core-help =
     .ping_every = How often a node checks its connections. It pings nodes that were silent for this
         time.
     .silence = A connection ends when nothing has arrived for this time.
-    .loc = Where the nodes are: all in one place, in the three places of the course, or in the
+    .loc = Where the nodes are: all in one place, in Ohio, Ireland and Tokyo (course), or in the
         places of lat.
     .lat = How long a message needs from one place to another and back, such as
         0-1-n-80000000-2000000.

@@ -33,7 +33,6 @@ term-om = OM
         vote, however often a message is passed on.
 term-flat = counting every message
     .text = Every message counts as a vote. So a lie that is passed on five times counts five times.
-        The course’s notebook decides in this way.
 term-silence = missing message
     .text = A message that should come, but does not. The receiver notices this and counts it as
         retreat.

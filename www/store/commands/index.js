@@ -66,7 +66,7 @@ export function createCommands(parts) {
     sweep: createSweep(store, client, pool),
     ...createDrawMap(store, pool),
     randomSeed: () => client.randomSeed(),
-    /** @param {string} question as docs/teaching.md describes it
+    /** @param {string} question as docs/lessons.md describes it
      * @param {string} text the scenario that it is about */
     ask: (question, text) => client.request({ question: { question, text } }),
     /** @param {string} text */
