@@ -11,13 +11,17 @@ import { serve } from './site.js';
 
 const ROOT = new URL('../../', import.meta.url);
 const README = readFileSync(new URL('README.md', ROOT), 'utf8');
-const PREVIEW = 'embed.html?controls=none&links=off#v=1&alg=om&n=7&t=2&at=60000';
+const PREVIEW = 'embed.html?controls=none&links=off#v=1&alg=om&n=7&t=2&at=151500';
 /** How long the page may need to finish its transitions. */
 const SETTLE_MS = 1000;
 
 /** What a reader does after the link has opened.
  * @type {Record<string, (page: Page) => Promise<unknown>>} */
 const STEPS = {
+  async interfere(page) {
+    const position = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes')[0]);
+    await page.locator('#stage canvas').click({ position });
+  },
   async check(page) {
     await page.locator('[data-action=check]').click();
     await page.locator('[data-action=open-counterexample]').click();
@@ -33,7 +37,8 @@ const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
 async function take(file, link, viewport, steps) {
   const page = await browser.newPage({ viewport, locale: 'en-US' });
   await page.goto(site.url + link);
-  await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+  await page.locator('#stage [role=option]').first().waitFor({ state: 'attached' });
+  await page.waitForTimeout(SETTLE_MS);
   await steps?.(page);
   await page.mouse.move(0, 0);
   await page.waitForTimeout(SETTLE_MS);

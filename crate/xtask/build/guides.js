@@ -98,7 +98,7 @@ const page = (groups, title, body, here) => `<!doctype html>
 </head>
 <body>
 <nav aria-label="Guides">
-<a href="../index.html">Bivouac</a>
+<a href="../index.html">Bivouac</a> · <a href="index.html">All guides</a>
 <label>Search <input type="search" id="search" autocomplete="off"></label>
 ${lists(
   groups,

@@ -351,11 +351,11 @@ core-help =
         gewählt.
     .timeout = Bei diesem Tick warten die Generäle nicht länger. Nachrichten, die noch unterwegs
         sind, gehen verloren.
-    .gossip = Wie Knoten Neues verbreiten. Mit push (jede Kopie weitergeben),
-        pull und ranged (Listen vergleichen, dann senden beide, was dem anderen fehlt), push_pull,
-        flood (allen Nachbarn sagen) und direct (nur der erste Sender sagt es seinen
-        Nachbarn). Oder mit uniform_push, uniform_pull und uniform_push_pull: In
-        jeder Runde sagt jeder Knoten einem zufälligen Knoten, was er hat, fragt ihn oder tut beides.
+    .gossip = Wie Knoten Neues verbreiten. Mit push geben sie jede Kopie weiter. Mit pull und ranged
+        vergleichen zwei Knoten Listen und senden, was dem anderen fehlt. push_pull ist push und pull. Mit
+        flood sagen sie es allen Nachbarn, mit direct tut das nur der erste Sender. Mit uniform_push,
+        uniform_pull und uniform_push_pull sagt in jeder Runde jeder Knoten einem zufälligen Knoten,
+        was er hat, fragt ihn oder tut beides.
     .fanout = An wie viele Knoten eine Zahlung weitergegeben wird, oder wie viele Knoten auf einmal
         gefragt werden.
     .ttl = Wie oft eine Zahlung nach dem ersten Hop weitergegeben wird.

@@ -324,11 +324,10 @@ core-help =
     .miss = How many of the n messages of each phase do not reach a node. They are chosen at random.
     .timeout = At this tick all generals stop waiting. Messages that are still on their way are
         lost.
-    .gossip = How nodes spread news. With push (pass on every copy), pull and
-        ranged (compare lists, then both send what the other lacks), push_pull, flood (tell all
-        neighbours) and direct (only the first sender tells its neighbours). Or with
-        uniform_push, uniform_pull and uniform_push_pull: in each round every node tells one random
-        node, asks it, or does both.
+    .gossip = How nodes spread news. With push they pass on every copy. With pull and ranged two nodes
+        compare lists, and send what the other lacks. push_pull is push and pull. With flood they tell all
+        neighbours, and with direct only the first sender does. With uniform_push, uniform_pull and
+        uniform_push_pull, in each round every node tells one random node, asks it, or does both.
     .fanout = How many nodes a payment is passed on to, or how many nodes are asked at a time.
     .ttl = How many times a payment is passed on after its first hop.
     .pull_every = How often a node asks for what it does not have. With uniform services: how long a
