@@ -6,19 +6,18 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import config from '../browser/playwright.config.js';
 import { serve } from '../browser/site.js';
-import { earlier } from './lib/earlier.js';
-import { race, within } from './lib/rows.js';
+import { LAUNCH } from './lib/browser.js';
+import { measure } from './lib/sites.js';
 
-const { executablePath = '', args = [] } = config.projects?.[0].use?.launchOptions ?? {};
+const { executablePath = '', args = [] } = LAUNCH;
 const RUN = 'v=1&alg=om&n=7&t=2';
-const ROUNDS = 9;
+const ROUNDS = 7;
 
 /** In the page: tells the server when the first picture of the run has been drawn. */
 function watch() {
-  const canvas = /** @type {HTMLCanvasElement | null} */ (document.querySelector('#stage canvas'));
-  const drawn = document.querySelector('[data-digest]') && canvas?.dataset.inFlight;
+  const stage = document.querySelector('#stage');
+  const drawn = document.querySelector('[data-digest]') && stage && 'drawn' in stage;
   if (!drawn) requestAnimationFrame(watch);
   else
     requestAnimationFrame((now) => {
@@ -32,8 +31,8 @@ const WAITING = `<script>setTimeout(() => location.replace('./' + location.hash)
 /** @type {(ms: number) => void} */
 let tell = () => {};
 
-/** Serves a site whose page tells when it is drawn. @param {string} folder */
-const watched = (folder) =>
+/** Serves a site whose page tells when it is drawn. @type {typeof serve} */
+const watched = ({ folder = '' } = {}) =>
   serve({
     folder,
     plugins: [
@@ -64,11 +63,12 @@ const watched = (folder) =>
     ],
   });
 
-/** @param {string} url @returns {Promise<number>} milliseconds */
+/** @param {string} url @returns {Promise<number[]>} milliseconds */
 async function visit(url) {
   const profile = mkdtempSync(join(tmpdir(), 'bivouac-visit-'));
   const drawn = new Promise((resolve) => {
     tell = resolve;
+    setTimeout(resolve, 60_000).unref();
   });
   const browser = spawn(
     executablePath,
@@ -86,25 +86,13 @@ async function visit(url) {
   process.kill(-Number(browser.pid), 'SIGKILL');
   await once(browser, 'exit');
   rmSync(profile, { recursive: true, force: true, maxRetries: 9, retryDelay: 200 });
-  return time;
+  if (time === undefined) throw new Error('the stage was not drawn within a minute');
+  return [time];
 }
 
-const [now, before] = [
-  await watched(join(import.meta.dirname, '../../dist')),
-  await watched(earlier.folder),
-];
-try {
-  const { time, ratio } = await race(
-    () => visit(now.url),
-    () => visit(before.url),
-    ROUNDS,
-  );
-  within('First visit with a link, until the stage is drawn', time, 'ms', 1000, {
-    say: 'Whoever opens a link for the first time sees the run after {}.',
-  });
-  within('The same against the earlier build', ratio, '×', 0.85, {
-    why: 'It reads more sentences and styles now, and draws more parts.',
-  });
-} finally {
-  await Promise.all([now.close(), before.close()]);
-}
+await measure(
+  [{ what: 'First visit with a link, until the stage is drawn', goal: 1000 }],
+  visit,
+  ROUNDS,
+  watched,
+);

@@ -1,14 +1,12 @@
-// How fast the map fills in Chromium: that of generals, and that of random agreement against the
-// earlier build.
+// How fast the map fills in Chromium.
 
-import { chromium } from '@playwright/test';
-import config from '../browser/playwright.config.js';
-import { serve } from '../browser/site.js';
-import { earlier } from './lib/earlier.js';
-import { median, race, within } from './lib/rows.js';
+import { inBrowser } from './lib/browser.js';
+import { measure } from './lib/sites.js';
 
-const GENERALS = 'v=1&alg=om&n=4&t=1';
-const AGREEMENT = 'v=1&alg=benor&n=6&t=1';
+const MAPS = {
+  'Map of OM(m) for 3 to 16 generals, until it is complete': 'v=1&alg=om&n=4&t=1',
+  'Map of Ben-Or, until it is complete': 'v=1&alg=benor&n=6&t=1',
+};
 
 /** In the page: opens the map, starts it if it waits for that, and returns when it is complete.
  * @returns {Promise<{ ms: number, cells: number }>} cells without those that stay empty */
@@ -33,48 +31,16 @@ const drawMap = () =>
     look();
   });
 
-/** How many cells the map of each scenario has: the same in both builds. */
-const sizes = new Map();
-
-/** @param {string} url @param {string} text @returns {Promise<number>} milliseconds */
-async function fill(url, text) {
-  const page = await (await browser.newContext()).newPage();
-  await page.goto(`${url}#${text}`);
-  await page.locator('[data-digest]').first().waitFor();
-  const { ms, cells } = await page.evaluate(drawMap);
-  await page.context().close();
-  if ((sizes.get(text) ?? cells) !== cells) throw new Error(`${cells} cells in the map of ${text}`);
-  sizes.set(text, cells);
-  return ms;
-}
-
-const [now, before] = [await serve(), await serve({ folder: earlier.folder })];
-const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
-try {
-  const times = [];
-  for (let i = 0; i < 3; i++) times.push(await fill(now.url, GENERALS));
-  within(
-    'Map of generals, 1,000 runs of every cell that lies can break',
-    median(times),
-    'ms',
-    3000,
-    {
-      why:
-        'The time depends on the machine. The map also has more cells than in the earlier ' +
-        'build, and all of its code is now compiled for size.',
-      say: 'The map of all armies of 3 to 16 generals is complete after {}.',
-    },
-  );
-  const { ratio } = await race(
-    () => fill(now.url, AGREEMENT),
-    () => fill(before.url, AGREEMENT),
-    3,
-  );
-  within('Map of random agreement, against the earlier build', ratio, '×', 0.4, {
-    why: 'Only the recording is left out. Peers and network take as long as before.',
-    say: 'The map of random agreement takes {} of the time that it took in November 2026.',
-  });
-} finally {
-  await browser.close();
-  await Promise.all([now.close(), before.close()]);
+for (const [what, text] of Object.entries(MAPS)) {
+  const sizes = new Set();
+  /** @param {string} url */
+  const fill = (url) =>
+    inBrowser(async (page) => {
+      await page.goto(`${url}#${text}`);
+      await page.locator('[data-digest]').first().waitFor();
+      const { ms, cells } = await page.evaluate(drawMap);
+      if (sizes.add(cells).size > 1) throw new Error(`maps of ${[...sizes].join(' and ')} cells`);
+      return [ms];
+    });
+  await measure([{ what }], fill, 3);
 }

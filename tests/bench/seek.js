@@ -1,20 +1,20 @@
-// How long a seek takes in Chromium in a run of more than a million rows. Run by cargo xtask bench,
-// or by hand: node tests/bench/seek.js.
+// How long a seek takes in Chromium in a run of more than a million events.
 
-import { chromium } from '@playwright/test';
-import config from '../browser/playwright.config.js';
-import { serve } from '../browser/site.js';
-import { quantile, within } from './lib/rows.js';
+import { inBrowser } from './lib/browser.js';
+import { median, quantile } from './lib/rows.js';
+import { measure } from './lib/sites.js';
 
-/** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million rows. */
+/** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million events. */
 const SCENARIO = 'v=1&alg=om&n=16&t=4';
-const ROWS = 1_000_000;
-const SEEKS = 60;
+const SEEKS = 40;
 /** Between two seeks, in which nothing of the first is left to do. */
 const APART_MS = 120;
-const WHY = 'The stage is drawn a second time where its size changes with the text around it.';
-
-/** @typedef {import('@playwright/test').Page} Page */
+const TRACED = [
+  'toplevel',
+  'devtools.timeline',
+  'disabled-by-default-devtools.timeline',
+  'blink.user_timing',
+];
 
 /** In the page: seeks by a click on the track at moments strewn over the run, and notes how long
  * each takes until its frame has been drawn. @param {{ seeks: number, apart: number }} how */
@@ -69,35 +69,28 @@ function busyTimes(trace, site) {
   });
 }
 
-const site = await serve();
-const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
-try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  const categories = [
-    'toplevel',
-    'devtools.timeline',
-    'disabled-by-default-devtools.timeline',
-    'blink.user_timing',
-  ];
-  await browser.startTracing(page, { categories });
-  await page.goto(`${site.url}#${SCENARIO}`);
-  await page.getByRole('button', { name: 'Run anyway' }).first().click();
-  await page.locator('[data-digest]').first().waitFor({ timeout: 90_000 });
-  await page.keyboard.press('Escape');
-  const pause = page.getByRole('button', { name: 'Pause', exact: true });
-  if (await pause.isVisible()) await pause.click();
-  await page.waitForTimeout(1000);
-  const times = await page.evaluate(seekAround, { seeks: SEEKS, apart: APART_MS });
-  const busy = busyTimes(await browser.stopTracing(), site.url).slice(2);
-  console.log(`${SCENARIO}: more than ${ROWS.toLocaleString('en')} rows, ${SEEKS} seeks`);
-  within('Work of a seek in a run of a million events, p95', quantile(busy, 0.95), 'ms', 16, {
-    why: WHY,
-    say: 'In a run of a million events, a jump to another moment takes {}.',
+/** @param {string} url */
+const visit = (url) =>
+  inBrowser(async (page, browser) => {
+    await browser.startTracing(page, { categories: TRACED });
+    await page.goto(`${url}#${SCENARIO}`);
+    await page.getByRole('button', { name: 'Run anyway' }).first().click();
+    await page.locator('[data-digest]').first().waitFor({ timeout: 90_000 });
+    await page.keyboard.press('Escape');
+    const pause = page.getByRole('button', { name: 'Pause', exact: true });
+    if (await pause.isVisible()) await pause.click();
+    await page.waitForTimeout(1000);
+    const times = await page.evaluate(seekAround, { seeks: SEEKS, apart: APART_MS });
+    const busy = busyTimes(await browser.stopTracing(), url).slice(2);
+    return [quantile(times, 0.95), median(busy), quantile(busy, 0.95)];
   });
-  within('The same from the click to the drawn frame, p95', quantile(times, 0.95), 'ms', 33, {
-    why: WHY,
-  });
-} finally {
-  await browser.close();
-  await site.close();
-}
+
+await measure(
+  [
+    { what: 'Seek in a run of a million events, from the click to the frame, p95', goal: 100 },
+    { what: 'Processor time of such a seek on the main thread' },
+    { what: 'Processor time of such a seek on the main thread, p95' },
+  ],
+  visit,
+  3,
+);

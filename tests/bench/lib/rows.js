@@ -1,61 +1,36 @@
-// The rows of docs/speed.md. Each has an upper limit and, where it is missed, the reason. Rows are
-// printed, and appended to the file that BENCH_ROWS names, from which page.js makes the page.
+// What the benches measured. Rows are printed, and appended to the file that BENCH_ROWS names, from
+// which page.js makes docs/speed.md.
 
 import { appendFileSync } from 'node:fs';
 
-const ROUNDS = 5;
-/** Why times are missed that need an idle machine. */
-export const BUSY = 'Other programs used the machine at the same time.';
+/** @typedef {{ table: 'page', what: string, ms: number, goal?: number }} Wait
+ * how long a reader of the page waits; the goal is an upper limit in ms */
 
-/**
- * @typedef {object} Row
- * @property {string} what
- * @property {number} measured
- * @property {string} unit  ms, s or ×; × is a share of another time
- * @property {number} limit
- * @property {string} [why]  why the limit is missed, if it is
- * @property {string} [say]  a sentence for the opening of the page, with {} for what was measured
- */
-/** @typedef {{ peer: string, ratio: number }} PeerRow how many times as fast as this peer */
+/** @param {number[]} numbers @param {number} share */
+export function quantile(numbers, share) {
+  if (numbers.length === 0) throw new Error('nothing was measured');
+  const sorted = [...numbers].sort((one, other) => one - other);
+  return sorted[Math.floor(share * sorted.length)];
+}
 
 /** @param {number[]} numbers */
-export const median = (numbers) =>
-  [...numbers].sort((one, other) => one - other)[numbers.length >> 1];
-
-/** @param {number[]} times @param {number} share */
-export function quantile(times, share) {
-  const sorted = [...times].sort((one, other) => one - other);
-  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? NaN;
-}
+export const median = (numbers) => quantile(numbers, 0.5);
 
 /**
- * Two ways of doing the same work take turns, so that other programs on the machine slow both.
- * @param {() => Promise<number>} ours  returns how long it took
- * @param {() => Promise<number>} theirs
- * @param {number} [rounds]
- * @returns {Promise<{ time: number, ratio: number }>} our median time, and its share of theirs
+ * Measures several things in turns, so that other programs on the machine slow all of them.
+ * @template T @param {(() => T | Promise<T>)[]} ways @param {number} rounds
+ * @returns {Promise<T[][]>} for each way, the result of each round
  */
-export async function race(ours, theirs, rounds = ROUNDS) {
-  /** @type {[number[], number[]]} */
-  const times = [[], []];
+export async function inTurns(ways, rounds) {
+  const results = ways.map(() => /** @type {T[]} */ ([]));
   for (let round = 0; round < rounds; round++) {
-    times[0].push(await ours());
-    times[1].push(await theirs());
+    for (const [index, way] of ways.entries()) results[index].push(await way());
   }
-  const [time, other] = times.map(median);
-  return { time, ratio: time / other };
+  return results;
 }
 
-/** @param {Row | PeerRow} row */
-function add(row) {
+/** @param {Wait} row */
+export function add(row) {
   console.log(JSON.stringify(row));
   if (process.env.BENCH_ROWS) appendFileSync(process.env.BENCH_ROWS, `${JSON.stringify(row)}\n`);
 }
-
-/** @param {string} what @param {number} measured @param {string} unit @param {number} limit
- * @param {Pick<Row, 'why' | 'say'>} [words] */
-export const within = (what, measured, unit, limit, words) =>
-  add({ what, measured, unit, limit, ...words });
-
-/** @param {string} peer @param {number} ratio */
-export const against = (peer, ratio) => add({ peer, ratio });
