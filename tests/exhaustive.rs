@@ -12,6 +12,8 @@ use bivouac::scenario::escape;
 use bivouac::{PropertyKind, Run};
 use std::fs;
 
+/// How many nodes the models for stateright have.
+const NODES: usize = 3;
 const PAXOS: &str = include_str!("exhaustive/paxos.py");
 const ELECTION: &str = include_str!("exhaustive/election.py");
 
@@ -363,18 +365,13 @@ fn the_outcomes_are_those_of_stateright_with_and_without_each_reduction() {
     for model in models::all() {
         let expected = model.outcomes();
         assert!(expected.len() > 2, "{expected:?}");
-        let checker = Checker::new(&text_of(model.program, model.settings)).unwrap();
+        let checker = Checker::new(&text_of(model.program, &model.settings())).unwrap();
         for options in reductions() {
             let mut search = Exhaustive::new(&checker, options);
             assert_eq!(search.conclude(0).unwrap().result, CheckResult::Holds);
             let decisions = search.decisions().iter();
             let found = decisions.map(|all| all.iter().map(|it| it.map(|value| value.0)).collect());
-            assert_eq!(
-                models::greatest(&found.collect()),
-                expected,
-                "{} {options:?}",
-                model.settings
-            );
+            assert_eq!(models::greatest(&found.collect()), expected, "{} {options:?}", model.name);
         }
     }
 }

@@ -1,11 +1,9 @@
 // How long a click on an action of the stage takes until its run is drawn, and how long a frame takes
-// while the cards play, for Raft with five nodes in Chromium. Run by cargo xtask bench, or by hand:
-// node tests/bench/cards.js.
+// while the cards play, for Raft with five nodes in Chromium.
 
-import { chromium } from '@playwright/test';
-import config from '../browser/playwright.config.js';
-import { serve } from '../browser/site.js';
-import { BUSY, median, quantile, within } from './lib/rows.js';
+import { inBrowser } from './lib/browser.js';
+import { CLICK, FRAME, median, quantile } from './lib/rows.js';
+import { measure } from './lib/sites.js';
 
 const RAFT = 'v=1&alg=raft&n=5&do=1000-fire-0&at=60000';
 const ACTIONS = ['request', 'partition', 'request', 'heal', 'crash', 'restart', 'fire'];
@@ -37,26 +35,27 @@ async function frameTimes(count) {
   return times.slice(1).map((time, i) => time - times[i]);
 }
 
-const site = await serve();
-const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
-try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  await page.goto(`${site.url}#${RAFT}`);
-  await page.locator('[data-digest]').first().waitFor();
-  await page.locator('#stage canvas').press('ArrowRight');
-  await page.locator('.tool-play').click();
-  const frames = await page.evaluate(frameTimes, FRAMES);
-  const clicks = [];
-  for (const action of ACTIONS) {
-    const button = page.locator(`#stage [data-fault=${action}][aria-disabled=false]`);
-    clicks.push(await button.evaluate(timeOfClick));
-  }
-  within('From a click on the stage to its run, Raft with five nodes', median(clicks), 'ms', 100, {
-    why: BUSY,
-    say: 'A crash or a request on the stage of Raft shows its run after {}.',
+/** @param {string} url */
+const visit = (url) =>
+  inBrowser(async (page) => {
+    await page.goto(`${url}#${RAFT}`);
+    await page.locator('[data-digest]').first().waitFor();
+    await page.locator('#stage canvas').press('ArrowRight');
+    await page.locator('.tool-play').click();
+    const frames = await page.evaluate(frameTimes, FRAMES);
+    const clicks = [];
+    for (const action of ACTIONS) {
+      const button = page.locator(`#stage [data-fault=${action}][aria-disabled=false]`);
+      clicks.push(await button.evaluate(timeOfClick));
+    }
+    return [median(clicks), quantile(frames, 0.95)];
   });
-  within('A frame with five cards of Raft, p95', quantile(frames, 0.95), 'ms', 17, { why: BUSY });
-} finally {
-  await browser.close();
-  await site.close();
-}
+
+await measure(
+  [
+    { what: 'From a click on the stage to its run, Raft with five nodes', goal: CLICK },
+    { what: 'A frame while Raft with five nodes plays, p95', goal: FRAME },
+  ],
+  visit,
+  1,
+);

@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serve } from '../browser/site.js';
 import { LAUNCH } from './lib/browser.js';
+import { WAIT } from './lib/rows.js';
 import { measure } from './lib/sites.js';
 
 const { executablePath = '', args = [] } = LAUNCH;
@@ -91,7 +92,7 @@ async function visit(url) {
 }
 
 await measure(
-  [{ what: 'First visit with a link, until the stage is drawn', goal: 1000 }],
+  [{ what: 'First visit with a link, until the stage is drawn', goal: WAIT }],
   visit,
   ROUNDS,
   watched,

@@ -1,12 +1,10 @@
-// How long a frame takes in Chromium while two thousand messages are under way. Run by cargo xtask
-// bench, or by hand: node tests/bench/frames.js.
+// How long a frame takes in Chromium while two thousand messages are under way.
 
-import { chromium } from '@playwright/test';
-import config from '../browser/playwright.config.js';
-import { serve } from '../browser/site.js';
-import { BUSY, quantile, within } from './lib/rows.js';
+import { inBrowser } from './lib/browser.js';
+import { FRAME, quantile } from './lib/rows.js';
+import { measure } from './lib/sites.js';
 
-/** Two thousand and more messages at once, and the ticks between which they ride. */
+/** Two thousand and more messages at once. */
 const RUNS = {
   '2,000 messengers of generals': 'v=1&alg=om&n=19&m=2&t=2&messengers=each',
   '2,070 messages of a vote': 'v=1&alg=majority&n=46&t=5&values=4&adv=equivocate',
@@ -15,7 +13,6 @@ const WATCHED_MS = 4000;
 const RIDING = 1900;
 
 /** @typedef {import('@playwright/test').Page} Page */
-/** @typedef {import('@playwright/test').Browser} Browser */
 
 /** In the page, before its own scripts: notes when animation frames come, and with how many. */
 function watch() {
@@ -54,10 +51,9 @@ async function seekCrowd(page) {
   return best.riding;
 }
 
-/** @param {Browser} browser @param {string} site @param {string} text
+/** @param {Page} page @param {string} site @param {string} text
  * @returns {Promise<number[]>} how long the frames with a crowd took, in ms */
-async function play(browser, site, text) {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+async function play(page, site, text) {
   await page.addInitScript(watch);
   await page.goto(`${site}#${text}`);
   await page.locator('[data-digest]').first().waitFor();
@@ -71,23 +67,15 @@ async function play(browser, site, text) {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.waitForTimeout(WATCHED_MS);
   const { frames, riding } = await page.evaluate(() => /** @type {any} */ (window).watched);
-  await page.close();
   return frames.filter(
     (/** @type {number} */ _, /** @type {number} */ i) => riding[i] >= RIDING && i > 2,
   );
 }
 
-const site = await serve();
-const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
-try {
-  for (const [name, text] of Object.entries(RUNS)) {
-    const frames = await play(browser, site.url, text);
-    within(`A frame with ${name}, p95`, quantile(frames, 0.95), 'ms', 17, {
-      why: BUSY,
-      say: `A frame with ${name} on their way takes {}.`,
-    });
-  }
-} finally {
-  await browser.close();
-  await site.close();
+for (const [name, text] of Object.entries(RUNS)) {
+  await measure(
+    [{ what: `A frame with ${name}, p95`, goal: FRAME }],
+    (url) => inBrowser(async (page) => [quantile(await play(page, url, text), 0.95)]),
+    1,
+  );
 }

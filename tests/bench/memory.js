@@ -1,17 +1,15 @@
 // Whether the page frees the memory of earlier runs: what its tab takes after 31 scenarios of the
-// gallery, and after 93. Run by cargo xtask bench, or by hand: node tests/bench/memory.js.
+// gallery, and after 93.
 
 import { readFileSync } from 'node:fs';
-import { chromium } from '@playwright/test';
-import config from '../browser/playwright.config.js';
 import { serve } from '../browser/site.js';
 import { gallery } from '../web/gallery.js';
 import { UNSENT } from '../web/pictures.js';
-import { within } from './lib/rows.js';
+import { inBrowser } from './lib/browser.js';
+import { add } from './lib/rows.js';
 
 const SCENARIOS = 31;
 const TURNS = 3;
-const WHY = 'The browser has not yet returned memory that the page does not use any more.';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -44,9 +42,7 @@ async function memory(browser) {
 }
 
 const site = await serve();
-const browser = await chromium.launch(config.projects?.[0].use?.launchOptions);
-try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+await inBrowser(async (page, browser) => {
   const [tab, whole] = [
     await page.context().newCDPSession(page),
     await browser.newBrowserCDPSession(),
@@ -61,14 +57,6 @@ try {
     used.push(await memory(whole));
     console.log(`after ${texts.length * (turn + 1)} scenarios: ${used[turn].toFixed()} MB`);
   }
-  within(
-    `Memory of the tab after ${SCENARIOS * TURNS} scenarios, against after ${SCENARIOS}`,
-    used[TURNS - 1] / used[0],
-    '×',
-    1.1,
-    { why: WHY },
-  );
-} finally {
-  await browser.close();
-  await site.close();
-}
+  const what = `Memory of the tab after ${SCENARIOS * TURNS} scenarios, against after ${SCENARIOS}`;
+  add({ table: 'ratios', what, ratio: used[TURNS - 1] / used[0] });
+}).finally(site.close);

@@ -1,69 +1,79 @@
-// Other ways to compute the same: recursion by hand in Python and JavaScript, and blocks that flood
-// a network, in simpy and in a loop over a heap. The earlier build has their scripts.
+// Bivouac against what one would take instead. Each peer must come to the same result.
 
-import { execFileSync, spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
-import { earlier } from './lib/earlier.js';
-import { against, race } from './lib/rows.js';
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { PYTHON, run, sweep, timed } from './lib/command.js';
+import { add, race } from './lib/rows.js';
 
-const COMMAND = process.env.BIVOUAC ?? 'target/release/bivouac';
-const [N, M] = [10, 3];
-const MESSAGES = 9 + 9 * 8 + 9 * 8 * 7 + 9 * 8 * 7 * 6;
-const GENERALS = `v=1&alg=om&n=${N}&m=${M}&t=${M}&adv=split`;
-const [PEERS, LINKS] = [1000, 4000];
-const BLOCKS =
-  `v=1&alg=lottery&n=${PEERS}&clients=0&gossip=flood&topo=gnm&links=${LINKS}` +
-  '&topo_seed=2&validate=skip&bandwidth=free&blocks=40&mine_mean=2000000&until=1000000000' +
-  '&delay=70000';
-
-/** @param {string} text @param {number} seeds @returns {() => Promise<number>} seconds a message */
-const ours = (text, seeds) => async () => {
-  const start = performance.now();
-  const table = execFileSync(
-    COMMAND,
-    ['sweep', text, '--seeds', String(seeds), '--threads', '1', '--format', 'csv'],
-    { encoding: 'utf8' },
-  );
-  const seconds = (performance.now() - start) / 1000;
-  const [names, values] = table
-    .trim()
-    .split('\n')
-    .map((line) => line.split(','));
-  return seconds / seeds / Number(values[names.indexOf('messages_mean')]);
-};
-
-/** A script in Python that works for so many seconds when it is asked to.
- * @param {string} script @param {number[]} words */
-async function python(script, ...words) {
-  const child = spawn(
-    process.env.PEERS_PYTHON ?? 'python3',
-    [`${earlier.bench}/peers/${script}.py`, ...words.map(String)],
-    { stdio: ['pipe', 'pipe', 'inherit'] },
-  );
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  const answer = async () => JSON.parse((await lines.next()).value);
-  const { units } = await answer();
-  const run = async () => {
-    child.stdin.write('1\n');
-    return Math.min(...(await answer()).times) / units;
-  };
-  return { run, close: () => child.stdin.end() };
+/** Runs a script of the folder `peers`.
+ * @param {unknown} expected  what it must print
+ * @param {string} script @param {(string | number)[]} words
+ * @returns {number} its processor time in ms */
+function peer(expected, script, ...words) {
+  const program = script.endsWith('.js') ? [process.execPath] : [PYTHON, '-B'];
+  const { printed, ms } = timed(...program, `tests/bench/peers/${script}`, ...words.map(String));
+  assert.equal(printed, String(expected), script);
+  return ms;
 }
 
-const { om } = await import(`${earlier.bench}/plain/om.js`);
-const byHand = async () => {
-  const start = performance.now();
-  for (let i = 0; i < 10_000; i++) om(N, M);
-  return (performance.now() - start) / 1000 / 10_000 / MESSAGES;
-};
-against('OM(3) by recursion in JavaScript', (await race(byHand, ours(GENERALS, 20_000))).ratio);
+/** Each of ours against each of theirs.
+ * @param {Record<string, () => number>} works  how long Bivouac takes
+ * @param {Record<string, () => number>} peers */
+async function compare(works, peers) {
+  const times = await race(...Object.values(works), ...Object.values(peers));
+  const others = times.splice(Object.keys(works).length);
+  for (const [one, work] of Object.keys(works).entries()) {
+    for (const [other, name] of Object.keys(peers).entries()) {
+      add({ table: 'peers', work, peer: name, ours: times[one], theirs: others[other] });
+    }
+  }
+}
 
-for (const [name, script, words, text, seeds] of /** @type {const} */ ([
-  ['OM(3) by recursion in Python', 'om_python', [N, M], GENERALS, 20_000],
-  ['a network in a Python event loop', 'events_heapq', [PEERS, LINKS, 20], BLOCKS, 1],
-  ['a network in simpy', 'events_simpy', [PEERS, LINKS, 20], BLOCKS, 1],
-])) {
-  const peer = await python(script, ...words);
-  against(name, (await race(peer.run, ours(text, seeds))).ratio);
-  peer.close();
+// With 12 generals the lieutenants disagree, so equal decisions are no accident.
+const [N, M] = [12, 4];
+const generals = `alg=om&n=${N}&t=${M}&adv=split`;
+/** @type {string[]} */
+const decisions = run(generals).report.decisions.slice(1);
+const attacks = decisions.map((decision) => Number(decision === 'a')).join('');
+await compare(
+  {
+    'OM(4), a run of a sweep': () => sweep(generals, 10_000).ms / 10_000,
+    'OM(4), a run with its trace': () => run(generals).ms,
+  },
+  {
+    JavaScript: () => peer(attacks, 'om.js', N, M, 700) / 700,
+    CPython: () => peer(attacks, 'om.py', N, M, 100) / 100,
+  },
+);
+
+const [NODES, LINKS] = [1000, 4000];
+const flood =
+  `alg=lottery&n=${NODES}&topo=gnm&links=${LINKS}&topo_seed=2&gossip=flood&clients=0` +
+  '&validate=skip&bandwidth=free&blocks=80&mine_mean=2s&until=1000s&delay=70ms';
+/** Each node sends a block over all its links, except the one over which it came. */
+const EACH_BLOCK = 2 * LINKS - (NODES - 1);
+const { messages, column } = sweep(flood, 1);
+const blocks = column('blocks_mean');
+// The run may end while the last block is on its way.
+assert.equal(Math.ceil(messages / EACH_BLOCK), blocks);
+/** @param {string} way */
+const flooded = (way) => () => peer(blocks * EACH_BLOCK, 'flood.py', way, NODES, LINKS, blocks);
+await compare(
+  { 'Blocks flood 1,000 nodes': () => sweep(flood, 1).ms },
+  { 'a CPython event loop': flooded('heapq'), simpy: flooded('simpy') },
+);
+
+const votes = `alg=program&n=1&py=${encodeURIComponent(readFileSync('tests/bench/peers/votes.py', 'utf8'))}`;
+const [{ text }] = run(votes).report.output.printed;
+await compare(
+  { 'Handlers in Python': () => sweep(votes, 1).ms },
+  { CPython: () => peer(text, 'votes_queue.py') },
+);
+
+const searches = execFileSync('cargo', ['bench', '--quiet', '--bench', 'stateright'], {
+  encoding: 'utf8',
+});
+for (const line of searches.trim().split('\n')) {
+  add({ table: 'peers', peer: 'stateright', ...JSON.parse(line) });
 }

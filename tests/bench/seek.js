@@ -1,7 +1,7 @@
 // How long a seek takes in Chromium in a run of more than a million events.
 
 import { inBrowser } from './lib/browser.js';
-import { median, quantile } from './lib/rows.js';
+import { CLICK, FRAME, median, quantile } from './lib/rows.js';
 import { measure } from './lib/sites.js';
 
 /** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million events. */
@@ -87,9 +87,9 @@ const visit = (url) =>
 
 await measure(
   [
-    { what: 'Seek in a run of a million events, from the click to the frame, p95', goal: 100 },
+    { what: 'Seek in a run of a million events, from the click to the frame, p95', goal: CLICK },
     { what: 'Processor time of such a seek on the main thread' },
-    { what: 'Processor time of such a seek on the main thread, p95' },
+    { what: 'Processor time of such a seek on the main thread, p95', goal: FRAME },
   ],
   visit,
   3,

@@ -1,11 +1,11 @@
 //! Small models, each written twice: as a program, and for stateright. The second shares no code with
-//! Bivouac, and has one state for each order of events.
+//! Bivouac, and has one state for each order of events. The file that includes this one sets `NODES`,
+//! to at least 3.
 
+use super::NODES as N;
 use stateright::{Checker, Model, Property};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
-
-const N: usize = 3;
 
 /// The decision of each node: 0 for `a`, and so on.
 pub(crate) type Outcomes = BTreeSet<Vec<Option<u8>>>;
@@ -34,29 +34,34 @@ enum Fault {
     Loss,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(crate) struct Small {
+    pub(crate) name: &'static str,
     pub(crate) program: &'static str,
-    pub(crate) settings: &'static str,
+    /// They end with the inputs of the first three nodes.
+    settings: &'static str,
     fault: Fault,
     rounds: u8,
     /// Returns the value that the node sends to all others.
     handle: fn(usize, &mut Node, Event) -> Option<u8>,
+    seen: Arc<Mutex<Outcomes>>,
 }
 
 pub(crate) fn all() -> [Small; 3] {
     let rounds = Small {
+        name: "crashes",
         program: "def tell(me):\n for node in me.neighbours: me.send(node, me.value)\n\
             def start(me):\n tell(me)\n\
             def receive(me, message):\n if me.round == 1: me.value = min(me.value, message.value)\n \
             elif message.sender < me.id: me.value = message.value\n\
             def end_round(me, round):\n tell(me) if round == 1 else me.decide(me.value)",
-        settings: "n=3 f=2 faults=crash timing=sync problem=custom rounds=2 values=3 inputs=c.b.a",
+        settings: "f=2 faults=crash timing=sync problem=custom rounds=2 values=3 inputs=c.b.a",
         fault: Fault::Crash,
         rounds: 2,
+        seen: Arc::default(),
         handle: |id, node, event| {
             match event {
-                Event::Start => node.value = 2 - id as u8,
+                Event::Start => node.value = 2_u8.saturating_sub(id as u8),
                 Event::Receive(_, value) if node.count == 0 => node.value = node.value.min(value),
                 Event::Receive(from, value) if from < id => node.value = value,
                 Event::Receive(..) => {}
@@ -67,15 +72,17 @@ pub(crate) fn all() -> [Small; 3] {
         },
     };
     let lies = Small {
+        name: "lies",
         program: "def start(me):\n me.heard = {}\n if me.id == 0: tell(me, me.input)\n\
             def tell(me, value):\n for node in me.neighbours: me.send(node, value)\n\
             def receive(me, message):\n if message.value and message.sender not in me.heard:\n  \
             me.heard[message.sender] = message.value\n  \
             if message.sender == 0: tell(me, message.value)\n  \
             if len(me.heard) == 2: me.decide(max(me.heard.values()))",
-        settings: "n=3 f=1 faults=byzantine timing=async problem=custom values=3 inputs=b.a.a",
+        settings: "f=1 faults=byzantine timing=async problem=custom values=3 inputs=b.a.a",
         fault: Fault::Lie,
         rounds: 0,
+        seen: Arc::default(),
         handle: |id, node, event| match event {
             Event::Receive(from, value) if node.heard[from].is_none() => {
                 node.heard[from] = Some(value);
@@ -89,17 +96,19 @@ pub(crate) fn all() -> [Small; 3] {
         },
     };
     let losses = Small {
+        name: "losses",
         program: "def start(me):\n me.count = 0\n tell(me)\n\
             def tell(me):\n for node in me.neighbours: me.send(node, me.value)\n\
             def receive(me, message):\n me.count = min(me.count + 1, 4)\n \
             if me.count == 1:\n  me.value = min(me.value, message.value)\n  tell(me)\n \
             if me.count == 3: me.decide(min(me.value, message.value))",
-        settings: "n=3 f=0 faults=crash timing=async channels=lossy problem=custom values=3 inputs=c.b.a",
+        settings: "f=0 faults=crash timing=async channels=lossy problem=custom values=3 inputs=c.b.a",
         fault: Fault::Loss,
         rounds: 0,
+        seen: Arc::default(),
         handle: |id, node, event| {
             let Event::Receive(_, value) = event else {
-                node.value = 2 - id as u8;
+                node.value = 2_u8.saturating_sub(id as u8);
                 return Some(node.value);
             };
             node.count = 4.min(node.count + 1);
@@ -123,6 +132,11 @@ pub(crate) struct State {
 }
 
 impl Small {
+    /// The settings of the program. Nodes after the third start with `a`.
+    pub(crate) fn settings(&self) -> String {
+        format!("n={N} {}{}", self.settings, ".a".repeat(N - 3))
+    }
+
     fn run(&self, state: &mut State, id: usize, event: Event) {
         if !state.nodes[id].is_faulty
             && let Some(value) = (self.handle)(id, &mut state.nodes[id], event)
@@ -132,14 +146,9 @@ impl Small {
     }
 
     /// The outcomes that are not the beginning of another one.
-    pub(crate) fn outcomes(self) -> Outcomes {
-        let seen = Arc::new(Mutex::new(Outcomes::new()));
-        let all = seen.clone();
-        let visit = move |path: stateright::Path<State, State>| {
-            all.lock().unwrap().insert(path.last_state().nodes.map(|node| node.decision).into());
-        };
-        self.checker().visitor(visit).spawn_bfs().join();
-        greatest(&seen.lock().unwrap())
+    pub(crate) fn outcomes(&self) -> Outcomes {
+        self.clone().checker().spawn_bfs().join();
+        greatest(&self.seen.lock().unwrap())
     }
 }
 
@@ -206,8 +215,11 @@ impl Model for Small {
         Some(after)
     }
 
-    /// Without a property, stateright would stop at once.
+    /// Notes the decisions of each state. A visitor would be much slower: it gets the whole path.
     fn properties(&self) -> Vec<Property<Self>> {
-        vec![Property::always("anything", |_, _| true)]
+        vec![Property::always("anything", |model: &Self, state: &State| {
+            model.seen.lock().unwrap().insert(state.nodes.map(|node| node.decision).into());
+            true
+        })]
     }
 }

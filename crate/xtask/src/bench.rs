@@ -1,8 +1,7 @@
 //! `cargo xtask bench`: runs the scripts of `tests/bench`, which measure how fast the page and the
-//! command are on this machine, also against an earlier build, and writes `docs/speed.md`.
+//! command are on this machine, also against other tools, and writes `docs/speed.md`.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
@@ -10,8 +9,6 @@ use anyhow::{Context, Result, ensure};
 use crate::browsers::{self, CHROMIUM};
 use crate::{bindings, build, python, setup, shell};
 
-/// With which the present build is compared.
-const EARLIER: &str = "e02f147";
 const PEERS: &str = "tests/bench/requirements.txt";
 
 /// Builds the site and the command, runs every bench and writes the page. With a name it runs only
@@ -21,16 +18,16 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
     build::site(bindings::Profile::Full, None)?;
     bindings::sabotaged()?;
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;
+    shell::run(&["cargo", "bench", "--quiet", "--no-run", "--bench", "stateright"])?;
     browsers::install()?;
     let target = shell::target_dir()?;
-    let earlier = earlier(&target)?;
     let python = python::with(PEERS)?;
     let rows = target.join("bench.jsonl");
     let _ = fs::remove_file(&rows);
     let node = || -> Result<Command> {
         let mut node = shell::command(&["node"]);
         node.env("BIVOUAC", target.join("release/bivouac"));
-        node.env("EARLIER", &earlier).env("PEERS_PYTHON", &python);
+        node.env("PEERS_PYTHON", &python);
         node.env("CHROMIUM", CHROMIUM.program()?).env("BENCH_ROWS", &rows);
         Ok(node)
     };
@@ -50,24 +47,4 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
         ensure!(status.success(), "the page of results could not be written ({status})");
     }
     Ok(())
-}
-
-/// The checkout of the earlier commit, below `target/`, with its site and its command. It is built
-/// once, by its own build driver.
-fn earlier(target: &Path) -> Result<PathBuf> {
-    let folder = target.join("earlier");
-    let path = shell::text(&folder)?;
-    if !folder.exists() {
-        shell::run(&["git", "worktree", "add", "--force", "--detach", path, EARLIER])?;
-    }
-    if !folder.join("target/release/bivouac").exists() {
-        println!("building the earlier commit {EARLIER}");
-        for words in [&["xtask", "build"][..], &["build", "--release", "--package", "bivouac-cli"]]
-        {
-            let mut cargo = Command::new("cargo");
-            cargo.args(words).current_dir(&folder).env("CARGO_TARGET_DIR", folder.join("target"));
-            ensure!(cargo.status()?.success(), "the earlier commit could not be built");
-        }
-    }
-    Ok(folder)
 }

@@ -3,8 +3,20 @@
 
 import { appendFileSync } from 'node:fs';
 
-/** @typedef {{ table: 'page', what: string, ms: number, goal?: number }} Wait
- * how long a reader of the page waits; the goal is an upper limit in ms */
+/** Goals in ms: a frame at 60 a second, and the limits up to which an answer seems immediate and a
+ * wait does not interrupt thought (Nielsen 1993, Usability Engineering, chapter 5). */
+export const [FRAME, CLICK, WAIT] = [17, 100, 1000];
+
+/**
+ * Each kind of row has its table. Times are in ms, and a goal is an upper limit.
+ * @typedef {{ table: 'page', what: string, ms: number, goal?: number }
+ *   | { table: 'ratios', what: string, ratio: number }
+ *   | { table: 'peers', work: string, peer: string, ours: number, theirs: number }
+ *   | { table: 'growth', algorithm: string, base: string, size: string, messages: number,
+ *       run: Cost, sweep: Cost }
+ * } Row
+ * @typedef {{ ms: number, megabytes: number }} Cost
+ */
 
 /** @param {number[]} numbers @param {number} share */
 export function quantile(numbers, share) {
@@ -29,7 +41,10 @@ export async function inTurns(ways, rounds) {
   return results;
 }
 
-/** @param {Wait} row */
+/** The median time of each way, in turns. @param {(() => number)[]} ways */
+export const race = async (...ways) => (await inTurns(ways, 5)).map(median);
+
+/** @param {Row} row */
 export function add(row) {
   console.log(JSON.stringify(row));
   if (process.env.BENCH_ROWS) appendFileSync(process.env.BENCH_ROWS, `${JSON.stringify(row)}\n`);

@@ -1,0 +1,50 @@
+// How the processor time and the memory of the command grow with the number of nodes.
+
+import { run, sweep } from './lib/command.js';
+import { add, median } from './lib/rows.js';
+
+const ALGORITHMS = [
+  {
+    algorithm: 'OM(m)',
+    base: 'alg=om&adv=random',
+    sizes: ['n=7&t=2', 'n=10&t=3', 'n=13&t=4', 'n=16&t=4', 'n=18&t=4'],
+  },
+  {
+    algorithm: 'Neighbour majority',
+    base: 'alg=neighbours&topo=regular&degree=10&t_pm=100&rounds=8&after=8',
+    sizes: ['n=100', 'n=1000', 'n=3000', 'n=10000'],
+  },
+  {
+    algorithm: 'Lottery',
+    base: 'alg=lottery&topo=regular&degree=8&gossip=flood&clients=0&blocks=20',
+    sizes: ['n=100', 'n=300', 'n=1000', 'n=3000'],
+  },
+];
+/** A sweep gets so many seeds that it takes at least this long, and its start does not count much. */
+const SWEEP_MS = 200;
+
+/** @param {{ ms: number, megabytes: number }[]} results @param {number} runs  of each */
+const cost = (results, runs) => ({
+  ms: median(results.map(({ ms }) => ms)) / runs,
+  megabytes: median(results.map(({ megabytes }) => megabytes)),
+});
+
+for (const { algorithm, base, sizes } of ALGORITHMS) {
+  for (const size of sizes) {
+    const scenario = `${base}&${size}`;
+    let seeds = 1;
+    while (sweep(scenario, seeds).ms < SWEEP_MS) seeds *= 3;
+    const runs = Array.from({ length: 3 }, () => run(scenario));
+    const sweeps = Array.from({ length: 3 }, () => sweep(scenario, seeds));
+    const messages = runs[0].report.messages.sent;
+    add({
+      table: 'growth',
+      algorithm,
+      base,
+      size,
+      messages,
+      run: cost(runs, 1),
+      sweep: cost(sweeps, seeds),
+    });
+  }
+}
