@@ -1,9 +1,8 @@
 // How long a click on an action of the stage takes until its run is drawn, and how long a frame takes
 // while the cards play, for Raft with five nodes in Chromium.
 
-import { inBrowser } from './lib/browser.js';
 import { CLICK, FRAME, median, quantile } from './lib/rows.js';
-import { measure } from './lib/sites.js';
+import { measurePage } from './lib/sites.js';
 
 const RAFT = 'v=1&alg=raft&n=5&do=1000-fire-0&at=60000';
 const ACTIONS = ['request', 'partition', 'request', 'heal', 'crash', 'restart', 'fire'];
@@ -35,23 +34,22 @@ async function frameTimes(count) {
   return times.slice(1).map((time, i) => time - times[i]);
 }
 
-/** @param {string} url */
-const visit = (url) =>
-  inBrowser(async (page) => {
-    await page.goto(`${url}#${RAFT}`);
-    await page.locator('[data-digest]').first().waitFor();
-    await page.locator('#stage canvas').press('ArrowRight');
-    await page.locator('.tool-play').click();
-    const frames = await page.evaluate(frameTimes, FRAMES);
-    const clicks = [];
-    for (const action of ACTIONS) {
-      const button = page.locator(`#stage [data-fault=${action}][aria-disabled=false]`);
-      clicks.push(await button.evaluate(timeOfClick));
-    }
-    return [median(clicks), quantile(frames, 0.95)];
-  });
+/** @param {import('@playwright/test').Page} page @param {string} url */
+async function visit(page, url) {
+  await page.goto(`${url}#${RAFT}`);
+  await page.locator('[data-digest]').first().waitFor();
+  await page.locator('#stage canvas').press('ArrowRight');
+  await page.locator('.tool-play').click();
+  const frames = await page.evaluate(frameTimes, FRAMES);
+  const clicks = [];
+  for (const action of ACTIONS) {
+    const button = page.locator(`#stage [data-fault=${action}][aria-disabled=false]`);
+    clicks.push(await button.evaluate(timeOfClick));
+  }
+  return [median(clicks), quantile(frames, 0.95)];
+}
 
-await measure(
+await measurePage(
   [
     { what: 'From a click on the stage to its run, Raft with five nodes', goal: CLICK },
     { what: 'A frame while Raft with five nodes plays, p95', goal: FRAME },

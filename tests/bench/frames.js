@@ -1,8 +1,7 @@
 // How long a frame takes in Chromium while two thousand messages are under way.
 
-import { inBrowser } from './lib/browser.js';
 import { FRAME, quantile } from './lib/rows.js';
-import { measure } from './lib/sites.js';
+import { measurePage } from './lib/sites.js';
 
 /** Two thousand and more messages at once. */
 const RUNS = {
@@ -73,9 +72,9 @@ async function play(page, site, text) {
 }
 
 for (const [name, text] of Object.entries(RUNS)) {
-  await measure(
+  await measurePage(
     [{ what: `A frame with ${name}, p95`, goal: FRAME }],
-    (url) => inBrowser(async (page) => [quantile(await play(page, url, text), 0.95)]),
+    async (page, url) => [quantile(await play(page, url, text), 0.95)],
     1,
   );
 }

@@ -1,7 +1,6 @@
 // How fast the map fills in Chromium.
 
-import { inBrowser } from './lib/browser.js';
-import { measure } from './lib/sites.js';
+import { measurePage } from './lib/sites.js';
 
 const MAPS = {
   'Map of OM(m) for 3 to 16 generals, until it is complete': 'v=1&alg=om&n=4&t=1',
@@ -33,14 +32,13 @@ const drawMap = () =>
 
 for (const [what, text] of Object.entries(MAPS)) {
   const sizes = new Set();
-  /** @param {string} url */
-  const fill = (url) =>
-    inBrowser(async (page) => {
-      await page.goto(`${url}#${text}`);
-      await page.locator('[data-digest]').first().waitFor();
-      const { ms, cells } = await page.evaluate(drawMap);
-      if (sizes.add(cells).size > 1) throw new Error(`maps of ${[...sizes].join(' and ')} cells`);
-      return [ms];
-    });
-  await measure([{ what }], fill, 3);
+  /** @param {import('@playwright/test').Page} page @param {string} url */
+  const fill = async (page, url) => {
+    await page.goto(`${url}#${text}`);
+    await page.locator('[data-digest]').first().waitFor();
+    const { ms, cells } = await page.evaluate(drawMap);
+    if (sizes.add(cells).size > 1) throw new Error(`maps of ${[...sizes].join(' and ')} cells`);
+    return [ms];
+  };
+  await measurePage([{ what }], fill, 3);
 }

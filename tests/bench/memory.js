@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { serve } from '../browser/site.js';
 import { gallery } from '../web/gallery.js';
 import { UNSENT } from '../web/pictures.js';
-import { inBrowser } from './lib/browser.js';
+import { inBrowser, newPage } from './lib/browser.js';
 import { add } from './lib/rows.js';
 
 const SCENARIOS = 31;
@@ -42,7 +42,8 @@ async function memory(browser) {
 }
 
 const site = await serve();
-await inBrowser(async (page, browser) => {
+await inBrowser(async (browser) => {
+  const page = await newPage(browser);
   const [tab, whole] = [
     await page.context().newCDPSession(page),
     await browser.newBrowserCDPSession(),

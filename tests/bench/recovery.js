@@ -4,9 +4,8 @@
 
 import { sabotaged, serve } from '../browser/site.js';
 import { t } from '../../www/i18n/index.js';
-import { inBrowser } from './lib/browser.js';
 import { CLICK, WAIT } from './lib/rows.js';
-import { measure } from './lib/sites.js';
+import { measurePage } from './lib/sites.js';
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3';
 /** So long that a person would ask it to stop. */
@@ -61,21 +60,20 @@ async function afterCrash(page, address) {
 /** @type {typeof serve} */
 const broken = (how) => serve({ ...how, core: sabotaged() });
 
-await measure(
+await measurePage(
   [{ what: 'Stop, in the middle of a long run', goal: CLICK }],
-  (url) => inBrowser((page) => afterStop(page, `${url}#${LONG}`)),
+  (page, url) => afterStop(page, `${url}#${LONG}`),
   ROUNDS,
 );
-await measure(
+await measurePage(
   [{ what: 'Stop of a core that never answers, until the next run is there', goal: WAIT }],
-  (url) =>
-    inBrowser(async (page) => (await afterStop(page, `${url}#${SOUND}&x_sabotage=spin`)).slice(1)),
+  async (page, url) => (await afterStop(page, `${url}#${SOUND}&x_sabotage=spin`)).slice(1),
   ROUNDS,
   broken,
 );
-await measure(
+await measurePage(
   [{ what: 'A core that crashed, until the next run is there', goal: WAIT }],
-  (url) => inBrowser((page) => afterCrash(page, `${url}#${SOUND}&x_sabotage=panic`)),
+  (page, url) => afterCrash(page, `${url}#${SOUND}&x_sabotage=panic`),
   ROUNDS,
   broken,
 );

@@ -1,8 +1,7 @@
 // How long a seek takes in Chromium in a run of more than a million events.
 
-import { inBrowser } from './lib/browser.js';
 import { CLICK, FRAME, median, quantile } from './lib/rows.js';
-import { measure } from './lib/sites.js';
+import { measurePage } from './lib/sites.js';
 
 /** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million events. */
 const SCENARIO = 'v=1&alg=om&n=16&t=4';
@@ -69,23 +68,23 @@ function busyTimes(trace, site) {
   });
 }
 
-/** @param {string} url */
-const visit = (url) =>
-  inBrowser(async (page, browser) => {
-    await browser.startTracing(page, { categories: TRACED });
-    await page.goto(`${url}#${SCENARIO}`);
-    await page.getByRole('button', { name: 'Run anyway' }).first().click();
-    await page.locator('[data-digest]').first().waitFor({ timeout: 90_000 });
-    await page.keyboard.press('Escape');
-    const pause = page.getByRole('button', { name: 'Pause', exact: true });
-    if (await pause.isVisible()) await pause.click();
-    await page.waitForTimeout(1000);
-    const times = await page.evaluate(seekAround, { seeks: SEEKS, apart: APART_MS });
-    const busy = busyTimes(await browser.stopTracing(), url).slice(2);
-    return [quantile(times, 0.95), median(busy), quantile(busy, 0.95)];
-  });
+/** @param {import('@playwright/test').Page} page @param {string} url
+ * @param {import('@playwright/test').Browser} browser */
+async function visit(page, url, browser) {
+  await browser.startTracing(page, { categories: TRACED });
+  await page.goto(`${url}#${SCENARIO}`);
+  await page.getByRole('button', { name: 'Run anyway' }).first().click();
+  await page.locator('[data-digest]').first().waitFor({ timeout: 90_000 });
+  await page.keyboard.press('Escape');
+  const pause = page.getByRole('button', { name: 'Pause', exact: true });
+  if (await pause.isVisible()) await pause.click();
+  await page.waitForTimeout(1000);
+  const times = await page.evaluate(seekAround, { seeks: SEEKS, apart: APART_MS });
+  const busy = busyTimes(await browser.stopTracing(), url).slice(2);
+  return [quantile(times, 0.95), median(busy), quantile(busy, 0.95)];
+}
 
-await measure(
+await measurePage(
   [
     { what: 'Seek in a run of a million events, from the click to the frame, p95', goal: CLICK },
     { what: 'Processor time of such a seek on the main thread' },

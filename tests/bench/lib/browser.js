@@ -3,17 +3,16 @@
 import { chromium } from '@playwright/test';
 import config from '../../browser/playwright.config.js';
 
+/** @import { Browser } from '@playwright/test' */
+
 export const LAUNCH = config.projects?.[0].use?.launchOptions ?? {};
 
-/** Works with a page in a new browser.
- * @template T @param {(page: import('@playwright/test').Page,
- *   browser: import('@playwright/test').Browser) => Promise<T>} work */
+/** @param {(browser: Browser) => Promise<void>} work */
 export async function inBrowser(work) {
   const browser = await chromium.launch(LAUNCH);
-  try {
-    const viewport = { width: 1440, height: 900 };
-    return await work(await browser.newPage({ viewport, locale: 'en-US' }), browser);
-  } finally {
-    await browser.close();
-  }
+  await work(browser).finally(() => browser.close());
 }
+
+/** A page with an empty cache. @param {Browser} browser */
+export const newPage = (browser) =>
+  browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });

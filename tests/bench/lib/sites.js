@@ -3,7 +3,10 @@
 
 import { resolve } from 'node:path';
 import { serve } from '../../browser/site.js';
+import { inBrowser, newPage } from './browser.js';
 import { add, inTurns, median } from './rows.js';
+
+/** @import { Browser, Page } from '@playwright/test' */
 
 const { AGAINST } = process.env;
 const FOLDERS = [
@@ -30,3 +33,18 @@ export async function measure(rows, visit, rounds, host = serve) {
       console.log(`  ${(ms / other).toFixed(2)} of ${other.toFixed(1)} ms in ${AGAINST}`);
   }
 }
+
+/**
+ * The same, with a new page for each visit.
+ * @param {{ what: string, goal?: number }[]} rows
+ * @param {(page: Page, url: string, browser: Browser) => Promise<number[]>} visit
+ * @param {number} rounds @param {typeof serve} [host]
+ */
+export const measurePage = (rows, visit, rounds, host) =>
+  inBrowser((browser) => {
+    const inPage = async (/** @type {string} */ url) => {
+      const page = await newPage(browser);
+      return visit(page, url, browser).finally(() => page.close());
+    };
+    return measure(rows, inPage, rounds, host);
+  });
