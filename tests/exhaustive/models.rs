@@ -48,7 +48,11 @@ pub(crate) struct Small {
 }
 
 pub(crate) fn all() -> [Small; 3] {
-    let rounds = Small {
+    [crashes(), lies(), losses()]
+}
+
+fn crashes() -> Small {
+    Small {
         name: "crashes",
         program: "def tell(me):\n for node in me.neighbours: me.send(node, me.value)\n\
             def start(me):\n tell(me)\n\
@@ -70,8 +74,11 @@ pub(crate) fn all() -> [Small; 3] {
             }
             matches!(event, Event::Start | Event::EndRound(1)).then_some(node.value)
         },
-    };
-    let lies = Small {
+    }
+}
+
+fn lies() -> Small {
+    Small {
         name: "lies",
         program: "def start(me):\n me.heard = {}\n if me.id == 0: tell(me, me.input)\n\
             def tell(me, value):\n for node in me.neighbours: me.send(node, value)\n\
@@ -94,8 +101,11 @@ pub(crate) fn all() -> [Small; 3] {
             Event::Start => (id == 0).then_some(1),
             _ => None,
         },
-    };
-    let losses = Small {
+    }
+}
+
+fn losses() -> Small {
+    Small {
         name: "losses",
         program: "def start(me):\n me.count = 0\n tell(me)\n\
             def tell(me):\n for node in me.neighbours: me.send(node, me.value)\n\
@@ -119,8 +129,7 @@ pub(crate) fn all() -> [Small; 3] {
             }
             (node.count == 1).then_some(node.value)
         },
-    };
-    [rounds, lies, losses]
+    }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -18,7 +18,6 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
     build::site(bindings::Profile::Full, None)?;
     bindings::sabotaged()?;
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;
-    shell::run(&["cargo", "bench", "--quiet", "--no-run", "--bench", "stateright"])?;
     browsers::install()?;
     let target = shell::target_dir()?;
     let python = python::with(PEERS)?;
