@@ -131,6 +131,7 @@ fn a_single_raft_server_is_a_majority() {
 fn programs_in_ordinary_python_decide() {
     for file in std::fs::read_dir(program::path("tests/program/ordinary")).expect("a folder") {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
+        // That program is wrong on purpose: with seed 1, the leaders of two terms decide differently.
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
         let settings = format!("n=5&f=1&t=0&inputs=a.a.b.a.b{seed}");
         let run = Run::begin(&scenario(&text, &settings)).expect(&text);
@@ -141,6 +142,20 @@ fn programs_in_ordinary_python_decide() {
             "{text}"
         );
     }
+}
+
+#[test]
+fn a_generator_may_stay_paused_in_try_until_its_node_crashes_or_the_run_ends() {
+    let program = "\
+def count():
+    try: yield from range(9)
+    finally: print('closed')
+def start(me): me.numbers = count(); me.send(0, next(me.numbers))
+def receive(me, m): print(next(me.numbers))
+def recover(me): start(me)
+";
+    let run = printed(&scenario(program, "n=1&do=9000000-crash-0.9500000-restart-0"));
+    assert_eq!(run.expect("no error"), ["1", "1"]);
 }
 
 #[test]

@@ -131,12 +131,27 @@ pub(crate) enum Iter {
     Filter(Value, Handle),
     /// A generator expression, its variables, and the iterators of its open `for` clauses.
     Generator(Arc<Comprehension>, Handle, Vec<Handle>),
-    /// The number of a generator function, its variables, and where it has paused.
+    /// The number of a generator function, its variables, and where it has paused. If closing it
+    /// would run code, the last value is the line of the statement that has this code.
     Function((Module, usize), Handle, Vec<Value>),
+    /// A generator on which another one has paused in `yield from`. Only that one may resume it.
+    Delegated(Box<Iter>),
     /// It is computing its next value.
     Running,
     /// It stays at its end, even if its source grows.
     Exhausted,
+}
+
+impl Iter {
+    /// The iterator itself, even if another generator delegates to it.
+    fn inner(&self) -> &Self {
+        if let Self::Delegated(inner) = self { inner } else { self }
+    }
+
+    fn cleanup_line(&self) -> Option<u32> {
+        let Self::Function(_, _, path) = self.inner() else { return None };
+        path.last()?.as_int().map(|line| line as u32)
+    }
 }
 
 /// The objects.
@@ -153,6 +168,8 @@ pub(crate) struct Heap {
     /// The size of the unused slots between these objects.
     gaps: usize,
     pub(crate) revealed: Revealed,
+    /// Whether closing one of the generators may run code.
+    pub(crate) has_cleanup: bool,
 }
 
 /// How many bytes may be allocated before a collection.
@@ -227,6 +244,21 @@ impl Heap {
         self.mark_and_sweep(roots)
     }
 
+    /// Removes all objects that cannot be reached from `roots`. If closing a generator among them
+    /// would run code, it returns the line of that code.
+    pub(crate) fn dropped_cleanup(&mut self, roots: impl Iterator<Item = Value>) -> Option<u32> {
+        let line = |object: &Object| match object {
+            Object::Iterator(iterator) => iterator.cleanup_line(),
+            _ => None,
+        };
+        let all = self.objects.iter().enumerate();
+        let lines: Vec<_> = all.filter_map(|(index, one)| Some((index, line(one)?))).collect();
+        self.has_cleanup = !lines.is_empty();
+        self.mark_and_sweep(roots);
+        let is_dropped = |index: usize| self.objects.get(index).and_then(line).is_none();
+        lines.into_iter().filter(|&(index, _)| is_dropped(index)).map(|(_, line)| line).min()
+    }
+
     fn mark_and_sweep(&mut self, roots: impl Iterator<Item = Value>) -> usize {
         let mut marked = vec![false; self.objects.len()];
         let mut open: Vec<Value> = roots.collect();
@@ -289,11 +321,12 @@ fn size(object: &Object) -> usize {
                     + 4 * class.ancestors.len()
                     + size_of_attributes(&class.attributes)
             }
-            Object::Iterator(Iter::Set(_, _, left) | Iter::Function(_, _, left)) => {
-                VALUE_BYTES * left.len()
-            }
-            Object::Iterator(Iter::Zip(all)) => VALUE_BYTES * all.len(),
-            Object::Iterator(Iter::Generator(code, ..)) => VALUE_BYTES * code.clauses.len(),
+            Object::Iterator(iterator) => match iterator.inner() {
+                Iter::Set(_, _, left) | Iter::Function(_, _, left) => VALUE_BYTES * left.len(),
+                Iter::Zip(all) => VALUE_BYTES * all.len(),
+                Iter::Generator(code, ..) => VALUE_BYTES * code.clauses.len(),
+                _ => 0,
+            },
             _ => 0,
         }
 }
@@ -311,12 +344,13 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
         }
         Object::View(_, dict) => out.push(Value::Object(*dict)),
-        Object::Iterator(iterator) => match iterator {
+        Object::Iterator(iterator) => match iterator.inner() {
             Iter::Sequence(of, _)
             | Iter::Reversed(of, _)
             | Iter::Dict { of, .. }
             | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
             Iter::Running | Iter::Exhausted => {}
+            Iter::Delegated(_) => unreachable!("only one generator delegates to another"),
             Iter::Set(of, _, left) | Iter::Function(_, of, left) => {
                 out.extend(left.iter().chain([&Value::Object(*of)]));
             }

@@ -3,7 +3,7 @@
 use crate::ast::{Constant, Program};
 use crate::budget::Budget;
 use crate::data::Data;
-use crate::error::{At, Error, Location, Problem, Result, unsupported};
+use crate::error::{At, Error, Location, Problem, Result, error, unsupported};
 use crate::evaluator::Evaluator;
 use crate::heap::{Distinctions, Handle, Heap, Object, Revealed, same_name};
 use crate::value::Value;
@@ -328,12 +328,24 @@ impl Machine {
     /// Removes unused values after a call, and counts its steps and what is left.
     fn count(&mut self, steps: u64) -> Result<()> {
         self.budget.spend(steps + (self.heap.bytes() - self.counted) / BYTES_PER_STEP)?;
+        if self.heap.has_cleanup {
+            self.refuse_dropped_cleanup()?;
+        }
         if self.heap.collect(self.roots()) > LIVE_BYTES_MAX {
             return Err(Problem::TooMuchMemory.into());
         }
         self.budget.free(self.counted);
         self.counted = self.heap.bytes();
         Ok(self.budget.allocate(self.counted)?)
+    }
+
+    /// Python closes a generator when its last reference goes. We count no references, so a call
+    /// must not drop a generator whose closing would run code.
+    #[cold]
+    fn refuse_dropped_cleanup(&mut self) -> Result<()> {
+        self.budget.spend(self.heap.bytes() / BYTES_PER_STEP)?;
+        let Some(line) = self.heap.dropped_cleanup(self.roots()) else { return Ok(()) };
+        error(Location { line, column: 1 }, unsupported("GeneratorExit"))
     }
 
     /// Where the body of a function begins.

@@ -153,6 +153,8 @@ core-allowed =
     .unsupported =
         Bivouac unterstützt „{ $feature }“ hier nicht, anders als Python. { $feature ->
             [yield] Schreibe „y = yield x“ als eigene Anweisung davor
+            [GeneratorExit] Ein Generator oder eine Coroutine pausiert in dieser Anweisung und wird nicht mehr benutzt. Rufe vorher die Methode close auf
+            [next] Ein anderer Generator pausiert in „yield from“ auf diesem. Setze jenen fort, oder ersetze „yield from“ durch eine Schleife
             [sleep] Nimm stattdessen me.wake_in
             [async] Nimm nur „async def“ und „await“, ohne yield
             [metaclass] Nimm __init_subclass__ oder einen Dekorator, oder erbe von abc.ABC

@@ -142,6 +142,8 @@ core-allowed =
     .open_text = SyntaxError: this text has no closing quote
     .unsupported = Bivouac does not support “{ $feature }” here, although Python does. { $feature ->
             [yield] Write “y = yield x” as a statement before this one
+            [GeneratorExit] A generator or coroutine has paused in this statement and is no longer used. Call its method close before you drop it
+            [next] Another generator has paused in “yield from” on this one. Resume that one, or replace “yield from” by a loop
             [sleep] Use me.wake_in instead
             [async] Use only “async def” and “await”, without yield
             [metaclass] Use __init_subclass__ or a decorator instead, or inherit from abc.ABC

@@ -4,8 +4,8 @@
 //! open block notes where it was. The next call follows this path back in.
 
 use super::{Evaluator, Flow};
-use crate::ast::{Except, Statement, StatementKind, Try, Yield};
-use crate::error::{At, Error, Problem, Result, raise};
+use crate::ast::{Except, Expression, ExpressionKind, Statement, StatementKind, Try, Yield};
+use crate::error::{At, Error, Problem, Result, raise, unsupported};
 use crate::heap::{Handle, Iter, Object};
 use crate::library::{self, Module};
 use crate::value::Value;
@@ -42,6 +42,10 @@ struct Resumption<'p> {
     path: &'p mut Vec<Value>,
     sent: Sent,
     paused: bool,
+    /// Whether closing the generator would run code of the statement that the pause is leaving.
+    has_cleanup: bool,
+    /// The line of the outermost such statement.
+    cleanup_line: Option<u32>,
 }
 
 fn index_of(value: Value) -> usize {
@@ -75,6 +79,9 @@ impl Evaluator<'_> {
         let Object::Iterator(state) = self.heap.get_mut(iterator) else {
             unreachable!("only an iterator has a next value")
         };
+        if let Iter::Delegated(_) = state {
+            return Err(unsupported("next").into());
+        }
         let is_new = matches!(state, Iter::Function(_, _, path) if path.is_empty());
         if sent.is_err() && (is_new || matches!(state, Iter::Generator(..))) {
             *state = Iter::Exhausted;
@@ -120,9 +127,14 @@ impl Evaluator<'_> {
         };
         self.spend(1 + path.len() / 4)?;
         path.pop();
-        let mut at = Resumption { frame, path, sent, paused: false };
+        let mut at =
+            Resumption { frame, path, sent, paused: false, has_cleanup: false, cleanup_line: None };
         let mut flow =
             self.in_module(module, |inner| inner.resume_block(Value::None, body, &mut at));
+        if let (Some(line), Some(note)) = (at.cleanup_line, at.path.last_mut()) {
+            *note = Value::Int(line.into());
+            self.heap.has_cleanup = true;
+        }
         if let Err(error) = &mut flow {
             error.unwind(&function.name);
         }
@@ -146,6 +158,9 @@ impl Evaluator<'_> {
             let flow = flow.at(statement.location)?;
             if at.paused {
                 at.path.extend([Value::Int(index as i64), note]);
+                if std::mem::take(&mut at.has_cleanup) {
+                    at.cleanup_line = Some(statement.location.line);
+                }
             }
             if !matches!(flow, Flow::Next) {
                 return Ok(flow);
@@ -212,6 +227,7 @@ impl Evaluator<'_> {
                     (manager, target.iter().try_for_each(|it| self.assign(it, value, frame)))
                 };
                 let result = assigned.and_then(|()| self.resume_block(manager, body, at));
+                at.has_cleanup = at.paused;
                 if at.paused { result } else { self.exit_context(manager, result) }
             }
             StatementKind::Yield(statement) => self.resume_yield(statement, note, at),
@@ -230,7 +246,11 @@ impl Evaluator<'_> {
             _ => None,
         };
         let mut result = match paused {
-            None => self.resume_block(Value::None, &statement.body, at),
+            None => self.resume_block(Value::None, &statement.body, at).inspect(|_| {
+                let mut classes = statement.handlers.iter().map(|handler| handler.class.as_ref());
+                at.has_cleanup = at.paused
+                    && classes.any(|one| one.is_none_or(|one| self.may_catch_exit(one, at.frame)));
+            }),
             Some((part::ELSE | part::NEXT, _)) => Ok(Flow::Next),
             Some((part::BREAK, _)) => Ok(Flow::Break),
             Some((part::CONTINUE, _)) => Ok(Flow::Continue),
@@ -248,6 +268,7 @@ impl Evaluator<'_> {
             };
         }
         if at.paused {
+            at.has_cleanup |= !statement.finally.is_empty();
             return result;
         }
         let (number, value) = match &mut result {
@@ -263,6 +284,18 @@ impl Evaluator<'_> {
         match self.resume_part(number, value, &statement.finally, at)? {
             Flow::Next => result,
             jump => Ok(jump),
+        }
+    }
+
+    /// Whether `except class` may catch `GeneratorExit`.
+    fn may_catch_exit(&mut self, class: &Expression, frame: Handle) -> bool {
+        match &class.kind {
+            ExpressionKind::Tuple(all) => all.iter().any(|one| self.may_catch_exit(one, frame)),
+            ExpressionKind::Name(..) | ExpressionKind::Attribute(..) => self
+                .eval(class, frame)
+                .and_then(|class| self.is_subclass(library::builtin("GeneratorExit"), class))
+                .unwrap_or(true),
+            _ => true,
         }
     }
 
@@ -316,6 +349,19 @@ impl Evaluator<'_> {
         self.resume_block(LOOP_ELSE, orelse, at)
     }
 
+    /// Pauses in `yield from source`. Python closes the source together with the generator, so
+    /// nothing else may resume it. Says whether that would call a method `close` of the program.
+    fn delegate(&mut self, source: Handle) -> bool {
+        match self.heap.get_mut(source) {
+            Object::Iterator(state @ (Iter::Function(..) | Iter::Generator(..))) => {
+                *state = Iter::Delegated(std::mem::replace(state, Iter::Running).into());
+                false
+            }
+            &mut Object::Iterator(Iter::Instance(of)) => self.special(of, "close").is_some(),
+            _ => false,
+        }
+    }
+
     /// Its note is the iterator of `yield from`, or else `None`.
     fn resume_yield(
         &mut self,
@@ -323,6 +369,12 @@ impl Evaluator<'_> {
         note: Option<Value>,
         at: &mut Resumption,
     ) -> Result<Flow> {
+        if let Some(Value::Object(source)) = note
+            && let Object::Iterator(state) = self.heap.get_mut(source)
+            && let Iter::Delegated(inner) = state
+        {
+            *state = std::mem::replace(inner, Iter::Running);
+        }
         if let (Some(source @ Value::Object(_)), Err(exception)) = (note, at.sent)
             && self.is_instance(exception, library::builtin("GeneratorExit"))?
         {
@@ -341,6 +393,7 @@ impl Evaluator<'_> {
         };
         match (step, &statement.target) {
             (Continue(value), _) => {
+                at.has_cleanup = note.as_handle().is_some_and(|source| self.delegate(source));
                 at.path.push(note);
                 at.paused = true;
                 Ok(Flow::Return(value))

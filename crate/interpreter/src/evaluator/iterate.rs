@@ -100,6 +100,7 @@ impl Evaluator<'_> {
         match state {
             Iter::Exhausted => Ok(None),
             Iter::Running => Err(unsupported("g = (next(g) for …)").into()),
+            Iter::Delegated(_) => Err(unsupported("next").into()),
             Iter::Generator(code, frame, open) => {
                 self.in_module(code.module, |inner| inner.next_element(code, *frame, open))
             }

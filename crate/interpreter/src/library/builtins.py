@@ -907,6 +907,103 @@ class _IndexIterator:
             raise StopIteration
 
 
+# What `keys`, `values` and `items` give for a subclass of `Mapping`, and for `__dict__`.
+class _View:
+    def __init__(self, mapping):
+        self._mapping = mapping
+
+    def __len__(self):
+        return len(self._mapping)
+
+    def __iter__(self):
+        if isinstance(self._mapping, _Namespace):
+            return iter(self._of_dict())
+        return self._elements()
+
+    def __reversed__(self):
+        if isinstance(self._mapping, _Namespace):
+            return reversed(self._of_dict())
+        raise TypeError("the view of a mapping is not reversible")
+
+    def __repr__(self):
+        if isinstance(self._mapping, _Namespace):
+            return repr(self._of_dict())
+        return f"{type(self).__name__[1:]}({self._mapping!r})"
+
+    def _of_dict(self):
+        return getattr(self._mapping._refresh(), type(self).__name__[1:-4].lower())()
+
+
+class _ValuesView(_View):
+    def _elements(self):
+        return (self._mapping[key] for key in self._mapping)
+
+
+def _is_set(value):
+    try:
+        return set() <= value
+    except TypeError:
+        return False
+
+
+def _set_comparison(holds):
+    return lambda self, other: holds(self, other) if _is_set(other) else NotImplemented
+
+
+def _is_subset(one, other):
+    return len(one) <= len(other) and all(element in other for element in one)
+
+
+class _SetView(_View):
+    __le__ = _set_comparison(_is_subset)
+    __ge__ = _set_comparison(lambda a, b: _is_subset(b, a))
+    __lt__ = _set_comparison(lambda a, b: len(a) < len(b) and _is_subset(a, b))
+    __gt__ = _set_comparison(lambda a, b: len(a) > len(b) and _is_subset(b, a))
+    __eq__ = _set_comparison(lambda a, b: len(a) == len(b) and _is_subset(a, b))
+
+    def isdisjoint(self, other):
+        return not any(element in self for element in other)
+
+    def __and__(self, other):
+        return {element for element in other if element in self}
+
+    def __or__(self, other):
+        return {*self, *other}
+
+    def __sub__(self, other):
+        other = other if _is_set(other) else set(other)
+        return {element for element in self if element not in other}
+
+    def __rsub__(self, other):
+        return {element for element in other if element not in self}
+
+    def __xor__(self, other):
+        other = other if _is_set(other) else set(other)
+        return (self - other) | self.__rsub__(other)
+
+    __rand__, __ror__, __rxor__ = __and__, __or__, __xor__
+
+
+class _KeysView(_SetView):
+    def _elements(self):
+        return (key for key in self._mapping)
+
+    def __contains__(self, key):
+        return key in self._mapping
+
+
+class _ItemsView(_SetView):
+    def _elements(self):
+        return ((key, self._mapping[key]) for key in self._mapping)
+
+    def __contains__(self, item):
+        key, value = item
+        try:
+            return value in [self._mapping[key]]
+        except KeyError:
+            return False
+
+
 # A method of `__dict__` that reads the attributes as they are now.
 def _current(read):
     def method(self, *args):
@@ -929,9 +1026,17 @@ class _Namespace(dict):
     __reversed__, __eq__ = _current(reversed), _current(lambda plain, other: plain == other)
     __contains__, __getitem__ = _current(lambda a, b: b in a), _current(lambda a, b: a[b])
     __or__, __ror__ = _current(lambda a, b: a | b), _current(lambda a, b: b | a)
-    keys, values = _current(lambda a: a.keys()), _current(lambda a: a.values())
-    items, get = _current(lambda a: a.items()), _current(lambda a, *args: a.get(*args))
+    _refresh, get = _current(lambda a: a), _current(lambda a, *args: a.get(*args))
     copy = __copy__ = _current(dict)
+
+    def keys(self):
+        return _KeysView(self)
+
+    def values(self):
+        return _ValuesView(self)
+
+    def items(self):
+        return _ItemsView(self)
 
     def __setitem__(self, name, value):
         _store(self._owner_, name, value)

@@ -1,4 +1,9 @@
-# The abstract collections. `_accepts_` tells `isinstance` what else counts as an instance.
+# The abstract collections. `_accepts_` tells `isinstance` what else counts as an instance, and
+# `_required_` names the abstract methods.
+
+from abc import _is_abstract
+
+_MISSING = object()
 
 
 def _having(*names):
@@ -14,22 +19,34 @@ def _refuse(value):
     _unsupported("isinstance with this abstract class")
 
 
-def _abstract(self, *args):
-    raise TypeError(f"{type(self).__name__} does not implement an abstract method")
-
-
 class _Abstract:
     __slots__ = ()
+
+    def __new__(cls, /, *args, **keywords):
+        instance, members, required = super().__new__(cls, *args, **keywords), {}, []
+        if _plain(instance) is not instance:
+            return instance
+        for base in reversed(cls.__mro__):
+            members |= _attributes(base)
+            required += _attributes(base).get("_required_", ())
+        lacking = [name for name in required if name not in members]
+        if names := ", ".join(lacking + [name for name in members if _is_abstract(members[name])]):
+            raise TypeError(f"Can't instantiate abstract class {cls.__name__} without {names}")
+        if (args or keywords) and "__init__" not in members and cls.__new__ is _Abstract.__new__:
+            raise TypeError(f"{cls.__name__}() takes no arguments")
+        return instance
 
     def __class_getitem__(cls, parameters):
         return cls
 
 
 class Callable(_Abstract):
-    _accepts_ = callable
+    _accepts_, _required_ = callable, ("__call__",)
 
 
 class Hashable(_Abstract):
+    _required_ = ("__hash__",)
+
     def _accepts_(value):
         if isinstance(value, (dict, list, set)) and type(value) in (dict, list, set):
             return False
@@ -39,34 +56,37 @@ class Hashable(_Abstract):
 
 
 class Awaitable(_Abstract):
-    _accepts_ = _having("__await__")
+    _accepts_, _required_ = _having("__await__"), ("__await__",)
 
 
 class Coroutine(Awaitable):
-    _accepts_ = _having("__await__", "send", "throw", "close")
+    _accepts_, _required_ = _having("__await__", "send", "throw", "close"), ("send", "throw")
 
 
 class Container(_Abstract):
-    _accepts_ = _having("__contains__")
+    _accepts_, _required_ = _having("__contains__"), ("__contains__",)
 
 
 class Sized(_Abstract):
-    _accepts_ = _having("__len__")
+    _accepts_, _required_ = _having("__len__"), ("__len__",)
 
 
 class Iterable(_Abstract):
-    _accepts_ = _having("__iter__")
+    _accepts_, _required_ = _having("__iter__"), ("__iter__",)
 
 
 class Iterator(Iterable):
-    _accepts_ = _having("__iter__", "__next__")
+    _accepts_, _required_ = _having("__iter__", "__next__"), ("__next__",)
 
     def __iter__(self):
         return self
 
 
 class Generator(Iterator):
-    _accepts_ = _refuse
+    _accepts_, _required_ = _refuse, ("send", "throw")
+
+    def __next__(self):
+        return self.send(None)
 
 
 class Collection(Sized, Iterable, Container):
@@ -74,7 +94,7 @@ class Collection(Sized, Iterable, Container):
 
 
 class Sequence(Collection):
-    _is_sequence_, __getitem__ = True, _abstract
+    _is_sequence_, _required_ = True, ("__getitem__",)
 
     def _accepts_(value):
         builtin = isinstance(value, (list, tuple, str, range, bytes, bytearray))
@@ -119,7 +139,7 @@ class MutableSet(_OnlyForIsinstance):
 
 
 class Mapping(Collection):
-    __getitem__ = __iter__ = __len__ = _abstract
+    _required_ = ("__getitem__",)
 
     def _accepts_(value):
         return isinstance(value, dict)
@@ -135,26 +155,26 @@ class Mapping(Collection):
             return default
 
     def __contains__(self, key):
-        return Mapping.get(self, key, _abstract) is not _abstract
+        return Mapping.get(self, key, _MISSING) is not _MISSING
 
     def keys(self):
-        return self._as_dict_().keys()
+        return _KeysView(self)
 
     def values(self):
-        return self._as_dict_().values()
+        return _ValuesView(self)
 
     def items(self):
-        return self._as_dict_().items()
+        return _ItemsView(self)
 
     def __eq__(self, other):
         return dict(self) == dict(other) if isinstance(other, Mapping) else NotImplemented
 
 
 class MutableMapping(Mapping):
-    _accepts_, __setitem__, __delitem__ = Mapping._accepts_, _abstract, _abstract
+    _accepts_, _required_ = Mapping._accepts_, ("__setitem__", "__delitem__")
 
-    def pop(self, key, default=_abstract):
-        if default is not _abstract and key not in self:
+    def pop(self, key, default=_MISSING):
+        if default is not _MISSING and key not in self:
             return default
         value = self[key]
         del self[key]

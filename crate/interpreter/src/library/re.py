@@ -3,13 +3,58 @@
 # A pattern becomes a list of instructions `(operation, a, b)` with relative jumps. A set of
 # characters is `(characters, ranges beyond ASCII, negated)`.
 
-NOFLAG = 0
-I = IGNORECASE = 2  # noqa: E741
-M = MULTILINE = 8
-S = DOTALL = 16
-U = UNICODE = 32
-X = VERBOSE = 64
-A = ASCII = 256
+_A, _I, _U, _M, _S, _X = 256, 2, 32, 8, 16, 64
+
+
+class _Flag(int):
+    @property
+    def value(self):
+        return int(self)
+
+    @property
+    def name(self):
+        parts = [(name, flag.value) for name, flag in _FLAGS if self.value & flag.value]
+        if sum(value for _, value in parts) != self.value:
+            _unsupported(f"re: the flag {self.value}")
+        return "|".join(name for name, _ in parts) or "NOFLAG"
+
+    def __repr__(self):
+        return "re." + self.name.replace("|", "|re.")
+
+    def __contains__(self, other):
+        return self & other == other
+
+    def __invert__(self):
+        _unsupported("re: ~ before a flag")
+
+    def __or__(self, other):
+        return _flag(self.value | _plain(other))
+
+    def __and__(self, other):
+        return _flag(self.value & _plain(other))
+
+    def __xor__(self, other):
+        return _flag(self.value ^ _plain(other))
+
+    __str__, __ror__, __rand__, __rxor__ = __repr__, __or__, __and__, __xor__
+
+
+NOFLAG = _Flag(0)
+A = ASCII = _Flag(_A)
+I = IGNORECASE = _Flag(_I)  # noqa: E741
+U = UNICODE = _Flag(_U)
+M = MULTILINE = _Flag(_M)
+S = DOTALL = _Flag(_S)
+X = VERBOSE = _Flag(_X)
+_NAMES = "NOFLAG ASCII IGNORECASE UNICODE MULTILINE DOTALL VERBOSE"
+_FLAGS = tuple(zip(_NAMES.split(), (NOFLAG, A, I, U, M, S, X)))
+
+
+# There is one flag for each value, as in an enumeration.
+def _flag(value):
+    known = _storage().setdefault("flags", {flag.value: flag for _, flag in _FLAGS})
+    return known.setdefault(value, _Flag(value))
+
 
 _ALL = "".join(map(chr, range(128)))
 _DIGITS, _SPACE = _ALL[48:58], " \t\n\r\f\v"
@@ -29,8 +74,8 @@ class _Parser:
         if text.startswith("(?") and letters and not letters.strip("imsuxa"):
             self.at = len(letters) + 3
             for letter in letters:
-                self.flags |= (I, M, S, U, X, A)["imsuxa".index(letter)]
-        if self.flags & I and max(text, default="") > "\x7f":
+                self.flags |= (_I, _M, _S, _U, _X, _A)["imsuxa".index(letter)]
+        if self.flags & _I and max(text, default="") > "\x7f":
             _unsupported("re.IGNORECASE beyond ASCII")
 
     def eat(self, wanted):
@@ -49,7 +94,7 @@ class _Parser:
         return self.take(len(text) + 1)[:-1]
 
     def peek(self):
-        while self.flags & X and (c := self.text[self.at : self.at + 1]) and c in _SPACE + "#":
+        while self.flags & _X and (c := self.text[self.at : self.at + 1]) and c in _SPACE + "#":
             self.at += len(self.text[self.at :].partition("\n")[0]) if c == "#" else 1
         return self.text[self.at : self.at + 1]
 
@@ -99,7 +144,7 @@ class _Parser:
         return result + [("jump", -size, 0)] * (high is None)
 
     def one_of(self, chars, ranges=(), negated=False):
-        if self.flags & I:
+        if self.flags & _I:
             chars, self.needs_ascii = chars.lower() + chars.upper(), True
         return [("chars", (chars, ranges, negated), (1, 1, False))]
 
@@ -112,9 +157,9 @@ class _Parser:
         if c == "[":
             return self.char_class()
         if c == ".":
-            return self.one_of("" if self.flags & S else "\n", (), True)
+            return self.one_of("" if self.flags & _S else "\n", (), True)
         if c in "^$":
-            return [("at", c, self.flags & M)]
+            return [("at", c, self.flags & _M)]
         if c != "\\":
             return self.one_of(c)
         c = self.take()
@@ -128,7 +173,7 @@ class _Parser:
     def reference(self, number):
         if not 0 < number <= self.groups:
             raise error("invalid group reference")
-        if self.flags & I:
+        if self.flags & _I:
             _unsupported("re: a backreference with IGNORECASE")
         return [("again", number, 0)]
 
@@ -136,7 +181,7 @@ class _Parser:
     def escape(self, c):
         if c in "dswDSW":
             self.needs_ascii = True
-            spaces = _SPACE if self.flags & A else _SPACE + "\x1c\x1d\x1e\x1f"
+            spaces = _SPACE if self.flags & _A else _SPACE + "\x1c\x1d\x1e\x1f"
             chars = (_DIGITS, spaces, _WORD)["dsw".index(c.lower())]
             if c in "dsw":
                 return chars, ()
@@ -317,19 +362,19 @@ class Pattern:
     def __init__(self, pattern, flags):
         if not isinstance(pattern, str):
             _unsupported("re: a pattern that is no string")
-        parser = _Parser(pattern, flags)
+        parser = _Parser(pattern, _plain(flags))
         self._code = parser.alternatives()
         if parser.peek():
             raise error("unbalanced parenthesis")
         self.pattern, self.groups, self.groupindex = pattern, parser.groups, parser.names
-        self.flags = parser.flags if parser.flags & A else parser.flags | U
-        self._needs_ascii = parser.needs_ascii and not parser.flags & A
+        self.flags = parser.flags if parser.flags & _A else parser.flags | _U
+        self._needs_ascii = parser.needs_ascii and not parser.flags & _A
 
     def __class_getitem__(cls, parameters):
         return cls
 
     def __repr__(self):
-        if self.flags != U:
+        if self.flags != _U:
             _unsupported("re: repr of a pattern with flags")
         return f"re.compile({self.pattern!r})"
 
