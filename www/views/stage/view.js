@@ -129,7 +129,7 @@ function listBox(store, prefix, targetAt) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection, preview } = store.state();
-  const { capabilities } = preview?.valid ?? {};
+  const { capabilities, algorithm } = preview?.valid ?? {};
   const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
   const description = scene && active !== null && describeNode(scene, active);
   /** @param {State['selection']} target */
@@ -149,7 +149,7 @@ function listBox(store, prefix, targetAt) {
   const option = (id) => html`<div id="${prefix}-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
-    ?data-tall=${capabilities?.editable || capabilities?.payments}
+    ?data-tall=${capabilities?.editable || capabilities?.payments || algorithm === 'neighbours'}
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `${prefix}-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>

@@ -24,6 +24,8 @@ const SLIDE_MS = 300;
 const DISCS_MAX = 6;
 /** Below this size, there are fewer and smaller texts. */
 const ROOMY = { width: 560, height: 420 };
+/** From this height on, a double spend on a smaller stage has short labels. */
+const LABELS_FROM = 280;
 
 /** @param {number} value @param {number} least @param {number} most */
 const clamp = (value, least, most) => Math.min(most, Math.max(least, value));
@@ -51,23 +53,40 @@ function gridOf({ trace, index, isThumbnail }, { open, secret }, { width, height
   const hasShop = index.ledger !== null;
   const hasAttacker = trace.header.bad.length > 0;
   const hasTally = !isThumbnail && !(hasShop && secret > 0);
-  const above = isThumbnail ? 10 : isRoomy ? (hasShop ? 116 : 62) : 42;
+  const hasLabels = isRoomy || (!isThumbnail && !hasTally && height >= LABELS_FROM);
+  const above = isThumbnail ? 10 : isRoomy ? (hasShop ? 116 : 62) : hasLabels ? 60 : 42;
   const below =
     (secret === 0 || isThumbnail ? 6 : isRoomy ? 52 : 18) +
     (hasTally ? (isRoomy ? (hasAttacker ? 150 : 84) : hasAttacker ? 48 : 34) : 0);
-  const between = secret === 0 ? 0 : isRoomy ? 56 : 14;
+  const between = secret === 0 ? 0 : isRoomy ? 56 : hasLabels ? 0.12 * height : 14;
   const free = Math.max(20, height - above - below - between);
   const row = Math.min(isRoomy ? 132 : 84, free / (open + secret));
   const over = Math.min(hasShop ? (isRoomy ? 32 : 19) : isRoomy ? 26 : 12, row * 0.4);
   const top = above + (free - row * (open + secret)) / 2;
-  const block = { width: pitch * 0.8, height: Math.min(row - over, pitch * 1.02) };
+  const block = {
+    width: pitch * 0.8,
+    height: Math.min(row - over, Math.max(pitch * 1.02, hasLabels ? 48 : 0)),
+  };
   /** With secret lanes, the first public lane is next to them. @param {number} lane */
   const y = (lane) => {
     const place = lane < 0 ? open - 1 - lane : secret > 0 ? open - 1 - lane : lane;
     return top + row * place + (lane < 0 ? between - over / 2 : 0) + (row + over) / 2;
   };
   const capacity = Math.max(2, (width - 2 * margin - minersWidth) / pitch);
-  return { isRoomy, hasTally, margin, minersWidth, pitch, row, over, top, block, capacity, y };
+  return {
+    isRoomy,
+    hasLabels,
+    hasTally,
+    margin,
+    minersWidth,
+    pitch,
+    row,
+    over,
+    top,
+    block,
+    capacity,
+    y,
+  };
 }
 
 /** The column of each height. While the run plays, they move from where they were.

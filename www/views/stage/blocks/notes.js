@@ -28,7 +28,7 @@ export function drawNotes(pen, tree) {
     pen.text(followers, grid.margin, (grid.y(0) + grid.y(-1)) / 2 + 4, 'remark-honest');
   else drawRace(pen, tree);
   if (payment) drawMerchant(pen, tree, payment);
-  if (payment && grid.isRoomy) drawDoubleSpend(pen, tree, payment);
+  if (payment && grid.hasLabels) drawDoubleSpend(pen, tree, payment);
   if (grid.hasTally) drawTally(pen, tree);
 }
 
@@ -69,6 +69,8 @@ function drawHeadings(pen, tree) {
     );
   } else if (!payment)
     drawCorner(pen, tree, split || t(`blocks-${open}`), `remark-${split ? 'attacker' : 'honest'}`);
+  else if (grid.hasLabels)
+    pen.text(t(`blocks-${open}`), grid.margin, grid.top - 2, 'remark-honest', { size: 12 });
   if (lanes.secret === 0) return;
   const isSecret = teams.some(({ tip, hides }) => hides && tip >= 0 && tree.isSecret(tip));
   const id = isSecret ? 'secret' : 'attacker';
@@ -182,6 +184,14 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, va
     .paint('route-strong');
   const [x, y] = [Math.max(from.x, to.x) + 6, (grid.y(0) + grid.y(-1)) / 2];
   const free = Math.max(...teams.map(({ next }) => next?.x ?? 0)) - grid.block.width / 2 - x;
+  if (!grid.isRoomy) {
+    const lines = wrapText(t('blocks-twice'), free - 24, 11);
+    if (lines.length > 2) return;
+    lines.forEach((line, i) =>
+      pen.text(line, x, y + 4 + 13 * (i - (lines.length - 1) / 2), 'remark-honest', { size: 11 }),
+    );
+    return;
+  }
   if (textWidth(t('blocks-twice'), 14, 700) > free) return;
   pen.text(t('blocks-twice'), x, y - 4, 'remark-honest');
   if (textWidth(t('blocks-twice.note'), 13) <= free)

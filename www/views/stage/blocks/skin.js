@@ -191,7 +191,7 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
     roundedRect(pen, boxAround(next, width / 2, height / 2), width / 8).paint('block-next');
     const hasWords = width >= WORDS.width && height >= WORDS.height;
     const percent = formatShortPercent(share);
-    const size = Math.min(hasWords ? 18 : 13, (1.4 * width) / percent.length);
+    const size = Math.min(hasWords ? 18 : 13, (1.3 * width) / percent.length);
     if (height >= NUMBER) pen.text(percent, next.x, next.y + 5, `title-${kind}`, { size });
     if (hasWords) {
       const isChance = scene.trace.header.settings.mine === 'exponential';
@@ -211,14 +211,20 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
       .line(x, next.y)
       .line(x + 4, next.y + 4)
       .paint(`link-${kind}`);
-    if (grid.isRoomy && grid.row >= 70) {
+    if ((grid.isRoomy || (grid.hasLabels && !hides)) && grid.row >= 70) {
       const attackers = nodes.filter(tree.isAttacker).length;
       const who = attackers === 0 ? 'honest' : attackers === nodes.length ? 'attacker' : 'any';
       const text = t(`blocks-team.${scene.hideTraitors ? 'any' : who}`, { count: nodes.length });
       const top = Math.min(...discs.map(({ y, r }) => y - r));
       const half = textWidth(text, 12, 700) / 2;
       const middle = Math.max((discs[0].x + (discs.at(-1)?.x ?? 0)) / 2, x + half);
-      pen.text(text, middle, top - 6, `title-${kind}`, { size: 12 });
+      pen.text(
+        text,
+        Math.min(middle, scene.layout.size.width - half - 4),
+        top - 6,
+        `title-${kind}`,
+        { size: 12 },
+      );
     }
   }
   for (const disc of discs) drawMiner(pen, tree, disc);

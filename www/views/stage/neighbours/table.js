@@ -29,7 +29,7 @@ const TURNS_FROM = 30;
 export function layOutTable({ trace, index }, { width, height }) {
   const { peers, rounds } = /** @type {VoteHistory} */ (index.votes);
   const isBeside = height < 330 && width >= 520 && LABEL + 12 * peers + 20 <= 0.56 * width;
-  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 34 * peers + 20)) : width;
+  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, LABEL + 42 * peers + 20)) : width;
   const least = trace.header.settings.update === 'in_place' && peers < 10 ? TURNS_FROM : 20;
   const noteBeside = whole - LABEL - NOTE.width >= least * peers;
   const free = whole - LABEL - (noteBeside ? NOTE.width : 20);
