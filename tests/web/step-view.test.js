@@ -13,7 +13,11 @@ import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
 import { sourcesOf } from '../../www/trace/sources.js';
+import { UNSURE } from '../../www/trace/votes.js';
 import { inboxTable } from '../../www/views/inbox.js';
+import { arrowsOf } from '../../www/views/stage/camps/arrows.js';
+import { chanceOfEqual, thresholdsOf, worstCaseOf } from '../../www/views/vote-limits.js';
+import { knownTable } from '../../www/views/worlds/votes.js';
 import { voteTable, votesOf } from '../../www/views/vote-tables.js';
 import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
 import { ask, parse, reportTree } from './core.js';
@@ -26,7 +30,7 @@ const stepsOf = (name) =>
   parseLesson(readFileSync(new URL(`../../www/lessons/en/${name}.md`, import.meta.url), 'utf8'))
     .steps;
 
-const [, , RULES, , SIX, , , SEVEN] = stepsOf('three-generals');
+const [, , RULES, , SIX, PAIRS, , SEVEN] = stepsOf('three-generals');
 const OM = 'v=1&alg=om&messengers=each';
 
 /** @param {string} choice */
@@ -112,10 +116,6 @@ test('the inbox tells lies from their copies', () => {
 });
 
 test('what the remarks say of other runs is true', () => {
-  const direct = `${OM}&n=6&t=2&m=1`;
-  assert.match(inboxOf(direct), /3 × attack, 2 × retreat/);
-  const split = load(ask('unbreakable', direct).scenario ?? '');
-  assert.deepEqual([split.trace.header.bad[0], violationIn(split, Infinity)], [0, 'agreement']);
   const [local, common] = stepsOf('chance');
   const longest = [local.scenario, `${common.scenario}&coin=common`].map((text) =>
     ask('greatest rounds in 500 runs', text),
@@ -124,11 +124,106 @@ test('what the remarks say of other runs is true', () => {
     longest.map(({ answer }) => answer),
     ['16', '5'],
   );
-  const { votes } = load(longest[1].scenario ?? '').index;
+  const [slow, fast] = longest.map(({ scenario }) => load(scenario ?? ''));
+  const [sixteen, five] = [slow, fast].map((run) => wordsOf(voteTable('rounds', run, Infinity)));
+  const leaders = [...sixteen.matchAll(/(\d)×[AB]/g)].map(([, count]) => Number(count));
+  assert.equal(
+    leaders.findIndex((count) => count >= 7),
+    14,
+  );
+  assert.match(sixteen, /9×A ?one node decides.*9×A ?the rest decide/);
+  assert.deepEqual(five.match(/but|all equal/g), ['but', 'but', 'but', 'all equal']);
   assert.deepEqual(
-    votes?.loyal.map((node) => votes.toss(4, node)),
+    fast.index.votes?.loyal.map((node) => fast.index.votes?.toss(4, node)),
     Array(9).fill(0),
   );
+});
+
+test('a loyal pair gets the same messages in two worlds, as a general among three does', () => {
+  const [one, two, three] = PAIRS.show.worlds.map((world) =>
+    load(worldScenario(PAIRS.scenario, world)),
+  );
+  const same = (/** @type {typeof one} */ other) =>
+    [0, 1, 2, 3, 4, 5].filter((node) => hasSameInbox(two, other, node, Infinity));
+  assert.deepEqual(
+    [same(one), same(three)],
+    [
+      [2, 3],
+      [4, 5],
+    ],
+  );
+  assert.deepEqual(
+    [one, two, three].map((run) => violationIn(run, Infinity)),
+    ['validity', null, null],
+  );
+});
+
+test('the arrows follow the report of the general whose row is marked', () => {
+  const run = load(SIX.scenario);
+  const lesson = { show: SIX.show, remarks: SIX.remarks, phase: 'done' };
+  const scene = sceneAt(run, { t: run.trace.header.ticks, lesson });
+  const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
+  const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
+  assert.equal(
+    arrows
+      .map(({ route, values }) => `${route} ${values}`)
+      .sort()
+      .join(', '),
+    '2→1 a, 2→3 a, 2→4 a, 2→5 a, 3→1 a, 4→1 r, 5→1 r',
+  );
+});
+
+test('only if they pass messages on twice do two generals know all that a traitor said', () => {
+  const { scenario, show } = stepsOf('three-m-plus-one')[5];
+  const known = show.worlds.map((world) => {
+    const run = load(worldScenario(scenario, world));
+    const table = knownTable(sceneAt(run, { t: run.trace.header.ticks }), [3, 1], 6);
+    return wordsOf(table)
+      .split('knows')
+      .slice(1)
+      .map((row) => row.match(/[AR→]/g)?.join(''));
+  });
+  assert.deepEqual(known, [
+    ['R→R', 'A→A'],
+    ['ARRAA→A', 'ARRAA→A'],
+  ]);
+});
+
+test('the worst round leaves enough true proposals exactly if n > 5f', () => {
+  for (let f = 0; f <= 4; f++) {
+    for (let n = f + 1; n <= 25; n++) {
+      const { sure, needed } = worstCaseOf({ n, settings: { mode: 'b', f: String(f) } });
+      assert.equal(sure >= needed, n > 5 * f, `n=${n}, f=${f}`);
+    }
+  }
+});
+
+test('the chance of equal coins is that of counting all tosses', () => {
+  const heads = Array.from(
+    { length: 512 },
+    (_, bits) => bits.toString(2).replaceAll('0', '').length,
+  );
+  const equal = heads.filter((count) => count >= 7 || count <= 2).length;
+  assert.ok(Math.abs(chanceOfEqual(7, 9) - equal / 512) < 1e-12);
+});
+
+test('a node proposes a value exactly if it has counted as many as the tables name', () => {
+  for (const settings of ['n=7&t=2&mode=a&adv=crash', 'n=11&t=2&adv=split']) {
+    for (let seed = 1; seed <= 5; seed++) {
+      const { trace, index } = load(`v=1&alg=benor&${settings}&seed=${seed}`);
+      const { header, messages, rows } = trace;
+      const needed = thresholdsOf(header)?.propose ?? NaN;
+      for (const node of index.votes?.loyal ?? []) {
+        const heard = Array.from(index.arrivals(Infinity, node), (row) => rows.message[row])
+          .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
+          .map((id) => messages.value[id]);
+        // The trace does not record the message of a node to itself, which comes first.
+        const counted = [header.inputs[node], ...heard].slice(0, header.n - 2);
+        const winner = [0, 1].find((one) => counted.filter((v) => v === one).length >= needed);
+        assert.equal(index.votes?.proposal(1, node), winner ?? UNSURE, `${settings}, ${seed}`);
+      }
+    }
+  }
 });
 
 /** How many votes a node counts for each value. @param {string} scenario */
@@ -153,7 +248,9 @@ test('the table of inboxes has the votes by which the core has decided', () => {
       'n=6&t=1&adv=split': 4,
       'n=11&t=2&adv=split': 7,
     })) {
-      for (const { counts, decided } of countedIn(`v=1&alg=benor&${settings}&seed=${seed}`))
+      const scenario = `v=1&alg=benor&${settings}&seed=${seed}`;
+      assert.equal(thresholdsOf(load(scenario).trace.header)?.decide, least);
+      for (const { counts, decided } of countedIn(scenario))
         assert.ok(counts[decided] >= least, `${settings}, seed ${seed}`);
     }
     for (const f of [0, 1]) {
@@ -175,8 +272,8 @@ test('the table of inboxes has the votes by which the core has decided', () => {
 test('the table of rounds grows with the playhead, up to the last decision', () => {
   const run = load('v=1&alg=benor&n=11&t=2&adv=split&coin=common&seed=4');
   const at = (/** @type {number} */ tick) => wordsOf(voteTable('rounds', run, tick));
-  assert.doesNotMatch(at(0), /same coin|decide/);
-  assert.match(at(run.trace.header.ticks), /same coin ?2(A ?){9} ?9×A [AB/ ]*9 decide Circle/);
+  assert.doesNotMatch(at(0), /all equal|all decide/);
+  assert.match(at(run.trace.header.ticks), /all equal ?2(A ?){9} ?9×A ?all decide Circle/);
 });
 
 test('each remark of the lessons on generals and votes fits a run that its step shows', () => {

@@ -42,7 +42,7 @@ import { current } from './history.js';
 export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];
 
 /** The tables that may stand beside a vote. */
-export const STEP_TABLES = ['inboxes', 'rounds'];
+export const STEP_TABLES = ['inboxes', 'rounds', 'worst-case'];
 
 /** A step that does not say what it shows. Its run cannot be changed. @type {Show} */
 export const SHOW_ALL = {

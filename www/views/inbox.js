@@ -14,6 +14,7 @@ import { defineView } from '../ui/view.js';
 
 /** @import { Level, ReportTree } from '../pkg/types.js' */
 /** @import { Commands } from '../store/commands/index.js' */
+/** @import { Remark } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Mount } from '../ui/view.js' */
@@ -156,11 +157,11 @@ function reportTable(inbox) {
   const marked = remarksOn(state, inbox.run).flatMap((remark) => remark.rows);
   const other = hasSources(run) ? counterpartOf(run, tree.node) : null;
   const compared = other === null ? null : sourcesOf(run, other, tree.t);
-  /** @param {number} about @param {string | null} value @param {string} count */
-  const vote = (about, value, count) =>
+  /** @param {number} about @param {unknown} chip @param {string} count */
+  const vote = (about, chip, count) =>
     isFlat
       ? nothing
-      : html`<td class="inbox-count">${count}</td><td>${valueChip(value)}</td>
+      : html`<td class="inbox-count">${count}</td><td>${chip}</td>
       ${compared ? html`<td class="inbox-other">${valueChip(compared[about - 1].vote)}</td>` : nothing}`;
   const rows = others.map((about, i) => {
     const cells = others.map((from) =>
@@ -170,8 +171,9 @@ function reportTable(inbox) {
     );
     const [a, r, value] = [direct.attack[i], direct.retreat[i], majorityOf(direct, i)];
     return html`<tr ?data-marked=${marked.includes(about)}><th scope="row">${withRole(inbox.run, inbox.tree.t, about, fullName(state, about))}</th>
-      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(about, value, value ? scoreText(a, r) : '')}</tr>`;
+      ${cells.map((cell) => html`<td>${cell}</td>`)}${vote(about, valueChip(value), value ? scoreText(a, r) : '')}</tr>`;
   });
+  const own = reportChip(inbox, order, 0);
   return html`<thead>
       <tr><th scope="col" rowspan="2">${t('inbox-asked-about')}</th>
         <th scope="colgroup" colspan=${others.length}>${t('inbox-answer-from')}</th>
@@ -179,10 +181,10 @@ function reportTable(inbox) {
         ${other === null ? nothing : html`<th scope="col" rowspan="2" class="inbox-other">${t('inbox-other', { node: fullName(state, other) })}</th>`}</tr>
       <tr>${others.map((from) => html`<th scope="col">${withRole(inbox.run, inbox.tree.t, from, from)}</th>`)}</tr>
     </thead>
-    <tbody><tr ?data-marked=${marked.includes(tree.node)}><th scope="row">${t('inbox-own.row')}</th>
-      <td colspan=${others.length} class="inbox-own">${reportChip(inbox, order, 0)}
-        ${withRole(inbox.run, inbox.tree.t, 0, t('inbox-own'))}</td>
-      ${vote(tree.node, order.heard === 's' ? 'r' : order.heard, '')}</tr>${rows}</tbody>`;
+    <tbody>${rows}<tr class="inbox-own" ?data-marked=${marked.includes(tree.node)}>
+      <th scope="row" colspan=${others.length + 1}>${t('inbox-own.row')}
+        ${withRole(inbox.run, inbox.tree.t, 0, t('inbox-own'))} ${isFlat ? own : nothing}</th>
+      ${vote(tree.node, order.heard === 's' ? valueChip('r') : own, '')}</tr></tbody>`;
 }
 
 /** The votes so far, and the decision. @param {Inbox} inbox */
@@ -203,14 +205,18 @@ export const totalText = (a, r, decision) =>
     <span>${decision && a === r ? t('inbox-so.tie') : nothing}
       ${decision ? decisionText(decision) : nothing}</span></p>`;
 
+/** The remarks that mark rows. @param {Remark[]} remarks */
+export const rowRemarks = (remarks) =>
+  remarks
+    .filter(({ rows }) => rows.length > 0)
+    .map(({ text }) => html`<p class="inbox-remark">${text}</p>`);
+
 /** @param {Inbox} inbox */
 export function inboxTable(inbox) {
   const { state, run, tree, isFlat } = inbox;
   const depth = tree.levels.length;
   const body = run.trace.header.n > GENERALS_MAX ? null : depth > 2 ? reportTable : messageList;
-  const remarks = remarksOn(state, run)
-    .filter(({ rows }) => rows.length > 0)
-    .map(({ text }) => html`<p class="inbox-remark">${text}</p>`);
+  const remarks = rowRemarks(remarksOn(state, run));
   const note = `inbox-note.${isFlat ? 'flat' : 'recursive'}${depth > 3 ? '-deep' : ''}`;
   return html`<div class="inbox" ?data-deep=${depth > 2}><table>
       <caption>${t('inbox-of', { node: fullName(state, tree.node) })}

@@ -8,6 +8,7 @@ import { UNSURE, valueName } from '../trace/votes.js';
 import * as icons from '../ui/icons.js';
 import { countValues } from '../ui/values.js';
 import { defineView } from '../ui/view.js';
+import { coinChances, thresholdsOf, worstCase } from './vote-limits.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { VoteHistory } from '../trace/votes.js' */
@@ -19,12 +20,12 @@ import { defineView } from '../ui/view.js';
 const ROUNDS_MAX = 17;
 
 /** @param {Run} run @param {number | null} value
- * @param {{ isLie?: boolean, isCoin?: boolean }} [how] */
-function chip({ trace }, value, { isLie = false, isCoin = false } = {}) {
+ * @param {{ isLie?: boolean, isCoin?: boolean, decides?: boolean }} [how] */
+function chip({ trace }, value, { isLie = false, isCoin = false, decides = false } = {}) {
   const name = valueName(trace.header, value);
   if (name === null) return html`<span class="order-chip"></span>`;
   const note = isLie ? t('stage-lie.short') : isCoin && t('votes-table-coin');
-  return html`<b class="order-chip" data-value=${name} ?data-lie=${isLie} ?data-coin=${isCoin}
+  return html`<b class="order-chip" data-value=${name} ?data-lie=${isLie} ?data-coin=${isCoin} ?data-decides=${decides}
     ><span>${valueStyle(name).letter}</span>${note ? html`<span>, ${note}</span>` : nothing}</b>`;
 }
 
@@ -103,69 +104,80 @@ function inboxes(moment) {
       <td class="inbox-sum">${counts(run, values)}</td>
       <td>${chip(run, run.index.decision(tick, node))}</td></tr>`;
   });
+  const needed = thresholdsOf(header)?.decide;
   const senders = Array.from({ length: votes.peers }, (_, node) => sender(moment, node));
   return html`<table data-kind=${kind}><caption>${t('votes-table-inboxes')}</caption>
     <thead><tr><td rowspan="2"></td>
       <th scope="colgroup" colspan=${votes.peers}>${t(`votes-table-inboxes.${kind}`)}</th>
-      <th scope="col" rowspan="2" class="inbox-sum">${t('votes-table-count')}</th>
+      <th scope="col" rowspan="2" class="inbox-sum">${needed ? t('votes-table-needed', { needed }) : t('votes-table-count')}</th>
       <th scope="col" rowspan="2">${t('votes-table-decides')}</th></tr>
       <tr>${senders.map((one) => html`<th scope="col">${one}</th>`)}</tr></thead>
     <tbody>${rows}</tbody></table>
     <p class="inbox-note">${t(`votes-table-note.${kind}`)}</p>`;
 }
 
-/** A row for each round up to the last decision, and a column for each honest node. That of a liar
- * has the values that it sends next.
+/** The honest nodes that hold the most common value, as a bar with a line where they are enough.
+ * @param {Run} run @param {(number | null)[]} values @param {number | undefined} needed */
+function leaderBar({ trace }, values, needed) {
+  const [first] = countValues(trace.header, values).sort((a, b) => b.count - a.count);
+  if (!first) return nothing;
+  const { letter, count } = first;
+  const boxes = values.map(
+    (_, i) => html`<i ?data-full=${i < count} ?data-limit=${i + 1 === needed}></i>`,
+  );
+  return html`<span class="vote-bar value value-${letter}" ?data-enough=${count >= (needed ?? Infinity)}
+    >${boxes}<b>${count}×${valueStyle(letter).letter}</b></span>`;
+}
+
+/** Who decides in a round, or else who tosses. A common coin is shown, with the other value that
+ * some nodes have taken. @param {Moment} moment @param {number} round */
+function eventOf({ run, votes: { loyal, heldAfter, toss, decidedIn } }, round) {
+  const deciders = loyal.filter((node) => decidedIn(node) === round).length;
+  if (deciders > 0) {
+    const isLast = loyal.every((node) => (decidedIn(node) ?? Infinity) <= round);
+    const id = deciders === loyal.length ? 'all' : isLast ? 'rest' : 'decide';
+    return html`<b>${t(`votes-table-event.${id}`, { count: deciders })}</b>`;
+  }
+  const coins = loyal.map((node) => toss(round, node)).filter((coin) => coin !== null);
+  if (run.trace.header.settings.coin !== 'common' || coins.length === 0)
+    return t('votes-table-event', { count: coins.length });
+  const others = loyal.filter((node) => heldAfter(round, node) !== coins[0]);
+  const rest =
+    others.length === 0
+      ? html`<b>${t('votes-table-event.same')}</b>`
+      : html`${t('votes-table-event.others', { count: others.length })} ${chip(run, heldAfter(round, others[0]))}`;
+  return html`${t('votes-table-event.common')} ${chip(run, coins[0], { isCoin: true })} <span>${rest}</span>`;
+}
+
+/** A row for each round up to the last decision, and a column for each honest node.
  * @param {Moment} moment */
-function rounds({ run, votes, tick }) {
+function rounds(moment) {
+  const { run, votes, tick } = moment;
   const { loyal, heldAfter, toss, decidedIn } = votes;
   const last = Math.max(0, ...loyal.map((node) => decidedIn(node) ?? votes.rounds));
   const over = loyal.map((node) =>
     run.index.decision(tick, node) === null ? votes.roundAt(tick) : last,
   );
   const shown = [...Array(Math.min(last, ...over) + 1).keys()].slice(-ROUNDS_MAX);
-  const { header, messages } = run.trace;
-  const liars = header.bad.filter((node) => run.index.faults.byzantine(tick, node));
-  /** @param {number} node @param {number} round */
-  const claims = (node, round) => {
-    const sent = messages.value.filter(
-      (_, id) =>
-        messages.from[id] === node &&
-        messages.round[id] === round &&
-        messages.phase[id] === 1 &&
-        messages.queued[id] <= tick,
-    );
-    return countValues(header, [...sent])
-      .map(({ letter }) => valueStyle(letter).letter)
-      .join('/');
-  };
+  const needed = thresholdsOf(run.trace.header)?.propose;
   const rows = shown.map((round) => {
     const values = loyal.map((node) => heldAfter(round, node));
-    const coins = loyal.map((node) => toss(round, node) !== null);
-    const deciders = loyal.filter((node) => decidedIn(node) === round).length;
-    const cells = values.map(
-      (value, i) => html`<td>${chip(run, value, { isCoin: coins[i] })}</td>`,
-    );
-    const event =
-      deciders > 0
-        ? html`<b>${t('votes-table-event.decide', { count: deciders })}</b>`
-        : header.settings.coin === 'common' && coins.includes(true)
-          ? t('votes-table-event.common')
-          : t('votes-table-event', { count: coins.filter(Boolean).length });
+    const cells = loyal.map((node, i) => {
+      const how = { isCoin: toss(round, node) !== null, decides: decidedIn(node) === round };
+      return html`<td>${chip(run, values[i], how)}</td>`;
+    });
     return html`<tr><th scope="row">${round > 0 ? round : t('votes-chart-start')}</th>${cells}
-      <td class="inbox-sum">${counts(run, values)}</td>
-      ${liars.map((node) => html`<td class="inbox-claims">${claims(node, round + 1)}</td>`)}
-      <td class="inbox-event">${round > 0 ? event : nothing}</td></tr>`;
+      <td class="inbox-sum">${leaderBar(run, values, needed)}</td>
+      <td class="inbox-event">${round > 0 ? eventOf(moment, round) : nothing}</td></tr>`;
   });
   return html`<table data-kind="rounds"><caption>${t('votes-table-rounds')}</caption>
     <thead><tr><th scope="col" rowspan="2">${t('votes-table-rounds.round')}</th>
       <th scope="colgroup" colspan=${loyal.length}>${t('votes-table-rounds.node')}</th>
-      <th scope="col" rowspan="2" class="inbox-sum">${t('votes-table-count')}</th>
-      ${liars.length > 0 ? html`<th scope="colgroup" colspan=${liars.length}>${t('votes-table-rounds.liars')}</th>` : nothing}
+      <th scope="col" rowspan="2" class="inbox-sum">${needed ? t('votes-table-needed', { needed }) : t('votes-table-count')}</th>
       <td rowspan="2" class="inbox-event"></td></tr>
-      <tr>${[...loyal, ...liars].map((node) => html`<th scope="col">${node}</th>`)}</tr></thead>
+      <tr>${loyal.map((node) => html`<th scope="col">${node}</th>`)}</tr></thead>
     <tbody>${rows}</tbody></table>
-    <p class="inbox-note">${t('votes-table-note.rounds')}</p>`;
+    <p class="inbox-note">${t('votes-table-note.rounds')}</p>${coinChances(run.trace.header, loyal.length)}`;
 }
 
 /** @param {string} name one of `STEP_TABLES` @param {Run} run @param {number} tick */
@@ -173,7 +185,8 @@ export function voteTable(name, run, tick) {
   const { votes } = run.index;
   if (!votes) return nothing;
   const table = name === 'rounds' ? rounds : inboxes;
-  return html`<div class="inbox" data-deep>${table({ run, votes, tick })}</div>`;
+  return html`<div class="inbox" data-deep>${table({ run, votes, tick })}
+    ${name === 'worst-case' ? worstCase(run.trace.header) : nothing}</div>`;
 }
 
 export const mount = defineView(({ store }) => ({

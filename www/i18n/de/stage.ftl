@@ -68,6 +68,7 @@ stage-lie =
        *[false] eine Lüge: nicht das, was der Knoten sagen müsste
     }
     .short = eine Lüge
+stage-ways = Pfeile: was General { $name } sagt und wie es weitergegeben wird
 stage-mixed = mehrere Nachrichten, mit beiden Befehlen
     .short = mehrere Nachrichten
 stage-missing = eine fehlende Nachricht

@@ -17,8 +17,8 @@ worlds-broken =
     .validity = In Welt { $world } ist die Gültigkeit verletzt.
 worlds-agreement =
     { $status ->
-        [held] Übereinstimmung gilt.
-       *[other] Übereinstimmung verletzt.
+        [held] Überein{ "\u00AD" }stimmung gilt.
+       *[other] Überein{ "\u00AD" }stimmung verletzt.
     }
     .reason =
         { $status ->
@@ -49,11 +49,26 @@ worlds-votes = Was { $node } zählt
     .two = Die Stimmen, die zwei Generäle zählen
     .about = Befehl an
     .heard = gehört
+    .does = tut
+worlds-known = Was sie über die Nachrichten von { $node } wissen
+    .to = { $name } sagte zu
+    .row = { $node } weiß
+    .vote = Stimme
+worlds-lie = Lüge
 worlds-two-orders = ungleiche Befehle
 worlds-no-rule = Ein Verräter folgt keiner Regel.
 worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang
-    .why = { CAPITALIZE($node) } kann Welt { $one } und Welt { $other } nicht unterscheiden.
+    .why =
+        { $count ->
+            [one] { CAPITALIZE($node) } kann
+           *[other] Sie können
+        } Welt { $one } und Welt { $other } nicht unterscheiden.
+    .must =
+        In Welt { $one } ist { $order ->
+            [a] Angriff
+           *[r] Rückzug
+        } Pflicht, also auch in Welt { $other }.
     .rule = { CAPITALIZE($node) } bekommt in Welt { $one } und Welt { $other } dieselben Nachrichten.
 
 inbox-of = Posteingang von { $node }
@@ -61,7 +76,7 @@ inbox-question = Er fragt die anderen: „Welchen Befehl bekam dieser General?�
 inbox-asked-about = Frage nach
 inbox-answer-from = Antwort von General
 inbox-own = vom Befehlshaber
-    .row = sein Befehl
+    .row = sein Befehl,
 inbox-opened = Das markierte Feld: Was sagte der loyale { $from } über { $about }? Keine Nachricht
     läuft zweimal über einen General, also bleiben nur diese Wege:
     .flat = Die Wege der Nachrichten im markierten Feld:
@@ -90,24 +105,28 @@ votes-table-inboxes = Was jeder ehrliche Knoten zählt
     .reports = Wert von Knoten
     .proposals = Vorschlag von Knoten
 votes-table-count = Anzahl
+votes-table-needed = { $needed } gleiche nötig
 votes-table-decides = wählt
 votes-table-coin = eine Münze
 votes-table-rounds = Werte der ehrlichen Knoten nach jeder Runde
     .round = Runde
     .node = Knoten
-    .liars = Lügner
 votes-table-event =
     { $count ->
         [0] keine Münze
         [one] 1 Münze
        *[other] { $count } Münzen
     }
-    .common = gleiche Münze
+    .common = Münze
+    .others = aber { $count } ×
+    .same = alle gleich
     .decide =
         { $count ->
-            [one] 1 entscheidet
-           *[other] { $count } entscheiden
+            [one] einer entscheidet
+           *[other] { $count } Knoten entscheiden
         }
+    .rest = der Rest entscheidet
+    .all = alle entscheiden
 votes-table-note =
     .values = Gestrichelt: eine Lüge. Der häufigste Wert gewinnt. Bei Gleichstand gewinnt A.
     .reports = Kleine Buchstaben: was der Knoten über diesen Wert gehört hat, vom Besitzer und von den
@@ -115,8 +134,23 @@ votes-table-note =
     .proposals = Das sind die Vorschläge der Runde, in der der Knoten entscheidet. Gestrichelt: eine
         Lüge. Leer: nicht angekommen. ?: kein Vorschlag.
     .rounds = Kreis: Kein Wert hatte genug Stimmen, darum warf der Knoten eine Münze. Quadrat: Er nahm
-        einen Wert, der in der Zeile darüber genug Stimmen hatte, mit denen der Lügner. A/B: A an manche,
-        B an andere.
+        einen Wert, der in der Zeile darüber genug hatte, vielleicht mit Stimmen von Lügnern. Haken: Er
+        entscheidet, weil genug Knoten genug Stimmen gesehen haben.
+votes-worst = Das Schlimmste, was ein Knoten hören kann
+    .nodes = { $n } Knoten
+    .result = { $sure } wahr, { $needed } nötig
+    .note = Ein Knoten wartet nicht auf { $f ->
+            [one] den letzten
+           *[other] die letzten { $f }
+        }, denn ein Lügner kann schweigen. Er braucht { $needed } gleiche Vorschläge: Zwei Gruppen
+        dieser Größe teilen einen ehrlichen Knoten.
+votes-worst-box =
+    .true = wahr
+    .lie = Lüge
+    .late = spät
+votes-chance = Wenn alle { $count } werfen: die Chance auf mindestens { $least } gleiche Werte
+    .local = { $count } eigene Münzen
+    .common = eine Münze für alle
 
 ## Fehler im Text einer Lektion.
 

@@ -64,6 +64,7 @@ stage-lie =
        *[false] a lie: not what the node should say
     }
     .short = a lie
+stage-ways = Arrows: what General { $name } says, and how it is passed on
 stage-mixed = several messages, with both orders
     .short = several messages
 stage-missing = a missing message

@@ -49,11 +49,29 @@ worlds-votes = What { $node } counts
     .two = The votes that two generals count
     .about = order of
     .heard = messages
+    .does = does
+worlds-known = What they know of the messages of { $node }
+    .to = { $name } told General
+    .row = { $node } knows
+    .vote = vote
+worlds-lie = a lie
 worlds-two-orders = two different orders
 worlds-no-rule = A traitor follows no rule.
 worlds-acts-as = as { $role }
 worlds-same = the same inbox
-    .why = { CAPITALIZE($node) } cannot tell worlds { $one } and { $other } apart.
+    .why =
+        { $count ->
+            [one] { CAPITALIZE($node) }
+           *[other] These generals
+        } cannot tell worlds { $one } and { $other } apart.
+    .must =
+        { $count ->
+            [one] It
+           *[other] They
+        } must { $order ->
+            [a] attack
+           *[r] retreat
+        } in world { $one }, and so in world { $other }.
     .rule = { CAPITALIZE($node) } gets the same messages in worlds { $one } and { $other }.
 
 inbox-of = Inbox of { $node }
@@ -61,7 +79,7 @@ inbox-question = It asks the others: “Which order did this general get?”
 inbox-asked-about = Asked about
 inbox-answer-from = Answer from General
 inbox-own = from the commander
-    .row = its own order
+    .row = its own order,
 inbox-opened = The marked cell: what did loyal { $from } say about { $about }? A message passes no
     general twice, so only these ways are left:
     .flat = The ways of the messages in the marked cell:
@@ -90,24 +108,28 @@ votes-table-inboxes = What each honest node counts
     .reports = Value of node
     .proposals = Proposal from node
 votes-table-count = count
+votes-table-needed = { $needed } equal needed
 votes-table-decides = decides
 votes-table-coin = a coin
 votes-table-rounds = Values of the honest nodes after each round
     .round = round
     .node = node
-    .liars = liars say
 votes-table-event =
     { $count ->
         [0] no coin
         [one] 1 coin
        *[other] { $count } coins
     }
-    .common = same coin
+    .common = one coin
+    .others = but { $count } ×
+    .same = all equal
     .decide =
         { $count ->
-            [one] 1 decides
-           *[other] { $count } decide
+            [one] one node decides
+           *[other] { $count } nodes decide
         }
+    .rest = the rest decide
+    .all = all decide
 votes-table-note =
     .values = Dashed: a lie. The most common value wins. In a tie, A wins.
     .reports = Small letters: what the node heard about this value, from its owner and from the
@@ -115,7 +137,23 @@ votes-table-note =
     .proposals = These are the proposals of the round in which the node decides. Dashed: a lie.
         Empty: the node has not got it. ?: no proposal.
     .rounds = Circle: no value had enough votes, so the node tossed a coin. Square: it took a value
-        that had enough votes in the row above, with those of the liars. A/B: A to some, B to others.
+        that had enough in the row above, perhaps with votes of liars. Tick: it decides, because
+        enough nodes have seen enough votes.
+votes-worst = The worst that one node can hear
+    .nodes = { $n } nodes
+    .result = { $sure } true, { $needed } needed
+    .note = A node does not wait for the last { $f ->
+            [one] proposal
+           *[other] { $f } proposals
+        }, because a liar may stay silent. It needs
+        { $needed } equal ones: any two groups of that size share an honest node.
+votes-worst-box =
+    .true = true
+    .lie = lie
+    .late = late
+votes-chance = If all { $count } toss: the chance of { $least } or more equal values
+    .local = { $count } coins, one each
+    .common = one coin for all
 
 ## Mistakes in the text of a lesson.
 

@@ -55,8 +55,11 @@ function layOut({ run, tick, groupSize }, { width, height }) {
   const hasWords = width >= WORDS_FROM;
   const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * wide), height / 290);
   const text = Math.min(14, Math.max(11, 14 * scale));
-  const names = groupSize > 1 ? 2 * text + 22 * scale + 6 : text + 18;
   const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.6 * height);
+  const half = (wide / 2 + 34) * scale;
+  // Between close groups there is no space for arrows, so they run under them.
+  const isClose = groupSize > 1 && side - half < 26;
+  const names = groupSize > 1 ? text + 14 * scale + (isClose ? 62 : 10) : text + 18;
   const drop = Math.min(height - names - 104 * scale, Math.max(2.2 * side, 170));
   const top = (height - names - drop + 104 * scale) / 2;
   const corners = [0, -1, 1].map((x) => ({ x: width / 2 + x * side, y: top + (x ? drop : 0) }));
@@ -71,26 +74,27 @@ function layOut({ run, tick, groupSize }, { width, height }) {
     const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - wide / 2) * scale;
     return between(apart, { x: corners[corner].x + offset, y: corners[corner].y }, merged);
   });
-  return { scale, hasWords, text, corners, nodes, merged, half: (wide / 2 + 34) * scale };
+  return { scale, hasWords, text, corners, nodes, merged, half, isClose };
 }
 
 /** @param {Triangle} triangle @param {number} from @param {number} to corners @returns {Route} */
-function routeOf({ corners, scale, text, half, groupSize }, from, to) {
+function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
   const [a, b] = [corners[from], corners[to]];
   const sign = Math.sign(b.x - a.x);
   const gap = groupSize > 1 ? 16 * scale : 0;
-  const lane = a.y - 22 * scale - sign * Math.max(10, 17 * scale);
+  const lane = a.y + (isClose ? 40 : -22 * scale) - sign * Math.max(10, 17 * scale);
+  const inset = isClose ? -half / 2 : half + gap - 4;
   // In a low picture there is no space under the commander's name.
   const isLow = b.y - a.y - 92 * scale - gap < 2 * text + 30;
   const start = isLow
     ? { x: a.x + sign * (half + gap), y: a.y - 36 * scale }
-    : { x: a.x + sign * 22 * scale, y: a.y + text + 14 + (gap && gap + text) };
+    : { x: a.x + sign * 22 * scale, y: a.y + text + 14 + gap };
   const ends =
     from === 0
       ? [start, { x: b.x - sign * 14 * scale, y: b.y - 92 * scale - gap / 2 }]
       : [
-          { x: a.x + sign * (half + gap - 4), y: lane },
-          { x: b.x - sign * (half + gap - 4), y: lane },
+          { x: a.x + sign * inset, y: lane },
+          { x: b.x - sign * inset, y: lane },
         ];
   // Without a radius, a route leaves 6 px free at each end.
   return straightRoute(ends[0], ends[1], 0, a);
@@ -126,7 +130,7 @@ function drawRemarks(pen, triangle, size, remarks) {
     ...outlines.map((one) => boxAround(one, 46 * scale, 66 * scale)),
     ...routes.map((route) => boxAround(route.at(0.48), 34, 12)),
     ...(groupSize > 1 ? corners : []).map(({ x, y }) =>
-      boxAround({ x, y: y + 1.5 * font + 14 * scale }, half, font),
+      boxAround({ x, y: y + 0.5 * font + 14 * scale }, half, font),
     ),
   ];
   const bubbles = remarks.flatMap(({ text, node }) =>
@@ -159,9 +163,9 @@ function drawSide(pen, triangle, from, to) {
   const [at, values] = [route.at(0.48), [message.value]];
   drawArrow(pen, { route, values, hasLie: message.isLie || differs });
   const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
-  drawTag(pen, at, wordsOf(values, hasWords && length > 60), text);
+  drawTag(pen, at, wordsOf(values, hasWords && length > 80), text);
   if (message.isLie && from > 0) {
-    pen.text(t('stage-lie.short'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
+    pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
   if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
   wrapText(t('worlds-two-orders'), 90, 11.5).forEach((line, i) =>
@@ -170,14 +174,10 @@ function drawSide(pen, triangle, from, to) {
 }
 
 /** @param {Pen} pen @param {Triangle} triangle @param {number} corner */
-function drawGroup(pen, { corners, scale, half, text, hasWords }, corner) {
+function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corner) {
   const { x, y } = corners[corner];
   const top = y - 102 * scale;
-  const [left, right, bottom] = [
-    x - half - 12 * scale,
-    x + half + 12 * scale,
-    y + text + 14 * scale,
-  ];
+  const [left, right, bottom] = [x - half - 12 * scale, x + half + 12 * scale, y + 14 * scale];
   const r = 14 * scale;
   pen.move(left + r, top).line(right - r, top);
   pen.bend(right, top, right, top + r).line(right, bottom - r);
@@ -186,11 +186,14 @@ function drawGroup(pen, { corners, scale, half, text, hasWords }, corner) {
   pen.bend(left, top, left + r, top).paint('group-ring');
   const role = t('worlds-acts-as', { role: roleName(corner) });
   const fits = hasWords && textWidth(role, text, 600) < 1.3 * (right - left);
-  pen.text(fits ? role : roleName(corner), x, bottom + text + 3, 'group-name', { size: text });
+  const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;
+  if (isCovered) return;
+  const short = isClose && corner > 0 ? String(corner) : roleName(corner);
+  pen.text(fits ? role : short, x, bottom + text + 3, 'group-name', { size: text });
 }
 
 /** @param {Pen} pen @param {Triangle} triangle @param {number} id */
-function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize }, id) {
+function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, merged }, id) {
   const { x, y } = nodes[id];
   const isTraitor = run.index.faults.byzantine(tick, id);
   const value = id === 0 ? run.index.valueHeld(tick, id) : run.index.decision(tick, id);
@@ -201,6 +204,8 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize }
     else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value));
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
   });
+  // A group has one name, under its frame.
+  if (groupSize > 1 && merged === 1) return;
   const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
   pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
 }

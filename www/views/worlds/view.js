@@ -108,26 +108,44 @@ function card(state, world, i, hasInboxes) {
     }</li>`;
 }
 
+/** A loyal commander in one of two worlds must be obeyed, and so in both.
+ * @param {ShownWorld[]} worlds @param {number} i the first of the two */
+function dutyText(worlds, i) {
+  const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.bad.includes(0));
+  if (loyal.length !== 1) return nothing;
+  const [one] = loyal;
+  const { run, tick, groupSize: count } = worlds[one];
+  const order = orderOf(run, run.index.valueHeld(tick, 0));
+  const other = one === i ? i + 1 : i;
+  const names = { count, one: one + 1, other: other + 1, order: order ?? '' };
+  return html`<br>${t('worlds-same.must', names)}`;
+}
+
 /** Joins the equal inboxes of neighbouring worlds. Without inboxes, it speaks of the followed node.
  * @param {ShownWorld[]} worlds @param {number | null} follow */
 function sameInboxes(worlds, follow) {
   const hasInboxes = haveInboxes(worlds);
-  if (worlds.some(({ groupSize }) => groupSize > 1)) return nothing;
   const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
-  const links = worlds.slice(1).flatMap(({ run, tick }, i) =>
-    nodes
-      .filter((node) => hasSameInbox(worlds[i].run, run, node, tick))
-      .map((node) => {
-        const { header } = run.trace;
-        const name = hasInboxes ? roleName(node) : nodeNamesOf(header).name(node);
-        const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
-        return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>
-          <b>${t('worlds-same')}</b>
-          <span>${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', { node: name, one: i + 1, other: i + 2 })}</span></li>`;
-      }),
-  );
-  const isComparable = new Set(worlds.map(({ run }) => run.trace.header.n)).size === 1;
-  return nodes.length > 0 && isComparable ? html`<ul class="same-inboxes">${links}</ul>` : nothing;
+  const kinds = worlds.map(({ run: { trace } }) => `${trace.header.n} ${trace.header.settings.m}`);
+  if (nodes.length === 0 || new Set(kinds).size > 1) return nothing;
+  const links = worlds.slice(1).flatMap(({ run, tick, groupSize }, i) => {
+    const count = hasInboxes ? groupSize : 1;
+    const isSame = (/** @type {number} */ node) =>
+      [...Array(count).keys()].every((k) =>
+        hasSameInbox(worlds[i].run, run, node * count + k, tick),
+      );
+    return nodes.filter(isSame).map((node) => {
+      const { header } = run.trace;
+      const name = hasInboxes ? roleName(node) : nodeNamesOf(header).name(node);
+      const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
+      const names = { node: name, count, one: i + 1, other: i + 2 };
+      return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>
+        <b>${t('worlds-same')}</b>
+        <span>${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', names)}
+          ${hasInboxes && isSameRule ? dutyText(worlds, i) : nothing}</span></li>`;
+    });
+  });
+  return html`<ul class="same-inboxes">${links}</ul>`;
 }
 
 export const mount = defineView(({ el, store }) => {

@@ -5,7 +5,8 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { counterpartOf, hasSources, sourcesOf } from '../../trace/sources.js';
-import { messageChip, totalText, valueChip, withRole } from '../inbox.js';
+import { messageChip, rowRemarks, totalText, valueChip, withRole } from '../inbox.js';
+import { tracedGeneral } from '../stage/camps/arrows.js';
 import { countsOf } from '../stage/camps/tally.js';
 import { roleName } from './triangle.js';
 
@@ -14,12 +15,34 @@ import { roleName } from './triangle.js';
 /** With more generals there is only the count. */
 const GENERALS_MAX = 7;
 
-/** @param {unknown} name @param {unknown[]} cells */
-const row = (name, cells, isVotes = false) =>
-  html`<tr ?data-votes=${isVotes}><th scope="row">${name}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`;
+/** @param {unknown} name @param {unknown[]} cells
+ * @param {{ isVotes?: boolean, marked?: number }} [how] `marked` counts the cells from 0 */
+const row = (name, cells, { isVotes = false, marked = -1 } = {}) =>
+  html`<tr ?data-votes=${isVotes}><th scope="row">${name}</th>
+    ${cells.map((cell, i) => html`<td ?data-marked=${i === marked}>${cell}</td>`)}</tr>`;
+
+/** What each of two generals knows of the messages of a third, and the vote that follows.
+ * @param {Scene} scene @param {number[]} nodes @param {number} about */
+export function knownTable({ run, t: tick }, nodes, about) {
+  const { header, messages } = run.trace;
+  const receivers = [...Array(header.n).keys()].filter((id) => id > 0 && id !== about);
+  const rows = nodes.map((node) => {
+    const { reports, vote } = sourcesOf(run, node, tick)[about - 1];
+    const cells = receivers.map((to) => {
+      const id = reports.find((one) => messages.from[one ?? -1] === (to === node ? about : to));
+      return valueChip(header.values[messages.value[id ?? -1]] ?? null);
+    });
+    const name = t('worlds-known.row', { node: roleName(node) });
+    return row(name, [...cells, html`→ ${valueChip(vote)}`], { marked: cells.length });
+  });
+  return html`<table><thead><tr><th scope="col">${t('worlds-known.to', { name: String(about) })}</th>
+    ${receivers.map((to) => html`<th scope="col">${withRole(run, tick, to, to)}</th>`)}
+    <th scope="col">${t('worlds-known.vote')}</th></tr></thead><tbody>${rows}</tbody></table>`;
+}
 
 /** @param {Scene} scene @param {number} node @param {number | null} other */
-function table({ run, t: tick }, node, other) {
+function table(scene, node, other) {
+  const { run, t: tick } = scene;
   const sources = sourcesOf(run, node, tick);
   const votes = (/** @type {number} */ id) =>
     sourcesOf(run, id, tick).map(({ vote }) => valueChip(vote));
@@ -31,16 +54,19 @@ function table({ run, t: tick }, node, other) {
   );
   const hasMajorities =
     run.trace.header.settings.rule !== 'flat' && sources.some(({ reports }) => reports.length > 1);
+  const marked = sources.findIndex(({ about }) => about === tracedGeneral(scene));
   const rows =
     other === null
       ? [
-          row(t('worlds-votes.heard'), heard),
-          hasMajorities ? row(t('inbox-vote'), votes(node), true) : nothing,
+          row(t('worlds-votes.heard'), heard, { marked }),
+          hasMajorities ? row(t('inbox-vote'), votes(node), { isVotes: true, marked }) : nothing,
         ]
-      : [node, other].map((id) => row(roleName(id), [...votes(id), html`→ ${decision(id)}`]));
+      : [node, other].map((id) =>
+          row(roleName(id), [...votes(id), html`→ ${decision(id)}`], { marked }),
+        );
   return html`<table><thead><tr><th scope="col">${t('worlds-votes.about')}</th>
     ${sources.map(({ about }) => html`<th scope="col">${withRole(run, tick, about, about)}</th>`)}
-    ${other === null ? nothing : html`<td></td>`}</tr></thead><tbody>${rows}</tbody></table>`;
+    ${other === null ? nothing : html`<th scope="col">${t('worlds-votes.does')}</th>`}</tr></thead><tbody>${rows}</tbody></table>`;
 }
 
 /** Two generals count no votes. @param {Scene} scene @param {number} node */
@@ -64,7 +90,12 @@ export function votesPart(scene) {
   const [a, r] = ['a', 'r'].map((value) => (decided ? counts[values.indexOf(value)] : 0));
   const title =
     other === null ? t('worlds-votes', { node: roleName(node) }) : t('worlds-votes.two');
-  return html`<div class="inbox world-votes"><b>${title}</b>
+  const about = tracedGeneral(scene);
+  const known =
+    other !== null && about && about !== other && about < n
+      ? html`<b>${t('worlds-known', { node: roleName(about) })}</b>${knownTable(scene, [node, other], about)}`
+      : nothing;
+  return html`<div class="inbox world-votes">${known}${rowRemarks(scene.remarks)}<b>${title}</b>
     ${hasTable ? table(scene, node, other) : nothing}
     ${other === null ? totalText(a, r, values[index.decision(scene.t, node) ?? -1]) : nothing}</div>`;
 }

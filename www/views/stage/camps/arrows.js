@@ -33,16 +33,32 @@ const LETTERS_MAX = 6;
 /** Where a tag may be on its arrow, the best first. Near the sender, opposite arrows do not compete. */
 const SHARES = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
 
+/** The general whose report the arrows follow: that of the first row that a remark marks.
+ * @param {Pick<Frame, 'remarks' | 'followedNode'>} scene @returns {number | null} */
+export const tracedGeneral = ({ remarks, followedNode }) =>
+  remarks.flatMap(({ rows }) => rows).find((row) => row !== followedNode) ?? null;
+
+/** Whether a general sends this report of its order, or another passes it on to the followed one.
+ * @param {Frame} frame @param {number} id a message @param {number} general */
+function isReportOf({ trace, index, followedNode }, id, general) {
+  const [, first, ...relays] = index.path(id);
+  const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
+  return first === general && (relays.length === 0 || isPassedOn);
+}
+
 /** @param {Frame} frame @returns {Arrow[]} */
 export function arrowsOf(frame) {
   const { trace, index, layout, followedNode, hideTraitors } = frame;
   const { n, values, outcomes, commander } = trace.header;
   const { from, to, arrived, value, outcome, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
-  const isWanted = (/** @type {number} */ id) =>
-    followedNode === null
-      ? n <= ALL_MAX || highlightOf(frame, 'node', to[id]) === 'selected'
-      : isMessageShown(frame, id);
+  const traced = tracedGeneral(frame);
+  const isWanted = (/** @type {number} */ id) => {
+    if (followedNode === null)
+      return n <= ALL_MAX || highlightOf(frame, 'node', to[id]) === 'selected';
+    return traced === null ? isMessageShown(frame, id) : isReportOf(frame, id, traced);
+  };
+  const hasFaint = n > 2 && followedNode !== null && traced === null;
   const over = [...Array(length).keys()].filter(
     (id) => arrived[id] <= frame.t && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
   );
@@ -50,8 +66,7 @@ export function arrowsOf(frame) {
     route: layout.route(from[ids[0]], to[ids[0]]),
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
     rounds: ids.map((id) => trace.messages.round[id]),
-    isFaint:
-      n > 2 && followedNode !== null && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
+    isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
     hasLie: !hideTraitors && ids.some(index.isLie),
   }));
 }
@@ -106,9 +121,9 @@ const textSize = (scale) => Math.min(14, Math.max(10.5, 14 * scale));
 /**
  * Draws the tag of each arrow where it covers nothing, at best no other arrow, or else not at all.
  * @param {Pen} pen @param {Arrow[]} arrows @param {number} scale of the camps
- * @param {Box[]} obstacles
+ * @param {Box[]} obstacles @param {boolean} hasLetters even where words would fit
  */
-export function drawTags(pen, arrows, scale, obstacles) {
+export function drawTags(pen, arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
   const size = textSize(scale);
   for (const { route, values, isFaint } of arrows) {
@@ -118,7 +133,7 @@ export function drawTags(pen, arrows, scale, obstacles) {
       .flatMap((other) =>
         Array.from({ length: 41 }, (_, i) => boxAround(other.route.at(i / 40), 1)),
       );
-    const options = (scale < 0.5 ? [false] : [true, false])
+    const options = (hasLetters || scale < 0.5 ? [false] : [true, false])
       .map((hasWords) => wordsOf(values, hasWords))
       .flatMap((words) => SHARES.map((share) => ({ words, at: route.at(share) })));
     const freeOf = (/** @type {Box[]} */ boxes) =>

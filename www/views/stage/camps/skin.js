@@ -8,7 +8,15 @@ import { entry, LEGEND_HEIGHT, NARROW } from '../legend.js';
 import { progress } from '../messages.js';
 import { faultOf, highlightOf, isFiltered, nodeOpacity } from '../scene.js';
 import { armiesOf, drawArmy, drawMarch } from './armies.js';
-import { arrowsOf, drawArrow, drawReceipts, drawTags, hueOf, receiptsOf } from './arrows.js';
+import {
+  arrowsOf,
+  drawArrow,
+  drawReceipts,
+  drawTags,
+  hueOf,
+  receiptsOf,
+  tracedGeneral,
+} from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
 import { messagesPerBrick, drawQueue, drawScrolls, drawTally, isDeep, nameWidth } from './tally.js';
 
@@ -160,6 +168,7 @@ function drawBackground(pen, { layout, form }) {
 function drawNodes(pen, frame) {
   const { layout, followedNode } = frame;
   const [arrows, armies] = [arrowsOf(frame), armiesOf(frame)];
+  const isTraced = tracedGeneral(frame) !== null;
   for (const one of armies) drawMarch(pen, one);
   const faint = armies.filter(({ isFaint }) => isFaint);
   for (const one of faint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
@@ -177,10 +186,10 @@ function drawNodes(pen, frame) {
   // The inbox says more clearly what many messages on one arrow say.
   else if (
     arrows.length > 0 &&
-    (followedNode === null || (frame.trace.header.rounds <= 2 && !isFiltered(frame)))
+    (followedNode === null || isTraced || (frame.trace.header.rounds <= 2 && !isFiltered(frame)))
   ) {
     const tents = layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48));
-    drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)]);
+    drawTags(pen, arrows, layout.scale, [...tents, ...armies.map(({ box }) => box)], isTraced);
   }
   drawEmptyRiders(pen, frame);
 }
@@ -302,6 +311,8 @@ function legend(frame) {
   const isMixed = arrowsOf(frame).some(
     ({ values, hasLie }) => !hasLie && values.some(Boolean) && hueOf(values) === 'u',
   );
+  const traced = tracedGeneral(frame);
+  const ways = traced !== null && t('stage-ways', { name: String(traced) });
   const mixed = (/** @type {Pen} */ pen) => pen.move(-10, 0).line(10, 0).paint('trail.u');
   const traitor = (/** @type {Pen} */ pen) => pen.group({ scale: 0.65 }, () => mask(pen));
   return {
@@ -315,7 +326,7 @@ function legend(frame) {
         entry(t('stage-byzantine', { generals: true }), traitor, { width: 14, optional: true }),
       isMixed && entry(t('stage-mixed'), mixed, { short: t('stage-mixed.short') }),
     ],
-    captions: [figure !== 'disc' && hasTallies(frame) && bricks],
+    captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],
   };
 }
 
