@@ -182,8 +182,8 @@ function reportTable(inbox) {
       <tr>${others.map((from) => html`<th scope="col">${withRole(inbox.run, inbox.tree.t, from, from)}</th>`)}</tr>
     </thead>
     <tbody>${rows}<tr class="inbox-own" ?data-marked=${marked.includes(tree.node)}>
-      <th scope="row" colspan=${others.length + 1}>${t('inbox-own.row')}
-        ${withRole(inbox.run, inbox.tree.t, 0, t('inbox-own'))} ${isFlat ? own : nothing}</th>
+      <th scope="row" colspan=${others.length + 1}>${isFlat ? own : nothing} ${t('inbox-own.row')}
+        ${withRole(inbox.run, inbox.tree.t, 0, t('inbox-own'))}</th>
       ${vote(tree.node, order.heard === 's' ? valueChip('r') : own, '')}</tr></tbody>`;
 }
 
