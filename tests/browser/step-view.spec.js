@@ -46,6 +46,22 @@ test('the inbox is that of the selected general, and closes with the lesson', as
   await expect(inbox).toBeHidden();
 });
 
+test('a remark without room on the stage stands above the text, with its figure', async ({
+  page,
+}) => {
+  await page.goto('./#lesson=pbft.1');
+  await expect(page.locator('[data-digest]')).toBeAttached();
+  await page.locator('#timeline [role=slider]').press('End');
+  await expect(page.locator('#narration')).toContainText('Node 2 has three prepares');
+  const remarks = page.locator('.lesson-remarks');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(remarks).toContainText('Node 2: Could B get three');
+  await expect(remarks.locator('svg')).toContainText('may lie');
+  await expect(remarks).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(remarks).toBeHidden();
+});
+
 test('the table of votes and the remark appear after the answer, and follow the playhead', async ({
   page,
 }) => {

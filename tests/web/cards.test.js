@@ -13,6 +13,8 @@ import { cardOf, contentOf, entryText } from '../../www/views/stage/cards/conten
 import { layOut } from '../../www/views/stage/cards/layout.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
 import { fateOf, logHistory } from '../../www/views/stage/cards/logs.js';
+import { quorumsOf } from '../../www/views/stage/cards/quorums.js';
+import { unplacedIn } from '../../www/views/stage/remarks.js';
 import { tallyText } from '../../www/views/stage/cards/tallies.js';
 import { verdicts } from '../../www/views/verdicts.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -164,19 +166,91 @@ test('a tally counts the answers that agree, against the quorum', () => {
 });
 
 /** @param {string} name of a lesson @param {number} step from 0 */
-function runOf(name, step) {
+function stepOf(name, step) {
   const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
-  return load(parseLesson(readFileSync(file, 'utf8')).steps[step].scenario);
+  return parseLesson(readFileSync(file, 'utf8')).steps[step];
 }
+
+/** @param {string} name @param {number} step */
+const runOf = (name, step) => load(stepOf(name, step).scenario);
+
+/** A step with its remarks. @param {string} name @param {number} step @param {number} [t] */
+function stepAt(name, step, t) {
+  const [{ remarks, show }, run] = [stepOf(name, step), runOf(name, step)];
+  return sceneAt(run, { t: t ?? run.trace.header.ticks, lesson: { remarks, show, phase: 'done' } });
+}
+
+test('two quorums share 2q - n nodes, and in the lessons one of these is honest', () => {
+  const found = [
+    stepAt('pbft', 0),
+    stepAt('pbft', 1),
+    stepAt('pbft', 5),
+    stepAt('raft-election', 5, 230_000),
+  ].map((scene) => {
+    const quorums = scene.remarks.map((remark) => quorumsOf(scene, remark)).find(Boolean);
+    return [quorums?.other.length, quorums?.shared.length, quorums?.liars.length];
+  });
+  assert.deepEqual(found.map(String), ['3,2,1', '3,2,1', '3,2,1', '3,1,0']);
+  const [early, { remarks }] = [stepAt('pbft', 0, 15_000), stepOf('pbft', 0)];
+  assert.ok(remarks.every((remark) => quorumsOf(early, remark) === null));
+});
+
+test('each remark on a node is either a bubble or reported as without room', () => {
+  const scene = stepAt('raft-log', 4);
+  const counts = SIZES.map((size) => {
+    const frame = draw(scene, size);
+    const bubbles = frame.text.split('<text').filter((one) => /font-weight="500"/.test(one));
+    const shown = [
+      bubbles.map((one) => />([^<]*)</.exec(one)?.[1]).join(' '),
+      ...unplacedIn(frame).map(({ text }) => text),
+    ];
+    for (const { text } of scene.remarks.filter(({ node }) => node !== null))
+      assert.equal(shown.filter((one) => one.includes(text)).length, 1, text);
+    return shown.length - 1;
+  });
+  assert.ok(counts[0] === 0 && counts[2] > 0, String(counts));
+});
+
+test('at a partition, labels and crosses cover neither each other nor the tag of a client', () => {
+  const run = runOf('raft-log', 1);
+  for (const size of [...SIZES, { width: 674, height: 550 }]) {
+    for (const t of [206_000, 209_000, 214_000, 296_000, 299_000]) {
+      const frame = draw(at(t, run), size);
+      assert.equal(frame.text.match(/partition: 2 of 5/g)?.length, 1, `${size.width}`);
+      const boxes = [
+        ...(frame.skin.reserved?.(frame, frame.layout) ?? []),
+        ...frame.messages.flatMap(({ box }) => box ?? []),
+      ];
+      // Rounded corners leave some space.
+      const inner = boxes.map(({ x, y, width, height }) => {
+        return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
+      });
+      const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlap(a, b)));
+      assert.ok(!isCovered, `${size.width} at ${t}`);
+    }
+  }
+});
+
+test('the narration of a log names the leaders, and how many nodes they reach', () => {
+  assert.equal(
+    narrationAt(runOf('raft-log', 1), 360_000).sentence,
+    'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
+      'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed.',
+  );
+});
 
 test('the cards of the library show the quorums that their lessons speak of', () => {
   for (const [name, step, t, node, expected] of /** @type {const} */ ([
     ['raft-election', 2, 24_000, 0, 'votes 2, needs 3'],
     ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
-    ['raft-log', 4, 190_000, 0, 'copies of entry 1 3, needs 3'],
+    ['raft-log', 4, 190_000, 0, 'copies of entry 1 3, but term 1'],
     ['paxos', 0, 15_000, 0, 'promises 1, needs 2'],
-    ['pbft', 2, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
-    ['pbft', 3, 115_000, 1, 'view-changes 3×A, needs 3'],
+    ['pbft', 1, 30_000, 1, 'prepares 4×A, needs 3'],
+    ['pbft', 1, 30_000, 0, 'prepares 2×A, needs 3'],
+    ['pbft', 1, 30_000, 2, 'prepares 2×A, needs 3'],
+    ['pbft', 1, 30_000, 3, 'prepares 2×A, needs 3'],
+    ['pbft', 3, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
+    ['pbft', 4, 115_000, 1, 'view-changes 3×A, needs 3'],
   ])) {
     const described = describeNode(at(t, runOf(name, step)), node);
     assert.ok(described.includes(expected), described);
@@ -184,7 +258,7 @@ test('the cards of the library show the quorums that their lessons speak of', ()
 });
 
 test('a view change names the value that it proves, if it proves one', () => {
-  const proven = [1, 3].map((step) => {
+  const proven = [2, 4].map((step) => {
     const { trace, index } = runOf('pbft', step);
     return [...new Set(index.inFlight(105_000).map((id) => contentOf(trace, id).proven))];
   });
@@ -259,6 +333,7 @@ const ENDS = {
   ],
   paxos: ['p 3 a, a a, a a', 'p 3, a a, p 8 a', 'p 3, a b, p 8 b', 'p 21, a, p 20'],
   pbft: [
+    'p 0, b 0, b 0, b 0',
     'p 0 a, b 0 a, b 0 a, b 0 a',
     ', p 1 b, b 1 b, b 1 b',
     'b 1 b, p 1 b, b 1 b, b 1 b',

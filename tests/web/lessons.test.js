@@ -112,9 +112,11 @@ function wordsInView({ heading, text, question, goal, trial }) {
 const shapeOf = ({ steps }) =>
   steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
     scenario,
-    remarks: remarks.map(({ node, rows, settings, from, until }) => [
+    remarks: remarks.map(({ node, rows, tally, liars, settings, from, until }) => [
       node,
       rows,
+      tally,
+      liars,
       settings,
       from,
       until,

@@ -148,6 +148,7 @@ const TABLE = {
   event: { fill: 'accent' },
   'tally-chip': { fill: 'held' },
   'tally-missing': { stroke: 'ink-2', width: 0.8, dash: [2, 2] },
+  'tally-shared': { fill: 'accent', opacity: 0.14 },
   'tally-open': { fill: 'ink', weight: 700, anchor: 'end' },
   'tally-reached': { fill: 'held', weight: 700, anchor: 'end' },
   timer: { stroke: 'ink-2' },
@@ -157,7 +158,8 @@ const TABLE = {
   'message-route': { stroke: 'value', width: 1.6 },
   'route-lost': { stroke: 'ink-2', width: 1.2, dash: [1, 5], opacity: 0.7 },
   'answer-yes': { stroke: 'held', width: 2.2 },
-  partition: { stroke: 'violated', width: 2.2, dash: [7, 6] },
+  partition: { stroke: 'violated', width: 4.4, dash: [6, 9] },
+  'partition-ground': { fill: 'paper' },
   'partition-area': { fill: 'violated', opacity: 0.07 },
   'partition-label': { fill: 'surface', stroke: 'violated', width: 1.3 },
   // networks that pass items on

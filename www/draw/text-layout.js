@@ -69,3 +69,14 @@ export function placeLabels(labels, length) {
   }
   return starts;
 }
+
+/** How much of a box the others cover.
+ * @param {Box} box @param {Box[]} others @returns {number} in square px */
+export const coveredBy = ({ x, y, width, height }, others) =>
+  others.reduce(
+    (area, other) =>
+      area +
+      Math.max(0, Math.min(x + width, other.x + other.width) - Math.max(x, other.x)) *
+        Math.max(0, Math.min(y + height, other.y + other.height) - Math.max(y, other.y)),
+    0,
+  );

@@ -16,6 +16,7 @@ import { homeworkCode } from './homework.js';
 import { answerButton, drawText, outcome, problemList } from './templates.js';
 import { LESSONS } from './list.js';
 import { runsPart } from './runs.js';
+import * as unplaced from './unplaced.js';
 import { copyText } from '../platform/browser.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
@@ -340,6 +341,9 @@ function foot({ step, phase, guess }, steps, control, store) {
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
+  const remarks = Object.assign(el.ownerDocument.createElement('ul'), {
+    className: 'lesson-remarks',
+  });
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -359,7 +363,7 @@ export const mount = defineView(({ el, store }, control) => {
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
     const fault = store.run()?.report.output?.fault;
     const problem = lesson.problem || (fault ? errorText(fault.error) : '');
-    return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
+    return html`<div class="lesson-inner">${remarks}${head(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${drawText(body)}</div>
       ${goal ? nothing : program}
@@ -376,6 +380,7 @@ export const mount = defineView(({ el, store }, control) => {
   return {
     reads: [...reads, 'notStarted', hasEnded],
     render: template,
+    dispose: unplaced.mount(remarks, store),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // After a step, the focus goes to the new heading. It does not move when the lesson opens, or

@@ -23,7 +23,7 @@ const STEP_VIEWS = VIEWS.filter(({ tab }) => tab !== 'runs' && tab !== 'code').m
 const ATTRIBUTES = {
   show: ['view', 'follow', 'table', 'parts'],
   world: ['with', 'groups-of'],
-  remark: ['node', 'rows', 'with', 'from', 'until'],
+  remark: ['node', 'rows', 'tally', 'liars', 'with', 'from', 'until'],
 };
 
 /** The attributes of a directive, and functions that check their values.
@@ -53,10 +53,14 @@ export function remarkOf(node, report) {
   const text = toString(node).trim();
   if (!text || text.length > REMARK_MAX)
     report(t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
+  if ((given.tally && !given.node) || (given.liars && !given.tally))
+    report(t('lesson-problem-tally'));
   return {
     text,
     node: given.node ? number('node', given.node) : null,
     rows: given.rows?.split(' ').map((row) => number('rows', row)) ?? [],
+    tally: given.tally ?? '',
+    liars: given.liars ? number('liars', given.liars) : 0,
     settings: paramsOf(given.with ?? ''),
     from: given.from ? number('from', given.from) : null,
     until: given.until ? number('until', given.until) : null,

@@ -32,11 +32,26 @@ import { current } from './history.js';
  * @property {string} text
  * @property {number | null} node at which it points; null: it is the sentence above the picture
  * @property {number[]} rows of the inbox that it marks, by general; it then stands in the inbox
+ * @property {string} tally the name of a tally of the node, whose quorum is drawn; or empty
+ * @property {number} liars how many nodes of that quorum may lie
  * @property {Record<string, string>} settings it is only about runs with these
  * @property {number | null} from the tick from which it is shown; null: the end of the run
  * @property {number | null} until the tick from which it is gone
  * @property {number} line
  */
+/**
+ * Two quorums with as few nodes in common as possible.
+ * @typedef {object} Quorums
+ * @property {string} name of the tally
+ * @property {number} n
+ * @property {string | null} value that the counted nodes gave, if any
+ * @property {number[]} counted
+ * @property {number[]} other
+ * @property {number[]} shared
+ * @property {number[]} liars those of the shared nodes that may lie
+ */
+/** A remark whose bubble has no room on the stage.
+ * @typedef {{ node: number, text: string, quorums: Quorums | null }} Unplaced */
 
 /** What a step hides unless it asks for it. */
 export const STEP_PARTS = ['charts', 'ids', 'program', 'tools', 'actions'];

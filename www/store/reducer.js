@@ -128,6 +128,7 @@ const CHANGES = {
           why: target === null ? null : state.why,
           ...followingItem(target),
         },
+  unplaced: (_, { remarks }) => ({ unplaced: remarks }),
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   followItem: (_, { item }) => ({ followedItem: item }),
   layout: (_, { layout }) => ({ layout }),

@@ -168,6 +168,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {boolean} playing @property {number} speed
  * @property {boolean} notStarted nothing was played yet: the big Play button is shown
  * @property {Target | null} selection @property {Target | null} hover
+ * @property {readonly import('./lesson-state.js').Unplaced[]} unplaced
  * @property {number | null} followedItem the item whose spread the stage shows
  * @property {Layout} layout
  * @property {boolean} hideTraitors
@@ -225,6 +226,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'play', on: boolean } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null } | { type: 'hover', target: Target | null }
  *   | { type: 'followItem', item: number | null } | { type: 'layout', layout: Layout }
+ *   | { type: 'unplaced', remarks: State['unplaced'] }
  *   | { type: 'why', row: number | null }
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
  *   | { type: 'hideTraitors', on: boolean } | { type: 'view', view: string }
@@ -357,6 +359,7 @@ export const NO_RUN = Object.freeze({
   notStarted: true,
   selection: null,
   hover: null,
+  unplaced: [],
   followedItem: null,
   why: null,
   answers: null,

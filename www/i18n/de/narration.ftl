@@ -296,6 +296,15 @@ ending-network =
 
 ## Changes in the state of a program. $role is a word of the program. $index counts from 1.
 
+narration-leader =
+    { CAPITALIZE($node) } führt{ $epoch ->
+        [none] {""}
+       *[other] {" "}in { $epoch }
+    }{ $reach ->
+        [majority] {" "}und erreicht { $count } von { $n } Knoten.
+        [minority] , erreicht aber nur { $count } von { $n } Knoten.
+       *[all] {"."}
+    }
 narration-log =
     { $count ->
         [0] Kein Eintrag des Logs ist festgeschrieben.

@@ -157,6 +157,7 @@ votes-chance = Wenn alle { $count } werfen: die Chance auf mindestens { $least }
 lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: { $allowed }.
 lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.
 lesson-problem-rows = Nur der Posteingang eines Generals hat Zeilen. Folge einem General mit ::show.
+lesson-problem-tally = In ::remark braucht „liars“ auch „tally“, und „tally“ braucht „node“.
 lesson-problem-table = Nur Läufe mit alg=benor oder alg=consistency haben diese Tabelle.
 lesson-problem-view = Dieser Lauf hat die Ansicht „{ $view }“ nicht.
 lesson-problem-worlds = Ein Schritt kann höchstens { $most } Welten haben.

@@ -298,6 +298,15 @@ ending-network =
 
 ## Changes in the state of a program. $role is a word of the program. $index counts from 1.
 
+narration-leader =
+    { CAPITALIZE($node) } leads{ $epoch ->
+        [none] {""}
+       *[other] {" "}{ $epoch }
+    }{ $reach ->
+        [majority] {" "}and reaches { $count } of { $n } nodes.
+        [minority] , but reaches only { $count } of { $n } nodes.
+       *[all] {"."}
+    }
 narration-log =
     { $count ->
         [0] No entry of the log is committed.

@@ -160,6 +160,7 @@ votes-chance = If all { $count } toss: the chance of { $least } or more equal va
 lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.
 lesson-problem-rows = Only the inbox of a general has rows. Follow a general with ::show.
+lesson-problem-tally = In a remark, “liars” needs “tally”, and “tally” needs “node”.
 lesson-problem-table = Only runs with alg=benor or alg=consistency have this table.
 lesson-problem-view = This run does not have the view “{ $view }”.
 lesson-problem-worlds = A step can have at most { $most } worlds.

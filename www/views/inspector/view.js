@@ -11,6 +11,7 @@ import {
   fieldsOf,
   kindOf,
   programKindOf,
+  shortText,
   valueFieldOf,
 } from '../../trace/fields.js';
 import { messageTypeOf } from '../../trace/message-types.js';
@@ -22,6 +23,8 @@ import { eventButton, signersText } from '../../ui/events.js';
 import { faultList, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
 import { defineView } from '../../ui/view.js';
 import { whySection } from '../../ui/why.js';
+import { cardOf, entryText, formatOf, hueOf } from '../stage/cards/content.js';
+import { isReplicatedLog } from '../stage/cards/logs.js';
 import { generals } from './generals.js';
 import { itemCard, network } from './network.js';
 import {
@@ -73,7 +76,7 @@ function runCard(context, own) {
 
 /** The logs of the nodes side by side, if they keep any.
  * @param {Context} context @param {number[]} nodes */
-function replicatedLogs({ state, run: { trace } }, nodes) {
+function replicatedLogs({ state, run: { trace, index } }, nodes) {
   if (state.hideTraitors || trace.header.network || !hasLogs(trace)) return null;
   const logs = nodes.map((node) => logOf(trace, state.t, node));
   const length = Math.max(...logs.map(({ entries }) => entries.length));
@@ -84,10 +87,13 @@ function replicatedLogs({ state, run: { trace } }, nodes) {
   const mark = html`<span role="img" aria-label=${t('inspector-logs.committed')}>✓</span>`;
   const indices = [...Array(length).keys()];
   const rows = logs.map(({ entries, committed }, node) => {
+    const { log } = cardOf({ trace, index, t: state.t }, node);
     const cells = indices.map((i) =>
-      i < Math.min(committed, entries.length)
-        ? html`<td class="committed"><code>${entries[i]}</code> ${mark}</td>`
-        : html`<td><code>${entries[i]}</code></td>`,
+      i < log.length
+        ? html`<td class=${i < committed ? 'committed' : ''} title=${entries[i]}>
+          <b class="value-${hueOf(log[i].epoch)}"><span>${entryText(log[i])}
+            ${i < committed ? mark : null}</span></b></td>`
+        : html`<td></td>`,
     );
     return html`<tr><th scope="row">${fullName(state, node)}</th>${cells}</tr>`;
   });
@@ -97,6 +103,17 @@ function replicatedLogs({ state, run: { trace } }, nodes) {
     html`<div class="replicated-logs" tabindex="0">${table(heads, rows, [], '')}</div>`,
     note(`✓ ${t('inspector-logs.committed')}`),
   );
+}
+
+/** The role and the epoch of each node, by the names that the program gives them.
+ * @param {Context} context */
+function logColumns({ state, run: { trace } }) {
+  const { hasRole, epochName } = formatOf(trace);
+  return [...(hasRole ? ['role'] : []), ...(epochName ? [epochName] : [])].map((head) => ({
+    head,
+    cell: (/** @type {number} */ id) =>
+      clipped(shortText(statesAt(trace, state.t, id)[0]?.fields.get(head) ?? null), NAME_MAX),
+  }));
 }
 
 /** @param {Context} context @param {number} node @param {Additions} own */
@@ -251,9 +268,14 @@ export function card(state, store, commands) {
   const context = { state, store, run, commands };
   const family = run.index.network ? network : run.index.votes ? votes : generals;
   const { kind, id = 0 } = selection ?? {};
-  if (kind === 'node') return nodeCard(context, id, family.node(context, id));
+  // A replicated log is about its entries, not about values and decisions.
+  const isLog = isReplicatedLog(run.trace) && !state.hideTraitors;
+  if (kind === 'node') return nodeCard(context, id, isLog ? {} : family.node(context, id));
   if (kind === 'message') return messageCard(context, id, family.message(context, id));
-  return (kind === 'item' && itemCard(context, id)) || runCard(context, family.run(context));
+  return (
+    (kind === 'item' && itemCard(context, id)) ||
+    runCard(context, isLog ? { columns: logColumns(context) } : family.run(context))
+  );
 }
 
 export const mount = defineView(

@@ -149,13 +149,13 @@ function introduction(state, { trace, index: { votes, network } }) {
 
 /**
  * The most important recent event, and the latest of equals. Single messages count only if there is
- * nothing to sum up: no round of votes, and no payment that spreads.
+ * nothing to sum up: no round of votes, no log, and no payment that spreads.
  * @param {Run} run @param {number} tick @returns {number | null} a row
  */
 export function rowToNarrate({ trace, index }, tick) {
   const { header, rows } = trace;
   const { votes, network } = index;
-  const byMessage = !network && !votes?.hasRounds;
+  const byMessage = !network && !votes?.hasRounds && !isReplicatedLog(trace);
   const reach = byMessage
     ? Math.min(RECENT_MESSAGE_ROWS, Math.ceil(rows.length / 16))
     : RECENT_ROWS;

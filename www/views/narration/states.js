@@ -5,14 +5,19 @@ import { t } from '../../i18n/index.js';
 import { upperBound } from '../../trace/binary-search.js';
 import { clipped, dataText, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { fieldHistory, itemsOf } from '../../trace/node-state.js';
+import { fieldHistory, itemsOf, statesAt } from '../../trace/node-state.js';
 import { nodeNamesOf } from '../../ui/names.js';
+import { sentences } from '../../ui/events.js';
+import { cardOf, formatOf, isLeader } from '../stage/cards/content.js';
 import { committedBy } from '../stage/cards/logs.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data } from '../../trace/fields.js' */
 
 /** @typedef {{t: number, node: number, kind: string, role?: string, index?: number}} StateEvent */
+
+/** How many leaders a sentence names. */
+const LEADERS_MAX = 2;
 
 /** The changes of a field, each with the node's value before it.
  * @param {Trace} trace @param {string} name */
@@ -45,8 +50,29 @@ const eventsOf = memoizeWeak((/** @type {Trace} */ trace) => {
   return { events, ticks: events.map((event) => event.t) };
 });
 
-/** @param {import('../../trace/run.js').Run} run of a replicated log @param {number} tick */
-export const logText = (run, tick) => t('narration-log', { count: committedBy(run, tick) });
+/** Who acts as leader and how many nodes it reaches, and how many entries are committed.
+ * @param {import('../../trace/run.js').Run} run of a replicated log @param {number} tick */
+export function logText(run, tick) {
+  const { trace, index } = run;
+  const { n } = trace.header;
+  const { epochName } = formatOf(trace);
+  const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
+  const leaders = up
+    .filter((id) => isLeader(statesAt(trace, tick, id)[0]?.fields.get('role') ?? null))
+    .slice(0, LEADERS_MAX)
+    .map((id) => {
+      const { epoch } = cardOf({ trace, index, t: tick }, id);
+      const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
+      return t('narration-leader', {
+        node: nodeNamesOf(trace.header).name(id),
+        epoch: epoch === null ? 'none' : `${epochName} ${epoch}`,
+        reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
+        count,
+        n,
+      });
+    });
+  return sentences(...leaders, t('narration-log', { count: committedBy(run, tick) }));
+}
 
 /** @param {Trace} trace @param {number} since @param {number} tick
  * @returns {string | null} about the last change after `since` */

@@ -145,6 +145,7 @@ function assignBoxes(scene, layout, skin, messages) {
   const { rx, ry, isBox } = layout.outline;
   const share = isBox ? 1 : 0.8;
   const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
+  taken.push(...(skin.reserved?.(scene, layout) ?? []));
   const order = messages.toSorted((a, b) => Number(b.isHighlighted) - Number(a.isHighlighted));
   for (const message of order) {
     moveToLane(scene, message, isBox);

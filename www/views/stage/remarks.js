@@ -1,12 +1,17 @@
 // Draws the remarks of a lesson as bubbles that point at nodes. A bubble takes the position with
-// the least overlap. If it would hide a node in every position, it is left out.
+// the least overlap. If it would hide a node in every position, it is left out, and the
+// lesson shows the remark above its text.
 
 import { textWidth } from '../../draw/pen.js';
-import { boxAround, wrapText } from '../../draw/text-layout.js';
+import { boxAround, coveredBy, wrapText } from '../../draw/text-layout.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { quorumsOf, quorumsPicture } from './cards/quorums.js';
 
 /** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { Quorums, Unplaced } from '../../store/lesson-state.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Route } from './route.js' */
-/** @import { Frame } from './scene.js' */
+/** @import { Frame, Layout } from './scene.js' */
 
 /**
  * @typedef {object} Space
@@ -15,28 +20,17 @@ import { boxAround, wrapText } from '../../draw/text-layout.js';
  * @property {Route[]} routes the paths of messages, which a bubble avoids if it can
  * @property {number} [routeWidth] the width of a path, with the messages on it
  */
+/** @typedef {{ text: string, node: Ellipse & { isBox?: boolean }, quorums?: Quorums | null }} Note */
 
 const DIRECTIONS = 24;
 /** How far a bubble may be from its node, in px. */
 const GAPS = [12, 22, 40, 64, 100, 150];
 /** The widths that a text may have, in multiples of its size. */
 const WIDTHS = [16, 11, 24];
-/** A bubble covers at most this share of an obstacle. */
+/** A bubble covers at most this share of an obstacle, and nothing among cards. */
 const COVERED_MAX = 0.15;
-/** The same among cards, which have text up to their edges. */
-const CARD_COVERED_MAX = 0.06;
 /** Among more messages or links, there is no free space between them. */
 const ROUTES_MAX = 200;
-
-/** @param {Box} box @param {Box[]} others @returns {number} in square px */
-const coveredBy = ({ x, y, width, height }, others) =>
-  others.reduce(
-    (area, other) =>
-      area +
-      Math.max(0, Math.min(x + width, other.x + other.width) - Math.max(x, other.x)) *
-        Math.max(0, Math.min(y + height, other.y + other.height) - Math.max(y, other.y)),
-    0,
-  );
 
 /** @param {Point} point @param {Box} box @returns {Point} the nearest point of the box */
 const nearestIn = ({ x, y }, box) => ({
@@ -45,34 +39,39 @@ const nearestIn = ({ x, y }, box) => ({
 });
 
 /** The positions around a node, inside the picture.
- * @param {Ellipse} node @param {Size} bubble @param {Size} size @returns {Box[]} */
+ * @param {Note['node']} node @param {Size} bubble @param {Size} size @returns {Box[]} */
 function boxesAround(node, { width, height }, size) {
   const inside = { x: 4, y: 4, width: size.width - width - 8, height: size.height - height - 8 };
   if (inside.width < 0 || inside.height < 0) return [];
   return GAPS.flatMap((gap) =>
     Array.from({ length: DIRECTIONS }, (_, i) => {
       const angle = (2 * Math.PI * i) / DIRECTIONS;
-      const x = node.x + (node.rx + gap + width / 2) * Math.cos(angle) - width / 2;
-      const y = node.y + (node.ry + gap + height / 2) * Math.sin(angle) - height / 2;
+      const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
+      const norm = node.isBox ? Math.max(Math.abs(dx), Math.abs(dy)) : 1;
+      const x = node.x + ((node.rx + gap + width / 2) * dx) / norm - width / 2;
+      const y = node.y + ((node.ry + gap + height / 2) * dy) / norm - height / 2;
       return { ...nearestIn({ x, y }, inside), width, height };
     }),
   );
 }
 
-/** @param {string} text @param {number} font its size @param {Ellipse & { isBox?: boolean }} node
- * @param {Space} space */
-function placeBubble(text, font, node, { size, obstacles, routes, routeWidth = 16 }) {
+/** @param {Note} note @param {number} font its size @param {Space} space */
+function placeBubble({ text, node, quorums }, font, { size, obstacles, routes, routeWidth = 16 }) {
   const lines = routes.flatMap((route) =>
     Array.from({ length: 13 }, (_, i) => boxAround(route.at(i / 12), routeWidth / 2)),
   );
-  const limit = node.isBox ? CARD_COVERED_MAX : COVERED_MAX;
+  const limit = node.isBox ? 0 : COVERED_MAX;
+  const figure = quorums && quorumsPicture(quorums);
+  const scale = font / 12;
+  const { width: least = 0, height: below = 0 } = figure?.size ?? {};
   const otherCards = node.isBox
     ? obstacles.filter((one) => !coveredBy(boxAround(node, 1), [one]))
     : [];
   const options = WIDTHS.flatMap((most, rank) => {
-    const rows = wrapText(text, most * font, font);
-    const width = Math.max(...rows.map((row) => textWidth(row, font, 500))) + 1.4 * font;
-    const height = (1.3 * rows.length + 0.8) * font;
+    const rows = wrapText(text, Math.max(most * font, scale * least), font);
+    const width =
+      Math.max(scale * least, ...rows.map((row) => textWidth(row, font, 500))) + 1.4 * font;
+    const height = (1.3 * rows.length + 0.8) * font + (figure ? scale * (below + 6) : 0);
     return boxesAround(node, { width, height }, size).flatMap((box) => {
       const covered = coveredBy(box, obstacles);
       const hides = (/** @type {Box} */ other) =>
@@ -89,18 +88,29 @@ function placeBubble(text, font, node, { size, obstacles, routes, routeWidth = 1
       return { rows, box, cost: 4 * covered + coveredBy(box, lines) + 5 * distance + 150 * rank };
     });
   });
-  return options.sort((a, b) => a.cost - b.cost).at(0);
+  const best = options.sort((a, b) => a.cost - b.cost).at(0);
+  return best && { ...best, node, font, figure, scale };
 }
 
-/** @param {Pen} pen @param {{ text: string, node: Ellipse & { isBox?: boolean } }[]} remarks @param {Space} space */
-export function drawBubbles(pen, remarks, space) {
+/** @param {Note[]} notes @param {Space} space @returns for each note its bubble, if it has room */
+function placeBubbles(notes, space) {
   const font = Math.max(11, Math.min(15, space.size.width / 36, space.size.height / 30));
   const obstacles = [...space.obstacles];
-  for (const { text, node } of remarks) {
-    const bubble = placeBubble(text, font, node, { ...space, obstacles });
-    if (!bubble) continue;
-    const { box, rows } = bubble;
-    obstacles.push({ x: box.x - 6, y: box.y - 6, width: box.width + 12, height: box.height + 12 });
+  return notes.map((note) => {
+    const bubble = placeBubble(note, font, { ...space, obstacles });
+    if (!bubble) return null;
+    const { x, y, width, height } = bubble.box;
+    obstacles.push({ x: x - 6, y: y - 6, width: width + 12, height: height + 12 });
+    return bubble;
+  });
+}
+
+/** @param {Pen} pen @param {Note[]} notes @param {Space} space */
+export const drawBubbles = (pen, notes, space) => paintBubbles(pen, placeBubbles(notes, space));
+
+/** @param {Pen} pen @param {ReturnType<typeof placeBubbles>} bubbles */
+function paintBubbles(pen, bubbles) {
+  for (const { box, rows, node, font, figure, scale } of bubbles.filter((one) => one !== null)) {
     const from = nearestIn(node, box);
     const [dx, dy] = [from.x - node.x, from.y - node.y];
     const norm = node.isBox ? Math.max : Math.hypot;
@@ -114,36 +124,73 @@ export function drawBubbles(pen, remarks, space) {
         size: font,
       }),
     );
+    if (!figure) continue;
+    const x = box.x + (box.width - scale * figure.size.width) / 2;
+    const y = box.y + box.height - scale * (figure.size.height + 7);
+    pen.group({ x, y, scale }, () => figure.draw(pen));
   }
 }
 
-/** @param {Pen} pen @param {Frame} frame */
-export function drawRemarks(pen, frame) {
+/** The bubbles that were placed last. Most frames of a run have the same as the one before.
+ * @type {(layout: Layout) => {key: string, bubbles: ReturnType<typeof placeBubbles>}} */
+const lastIn = memoizeWeak(() => ({ key: '', bubbles: [] }));
+
+/** The remarks that point at nodes, and their bubbles. */
+const remarksIn = memoizeWeak((/** @type {Frame} */ frame) => {
   const { layout, skin, trace } = frame;
   const { nodes, outline, size, legend } = layout;
-  const remarks = frame.remarks.flatMap(({ text, node }) => {
-    const at = nodes[node ?? -1];
-    if (!at || node === null) return [];
+  const notes = frame.remarks.flatMap((remark) => {
+    const { text, node: id } = remark;
+    const at = nodes[id ?? -1];
+    if (!at || id === null) return [];
     // A pointer ends below the decision on the lower edge of a card.
-    const more =
-      outline.isBox && frame.index.decision(frame.t, node) !== null ? outline.rx / 16 : 0;
-    const [x, y] = [at.x + outline.x, at.y + outline.y + more];
-    return { text, node: { ...outline, x, y, ry: outline.ry + more } };
+    const more = outline.isBox && frame.index.decision(frame.t, id) !== null ? outline.rx / 16 : 0;
+    const node = {
+      ...outline,
+      x: at.x + outline.x,
+      y: at.y + outline.y + more,
+      ry: outline.ry + more,
+    };
+    return { id, text, node, quorums: quorumsOf(frame, remark) };
   });
-  if (remarks.length === 0) return;
-  const { from, to, length } = trace.messages;
-  const hasRoutes = length <= ROUTES_MAX && (frame.generals || outline.isBox);
-  const sent = hasRoutes ? Array.from(from, (sender, id) => [sender, to[id]]) : [];
-  const pairs = trace.header.edges.length > 0 ? trace.header.edges : sent;
+  if (notes.length === 0) return { notes, bubbles: [] };
   const foot = 9 + 19 * (legend?.rows ?? 1);
-  drawBubbles(pen, remarks, {
-    size,
-    obstacles: [
-      ...skin.obstacles(layout),
-      ...(skin.occupied?.(frame) ?? []),
-      ...(legend ? [{ x: 0, y: size.height - foot, width: size.width, height: foot }] : []),
-    ],
-    routes: pairs.length > ROUTES_MAX ? [] : pairs.map(([a, b]) => layout.route(a, b)),
-    routeWidth: outline.isBox ? 56 : undefined,
-  });
+  const obstacles = [
+    ...skin.obstacles(layout),
+    ...(skin.occupied?.(frame) ?? []),
+    ...(legend ? [{ x: 0, y: size.height - foot, width: size.width, height: foot }] : []),
+  ];
+  const [last, key] = [lastIn(layout), JSON.stringify([notes, obstacles])];
+  if (last.key !== key) {
+    const { from, to, length } = trace.messages;
+    const hasRoutes = length <= ROUTES_MAX && (frame.generals || outline.isBox);
+    const sent = hasRoutes ? Array.from(from, (sender, id) => [sender, to[id]]) : [];
+    const pairs = trace.header.edges.length > 0 ? trace.header.edges : sent;
+    const routes = pairs.length > ROUTES_MAX ? [] : pairs.map(([a, b]) => layout.route(a, b));
+    const routeWidth = outline.isBox ? 56 : undefined;
+    Object.assign(last, {
+      key,
+      bubbles: placeBubbles(notes, { size, obstacles, routes, routeWidth }),
+    });
+  }
+  return { notes, bubbles: last.bubbles };
+});
+
+/** @param {Pen} pen @param {Frame} frame */
+export const drawRemarks = (pen, frame) => paintBubbles(pen, remarksIn(frame).bubbles);
+
+/** @param {Frame} frame @returns {Unplaced[]} */
+export function unplacedIn(frame) {
+  const { notes, bubbles } = remarksIn(frame);
+  return notes
+    .filter((_, i) => !bubbles[i])
+    .map(({ id, text, quorums }) => ({ node: id, text, quorums }));
+}
+
+/** Tells the lesson which remarks have no room on the stage.
+ * @param {Store} store @param {Frame | null} frame null if the stage is not in sight */
+export function reportUnplaced(store, frame) {
+  const remarks = frame ? unplacedIn(frame) : [];
+  if (JSON.stringify(remarks) !== JSON.stringify(store.state().unplaced))
+    store.dispatch({ type: 'unplaced', remarks });
 }

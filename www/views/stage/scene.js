@@ -41,6 +41,7 @@ import { causalPastOf } from '../../trace/causal-past.js';
  *   down to `top`
  * @property {(layout: L) => Box[]} obstacles what labels must not cover
  * @property {(frame: Frame<L>) => Box[]} [occupied] what else remarks must not cover
+ * @property {(scene: Scene, layout: L) => Box[]} [reserved] what figures must not cover, besides nodes
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox around its figure
  * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes

@@ -10,6 +10,7 @@ import { nodeActions } from '../../ui/fault-menus.js';
 import { defineView, paintCanvas, trackHover } from '../../ui/view.js';
 import { placeActions } from './actions.js';
 import { describeNode, drawFrame, frameOf, hitTest, layOut } from './frame.js';
+import { reportUnplaced } from './remarks.js';
 import { sceneOf } from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -54,6 +55,7 @@ export const mount = defineView((host, options) => {
       paintCanvas(canvas, pictureOf(frame), zoom);
       moveActions(query('.node-actions'), canvas, frame, zoom);
     } else canvas.width = 0;
+    reportUnplaced(store, frame && frame.layout.size.width > 1 ? frame : null);
     // Browser tests and benchmarks compare this with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
   }

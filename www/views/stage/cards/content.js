@@ -93,7 +93,23 @@ function tallyOf(trace, fields, name) {
   const others = answers.filter((answer) => answer === true || answer === null).length;
   const count = others + Math.max(0, ...values.map(([, times]) => times));
   const quorum = Number.isInteger(fields.get('quorum')) ? Number(fields.get('quorum')) : null;
-  return { name, answers, values, count, quorum };
+  return { name, answers, values, count, quorum, entry: entryNamed(name, fields) };
+}
+
+/** The entry of the log that a name such as `copies of entry 3` speaks of.
+ * @param {string} name @param {Map<string, Data>} fields */
+function entryNamed(name, fields) {
+  const index = Number(/entry[ _](\d+)$/.exec(name)?.[1]);
+  const data = itemsOf(fields.get('log') ?? [])[index - 1];
+  if (data === undefined) return null;
+  const { epoch } = entryOf(data);
+  const epochName = EPOCHS.find((one) => epoch !== null && Number(fields.get(one)) > epoch);
+  return {
+    hue: hueOf(epoch),
+    isCommitted: index <= Number(fields.get('committed')),
+    /** Its epoch, such as “term 1”, if the node is in a later one. */
+    earlier: epochName && `${epochName} ${epoch}`,
+  };
 }
 
 /** A field as a line of a card. A pair such as `(3, 'a')` is a value with its epoch.
@@ -148,7 +164,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   };
 });
 
-/** @param {Scene} scene @param {number} id a node */
+/** @param {Pick<Scene, 'trace' | 'index' | 't'>} scene @param {number} id a node */
 export function cardOf({ trace, index, t }, id) {
   const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
   const { fields = new Map(), timers = [] } = statesAt(trace, t, id)[0] ?? {};
@@ -159,6 +175,7 @@ export function cardOf({ trace, index, t }, id) {
   return {
     role,
     isLeader: isLeader(role),
+    epoch: epochIn([...fields]),
     standsOut: role !== '' && role !== usualRole,
     hue: hasLog ? hueOf(epochIn([...fields])) : 'u',
     lines: names.map((name) => lineOf(trace, name, fields.get(name))),

@@ -19,8 +19,9 @@ export const TALLY = { full: 38, short: 17 };
 const NODES_MAX = 9;
 const LINES = { least: 2, most: 5 };
 /** Lines are left out before cards get smaller than `good`, and rows of the legend before they get
- * smaller than `legible`. Below `least`, nodes are dots. */
-const SCALE = { least: 0.6, legible: 0.69, good: 0.74, most: 1.04 };
+ * smaller than `legible`. Below `least`, nodes are dots. Down to `large`, the shape matters more
+ * than the size. */
+const SCALE = { least: 0.6, legible: 0.69, good: 0.74, large: 0.9, most: 1.04 };
 /** The least space between two cards at scale 1, side by side and one above the other. */
 const GAP = { x: 76, y: 42 };
 /** A stage of this size has space for the actions above and below the cards. */
@@ -78,8 +79,16 @@ function arrange(n, area, lines, foot) {
   const height = 2 * CARD.padding + Math.max(44, lines * CARD.line) + foot;
   // Between four high cards on an ellipse, labels would have no space.
   const first = n === 4 && height > 0.8 * CARD.width ? inColumns : onEllipse;
-  const shapes = [first, inColumns, inRows, onEllipse];
-  for (let scale = SCALE.most; scale >= SCALE.least; scale -= 0.02) {
+  const found =
+    largest(n, area, height, [first, first], SCALE.large) ??
+    largest(n, area, height, [first, inColumns, inRows, onEllipse], SCALE.least);
+  return found && { ...found, lines };
+}
+
+/** @param {number} n @param {Box} area @param {number} height of a card at scale 1
+ * @param {((n: number) => Point[])[]} shapes @param {number} least scale */
+function largest(n, area, height, shapes, least) {
+  for (let scale = SCALE.most; scale >= least; scale -= 0.02) {
     const card = { width: scale * CARD.width, height: scale * height };
     if (card.width > area.width || card.height > area.height) continue;
     const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
@@ -95,7 +104,7 @@ function arrange(n, area, lines, foot) {
     const nodes = shapes
       .map((shape) => stretch(shape(n), area, card))
       .find((all, i) => areApart(all, i === 0 ? 1.6 * scale : scale));
-    if (nodes) return { nodes, card, scale, lines };
+    if (nodes) return { nodes, card, scale };
   }
   return null;
 }
@@ -139,10 +148,13 @@ function routeBetween(from, to, nodes, card, size) {
   return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
 }
 
+/** @param {number} rows */
+export const legendHeight = (rows) => rows && 6 + 19 * rows;
+
 /** The space for the cards. It leaves a margin for the border of a partition.
  * @param {Size} size @param {number} rows of the legend @returns {Box} */
 function areaOf({ width, height }, rows) {
-  const legend = rows && 6 + 19 * rows;
+  const legend = legendHeight(rows);
   const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
   const [top, bottom] = isSpacious ? [54, legend + 52] : [14, legend + 14];
   const used = Math.min(width - (width < SPACIOUS.width ? 24 : 56), 2.9 * height);

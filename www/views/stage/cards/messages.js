@@ -15,10 +15,11 @@ import { along, arrowhead } from '../route.js';
 import { contentOf, formatOf } from './content.js';
 import { withTags } from './layout.js';
 import { drawEntry } from './nodes.js';
-import { reachOf } from './partition.js';
+import { LOSS, reachOf } from './partition.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
+/** @import { Route } from '../route.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
@@ -29,7 +30,7 @@ const ENTRIES_MAX = 2;
 const WORDS_FROM = 0.9;
 const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
 /** On a shorter share of its route a label would seem to stand still. */
-const SPAN_MIN = 0.2;
+const SPAN_MIN = 0.1;
 /** With more messages in flight, arrows are faint. */
 const ARROWS_MAX = 12;
 /** How long a loss is marked after the message would have arrived, in ms at normal speed. */
@@ -104,6 +105,12 @@ export function shareOf(scene, layout, id) {
   return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, layout, id));
 }
 
+/** @param {Scene} scene @param {CardLayout} layout @param {number} id */
+function isStopped(scene, layout, id) {
+  const reach = reachOf(scene, layout, id);
+  return reach < 1 && shareOf(scene, layout, id) >= reach;
+}
+
 /** @param {Pen} pen @param {string} hue @param {boolean} [hasFlap] */
 export function drawEnvelope(pen, hue, hasFlap = true) {
   roundedRect(pen, boxAround({ x: 0, y: 0 }, 10, 7.5), 2).paint(`message.${hue}`);
@@ -141,7 +148,7 @@ export function drawDots(pen, frame) {
     ...frame.messages.map((message) => message.box ?? boxAround(message, 6)),
   ];
   for (const { id, x, y, box, opacity, isHighlighted } of frame.messages) {
-    if (box) continue;
+    if (box || (!isHighlighted && isStopped(frame, frame.layout, id))) continue;
     const { hue, answer, value } = labelOf(frame, frame.layout, id);
     pen.group({ x, y, opacity, data: { message: id } }, () => {
       if (isHighlighted) pen.ellipse(0, 0, 15).paint('halo');
@@ -155,9 +162,11 @@ export function drawDots(pen, frame) {
   }
 }
 
-/** An arrow ends where its message will stop. @param {Pen} pen @param {CardFrame} frame */
+/** An arrow ends where its message will stop. The route of a lost message is dotted.
+ * @param {Pen} pen @param {CardFrame} frame */
 export function drawArrows(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
+  for (const { route } of lossesOf(frame, frame.layout)) along(pen, route).paint('route-lost');
   for (const { id, route, isLie, isRelated, opacity } of frame.messages) {
     const { hue } = labelOf(frame, frame.layout, id);
     const reach = reachOf(frame, frame.layout, id);
@@ -181,25 +190,37 @@ export function drawArrows(pen, frame) {
 
 /** @param {Pen} pen */
 export function drawLoss(pen) {
-  pen.ellipse(0, 0, 7.5).paint('plate.t');
+  pen.ellipse(0, 0, LOSS).paint('plate.t');
   cross(pen, 3).paint('map-sign-light');
 }
 
-/** Marks the messages that were just lost, or that a crashed node has just missed.
- * @param {Pen} pen @param {CardFrame} frame */
-export function drawLosses(pen, frame) {
-  const { trace, index, layout, t: now } = frame;
+/** The marks of the messages that were just lost, or that a crashed node has just missed. They keep
+ * clear of each other, and of the tags of a card.
+ * @param {Scene} scene @param {CardLayout} layout */
+export function lossesOf(scene, layout) {
+  const { trace, index, t: now } = scene;
   const { from, to, outcome } = trace.messages;
+  /** @type {{id: number, route: Route, box: Box}[]} */
+  const marks = [];
   for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
     if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
-    const reach = reachOf(frame, layout, id);
-    if (progress(frame, id) < 1 && shareOf(frame, layout, id) < reach) continue;
-    const route = layout.route(from[id], to[id]);
-    // The mark keeps clear of the tags of a card.
+    if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
+    const [route, reach] = [layout.route(from[id], to[id]), reachOf(scene, layout, id)];
     const card = withTags(layout)[to[id]];
     const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
-    const { x, y } = route.at(reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1));
-    along(pen, route).paint('route-lost');
-    pen.group({ x, y, data: { undelivered: id } }, () => drawLoss(pen));
+    const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
+    const boxes = [0, 1, -1, 2, -2].map((i) =>
+      boxAround(route.at(Math.max(0, Math.min(1, end + 0.04 * i))), LOSS),
+    );
+    const others = [card, ...marks.filter((one) => one.route !== route).map(({ box }) => box)];
+    const box = boxes.find((one) => !others.some((other) => overlap(one, other))) ?? boxes[0];
+    marks.push({ id, route, box });
   }
+  return marks;
+}
+
+/** @param {Pen} pen @param {CardFrame} frame */
+export function drawLosses(pen, frame) {
+  for (const { id, box } of lossesOf(frame, frame.layout))
+    pen.group({ x: box.x + LOSS, y: box.y + LOSS, data: { undelivered: id } }, () => drawLoss(pen));
 }

@@ -19,7 +19,8 @@ import { drawTally } from './tallies.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Card, LogEntry } from './content.js' */
-/** @import { CardFrame } from './layout.js' */
+/** @import { Scene } from '../scene.js' */
+/** @import { CardFrame, CardLayout } from './layout.js' */
 
 const { width: WIDTH, padding: PADDING, line: LINE } = CARD;
 const INNER = WIDTH - 2 * PADDING;
@@ -84,7 +85,7 @@ function drawCard(pen, frame, id) {
   if (fault === 'byzantine') pen.group({ x: 6, y: 6 }, () => mask(pen));
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
   drawEvent(pen, frame, id);
-  if (isReplicatedLog(frame.trace)) pen.group({ y: height }, () => drawClient(pen, frame, id));
+  drawClient(pen, frame, id, height);
 }
 
 /** A ring that runs down. @param {Pen} pen @param {number} r @param {number} left 0 to 1 */
@@ -204,18 +205,32 @@ function drawValue(pen, { value, hasDecided }) {
 /** @param {CardFrame} frame @param {number} row of a request */
 const commandIn = ({ index }, row) => index.faults.detail(row)?.payload.replace(/["']/g, '') ?? '';
 
+/** @param {Scene} scene @param {number} id @returns the last request to a node of a replicated log */
+const requestTo = ({ trace, index, t: now }, id) =>
+  isReplicatedLog(trace) &&
+  index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.t <= now);
+
+/** The tags on the lower edges of cards: commands of clients, and decisions.
+ * @param {Scene} scene @param {CardLayout} layout @returns {Box[]} */
+export function lowerTags(scene, { boxes, scale }) {
+  const { hasFoot } = formatOf(scene.trace);
+  return boxes
+    .filter((_, id) =>
+      hasFoot ? requestTo(scene, id) : scene.index.decision(scene.t, id) !== null,
+    )
+    .map((box) => ({ ...box, y: box.y + box.height, height: 11 * scale }));
+}
+
 /** A tag on the lower edge tells what became of the last command that a client sent to the node.
- * @param {Pen} pen @param {CardFrame} frame @param {number} id */
-function drawClient(pen, frame, id) {
-  const request = frame.index.faults.all.findLast(
-    (one) => one.node === id && one.kind === 'request' && one.t <= frame.t,
-  );
+ * @param {Pen} pen @param {CardFrame} frame @param {number} id @param {number} height of the card */
+function drawClient(pen, frame, id, height) {
+  const request = requestTo(frame, id);
   if (!request) return;
   const command = commandIn(frame, request.row);
   const fate = fateOf(frame.run, frame.t, command);
   const text = t(`stage-command.${fate}`, { command: clipped(command, 6) });
   const size = Math.min(12, (12 * INNER) / textWidth(text, 12, 700));
-  pen.group({ x: WIDTH / 2, y: 3, data: { command, fate } }, () => {
+  pen.group({ x: WIDTH / 2, y: height + 3, data: { command, fate } }, () => {
     const box = boxAround({ x: 0, y: 0 }, textWidth(text, size, 700) / 2 + 6, 9);
     roundedRect(pen, box).paint({ committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate]);
     pen.text(text, 0, 4.2, 'entry-text', { size });

@@ -3,21 +3,27 @@
 
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, coveredBy, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
+import { legendHeight, withTags } from './layout.js';
 
-/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Scene } from '../scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
-/** @typedef {{group: number[], ids: number[], polygon: Point[]}} Border round `ids` of a group */
+/** The border round `ids` of a group is the outline of some convex polygons.
+ * @typedef {{group: number[], ids: number[], polygons: Point[][], label?: Box}} Border */
 
 /** The space between a card and the border at scale 1. */
 const MARGIN = 14;
+/** Half the width of a band that joins two cards, at scale 1. */
+const BAND = 34;
 const STEPS = 60;
 const TEXT_SIZE = 12;
+/** The radius of the mark of a lost message. */
+export const LOSS = 7.5;
 
 /** Positive if the way from `a` over `b` to `c` turns right.
  * @param {Point} a @param {Point} b @param {Point} c */
@@ -38,9 +44,20 @@ function convexHull(points) {
   });
 }
 
-/** @param {Point[]} polygon convex and clockwise @param {Point} point */
-const isInside = (polygon, point) =>
-  polygon.every((corner, i) => turn(corner, polygon[(i + 1) % polygon.length], point) >= 0);
+/** @param {Point[][]} polygons convex and clockwise @param {Point} point */
+const isInside = (polygons, point) =>
+  polygons.some((all) => all.every((one, i) => turn(one, all[(i + 1) % all.length], point) >= 0));
+
+/** @param {Point[]} polygon @returns {Point[]} its corners, and points on its edges */
+const pointsOn = (polygon) =>
+  polygon.flatMap((a, i) => {
+    const b = polygon[(i + 1) % polygon.length];
+    const count = Math.ceil(Math.hypot(b.x - a.x, b.y - a.y) / 10);
+    return Array.from({ length: count }, (_, k) => ({
+      x: a.x + ((b.x - a.x) * k) / count,
+      y: a.y + ((b.y - a.y) * k) / count,
+    }));
+  });
 
 /** Points on the rounded corners of a larger box. @param {Box} box @param {number} margin */
 const cornersOf = ({ x, y, width, height }, margin) =>
@@ -56,22 +73,32 @@ const cornersOf = ({ x, y, width, height }, margin) =>
 /** @type {(layout: CardLayout) => Map<string, Border[]>} */
 const bordersIn = memoizeWeak(() => new Map());
 
-/** If one border would enclose cards of another group, each card gets its own.
- * @param {Scene} scene @param {CardLayout} layout @param {number} tick @returns {Border[]} */
-export function bordersAt({ index }, layout, tick) {
-  const groups = index.faults.groups(tick).slice(1);
+/** The border of a group is its convex hull. If that would touch another card, bands join the cards
+ * of the group. If these would too, each card gets its own border.
+ * @param {number[]} group @param {CardLayout} layout @returns {Border[]} */
+function bordersOf(group, { boxes, nodes, scale }) {
   const round = (/** @type {number[]} */ ids) =>
-    convexHull(ids.flatMap((id) => cornersOf(layout.boxes[id], MARGIN * layout.scale)));
+    convexHull(ids.flatMap((id) => cornersOf(boxes[id], MARGIN * scale)));
+  const band = (/** @type {number[]} */ ids) =>
+    convexHull(ids.flatMap((id) => cornersOf(boxAround(nodes[id], 8), BAND * scale - 8)));
+  const others = boxes
+    .filter((_, id) => !group.includes(id))
+    .flatMap((box) => pointsOn(cornersOf(box, 0)));
+  const isFree = (/** @type {Point[]} */ polygon) =>
+    !others.some((point) => isInside([polygon], point));
+  if (isFree(round(group))) return [{ group, ids: group, polygons: [round(group)] }];
+  const own = group.map((id) => ({ group, ids: [id], polygons: [round([id])] }));
+  const pairs = group.map((id, i) => [id, group[(i + 1) % group.length]]);
+  const bands = (group.length > 2 ? pairs : [group]).map(band).filter(isFree);
+  if (bands.length < group.length - 1) return own;
+  return [{ group, ids: group, polygons: [...own.map(({ polygons }) => polygons[0]), ...bands] }];
+}
+
+/** @param {Scene} scene @param {CardLayout} layout @param {number} tick @returns {Border[]} */
+function bordersAt({ index }, layout, tick) {
+  const groups = index.faults.groups(tick).slice(1);
   const key = groups.join(' ');
-  const borders =
-    bordersIn(layout).get(key) ??
-    groups.flatMap((group) => {
-      const polygon = round(group);
-      const others = layout.boxes.filter((_, id) => !group.includes(id));
-      return others.flatMap((box) => cornersOf(box, 0)).some((point) => isInside(polygon, point))
-        ? group.map((id) => ({ group, ids: [id], polygon: round([id]) }))
-        : [{ group, ids: group, polygon }];
-    });
+  const borders = bordersIn(layout).get(key) ?? groups.flatMap((one) => bordersOf(one, layout));
   bordersIn(layout).set(key, borders);
   return borders;
 }
@@ -93,45 +120,82 @@ export function reachOf(scene, layout, id) {
   if (!border || (border.group.includes(from) && border.group.includes(to))) return 0.5;
   const { at } = layout.route(from, to);
   const leaves = border.ids.includes(from);
+  // The mark of the loss keeps clear of the tags of the card.
+  const card = withTags(layout)[leaves ? from : to];
+  const isWithin = (/** @type {Point} */ point) =>
+    isInside(border.polygons, point) || overlap(card, boxAround(point, LOSS - 2));
   let step = 0;
-  while (step < STEPS && isInside(border.polygon, at(step / STEPS)) === leaves) step++;
+  while (step < STEPS - 1 && isWithin(at(step / STEPS)) === leaves) step++;
   return step / STEPS;
 }
 
-/** @param {Pen} pen @param {CardFrame} frame */
+/** The background covers the inner half of the lines, and all lines inside the border.
+ * @param {Pen} pen @param {CardFrame} frame */
 export function drawBorders(pen, frame) {
-  for (const { ids, polygon } of bordersAt(frame, frame.layout, frame.t)) {
+  for (const { ids, polygons } of bordersAt(frame, frame.layout, frame.t)) {
     pen.group({ data: { partition: ids.join(' ') } }, () => {
-      for (const style of ['partition-area', 'partition']) {
-        polygon.forEach(({ x, y }, i) => (i === 0 ? pen.move(x, y) : pen.line(x, y)));
-        pen.close().paint(style);
+      for (const style of ['partition', 'partition-ground', 'partition-area']) {
+        for (const polygon of polygons) {
+          polygon.forEach(({ x, y }, i) => (i === 0 ? pen.move(x, y) : pen.line(x, y)));
+          pen.close();
+        }
+        pen.paint(style);
       }
     });
   }
 }
 
-/** Each label lies on its border, on the side that faces the middle of the stage.
- * @param {Pen} pen @param {CardFrame} frame */
-export function drawBorderLabels(pen, frame) {
-  const { layout, names } = frame;
-  const { nodes, card, scale, size } = layout;
-  for (const { group, ids } of bordersAt(frame, layout, frame.t)) {
+/** The position on a border that covers the least of the cards, and then of the routes.
+ * @param {Border} border @param {Size} label @param {CardLayout} layout @param {Box[]} taken */
+function placeLabel({ polygons }, { width, height }, layout, taken) {
+  const { size, nodes, boxes, route } = layout;
+  const routes = [...nodes.keys()]
+    .flatMap((a) => [...nodes.keys()].flatMap((b) => (a === b ? [] : route(a, b))))
+    .flatMap(({ at }) => Array.from({ length: 9 }, (_, i) => boxAround(at(i / 8), 12)));
+  const near = [...withTags(layout), ...boxes, ...boxes, ...taken];
+  const bottom = size.height - legendHeight(layout.legend?.rows ?? 0) - height;
+  const options = polygons
+    .flatMap((one) => {
+      const rest = polygons.filter((other) => other !== one);
+      return pointsOn(one).filter((point) => !isInside(rest, point));
+    })
+    .flatMap((point) =>
+      [0.5, 0.1, 0.9].flatMap((up) =>
+        [0.5, 0.03, 0.97].map((left) => {
+          const x = Math.max(1, Math.min(point.x - left * width, size.width - width - 1));
+          const y = Math.max(1, Math.min(point.y - up * height, bottom));
+          const box = { x, y, width, height };
+          const offset = Math.hypot(x + width / 2 - point.x, y + height / 2 - point.y);
+          const fromMiddle = Math.hypot(x + (width - size.width) / 2, y - size.height / 2);
+          const covered = 8 * coveredBy(box, near) + coveredBy(box, routes);
+          return { box, cost: covered + offset + fromMiddle / 20 };
+        }),
+      ),
+    );
+  return options.reduce((a, b) => (b.cost < a.cost ? b : a)).box;
+}
+
+/** @param {Scene} scene @param {CardLayout} layout @returns {{text: string, box: Box}[]} */
+export function borderLabels(scene, layout) {
+  const { nodes, scale } = layout;
+  return bordersAt(scene, layout, scene.t).map((border, _, all) => {
+    const { group, ids } = border;
     const text = t(ids === group ? 'stage-group' : 'stage-group.named', {
       count: group.length,
       n: nodes.length,
-      nodes: group.map((id) => nodeName(names, id)).join(', '),
+      nodes: group.map((id) => nodeName(scene.names, id)).join(', '),
     });
-    const offCenter = (/** @type {Point} */ { y }) => Math.abs(y - size.height / 2);
-    const { x, y } = ids
-      .map((id) => nodes[id])
-      .reduce((a, b) => (offCenter(b) < offCenter(a) ? b : a));
-    const side = y < size.height / 2 ? 1 : -1;
-    const half = textWidth(text, TEXT_SIZE * scale, 700) / 2 + 4;
-    const center = {
-      x: Math.max(half, Math.min(x, size.width - half)),
-      y: y + side * (card.height / 2 + (MARGIN + 7) * scale),
-    };
-    roundedRect(pen, boxAround(center, half, 9.5 * scale)).paint('partition-label');
-    pen.text(text, center.x, center.y + 4.2 * scale, 'card-fault', { size: TEXT_SIZE * scale });
+    const size = { width: textWidth(text, TEXT_SIZE * scale, 700) + 8, height: 19 * scale };
+    const taken = all.flatMap(({ label }) => label ?? []);
+    return { text, box: (border.label ??= placeLabel(border, size, layout, taken)) };
+  });
+}
+
+/** @param {Pen} pen @param {CardFrame} frame */
+export function drawBorderLabels(pen, frame) {
+  const size = TEXT_SIZE * frame.layout.scale;
+  for (const { text, box } of borderLabels(frame, frame.layout)) {
+    roundedRect(pen, box).paint('partition-label');
+    pen.text(text, box.x + box.width / 2, box.y + 1.14 * size, 'card-fault', { size });
   }
 }

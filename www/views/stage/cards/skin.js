@@ -21,14 +21,15 @@ import {
   drawLoss,
   drawLosses,
   drawMessage,
+  lossesOf,
   messageBox,
   shareOf,
 } from './messages.js';
-import { drawCards, drawTimer } from './nodes.js';
-import { drawBorderLabels, drawBorders } from './partition.js';
+import { drawCards, drawTimer, lowerTags } from './nodes.js';
+import { borderLabels, drawBorderLabels, drawBorders } from './partition.js';
 import { tallyText } from './tallies.js';
 
-/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Trace } from '../../../trace/decode.js' */
 /** @import { Scene, Skin } from '../scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
@@ -36,12 +37,19 @@ import { tallyText } from './tallies.js';
 /** How many entries of a log a screen reader gets, from its end. */
 const SPOKEN_MAX = 6;
 
+/** @param {{box: Box}[]} all */
+const boxesOf = (all) => all.map(({ box }) => box);
+
 /** @type {Omit<Skin<CardLayout>, 'layOut'>} */
 export const cards = {
   detailed: false,
   showsFaults: true,
   obstacles: ({ boxes }) => boxes,
-  occupied: ({ layout }) => withTags(layout),
+  occupied: (frame) => [...withTags(frame.layout), ...boxesOf(borderLabels(frame, frame.layout))],
+  reserved: (scene, layout) => [
+    ...lowerTags(scene, layout),
+    ...boxesOf([...borderLabels(scene, layout), ...lossesOf(scene, layout)]),
+  ],
   shareOf,
   messageBox,
   drawBackground: drawBorders,
