@@ -29,6 +29,8 @@ const GAPS = [12, 22, 40, 64, 100, 150];
 const WIDTHS = [16, 11, 24];
 /** A bubble covers at most this share of an obstacle, and nothing among cards. */
 const COVERED_MAX = 0.15;
+/** On a narrower stage, the messages need all the space between the cards. */
+const CARDS_WIDTH_MIN = 480;
 /** Among more messages or links, there is no free space between them. */
 const ROUTES_MAX = 200;
 
@@ -55,8 +57,12 @@ function boxesAround(node, { width, height }, size) {
   );
 }
 
-/** @param {Note} note @param {number} font its size @param {Space} space */
-function placeBubble({ text, node, quorums }, font, { size, obstacles, routes, routeWidth = 16 }) {
+/** @param {Note} note @param {number} font its size @param {Space} space
+ * @param {Box[]} earlier bubbles */
+function placeBubble({ text, node, quorums }, font, space, earlier) {
+  const { size, routes, routeWidth = 16 } = space;
+  if (node.isBox && size.width < CARDS_WIDTH_MIN) return null;
+  const obstacles = [...space.obstacles, ...earlier];
   const lines = routes.flatMap((route) =>
     Array.from({ length: 13 }, (_, i) => boxAround(route.at(i / 12), routeWidth / 2)),
   );
@@ -78,14 +84,14 @@ function placeBubble({ text, node, quorums }, font, { size, obstacles, routes, r
         coveredBy(box, [other]) > limit * Math.min(width * height, other.width * other.height);
       if (covered > 0 && obstacles.some(hides)) return [];
       const { x, y } = nearestIn(node, box);
-      const crosses = (/** @type {number} */ share) =>
-        coveredBy(
-          boxAround({ x: x + share * (node.x - x), y: y + share * (node.y - y) }, 1),
-          otherCards,
-        ) > 0;
-      if ([0.2, 0.4, 0.6].some(crosses)) return [];
+      const pointer = [0.2, 0.4, 0.6].map((share) =>
+        boxAround({ x: x + share * (node.x - x), y: y + share * (node.y - y) }, 1),
+      );
+      const crosses = (/** @type {Box[]} */ all) => pointer.some((one) => coveredBy(one, all) > 0);
+      if (crosses(otherCards)) return [];
       const distance = Math.hypot(x - node.x, y - node.y);
-      return { rows, box, cost: 4 * covered + coveredBy(box, lines) + 5 * distance + 150 * rank };
+      const cost = 4 * covered + coveredBy(box, lines) + 5 * distance + 150 * rank;
+      return { rows, box, cost: cost + (crosses(earlier) ? 3000 : 0) };
     });
   });
   const best = options.sort((a, b) => a.cost - b.cost).at(0);
@@ -95,12 +101,13 @@ function placeBubble({ text, node, quorums }, font, { size, obstacles, routes, r
 /** @param {Note[]} notes @param {Space} space @returns for each note its bubble, if it has room */
 function placeBubbles(notes, space) {
   const font = Math.max(11, Math.min(15, space.size.width / 36, space.size.height / 30));
-  const obstacles = [...space.obstacles];
+  /** @type {Box[]} */
+  const earlier = [];
   return notes.map((note) => {
-    const bubble = placeBubble(note, font, { ...space, obstacles });
+    const bubble = placeBubble(note, font, space, earlier);
     if (!bubble) return null;
     const { x, y, width, height } = bubble.box;
-    obstacles.push({ x: x - 6, y: y - 6, width: width + 12, height: height + 12 });
+    earlier.push({ x: x - 6, y: y - 6, width: width + 12, height: height + 12 });
     return bubble;
   });
 }

@@ -12,8 +12,8 @@ import { rejectedCopies } from '../links.js';
 /** @import { DotFrame } from './layout.js' */
 
 const SIZE = 12;
-/** On a shorter arrow, a payment would hide its ends. */
-const LENGTH_MIN = 100;
+/** On a short arrow the type shrinks, down to this size. */
+const SIZE_MIN = 8;
 
 /** The first forgery that was rejected, and the payment that it was made from.
  * @param {DotFrame} frame */
@@ -29,27 +29,26 @@ export function paymentsOf(frame) {
   return [
     { route: layout.route(got.from, from[id]), name: real, text: t('stage-payment', { letter }) },
     { route: layout.route(from[id], to[id]), name: 't', text: t('stage-payment.forged') },
-  ]
-    .filter(
-      ({ route }) => Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y) >= LENGTH_MIN,
-    )
-    .map(({ route, name, text }) => {
-      const width = Math.max(...[text, signature].map((line) => textWidth(line, SIZE, 700)));
-      const lines = [
-        { text, name },
-        { text: signature, name: real },
-      ];
-      return { lines, box: boxAround(route.at(0.5), width / 2 + 6, 1.6 * SIZE) };
-    });
+  ].flatMap(({ route, name, text }) => {
+    const width = Math.max(...[text, signature].map((line) => textWidth(line, SIZE, 700))) + 12;
+    const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
+    const size = SIZE * Math.min(1, length / width);
+    const lines = [
+      { text, name },
+      { text: signature, name: real },
+    ];
+    const box = boxAround(route.at(0.5), (size * width) / SIZE / 2, 1.6 * size);
+    return size < SIZE_MIN ? [] : { lines, size, box };
+  });
 }
 
 /** @param {Pen} pen @param {DotFrame} frame */
 export function drawPayments(pen, frame) {
-  for (const { lines, box } of paymentsOf(frame)) {
+  for (const { lines, size, box } of paymentsOf(frame)) {
     lines.forEach(({ text, name }, i) => {
       const y = box.y + (i * box.height) / 2;
       pen.rect(box.x, y, box.width, box.height / 2).paint(`flag.${name}`);
-      pen.text(text, box.x + box.width / 2, y + 1.15 * SIZE, 'flag-text', { size: SIZE });
+      pen.text(text, box.x + box.width / 2, y + 1.15 * size, 'flag-text', { size });
     });
   }
 }
