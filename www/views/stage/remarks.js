@@ -117,7 +117,9 @@ export const drawBubbles = (pen, notes, space) => paintBubbles(pen, placeBubbles
 
 /** @param {Pen} pen @param {ReturnType<typeof placeBubbles>} bubbles */
 function paintBubbles(pen, bubbles) {
-  for (const { box, rows, node, font, figure, scale } of bubbles.filter((one) => one !== null)) {
+  // A pointer passes below the bubbles that were placed before its own.
+  const placed = bubbles.filter((one) => one !== null).reverse();
+  for (const { box, rows, node, font, figure, scale } of placed) {
     const from = nearestIn(node, box);
     const [dx, dy] = [from.x - node.x, from.y - node.y];
     const norm = node.isBox ? Math.max : Math.hypot;

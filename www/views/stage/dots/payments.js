@@ -13,7 +13,9 @@ import { rejectedCopies } from '../links.js';
 
 const SIZE = 12;
 /** On a short arrow the type shrinks, down to this size. */
-const SIZE_MIN = 8;
+const SIZE_MIN = 7;
+/** The end of the arrow stays free for the cross of a rejection. */
+const END = 10;
 
 /** The first forgery that was rejected, and the payment that it was made from.
  * @param {DotFrame} frame */
@@ -32,12 +34,12 @@ export function paymentsOf(frame) {
   ].flatMap(({ route, name, text }) => {
     const width = Math.max(...[text, signature].map((line) => textWidth(line, SIZE, 700))) + 12;
     const length = Math.hypot(route.to.x - route.from.x, route.to.y - route.from.y);
-    const size = SIZE * Math.min(1, length / width);
+    const size = SIZE * Math.min(1, (length - END) / width);
     const lines = [
       { text, name },
       { text: signature, name: real },
     ];
-    const box = boxAround(route.at(0.5), (size * width) / SIZE / 2, 1.6 * size);
+    const box = boxAround(route.at(0.5 - END / 2 / length), (size * width) / SIZE / 2, 1.6 * size);
     return size < SIZE_MIN ? [] : { lines, size, box };
   });
 }
