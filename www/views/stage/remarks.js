@@ -117,9 +117,9 @@ export const drawBubbles = (pen, notes, space) => paintBubbles(pen, placeBubbles
 
 /** @param {Pen} pen @param {ReturnType<typeof placeBubbles>} bubbles */
 function paintBubbles(pen, bubbles) {
-  // A pointer passes below the bubbles that were placed before its own.
-  const placed = bubbles.filter((one) => one !== null).reverse();
-  for (const { box, rows, node, font, figure, scale } of placed) {
+  // Pointers pass below other bubbles.
+  const placed = bubbles.filter((one) => one !== null);
+  for (const { box, node } of placed) {
     const from = nearestIn(node, box);
     const [dx, dy] = [from.x - node.x, from.y - node.y];
     const norm = node.isBox ? Math.max : Math.hypot;
@@ -127,6 +127,8 @@ function paintBubbles(pen, bubbles) {
     const tip = { x: node.x + share * dx, y: node.y + share * dy };
     pen.move(from.x, from.y).line(tip.x, tip.y).paint('bubble');
     pen.ellipse(tip.x, tip.y, 3).paint('arrow-accent');
+  }
+  for (const { box, rows, font, figure, scale } of placed) {
     pen.rect(box.x, box.y, box.width, box.height).paint('bubble');
     rows.forEach((row, i) =>
       pen.text(row, box.x + box.width / 2, box.y + (1.4 + 1.3 * i) * font, 'bubble-text', {

@@ -152,7 +152,7 @@ function placeLabel({ polygons }, { width, height }, layout, taken) {
   const routes = [...nodes.keys()]
     .flatMap((a) => [...nodes.keys()].flatMap((b) => (a === b ? [] : route(a, b))))
     .flatMap(({ at }) => Array.from({ length: 9 }, (_, i) => boxAround(at(i / 8), 12)));
-  const near = [...withTags(layout), ...boxes, ...boxes, ...taken];
+  const near = [...withTags(layout), ...boxes, ...taken];
   const bottom = size.height - legendHeight(layout.legend?.rows ?? 0) - height;
   const options = polygons
     .flatMap((one) => {
@@ -167,12 +167,17 @@ function placeLabel({ polygons }, { width, height }, layout, taken) {
           const box = { x, y, width, height };
           const offset = Math.hypot(x + width / 2 - point.x, y + height / 2 - point.y);
           const fromMiddle = Math.hypot(x + (width - size.width) / 2, y - size.height / 2);
-          const covered = 8 * coveredBy(box, near) + coveredBy(box, routes);
-          return { box, cost: covered + offset + fromMiddle / 20 };
+          return { box, cost: 10 * coveredBy(box, near) + offset + fromMiddle / 20 };
         }),
       ),
     );
-  return options.reduce((a, b) => (b.cost < a.cost ? b : a)).box;
+  let best = { box: options[0].box, cost: Infinity };
+  for (const { box, cost } of options) {
+    // Routes are many, so they are looked at only where they can matter.
+    const total = cost < best.cost ? cost + coveredBy(box, routes) : Infinity;
+    if (total < best.cost) best = { box, cost: total };
+  }
+  return best.box;
 }
 
 /** @param {Scene} scene @param {CardLayout} layout @returns {{text: string, box: Box}[]} */
