@@ -31,7 +31,11 @@ class ABC:
     def __new__(cls, /, *args, **keywords):
         if names := ", ".join(cls.__abstractmethods__):
             raise TypeError(f"Can't instantiate abstract class {cls.__name__} without {names}")
-        return super().__new__(cls, *args, **keywords)
+        instance = super().__new__(cls, *args, **keywords)
+        if (args or keywords) and _plain(instance) is instance and cls.__new__ is ABC.__new__:
+            if not any("__init__" in _attributes(base) for base in cls.__mro__):
+                raise TypeError(f"{cls.__name__}() takes no arguments")
+        return instance
 
 
 ABCMeta = ABC

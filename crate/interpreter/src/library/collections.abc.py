@@ -101,10 +101,17 @@ class Sequence(Collection):
         return builtin or not isinstance(value, type) and hasattr(value, "_is_sequence_")
 
     def __iter__(self):
-        return (self[index] for index in range(len(self)))
+        index = 0
+        while True:
+            try:
+                item = self[index]
+            except IndexError:
+                return
+            yield item
+            index += 1
 
     def __contains__(self, value):
-        return value in list(self)
+        return any(value in [item] for item in self)
 
     def index(self, value):
         return list(self).index(value)
