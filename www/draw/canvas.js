@@ -140,8 +140,8 @@ function write(context, palette, style, { text, x, y }) {
  */
 const PIXELS_MAX = 6_000_000;
 const COUNT_MAX = 600;
-/** Positions are rounded to a quarter of a pixel, so that moving parts need only a few bitmaps. */
-const STEPS = 4;
+/** Positions are rounded to half a pixel, so that moving parts need only a few bitmaps. */
+const STEPS = 2;
 
 /** @typedef {{bitmaps: Map<string, HTMLCanvasElement>, pixels: number}} BitmapCache */
 

@@ -35,22 +35,30 @@ function createBundle(tag, resource) {
   return bundle;
 }
 
-const englishResource = new FluentResource(ENGLISH);
-const english = createBundle('en', englishResource);
-const IDS = englishResource.body.flatMap(({ id, attributes }) => [
-  id,
-  ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
-]);
+function parseEnglish() {
+  const resource = new FluentResource(ENGLISH);
+  const ids = resource.body.flatMap(({ id, attributes }) => [
+    id,
+    ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
+  ]);
+  return { bundle: createBundle('en', resource), ids };
+}
 
+/** @type {ReturnType<typeof parseEnglish> | undefined} */
+let parsed;
+/** It is parsed at its first use, so that the download of the core begins sooner. */
+const english = () => (parsed ??= parseEnglish());
+
+/** The sentences of the reader's language, unless that is English. @type {FluentBundle[]} */
+let own = [];
 /** Where a sentence is looked for, in this order. */
-let bundles = [english];
+const bundles = () => [...own, english().bundle];
 /** The tag of the reader's language, such as `de`. */
 export let language = 'en';
 
 /** @param {string} tag one of LANGUAGES @param {(tag: string) => Promise<string>} [load] */
 export async function setLanguage(tag, load = loadCatalog) {
-  const own = tag === 'en' ? [] : [createBundle(tag, new FluentResource(await load(tag)))];
-  bundles = [...own, english];
+  own = tag === 'en' ? [] : [createBundle(tag, new FluentResource(await load(tag)))];
   language = tag;
 }
 
@@ -73,22 +81,23 @@ function toVariables(args) {
 }
 
 /** @param {string} id @returns {boolean} whether there is such a sentence */
-export const has = (id) => bundles.some((bundle) => patternOf(bundle, id) !== null);
+export const has = (id) => bundles().some((bundle) => patternOf(bundle, id) !== null);
 
 /**
  * A sentence in the reader's language, or else in English. An unknown id and a missing argument
  * throw in Node. A browser logs them and shows the id or the argument's name.
  * @param {string} id `message` or `message.attribute` @param {Arguments} [args] @returns {string}
  */
-export const t = (id, args) => format(bundles, id, args);
+export const t = (id, args) => format(bundles(), id, args);
 
 /** For texts that become part of a scenario. @param {string} id */
-export const inEnglish = (id) => format([english], id);
+export const inEnglish = (id) => format([english().bundle], id);
 
 /** Lists what the English files list, in their order: for `term-` the names of all terms, for
  * `about-om.step-` the names of these attributes. @param {string} prefix */
 export const suffixesOf = (prefix) =>
-  IDS.filter((id) => id.startsWith(prefix))
+  english()
+    .ids.filter((id) => id.startsWith(prefix))
     .map((id) => id.slice(prefix.length))
     .filter((suffix) => !suffix.includes('.'));
 
