@@ -23,7 +23,8 @@ const withoutFonts = {
 };
 const css = { postcss: { plugins: [withoutFonts] } };
 
-/** Loads the page's script at the same time as the sentences of its language, for which it waits.
+/** Loads the page's script, and the bundler's helpers that it imports, at the same time as the
+ * sentences of its language, for which it waits.
  * @type {import('vite').Plugin} */
 const preloadPage = {
   name: 'bivouac-preload-page',
@@ -31,7 +32,7 @@ const preloadPage = {
     order: 'post',
     handler: (_, { bundle }) =>
       Object.values(bundle ?? {})
-        .filter((chunk) => chunk.type === 'chunk' && chunk.name === 'site')
+        .filter((chunk) => chunk.type === 'chunk' && /^(site|rolldown-runtime)$/.test(chunk.name))
         .map(({ fileName }) => ({
           tag: 'link',
           injectTo: 'head',
