@@ -183,6 +183,14 @@ fn the_table_for_the_terminal_shows_the_chosen_measures() {
     assert_eq!((runs.code, runs.out.as_str()), (2, ""));
 }
 
+#[test]
+fn the_table_for_the_terminal_tells_runs_without_an_end_from_disagreement() {
+    let sweep = ["sweep", "paxos", "n=3", "loss=100%", "--seeds", "2", "--format", "table"];
+    let out = call(&sweep, "").out;
+    let head: Vec<&str> = out.lines().next().unwrap().split_whitespace().collect();
+    assert_eq!(head[..3], ["runs", "agreed", "undecided"], "{out}");
+}
+
 /// `script` runs a command in a terminal of its own.
 #[cfg(target_os = "linux")]
 #[test]

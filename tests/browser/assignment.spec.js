@@ -23,6 +23,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await button.click();
   await expect(status).toContainText('Points: 1 of 10.');
   await expect(cases.first()).toHaveAttribute('data-result', 'passed');
+  await expect(cases.first()).toBeInViewport();
 
   const failed = cases.nth(1);
   await failed.getByText('Violated: agreement.').click();

@@ -53,6 +53,9 @@ test('a wrong Paxos is checked, stepped through, repaired and checked again', as
   await expect(status).toContainText('No violation was found. Runs: 500. That is no proof.');
   await expect(status).toContainText(MODEL);
   await expect(status).toContainText('does not apply to faults=restart');
+  await expect(status).toBeInViewport();
+  // The stage shows the repaired program.
+  await expect(page).toHaveURL(/max/);
   await expect(steps).toHaveCount(0);
 });
 

@@ -118,6 +118,13 @@ test('100,000 messages are drawn as bars, and as arrows after zooming in', () =>
   assert.ok(close && close.length < 100);
 });
 
+test('a message that is on its way at the end is not crossed out', () => {
+  const scene = sceneOf('v=1&alg=paxos&n=5');
+  const { header, messages } = scene.trace;
+  assert.ok(messages.outcome.includes(header.outcomes.indexOf('cut')));
+  assert.ok(!draw(scene, whole(scene, 'time')).includes(LIGHT.violated));
+});
+
 test('lies, silence and loss are marked, and hidden roles also hide the lies', () => {
   const lies = sceneOf(SEVEN);
   assert.match(draw(lies, whole(lies, 'time')), new RegExp(`${LIGHT.violated}"[^>]*dasharray`));

@@ -7,8 +7,9 @@ use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;
 use std::io::{self, Write};
 
-/// The columns that are shown if none are named.
-const DEFAULTS: [&str; 4] = ["agreed", "valid", "rounds", "messages"];
+/// The columns that are shown if none are named; `undecided` only if a run is. Without it, a run
+/// that does not end would look like a disagreement.
+const DEFAULTS: [&str; 5] = ["agreed", "undecided", "valid", "rounds", "messages"];
 /// The length of a bar that stands for all runs.
 const BAR: usize = 5;
 /// Stands for a missing value.
@@ -24,7 +25,9 @@ pub(crate) fn write(
     names: &[String],
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let defaults = DEFAULTS.map(String::from);
+    let is_shown =
+        |name: &&str| *name != "undecided" || rows.iter().any(|row| row.share(name).count > 0);
+    let defaults: Vec<String> = DEFAULTS.into_iter().filter(is_shown).map(String::from).collect();
     let names = if names.is_empty() { &defaults[..] } else { names };
     let keys: Vec<String> = columns.keys().iter().map(ToString::to_string).collect();
     let refused = rows.iter().any(|row| row.refused > 0).then(|| "refused".to_owned());

@@ -690,8 +690,8 @@ core-story =
     .crash = Bei { $ms } ms stürzt Knoten { $node } ab.
     .crash_before = Bei { $ms } ms stürzt Knoten { $node } ab, kurz bevor er an Knoten { $peer }
         sendet.
-    .crash_within = Bei { $ms } ms stürzt Knoten { $node } beim Senden ab. Ab seiner Nachricht an
-        Knoten { $peer } gehen nur noch die an diese Knoten hinaus: { $value }.
+    .crash_within = Bei { $ms } ms stürzt Knoten { $node } beim Senden ab. Seine Nachricht an
+        Knoten { $peer } und die späteren werden nicht gesendet, außer an: { $value }.
     .restart = Bei { $ms } ms startet Knoten { $node } neu.
     .fire = Bei { $ms } ms läuft der Timer { $value } von Knoten { $node } vorzeitig ab.
     .inject = Bei { $ms } ms sendet Knoten { $node } zusätzlich { $message } an Knoten { $peer }.

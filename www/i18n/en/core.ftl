@@ -644,8 +644,8 @@ core-story =
     .strategy = Node { $node } is Byzantine, with the strategy { $value }.
     .crash = At { $ms } ms, node { $node } crashes.
     .crash_before = At { $ms } ms, node { $node } crashes just before it sends to node { $peer }.
-    .crash_within = At { $ms } ms, node { $node } crashes while it sends. From its message to node
-        { $peer } on, only those to these nodes get out: { $value }.
+    .crash_within = At { $ms } ms, node { $node } crashes while it sends. Its message to node
+        { $peer } and its later ones are not sent, except to: { $value }.
     .restart = At { $ms } ms, node { $node } restarts.
     .fire = At { $ms } ms, the timer { $value } of node { $node } fires early.
     .inject = At { $ms } ms, node { $node } sends an extra { $message } to node { $peer }.

@@ -7,7 +7,7 @@ import { copyText, download, fileName } from '../../platform/browser.js';
 import { assignmentOf, translated } from '../../store/assignment.js';
 import { programOf, showNotice } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
-import { counterexample } from './check.js';
+import { counterexample, startCheck } from './check.js';
 
 /** @import { AssignmentCase, CheckReport, Grade } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -127,13 +127,15 @@ export function assignmentCases(store, commands) {
   const isBusy = state.assignment.phase === 'running';
   const save = () =>
     download(`${fileName(translated(content.title))}.py`, new Blob([store.state().program.text]));
+  const onClick = (/** @type {Event} */ { currentTarget }) =>
+    isBusy
+      ? commands.grade.abort()
+      : startCheck(/** @type {Element} */ (currentTarget), commands.grade, store, commands);
   return html`<section class="program-check assignment" aria-label=${t('assignment-cases')}>
     <p class="check-start"><button class="primary" data-action="grade"
-      @click=${() => (isBusy ? commands.grade.abort() : commands.grade())}>${t(
-        isBusy ? 'check-stop' : 'assignment-grade',
-      )}</button>
+      @click=${onClick}>${t(isBusy ? 'check-stop' : 'assignment-grade')}</button>
       <button data-action="save-submission" @click=${save}>${t('assignment-submission')}</button></p>
-    <div role="status">${status(state, content.cases)}</div>
+    <div class="check-result" role="status">${status(state, content.cases)}</div>
     <ol class="assignment-cases" aria-label=${t('assignment-cases')}>
       ${content.cases.map((one, index) => caseItem(one, index, store, commands))}</ol>
     ${violationInRun(store)}</section>`;

@@ -62,6 +62,22 @@ function progress({ runs, tried, states }) {
     <span>${t('check-progress', { tried, runs })}</span>`;
 }
 
+/**
+ * Starts a check. A program that was edited runs first, so that the stage is about the same program.
+ * In the end the result is scrolled into sight, unless the reader is writing again.
+ * @param {Element} button @param {() => Promise<boolean>} check @param {Store} store
+ * @param {Commands} commands
+ */
+export async function startCheck(button, check, { state }, { runProgram }) {
+  const section = button.closest('.program-check');
+  const program = programOf(state());
+  if (program && program !== state().program.text) runProgram();
+  if (!(await check())) return;
+  await new Promise(requestAnimationFrame);
+  if (document.activeElement?.closest('.program-editor')) return;
+  section?.querySelector('.check-result')?.scrollIntoView({ block: 'nearest' });
+}
+
 /** @param {Store} store @param {Commands} commands @param {Editor | null} editor */
 function form(store, commands, editor) {
   const { check } = commands;
@@ -70,8 +86,9 @@ function form(store, commands, editor) {
   /** One button starts and stops, so that it keeps the focus. @param {Event} event */
   function onClick(event) {
     event.preventDefault();
+    const button = /** @type {HTMLButtonElement} */ (event.currentTarget);
     if (isBusy) check.abort();
-    else if (/** @type {HTMLButtonElement} */ (event.currentTarget).form?.reportValidity()) check();
+    else if (button.form?.reportValidity()) startCheck(button, check, store, commands);
   }
   const setRuns = (/** @type {Event} */ event) =>
     store.dispatch({ type: 'check', change: { runs: Number(inputValue(event)) } });
@@ -162,7 +179,7 @@ export function checkSection(store, commands, editor) {
   const violation = isRun ? store.run()?.report.violation : null;
   return html`<section class="program-check" aria-label=${t('check-start')}>
     ${form(store, commands, editor)}
-    <div role="status">${status(state.check, isCurrent)}</div>
+    <div class="check-result" role="status">${status(state.check, isCurrent)}</div>
     ${hasSteps ? counterexample(report, state, commands) : nothing}
     ${
       violation

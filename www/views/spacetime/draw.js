@@ -376,8 +376,11 @@ function drawMessage(pen, scene, layout, id) {
   pen.move(x1, y1).line(x2, y2);
   if (isVisibleLie(scene, id)) pen.paint(isHighlighted ? 'lie-strong' : 'lie');
   else pen.paint(`ride.${value}`, { width: isHighlighted ? 2 : scene.many ? 0.7 : 1.1 });
-  if (failureOf(scene, id) !== null) {
-    drawCross(pen, x2 - (x2 - x1) * 0.1, y2 - (y2 - y1) * 0.1);
+  const failure = failureOf(scene, id);
+  if (failure !== null) {
+    // A message that is on its way when the run ends is not lost.
+    const isUnfinished = failure === 'cut' && messages.arrived[id] >= header.ticks;
+    if (!isUnfinished) drawCross(pen, x2 - (x2 - x1) * 0.1, y2 - (y2 - y1) * 0.1);
     return;
   }
   const r = Math.max(2.4, Math.min(4.6, layout.lane * 0.16));
