@@ -108,6 +108,38 @@ for (const [width, height] of [
   });
 }
 
+test('on a phone, the next step begins with its heading in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./?first');
+  await lessonOf(page).getByRole('button', { name: 'It retreats' }).click();
+  await toEnd(page);
+  await expect(outcomeOf(page)).toContainText('That is a tie');
+  await page.locator('[data-action=lesson-next]').click();
+  const heading = lessonOf(page).getByRole('heading', { name: 'Who lies?' });
+  await expect(page.getByText('The commander lies').first()).toBeVisible();
+  await expect(heading).toBeInViewport({ ratio: 1 });
+  const isOnTop = (/** @type {Element} */ el) => {
+    const { x, y } = el.getBoundingClientRect();
+    return document.elementFromPoint(x + 2, y + 2) === el;
+  };
+  await expect.poll(() => heading.evaluate(isOnTop)).toBe(true);
+});
+
+for (const [step, steps, text] of /** @type {const} */ ([
+  ['three-generals.3', 0, 'One round'],
+  ['three-generals.3', 1, 'One round'],
+  ['own-rule.5', 0, 'me.heard = {}'],
+])) {
+  test(`${steps} steps after ${step}, “Your own algorithm” has “${text}”`, async ({ page }) => {
+    await page.goto(`./#lesson=${step}`);
+    await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+    if (steps) await page.locator('[data-action=lesson-next]').click();
+    if (steps) await expect(lessonOf(page).locator('output')).toHaveText('3');
+    await page.locator('[data-action=own-program]').click();
+    await expect(page.getByRole('textbox', { name: 'Program in Python' })).toContainText(text);
+  });
+}
+
 test('on a small screen, the run of a goal can be played and paused', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#lesson=three-generals.4');

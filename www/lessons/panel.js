@@ -387,6 +387,8 @@ export const mount = defineView(({ el, store }, control) => {
       // while somebody writes the lesson.
       if (step && shown && step !== shown && !lesson?.editing) {
         el.scrollTo(0, 0);
+        // On a small screen the page scrolls, and the heading would stay behind the stage.
+        el.ownerDocument.scrollingElement?.scrollTo(0, 0);
         el.ownerDocument.getElementById('lesson-heading')?.focus();
       }
       shown = step;

@@ -1,6 +1,7 @@
 // The text in the editor for programs. It follows the program of the run on the page. What the
 // reader types is saved as a draft, which comes back whenever that program is on the page.
 
+import { stepShows } from '../lesson-state.js';
 import { programOf } from '../state.js';
 import { paramsOf, withParams } from '../../trace/scenario.js';
 import { CARDS, programIn } from '../../programs/index.js';
@@ -29,6 +30,8 @@ function withProgramText(scenario, py) {
 function followRuns(store, drafts, openRun) {
   /** The last run with a program. */
   let [scenario, program] = ['', ''];
+  /** The same, without the runs of lessons that do not show their program. */
+  let lastShown = '';
   /** @type {Opened | null} */
   let openedByEditor = null;
 
@@ -46,6 +49,7 @@ function followRuns(store, drafts, openRun) {
     const keepsText =
       isTypedEarly || programOf(state) === program || state.opened === openedByEditor;
     [scenario, program] = [state.scenario, programOf(state)];
+    if (stepShows(state, 'program')) lastShown = scenario;
     if (keepsText) drafts.rebase(scenario);
     else show(drafts.find(({ base }) => programIn(base) === programIn(scenario)));
   }
@@ -54,7 +58,7 @@ function followRuns(store, drafts, openRun) {
   return {
     show,
     scenario: () => scenario || FIRST,
-    hasRun: () => scenario !== '',
+    lastShown: () => lastShown,
     /** Opens a run, and leaves the text as it is. @param {string} text
      * @param {Opened['from']} from */
     async open(text, from) {
@@ -93,15 +97,16 @@ export function createEditProgram(store, client, openRun, drafts) {
 
   return {
     openProgramDraft,
-    /** Shows the program of the run on the page, else the last one, or one to begin with. */
+    /** Shows the program of the run on the page, else the last one, or one to begin with. A program
+     * that a lesson does not show does not count. */
     async openProgram() {
-      if (programOf(store.state())) {
+      if (programOf(store.state()) && stepShows(store.state(), 'program')) {
         store.dispatch({ type: 'lesson', change: null });
         return showEditor();
       }
-      const draft = runs.hasRun() ? null : drafts.find(() => true);
+      const draft = runs.lastShown() ? null : drafts.find(() => true);
       if (draft) return openProgramDraft(draft);
-      await openRun(runs.scenario());
+      await openRun(runs.lastShown() || FIRST);
       return showEditor();
     },
     /** Opens a program as a new document, and runs it unless it has an error.
