@@ -140,3 +140,10 @@ test('a crash and a restart do not stop the run, and can be undone', async ({ pa
   await expect(selected(page)).not.toContainText('crashed');
   await expect(page).not.toHaveURL(/crash-0/);
 });
+
+test('Details does not ask why a node of a replicated log decides', async ({ page }) => {
+  await open(page, `./#${RAFT}`);
+  await mouse(page).select(0);
+  await expect(page.locator('[data-part=state]')).toContainText(/committed\s*1/);
+  await expect(page.locator('.why-ask')).toHaveCount(0);
+});

@@ -118,6 +118,24 @@ test('five cards fit on each screen, and the actions cover none of them', () => 
   }
 });
 
+test('on a desktop, the actions cover neither the tag below a card nor the legend', () => {
+  const scene = at(0, load('v=1&alg=raft&n=5'));
+  const bar = { width: 450, height: 38 };
+  // A lower stage has no space beside the two nodes in the middle.
+  for (const [height, ids] of /** @type {const} */ ([
+    [500, [2, 3]],
+    [570, [0, 1, 2, 3, 4]],
+  ])) {
+    const layout = layOut(scene, { width: 920, height }) ?? assert.fail('dots');
+    const tags = layout.boxes.map((box) => ({ ...box, y: box.y + box.height, height: 12 }));
+    const legend = { x: 0, y: height - 24, width: 920, height: 24 };
+    for (const id of ids) {
+      const actions = { ...placeActions(layout, id, bar), ...bar };
+      assert.ok(![...tags, legend].some((box) => overlap(actions, box)), `${height}, node ${id}`);
+    }
+  }
+});
+
 test('in a lesson on a phone, the legend gives way to the cards', () => {
   assert.ok(layOut(at(0, load(scenario(5))), { width: 390, height: 280 }));
 });
@@ -143,6 +161,14 @@ test('each request has a new command', () => {
   assert.deepEqual(
     [0, 600_000].map((t) => nextCommand({ ...now, t })),
     ['x', 'y'],
+  );
+});
+
+test('after x, y and z, a request is not named like an input', () => {
+  const text = `v=1&alg=raft&n=3&do=${[...'xyz'].map((one) => `1000-request-0('${one}')`).join('.')}`;
+  assert.equal(
+    nextCommand({ run: load(text), scenario: text, valid: parse(text).valid, t: 2000 }),
+    'p',
   );
 });
 

@@ -80,15 +80,17 @@ export function removeFault({ run, scenario, t }, index) {
   return { text: withParams(scenario, { do: entries }), edit: { kind: 'remove', t } };
 }
 
-/** A command that no client has sent yet: x, y, z, a, b and so on, then x2.
+/** A command that no client has sent yet: x, y, z, p, q, r, s, t, then x2 and so on. The first
+ * letters of the alphabet are left out, because they are inputs and decisions.
  * @param {RunMoment} now @returns {string} */
 export function nextCommand({ run: { index }, t }) {
-  const letters = 'xyzabcdefghijklmnopqrstuvw';
+  const letters = 'xyzpqrst';
   const sent = index.faults.all
     .filter((fault) => fault.kind === 'request' && fault.t <= t)
     .map(({ row }) => index.faults.detail(row)?.payload.slice(1, -1));
   for (let i = 0; ; i++) {
-    const command = letters[i % 26] + (i < 26 ? '' : Math.floor(i / 26) + 1);
+    const lap = Math.floor(i / letters.length);
+    const command = letters[i % letters.length] + (lap === 0 ? '' : lap + 1);
     if (!sent.includes(command)) return command;
   }
 }

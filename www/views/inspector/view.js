@@ -122,7 +122,8 @@ function nodeCard(context, node, own) {
   return html`<article class="card" data-node=${node}>
     ${cardHeader(context, fullName(state, node), roleOf(state, run, node).text, own.subtitle)}
     ${facts([...(own.facts ?? []), neighbours(context, node)])} ${own.sections}
-    ${whySection(state, store, run, node)} ${nodeState(context, node)}
+    ${isReplicatedLog(run.trace) ? null : whySection(state, store, run, node)}
+    ${nodeState(context, node)}
     ${nodeFaultMenu(state, store, run, node, commands)} ${latestMessages(context, node)}
   </article>`;
 }

@@ -156,7 +156,7 @@ export const legendHeight = (rows) => rows && 6 + 19 * rows;
 function areaOf({ width, height }, rows) {
   const legend = legendHeight(rows);
   const isSpacious = width >= SPACIOUS.width && height >= SPACIOUS.height;
-  const [top, bottom] = isSpacious ? [54, legend + 52] : [14, legend + 14];
+  const [top, bottom] = isSpacious ? [54, legend + 62] : [14, legend + 14];
   const used = Math.min(width - (width < SPACIOUS.width ? 24 : 56), 2.9 * height);
   return { x: (width - used) / 2, y: top, width: used, height: height - top - bottom };
 }
