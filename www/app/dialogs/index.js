@@ -3,6 +3,7 @@
 import { html, nothing, render } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
+import { hasPart } from '../../store/state.js';
 import { draftsDialog } from '../../ui/drafts.js';
 import * as icons from '../../ui/icons.js';
 import { assignmentList } from './assignments.js';
@@ -22,6 +23,9 @@ import { shareDialog } from './share.js';
 
 /** Parts of the state that dialogs show. If one changes, the dialog is drawn again. */
 const READS = /** @type {const} */ (['embed', 'phase', 'scenario']);
+
+const tutorialLink = () => html`<p><a href="./docs/tutorial.html" target="_blank"
+  rel="noopener">${t('lesson-tutorial')}</a></p>`;
 
 /** Calls `close` when the reader leaves the dialog: by Escape, the back gesture, or a click beside
  * it. The browser sends `cancel` before it closes the dialog, and `close` some time later. By then
@@ -60,7 +64,8 @@ export function mount(el, store, services) {
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
-      body: () => html`${until(services.lessonList(), nothing)}
+      body: () => html`${hasPart(store.state(), 'guides') ? tutorialLink() : nothing}
+        ${until(services.lessonList(), nothing)}
         ${until(assignmentList(store, commands), nothing)}`,
     },
   };

@@ -2,6 +2,7 @@
 
 lesson-title = Lektionen
 lesson-intro = In jeder Lektion rätst du zuerst. Dann siehst du, was geschieht und warum.
+lesson-tutorial = Tutorial: Schreibe und prüfe dein erstes Programm (auf Englisch)
 lesson-course =
     .generals = Die byzantinischen Generäle
     .models = Signaturen, Abstürze und Zufall

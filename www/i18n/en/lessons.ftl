@@ -2,6 +2,7 @@
 
 lesson-title = Lessons
 lesson-intro = Each lesson lets you guess first. Then you see what happens, and why.
+lesson-tutorial = Tutorial: write and check your first program
 lesson-course =
     .generals = The Byzantine generals
     .models = Signatures, crashes and randomness

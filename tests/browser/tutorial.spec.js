@@ -1,0 +1,29 @@
+// A student who has only the page follows the tutorial, with its scenario and its programs.
+
+import { expect, test } from './test.js';
+
+test('“Learn” leads to the tutorial, whose program is checked in the page', async ({ page }) => {
+  await page.goto('./#v=1&alg=om&n=4');
+  await page.locator('[data-action=lessons]').click();
+  await page.goto(String(await page.getByRole('link', { name: /^Tutorial/ }).getAttribute('href')));
+  const [wrong, right] = await page.locator('pre', { hasText: '# bivouac:' }).allTextContents();
+  await page.goto(`./${await page.getByText('#v=1&alg=program').textContent()}`);
+  await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
+  await page.getByRole('button', { name: 'Your own algorithm' }).click();
+
+  const write = async (/** @type {string} */ program) => {
+    await page.getByRole('textbox', { name: 'Program in Python' }).click();
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.insertText(program);
+  };
+  const check = page.getByRole('region', { name: 'Check' });
+  await write(wrong);
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page).toHaveURL(/end_round.*me\.decide%28me\.value/);
+  await check.getByRole('button', { name: 'Check' }).click();
+  await expect(check).toContainText('Violated: agreement');
+  await check.getByRole('listitem').last().click();
+  await write(right);
+  await check.getByRole('button', { name: 'Check' }).click();
+  await expect(check).toContainText('Holds in every run', { timeout: 60_000 });
+});
