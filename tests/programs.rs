@@ -41,7 +41,13 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
     let text =
         |entry: &Value| format!("v=1&alg={name}&{}", entry["settings"].as_str().expect("settings"));
     let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
-    scenarios.map(|(key, entry)| (key.clone(), (text(entry), entry.clone()))).collect()
+    let valid = |(key, entry): (&String, &Value)| {
+        if let Err(errors) = Scenario::parse(&text(entry)) {
+            panic!("www/programs/{name}/algorithm.json: the settings of {key}: {errors:#?}");
+        }
+        (key.clone(), (text(entry), entry.clone()))
+    };
+    scenarios.map(valid).collect()
 }
 
 /// `BLESS=1` stores the digests, and the settings in their canonical order.

@@ -171,7 +171,7 @@ function drawMerchant(pen, tree, payment) {
 
 /** Joins the two blocks that spend the same coin.
  * @param {Pen} pen @param {Placed} tree @param {Payment} payment */
-function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, value }) {
+function drawDoubleSpend(pen, { blocks, chain, grid, teams, mined }, { entry, block, value }) {
   const rival = chain
     .placements(entry.item.id)
     .find((one) => one.value !== value && blocks.has(one.block));
@@ -182,7 +182,11 @@ function drawDoubleSpend(pen, { blocks, chain, grid, teams }, { entry, block, va
     .move(from.x, from.y + half)
     .line(to.x, to.y - half)
     .paint('route-strong');
-  const [x, y] = [Math.max(from.x, to.x) + 6, (grid.y(0) + grid.y(-1)) / 2];
+  // The label stands to the right of a link that leads from the second block to the upper row.
+  const child = mined.find(({ parent }) => parent === rival?.block);
+  const after = blocks.get(child?.position ?? NaN);
+  const right = after && after.y < to.y ? after.x - grid.block.width / 2 : 0;
+  const [x, y] = [Math.max(from.x, to.x, right) + 6, (grid.y(0) + grid.y(-1)) / 2];
   const free = Math.max(...teams.map(({ next }) => next?.x ?? 0)) - grid.block.width / 2 - x;
   if (!grid.isRoomy) {
     const lines = wrapText(t('blocks-twice'), free - 24, 11);
