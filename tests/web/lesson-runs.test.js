@@ -110,7 +110,7 @@ test('the remarks on the merchant state the luck and the odds of the runs', () =
   const [, wait, last] = parseLesson(textOf('longest-chain')).steps;
   const odds = [1, 2, 3].map((ship) => ask(LOSSES, withParams(wait.scenario, { ship })).answer);
   for (const { text, settings } of [...wait.remarks.slice(1), ...last.remarks]) {
-    const stated = [...text.matchAll(/(\d+) (?:if|of 100)/g)].map(([, count]) => count);
+    const stated = [...text.matchAll(/(\d+) (?:if|of 100|against)/g)].map(([, count]) => count);
     assert.deepEqual(stated, odds.slice(0, Number(settings.ship ?? 3)));
   }
   const lost = [2, 3].map((ship) => measuresOf(withParams(last.scenario, { ship })).shipped_lost);
