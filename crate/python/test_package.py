@@ -115,8 +115,10 @@ class LongWork(unittest.TestCase):
 
     @unittest.skipUnless(sys.platform == "linux", "it looks for processes in /proc")
     def test_it_shows_progress_and_ctrl_c_ends_the_command(self):
+        # A process that a shell has started in the background ignores the signal.
+        listen = "import signal; signal.signal(signal.SIGINT, signal.default_int_handler)"
         for work in ("sweep('om', n=7, t=2, loss='1%', seeds=10**9)", "check('paxos', runs=10**9)"):
-            script = [sys.executable, "-c", f"import bivouac; bivouac.{work}"]
+            script = [sys.executable, "-c", f"{listen}; import bivouac; bivouac.{work}"]
             with subprocess.Popen(script, stderr=subprocess.PIPE) as python:
                 self.addCleanup(python.kill)
                 self.assertIn(b"0%|", python.stderr.read(8))
