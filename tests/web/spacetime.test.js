@@ -188,3 +188,15 @@ test('the bars, too, count only what led to a decision while the reader asks abo
   const led = bars(draw({ ...scene, past }, layout));
   assert.ok(led > 0 && led < all, `${led} of ${all}`);
 });
+
+test('a message with a kind has a label once it is sent, and equal labels do not crowd', () => {
+  const py = `def start(me):
+    if me.id == 0: me.broadcast(kind='ping')
+def receive(me, message):
+    if me.id == 3: me.send(0, kind='pong')`;
+  const scene = sceneOf(`v=1&alg=program&n=4&py=${encodeURIComponent(py)}`);
+  const labels = (/** @type {number} */ t) =>
+    draw({ ...scene, t }, whole(scene, 'time')).match(/(?<=>)p[io]ng(?=<)/g);
+  assert.deepEqual(labels(0), ['ping']);
+  assert.deepEqual(labels(scene.t), ['ping', 'pong']);
+});

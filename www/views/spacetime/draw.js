@@ -6,6 +6,7 @@ import { textWidth } from '../../draw/pen.js';
 import { wrapText } from '../../draw/text-layout.js';
 import { fittedValue, messageLabel, valueStyle } from '../../draw/values.js';
 import { has, t } from '../../i18n/index.js';
+import { programKindOf } from '../../trace/fields.js';
 import { valueName } from '../../trace/votes.js';
 import { drawDensity } from './density.js';
 
@@ -52,13 +53,14 @@ export function drawSpacetime(pen, scene, layout) {
   if (layout.lane >= LANE_MIN) drawLifelines(pen, scene, layout);
   if (ids === null) drawDensity(pen, scene, layout);
   const shown = ids ?? focused(scene);
-  drawMessages(pen, { ...scene, many: shown.length > MANY }, layout, shown);
+  const many = shown.length > MANY;
+  drawMessages(pen, { ...scene, many }, layout, shown);
   if (layout.lane >= LANE_MIN) {
     drawWithheld(pen, scene, layout);
     drawMarks(pen, scene, layout);
   }
   drawPlayhead(pen, scene, layout);
-  drawLabels(pen, scene, layout, shown);
+  drawLabels(pen, { ...scene, many }, layout, shown);
   drawSteps(pen, scene, layout);
   drawHead(pen, scene, layout);
   drawFoot(pen, scene, layout, ids);
@@ -296,6 +298,8 @@ function drawFoot(pen, scene, layout, ids) {
 
 const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
+/** While nothing is selected, equal labels are at least this far apart in time, in pixels. */
+const REPEAT_MIN = 90;
 /** The opacity of future messages, and of messages that are not among the causes the reader asked
  * for. */
 const LATER = 0.22;
@@ -444,21 +448,24 @@ function drawWithheld(pen, scene, layout) {
   }
 }
 
-/** Writes the value beside the selected messages, or those of a counterexample. @param {Pen} pen @param {SpacetimeScene} scene
- * @param {SpacetimeLayout} layout @param {number[]} ids */
+/** Labels the messages of a counterexample, or else of the selection, or else those with a kind.
+ * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
+ * @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {
-  const { told } = scene;
-  if (!hasFocus(scene) && !told?.size) return;
+  const { told, trace, t: tick } = scene;
+  const isOverview = !told?.size && !hasFocus(scene);
+  if (isOverview && scene.many) return;
   const near = ids.filter((id) => isSelected(scene, id));
-  const others = ids.filter(
-    (id) =>
-      (told?.size ? told.has(id) : isNear(scene, id)) &&
-      !isSelected(scene, id) &&
-      !(scene.past && !scene.past.messages[id]),
+  const labelled = isOverview
+    ? ids.filter((id) => trace.messages.departed[id] <= tick && programKindOf(trace, id))
+    : ids.filter((id) => (told?.size ? told.has(id) : isNear(scene, id)));
+  const others = labelled.filter(
+    (id) => !isSelected(scene, id) && !(scene.past && !scene.past.messages[id]),
   );
-  /** @type {{x: number, y: number, width: number}[]} */
+  /** @type {{x: number, y: number, width: number, text: string}[]} */
   const taken = [];
-  for (const id of [...near, ...others].slice(0, LABELS_MAX)) {
+  for (const id of [...near, ...others]) {
+    if (taken.length === LABELS_MAX) break;
     const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
     const middleY = (y1 + y2) / 2;
     const visible = middleY > layout.head + 4 && middleY < layout.size.height - layout.foot;
@@ -473,8 +480,9 @@ function drawLabels(pen, scene, layout, ids) {
     const clash = taken.some(
       (one) => Math.abs(one.y - y) < 15 && Math.abs(one.x - middle) < (one.width + width) / 2,
     );
-    if (clash) continue;
-    taken.push({ x: middle, y, width });
+    const repeats = taken.some((one) => one.text === text && Math.abs(one.y - y) < REPEAT_MIN);
+    if (clash || (isOverview && repeats)) continue;
+    taken.push({ x: middle, y, width, text });
     pen.rect(middle - width / 2, y - 9, width, 16).paint('label-plate');
     pen.text(text, middle, y + 3.5, isVisibleLie(scene, id) ? 'label-lie' : 'label-strong');
   }
