@@ -127,11 +127,11 @@ fn a_single_raft_server_is_a_majority() {
 
 /// The election is wrong on purpose: a vote does not reset the timer, and an entry is decided when it
 /// arrives. With the default seed the leaders of two terms propose different values, so it gets another.
+/// `crate/python/test_package.py` compares its runs with CPython, also that of the default seed.
 #[test]
 fn programs_in_ordinary_python_decide() {
     for file in std::fs::read_dir(program::path("tests/program/ordinary")).expect("a folder") {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
-        // That program is wrong on purpose: with seed 1, the leaders of two terms decide differently.
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
         let settings = format!("n=5&f=1&t=0&inputs=a.a.b.a.b{seed}");
         let run = Run::begin(&scenario(&text, &settings)).expect(&text);

@@ -1,6 +1,7 @@
 """The functions and the widget of the package. Its tables must be those of the command."""
 
 import io
+import json
 import os
 import re
 import signal
@@ -12,22 +13,24 @@ import unittest
 from concurrent.futures import ProcessPoolExecutor
 from datetime import timedelta
 from pathlib import Path
+from types import SimpleNamespace
 from unittest.mock import patch
 from xml.etree import ElementTree
 
 import bivouac
 import numpy
 import pandas
-from bivouac._command import executable
+from bivouac._command import call, executable
 
 README = Path(__file__).parent / "README.md"
+ELECTION = Path(__file__).parents[2] / "tests/program/ordinary/raft-election.py"
 SPLIT = "v=1&alg=benor&n=6&adv=split&rounds=40"
 
 
 def outputs_of(scene):
     with patch("bivouac._scene.display") as display:
         scene._ipython_display_()
-    return [call.args[0] for call in display.call_args_list]
+    return [one.args[0] for one in display.call_args_list]
 
 
 class Check(unittest.TestCase):
@@ -248,6 +251,83 @@ class ThePackage(unittest.TestCase):
             bivouac.run("v=1&alg=om&n=4&t=9")
         with self.assertRaisesRegex(bivouac.BivouacError, "from 0 to 3"):
             bivouac.Scene("v=1&alg=om&n=4", selection=4)
+
+
+class ChangedDecision(Exception):
+    """A node has decided a second, different value."""
+
+
+class NodeInCPython:
+    """The part of `me` that the election uses. It records what it sends."""
+
+    def __init__(self, id, inputs):
+        self.id, self.n, self.input = id, len(inputs), inputs[id]
+        self.decision, self.sent, self.to_itself = None, [], []
+
+    def send(self, to, value, **fields):
+        message = SimpleNamespace(sender=self.id, to=to, value=value, fields=fields, **fields)
+        (self.to_itself if to == self.id else self.sent).append(message)
+
+    def broadcast(self, value, **fields):
+        for to in range(self.n):
+            self.send(to, value, **fields)
+
+    def decide(self, value):
+        if self.decision not in (None, value):
+            raise ChangedDecision
+        self.decision = value
+
+    def wake_in(self, ms, name):
+        """The run in Bivouac says when timers fire."""
+
+
+def replay_in_cpython(source, inputs, events, states):
+    """Calls a program's handlers in the order of a run. Returns its nodes, and the node that has
+    changed its decision, if one has."""
+    program, nodes = {}, [NodeInCPython(id, inputs) for id in range(len(inputs))]
+    exec(source, program)
+    sends = events[events.kind == "send"]
+    nth = dict(zip(sends.message, sends.groupby("node").cumcount(), strict=True))
+    calls = pandas.concat([states[states.kind == "timer_fired"], events[events.kind == "arrive"]])
+    for me in nodes:
+        program["start"](me)
+    for row in calls.sort_values("time", kind="stable").itertuples():
+        me = nodes[row.node]
+        try:
+            if row.kind == "arrive":
+                program["receive"](me, nodes[int(row.peer)].sent[nth[row.message]])
+            else:
+                program["wake"](me, row.name)
+            while me.to_itself:
+                program["receive"](me, me.to_itself.pop(0))
+        except ChangedDecision:
+            return nodes, me.id
+    return nodes, None
+
+
+class OrdinaryProgram(unittest.TestCase):
+    def test_a_wrong_election_decides_or_fails_as_in_cpython(self):
+        source, inputs, ends = ELECTION.read_text(), list("aabab"), set()
+        # With some seeds a node is a candidate for ever, so all nodes crash after a second.
+        crashes = ".".join(f"1000000-crash-{node}" for node in range(5))
+        for seed in range(1, 21):
+            scenario = bivouac.program(source, n=5, f=1, t=0, inputs=inputs, seed=seed, do=crashes)
+            report, events, states = (
+                io.BytesIO(call("run", scenario, "--format", format).output)
+                for format in ("json", "csv", "states")
+            )
+            report, events, states = json.load(report), *map(pandas.read_csv, (events, states))
+            fault = report["output"]["fault"]
+            nodes, failed = replay_in_cpython(source, inputs, events, states)
+            with self.subTest(scenario=str(scenario)):
+                self.assertEqual(fault and fault["node"], failed)
+                self.assertEqual(report["decisions"], [me.decision for me in nodes])
+                for me in nodes:
+                    sends = events[(events.kind == "send") & (events.node == me.id)]
+                    sent = list(zip(sends.peer, map(json.loads, sends.fields), strict=True))
+                    self.assertEqual(sent, [(one.to, one.fields) for one in me.sent])
+            ends.add("error" if fault else frozenset(report["decisions"]))
+        self.assertLessEqual({"error", frozenset("a"), frozenset("b")}, ends)
 
 
 if __name__ == "__main__":
