@@ -176,3 +176,12 @@ test('what a translation lacks or has broken is shown in English', async (contex
   assert.equal(t('gallery-title'), 'Scenarios');
   assert.equal(t('glossary-title'), 'Glossary');
 });
+
+test('every choice of the fault model is explained', () => {
+  const choices = IDS.filter((id) => /^check-model-.*\./.test(id));
+  assert.ok(choices.includes('check-model-problem.consensus'));
+  assert.deepEqual(
+    IDS.filter((id) => /^check-meaning-.*\./.test(id)),
+    choices.map((id) => id.replace('model', 'meaning')),
+  );
+});

@@ -46,3 +46,42 @@ check-model-channels = Kanäle
 check-model-signatures = Signaturen
     .off = aus
     .on = an
+
+# What each choice of the fault model means.
+check-meaning = Was bedeuten diese Angaben?
+    .counts = Geprüft wird mit n Knoten. Bis zu f davon sind fehlerhaft, und das Programm liest
+        diese Zahl als me.f.
+    .faulty = Bis zu t Knoten sind fehlerhaft.
+    .guide = Die Anleitung zu Fehlermodellen und Eigenschaften (auf Englisch)
+check-meaning-faults =
+    .crash = Ein fehlerhafter Knoten hält für immer an, vielleicht mitten in einem Broadcast.
+    .restart = Ein abgestürzter Knoten kann zurückkommen. Er hat dann nur noch me.disk.
+    .byzantine = Ein fehlerhafter Knoten kann lügen, schweigen und jedem Knoten etwas anderes sagen.
+check-meaning-timing =
+    .sync = Jede Nachricht kommt in einer bekannten Zeit an. Knoten können also Runden und Timeouts
+        verwenden.
+    .async = Bis zu einer unbekannten Stabilisierungszeit können Nachrichten zu spät kommen und
+        Timer zu früh ablaufen.
+check-meaning-problem =
+    .consensus = Alle korrekten Knoten entscheiden gleich. Haben alle ehrlichen Knoten dieselbe Eingabe,
+        entscheiden sie sich für diese.
+    .agreement = Alle korrekten Knoten entscheiden gleich. Jeder Wert aus me.values ist erlaubt.
+    .broadcast = Alle korrekten Knoten entscheiden gleich. Ist Knoten 0 korrekt, entscheiden sie sich
+        für seine Eingabe.
+    .generals = Wie Broadcast, aber nur Knoten 0 hat eine Eingabe, und nur die anderen müssen
+        entscheiden.
+    .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 fehlerhaft ist, entscheiden alle korrekten
+        Knoten oder keiner.
+    .commit = Alle korrekten Knoten entscheiden gleich: a heißt Commit und ist nur erlaubt, wenn alle mit
+        a beginnen. Im synchronen Modell ohne Fehler ist der Commit dann Pflicht.
+    .election = Alle korrekten Knoten entscheiden sich für dieselbe Eingabe. Kein korrekter Knoten hat
+        eine größere.
+    .log = Alle korrekten Knoten schreiben jeden Befehl eines Clients fest. Festgeschriebene Einträge
+        unterscheiden sich nie.
+    .custom = Deine Funktionen invariant_NAME und eventually_NAME sagen, was gelten muss.
+check-meaning-channels =
+    .reliable = Keine Nachricht geht verloren oder wird verdoppelt.
+    .lossy = Bis zur Stabilisierungszeit können Nachrichten verloren gehen oder verdoppelt werden.
+check-meaning-signatures =
+    .off = Das Programm kann nicht signieren.
+    .on = Das Programm kann me.sign verwenden. Niemand kann die Signatur eines ehrlichen Knotens fälschen.

@@ -46,3 +46,34 @@ check-model-channels = Channels
 check-model-signatures = Signatures
     .off = off
     .on = on
+
+# What each choice of the fault model means.
+check-meaning = What do these choices mean?
+    .counts = The checker runs n nodes. Up to f of them are faulty, and the program reads this
+        number as me.f.
+    .faulty = Up to t nodes are faulty.
+    .guide = The guide to fault models and properties
+check-meaning-faults =
+    .crash = A faulty node stops for good, perhaps after only some messages of a broadcast.
+    .restart = A node that has crashed may come back. It then has only me.disk.
+    .byzantine = A faulty node may lie, stay silent, and tell different nodes different things.
+check-meaning-timing =
+    .sync = Every message arrives within a known time. So nodes can use rounds and time-outs.
+    .async = Messages may be late and timers may fire early, until an unknown stabilisation time.
+check-meaning-problem =
+    .consensus = All correct nodes decide the same. If all honest nodes have one input, they decide it.
+    .agreement = All correct nodes decide the same. It may be any of me.values.
+    .broadcast = All correct nodes decide the same. If node 0 is correct, they decide its input.
+    .generals = Like broadcast, but only node 0 has an input, and only the others must decide.
+    .reliable-broadcast = Like broadcast, but if node 0 is faulty, all correct nodes decide or none does.
+    .commit = All correct nodes decide the same: a commits, and only if all start with a. With
+        synchronous timing and no fault, they then must commit.
+    .election = All correct nodes decide the same input. No correct node has a larger one.
+    .log = All correct nodes commit every command of a client. Their committed entries never differ.
+    .custom = Your functions invariant_NAME and eventually_NAME state what must hold.
+check-meaning-channels =
+    .reliable = No message is lost or duplicated.
+    .lossy = Messages may be lost or duplicated, until the stabilisation time.
+check-meaning-signatures =
+    .off = The program cannot sign.
+    .on = The program can use me.sign. Nobody can forge the signature of an honest node.

@@ -17,7 +17,7 @@ import {
   showsCounterexample,
   withModel,
 } from '../../store/fault-model.js';
-import { CHECK_RUNS, clampTick, programOf } from '../../store/state.js';
+import { CHECK_RUNS, clampTick, hasPart, programOf } from '../../store/state.js';
 import { sameRun } from '../../trace/scenario.js';
 import { options } from '../../ui/fields.js';
 import { inputValue } from '../../ui/view.js';
@@ -27,6 +27,10 @@ import { inputValue } from '../../ui/view.js';
 /** @import { Check, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Editor } from './editor.js' */
+
+/** The keys of the model that have a list of values. @param {Editor | null} editor */
+const choicesOf = (editor) =>
+  editor ? [...REQUIRED, 'channels', 'signatures'] : ['faults', 'timing', 'channels'];
 
 /** The fields show and change the first line of the program, or else the scenario.
  * @param {Store} store @param {Commands} commands @param {Editor | null} editor */
@@ -50,8 +54,23 @@ function modelFields(store, { openRun }, editor) {
         <option value="" disabled .selected=${!selected}>${t('check-choose')}</option>
         ${options(values, selected, nameOf)}</select></label>`;
   }
-  if (!editor) return [number('t_max', 0), ['faults', 'timing', 'channels'].map(choice)];
-  return [number('n', 1), number('f', 0), [...REQUIRED, 'channels', 'signatures'].map(choice)];
+  const numbers = editor ? [number('n', 1), number('f', 0)] : number('t_max', 0);
+  return [numbers, choicesOf(editor).map(choice)];
+}
+
+/** Explains every value of the fields. @param {State} state @param {Editor | null} editor */
+function meanings(state, editor) {
+  /** @param {string} key */
+  const group = (key) => html`<h3>${t(`check-model-${key}`)}</h3>
+    <dl>${suffixesOf(`check-model-${key}.`).map(
+      (value) => html`<div><dt>${t(`check-model-${key}.${value}`)}</dt>
+        <dd>${t(`check-meaning-${key}.${value}`)}</dd></div>`,
+    )}</dl>`;
+  const guide = html`<p><a href="./docs/models.html" target="_blank"
+    rel="noopener">${t('check-meaning.guide')}</a></p>`;
+  return html`<details class="program-help check-meaning"><summary>${t('check-meaning')}</summary>
+    <p>${t(editor ? 'check-meaning.counts' : 'check-meaning.faulty')}</p>
+    ${choicesOf(editor).map(group)}${hasPart(state, 'guides') ? guide : nothing}</details>`;
 }
 
 /** Nobody knows how many states there are. @param {Check} check */
@@ -97,6 +116,7 @@ function form(store, commands, editor) {
       <label>${t('check-runs')}<select class="field" name="check-runs" @change=${setRuns}>
         ${options(CHECK_RUNS.map(String), String(runs), (value) => formatNumber(Number(value)))}
       </select></label></fieldset>
+    ${meanings(store.state(), editor)}
     <p class="check-start"><button class="primary" data-action="check"
       @click=${onClick}>${t(isBusy ? 'check-stop' : 'check-start')}</button>
       ${
