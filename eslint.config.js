@@ -17,6 +17,7 @@ const FOLDERS = [
   'draw',
   'worker',
   'store',
+  'markdown',
   'ui',
   'views',
   'lessons',

@@ -86,3 +86,31 @@ points = 1\nruns = 1000000\nmodel = 'n=60 faults=crash timing=sync problem=custo
   await expect(status).toContainText('Stopped');
   await expect(cases).toHaveAttribute('data-result', 'unknown');
 });
+
+test('a task is Markdown, and stays readable if that has a mistake', async ({ page }) => {
+  const { task } = partsOf(page);
+  /** @param {string} text */
+  function open(text) {
+    const source = `title = 'T'\ntask = '''${text}'''\nstart = 'pass'\n[[case]]\nname = 'C'
+points = 1\nmodel = 'n=3 faults=crash timing=sync problem=custom'`;
+    const file = { name: 'a.toml', mimeType: 'text/plain', buffer: Buffer.from(source) };
+    return page.locator('#more input[type=file]').setInputFiles(file);
+  }
+  await page.goto('./#v=1&alg=om&n=4');
+  await open('1. **Read** [the paper](https://example.org/).\n2. Assume $n > 2f$. <i>Why?</i>');
+  await expect(task.locator('ol strong')).toHaveText('Read');
+  await expect(task.getByRole('link')).toHaveAttribute('href', 'https://example.org/');
+  await expect(task.locator('math mn')).toHaveText('2');
+  await expect(task).toContainText('<i>Why?</i>');
+
+  for (const [text, problem] of [
+    ['[Start](javascript:alert(1))', 'A link cannot lead to'],
+    ['Assume $\\nothing$.', 'cannot be read'],
+    [`${'> '.repeat(20)}Deep.`, 'nested too deeply'],
+  ]) {
+    await open(text);
+    await expect(task.getByRole('listitem')).toContainText(problem);
+    await expect(task).toContainText(text);
+    await expect(task.getByRole('link')).toHaveCount(0);
+  }
+});

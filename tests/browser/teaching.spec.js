@@ -5,7 +5,7 @@ import { expect, test } from './test.js';
 import { strFromU8, unzipSync } from 'fflate';
 import { unpack } from '../../www/platform/packed-text.js';
 import { lessonIn } from '../../www/store/link.js';
-import { withoutNotes } from '../../www/lessons/source.js';
+import { withoutNotes } from '../../www/lessons/notes.js';
 import { lessonText, NOTES, question } from '../web/homework.js';
 import { saved, watchSaves } from './downloads.js';
 import { onPlatform } from './platform.js';

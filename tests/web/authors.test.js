@@ -9,7 +9,7 @@ import { problemsOfAnswers, readLesson, reasonOf } from '../../www/lessons/check
 import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
 import { homeworkCsv, homeworkTable } from '../../www/lessons/homework-table.js';
 import { parseLesson } from '../../www/lessons/parse.js';
-import { withoutNotes } from '../../www/lessons/source.js';
+import { withoutNotes } from '../../www/lessons/notes.js';
 import { isRight, lessonId, tasksOf } from '../../www/lessons/tasks.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from './authors.js';

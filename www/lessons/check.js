@@ -2,6 +2,7 @@
 // among the choices, and every goal is reached by its solution and not before.
 
 import { t } from '../i18n/index.js';
+import { typeset } from '../markdown/parse.js';
 import { withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
 import { errorText } from '../i18n/core.js';
 import { viewNamed } from '../views/index.js';
@@ -134,11 +135,6 @@ async function unpacked(scenario, { preview }) {
   const { valid } = await preview(plain);
   return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });
 }
-
-/** Gives the formulas of a lesson their MathML. @param {Lesson} lesson
- * @returns {Promise<Problem[]>} what is wrong with them */
-export const typeset = async ({ formulas }) =>
-  formulas.length > 0 ? formulas.flatMap((await import('./formulas.js')).typesetFormula) : [];
 
 /** @param {string} text @param {Core} core @returns {Promise<Reading>} */
 export async function readLesson(text, core) {

@@ -3,9 +3,9 @@
 
 import { html, render } from 'lit';
 import { t } from '../i18n/index.js';
+import { drawText } from '../markdown/draw.js';
 import { hasPart } from '../store/state.js';
 import { fullName } from '../ui/names.js';
-import { drawText } from './templates.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */

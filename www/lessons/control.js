@@ -5,11 +5,12 @@ import { toString } from 'mdast-util-to-string';
 import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { current } from '../store/history.js';
+import { typeset } from '../markdown/parse.js';
 import { hasPart, INITIAL_STATE, showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds/facts.js';
-import { fewestLies, readLesson, reasonOf, solutionOf, typeset } from './check.js';
+import { fewestLies, readLesson, reasonOf, solutionOf } from './check.js';
 import { worldScenario } from './show.js';
-import { withoutNotes } from './source.js';
+import { withoutNotes } from './notes.js';
 import {
   answerTo,
   isAnswer,

@@ -3,6 +3,7 @@
 
 import { html, nothing, render } from 'lit';
 import { t } from '../i18n/index.js';
+import { problemList } from '../markdown/draw.js';
 import { addressOf, lessonAddress } from '../store/link.js';
 import { pack } from '../platform/packed-text.js';
 import { latest } from '../store/commands/task.js';
@@ -13,9 +14,8 @@ import { problemsOfAnswers, tryLesson } from './check.js';
 import { readHomework } from './homework.js';
 import { drawHomework, homeworkTable } from './homework-table.js';
 import { pictureAddress } from './pictures.js';
-import { problemList } from './templates.js';
 import { lessonPackage } from './scorm.js';
-import { withoutNotes } from './source.js';
+import { withoutNotes } from './notes.js';
 import { tasksOf } from './tasks.js';
 import { atTick } from '../trace/scenario.js';
 

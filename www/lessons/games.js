@@ -2,11 +2,12 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
+import { drawText } from '../markdown/draw.js';
 import { fullName } from '../ui/names.js';
 import { orderLabel, orderNumber } from '../ui/values.js';
 import { pendingMessages } from '../store/fault-schedule.js';
 import { subjectOf } from '../ui/fault-menus.js';
-import { answerButton, drawText, outcome } from './templates.js';
+import { answerButton, outcome } from './templates.js';
 import { listOf, withParams } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { pack, unpack } from '../platform/packed-text.js';
 import { GALLERY } from '../scenarios/gallery.js';
 import { createProgress } from './progress.js';
-import { withoutNotes } from './source.js';
+import { withoutNotes } from './notes.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands, OpenedFile } from '../store/commands/index.js' */

@@ -3,16 +3,16 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
+import { lineOf, readMarkdown, shortened } from '../markdown/parse.js';
+import { readSource } from '../markdown/source.js';
 import { SHOW_ALL } from '../store/lesson-state.js';
-import { lineOf, readMarkdown, shortened } from './markdown.js';
 import { remarkOf, withDirective } from './show.js';
-import { readSource } from './source.js';
 import { numberIn } from './tasks.js';
 
 /** @import { ContainerDirective, LeafDirective } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
 /** @import { Problem, Remark, Show } from '../store/lesson-state.js' */
-/** @import { Formula, Positioned, Report } from './markdown.js' */
+/** @import { Formula, Positioned, Report } from '../markdown/parse.js' */
 
 /**
  * @typedef {object} Lesson

@@ -1,7 +1,7 @@
 // Makes the address that stores a picture in a lesson. A large picture is made smaller, so that the
 // lesson still fits into a link.
 
-import { PICTURE } from './markdown.js';
+import { PICTURE } from '../markdown/parse.js';
 
 /** In characters. Three such pictures and a long text fit into a link. */
 const ADDRESS_MAX = 72_000;

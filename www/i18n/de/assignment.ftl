@@ -17,5 +17,7 @@ assignment-points = Punkte: { $points } von { $max }.
     .failed = Öffne einen nicht bestandenen Testfall, um sein Gegenbeispiel zu sehen.
 assignment-properties = Die Eigenschaften in Python
 assignment-wrong = Die Aufgabe hat einen Fehler in Zeile { $line }. { $error }
+assignment-task-wrong = Das Markdown dieser Aufgabe hat Fehler, daher steht sie hier als reiner Text.
+    Die Zeilen zählen ab dem Anfang der Aufgabenstellung.
 assignment-damaged = Dieser Link zu einer Aufgabe ist unvollständig oder beschädigt. Bitte um einen
     neuen. Diese Aufgaben gehören zu Bivouac: { $names }.

@@ -86,8 +86,9 @@ lesson-problem-inside = ::{ $name } steht in einer Liste, einem Zitat oder einem
 lesson-problem-address =
     .link = Ein Link kann nicht zu „{ $got }“ führen. Erlaubt: eine Adresse, die mit https://, http://
         oder mailto: beginnt.
-    .image = Ein Bild kann nicht von „{ $got }“ kommen. Erlaubt: PNG, JPEG, GIF, WebP oder SVG, in der
-        Lektion gespeichert als data:image/png;base64,… Die Schaltfläche „Bild“ speichert eines.
+    .image = Ein Bild kann nicht von „{ $got }“ kommen. Erlaubt: PNG, JPEG, GIF, WebP oder SVG, im
+        Text gespeichert als data:image/png;base64,… In einer Lektion speichert die Schaltfläche
+        „Bild“ eines.
 lesson-problem-formula = Die Formel „{ $got }“ ist nicht lesbar ({ $reason }). Erlaubt: die Mathematik
     von LaTeX. Schreibe \$ für ein Dollarzeichen.
     .syntax = Syntaxfehler

@@ -17,5 +17,7 @@ assignment-points = Points: { $points } of { $max }.
     .failed = Open a failed case to see its counterexample.
 assignment-properties = The properties in Python
 assignment-wrong = The assignment has a mistake in line { $line }. { $error }
+assignment-task-wrong = The Markdown of this task has mistakes, so it is shown as plain text. Lines
+    count from the start of the task.
 assignment-damaged = This link to an assignment is incomplete or damaged. Ask for it again. These
     assignments come with Bivouac: { $names }.

@@ -80,7 +80,7 @@ lesson-problem-address =
     .link = A link cannot lead to “{ $got }”. Allowed: an address that begins with https://, http://
         or mailto:.
     .image = A picture cannot come from “{ $got }”. Allowed: PNG, JPEG, GIF, WebP or SVG that is
-        stored in the lesson, as data:image/png;base64,… The button “Picture” stores one.
+        stored in the text, as data:image/png;base64,… In a lesson, the button “Picture” stores one.
 lesson-problem-formula = The formula “{ $got }” cannot be read ({ $reason }). Allowed: the mathematics
     of LaTeX. Write \$ for a dollar sign.
     .syntax = syntax error

@@ -1,8 +1,13 @@
 // An assignment around the editor: its task above, and its cases in place of Check.
 
 import { html, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { until } from 'lit/directives/until.js';
 import { errorText, modelText, propertyName, violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
+import { drawText, problemList } from '../../markdown/draw.js';
+import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
+import { readSource } from '../../markdown/source.js';
 import { copyText, download, fileName } from '../../platform/browser.js';
 import { assignmentOf, translated } from '../../store/assignment.js';
 import { programOf, showNotice } from '../../store/state.js';
@@ -11,21 +16,25 @@ import { counterexample, startCheck } from './check.js';
 
 /** @import { AssignmentCase, CheckReport, Grade } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Problem } from '../../store/lesson-state.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 
-/** @param {string} text with code between backticks */
-const withCode = (text) =>
-  text.split('`').map((part, index) => (index % 2 ? html`<code>${part}</code>` : part));
-
-/** A paragraph of a task, and the list that may follow its first lines. @param {string} text */
-function paragraph(text) {
-  const [before, ...items] = text.split(/^[*-] /m);
-  return html`${before.trim() ? html`<p>${withCode(before)}</p>` : nothing}${
-    items.length > 0
-      ? html`<ul>${items.map((item) => html`<li>${withCode(item)}</li>`)}</ul>`
-      : nothing
-  }`;
+/** A task with mistakes stays readable, as plain text below them. @param {string} text in Markdown */
+function taskText(text) {
+  const plain = (/** @type {Problem[]} */ problems) =>
+    html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
+      <p class="assignment-plain">${text}</p>`;
+  const { markdown, pictures, problems } = readSource(text);
+  if (problems.length > 0) return plain(problems);
+  const read = readMarkdown(markdown, pictures, (node, problem) =>
+    problems.push({ line: lineOf(node), problem }),
+  );
+  if (problems.length > 0) return plain(problems);
+  const draw = () => drawText(read.tree.children);
+  // Until the formulas are typeset, and if that cannot be loaded, they are shown in TeX.
+  const whole = typeset(read).then((wrong) => (wrong.length > 0 ? plain(wrong) : draw()), draw);
+  return until(whole, draw());
 }
 
 /** The link has none of the reader's code and settings. @param {Store} store */
@@ -39,12 +48,10 @@ async function copyLink({ state, dispatch }) {
 export function assignmentTask(store, { restartAssignment }) {
   const content = assignmentOf(store.state());
   if (!content) return nothing;
-  const title = translated(content.title);
+  const [title, task] = [content.title, content.task].map(translated);
   const save = () => download(`${fileName(title)}.toml`, new Blob([content.source]));
   return html`<details class="assignment-task" open><summary><b><bdi>${title}</bdi></b></summary>
-    ${translated(content.task)
-      .split(/\n[ \t]*\n/)
-      .map(paragraph)}
+    <div class="assignment-text">${guard([task], () => taskText(task))}</div>
     <p class="assignment-tools">
       <button data-action="assignment-link"
         @click=${() => copyLink(store)}>${t('assignment-link')}</button>

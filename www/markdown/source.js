@@ -1,6 +1,5 @@
-// The text of a lesson before it is parsed: its limits, and the text without the notes. The time
-// of the Markdown parser grows much faster than the depth of nesting and the size of a paragraph,
-// so these are checked first, in linear time.
+// The limits of a text in Markdown. The time of the parser grows much faster than the depth of
+// nesting and the size of a paragraph, so these are checked first, in linear time.
 
 import { t } from '../i18n/index.js';
 
@@ -17,16 +16,15 @@ const LIST_COLUMN_MAX = 12;
 const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
 /** The data of a picture, as the address of `![…](…)` or of a definition `[…]: …`. */
 const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{100}[a-z\d+/=]*)/gi;
-const PICTURE_DEFINITION = /^\[([^\]]+)\]: *data:/;
 
 /** @param {string} line @returns {string} its start, up to the last marker of a list or a quote */
 const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
 
 /** @param {string} text */
-const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+export const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 
 /** @param {string} line @param {string} fence the colons that opened a part */
-const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
+export const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
 
 /** @param {string[]} lines @param {typeof TEXT_MAX} limits @param {'text' | 'paragraph'} what
  * @param {number} line @returns {Problem[]} */
@@ -129,29 +127,4 @@ export function readSource(text) {
         ? tooLarge
         : [...problemsOfNesting(lines), ...problemsOfParagraphs(lines)],
   };
-}
-
-/** Leaves out the definitions of pictures that no line names. @param {string[]} lines */
-function withoutUnusedPictures(lines) {
-  const nameOf = (/** @type {string} */ label) => label.replace(/[\s[\]]/g, '').toLowerCase();
-  const others = lines.filter((line) => !PICTURE_DEFINITION.test(line)).join('\n');
-  const named = new Set(others.match(/\[[^[\]]+\]/g)?.map(nameOf));
-  return lines.filter((line) => {
-    const [, label] = PICTURE_DEFINITION.exec(line) ?? [];
-    return !label || named.has(nameOf(label));
-  });
-}
-
-/** The text that students get. This also works for a text with mistakes. @param {string} text */
-export function withoutNotes(text) {
-  let fence = '';
-  const lines = linesOf(text).flatMap((line) => {
-    if (fence) {
-      if (closes(line.trimStart(), fence)) fence = '';
-      return [];
-    }
-    fence = /^\s*(:{3,})\s*notes\b/i.exec(line)?.[1] ?? '';
-    return fence ? '' : line;
-  });
-  return withoutUnusedPictures(lines).join('\n');
 }

@@ -1,11 +1,11 @@
-// Turns a formula in TeX into MathML, with Temml. This is loaded only if a lesson has a formula.
+// Turns a formula in TeX into MathML, with Temml. This is loaded only if a text has a formula.
 
 import temml from 'temml';
 import { t } from '../i18n/index.js';
-import { shortened } from './markdown.js';
+import { shortened } from './parse.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
-/** @import { Formula } from './markdown.js' */
+/** @import { Formula } from './parse.js' */
 
 /**
  * @typedef {object} MathElement

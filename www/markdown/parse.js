@@ -1,5 +1,5 @@
-// The Markdown of lessons: CommonMark with tables, formulas and directives. HTML stays text. A link
-// leads to a web page or a mail address, and a picture is stored in the lesson.
+// The Markdown of lessons and assignments: CommonMark with tables, formulas and directives. HTML
+// stays text. A link leads to a web page or a mail address, and a picture is stored in the text.
 
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { directiveFromMarkdown } from 'mdast-util-directive';
@@ -11,6 +11,7 @@ import { math } from 'micromark-extension-math';
 import { t } from '../i18n/index.js';
 
 /** @import { Definition, Nodes, Root, RootContent } from 'mdast' */
+/** @import { Problem } from '../store/lesson-state.js' */
 
 /**
  * @typedef {object} Formula
@@ -103,3 +104,8 @@ export function readMarkdown(markdown, pictures, report) {
   resolveChildren(tree);
   return { tree, formulas };
 }
+
+/** Gives the formulas of a text their MathML. @param {{ formulas: Formula[] }} text
+ * @returns {Promise<Problem[]>} what is wrong with them */
+export const typeset = async ({ formulas }) =>
+  formulas.length > 0 ? formulas.flatMap((await import('./formulas.js')).typesetFormula) : [];

@@ -1,0 +1,97 @@
+// The templates of a text in Markdown, and of its mistakes. What they do not know becomes plain text.
+
+import { html, nothing } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { toString } from 'mdast-util-to-string';
+import { t } from '../i18n/index.js';
+
+/** @import { Nodes, Table, TableRow } from 'mdast' */
+/** @import { Problem } from '../store/lesson-state.js' */
+/** @import { MathElement } from './formulas.js' */
+/** @import { Formula } from './parse.js' */
+
+const MATHML = 'http://www.w3.org/1998/Math/MathML';
+
+/** @param {readonly Nodes[]} nodes @returns {unknown[]} */
+export const drawText = (nodes) => nodes.map(drawNode);
+
+/** @param {MathElement | string} node @returns {Element | string} */
+function mathElement(node) {
+  if (typeof node === 'string') return node;
+  const element = document.createElementNS(MATHML, node.tag);
+  for (const [name, value] of Object.entries(node.attributes)) element.setAttribute(name, value);
+  // A browser without MathML gives its elements no style.
+  Object.assign(element.style ?? {}, node.style);
+  element.append(...node.children.map(mathElement));
+  return element;
+}
+
+/** @param {Table} table */
+function drawTable({ align, children: [head, ...body] }) {
+  /** @param {TableRow} row */
+  const cells = (row) =>
+    row.children.slice(0, head.children.length).map(({ children }, column) => {
+      const [side, content] = [align?.[column] ?? nothing, drawText(children)];
+      return row === head
+        ? html`<th scope="col" data-align=${side}>${content}</th>`
+        : html`<td data-align=${side}>${content}</td>`;
+    });
+  return html`<div class="markdown-block" tabindex="0"><table>
+    <thead><tr>${cells(head)}</tr></thead>
+    <tbody>${body.map((row) => html`<tr>${cells(row)}</tr>`)}</tbody></table></div>`;
+}
+
+/** `readMarkdown` has checked all addresses. @param {Nodes | Formula} node @returns {unknown} */
+function drawNode(node) {
+  const inner = () => ('children' in node ? drawText(node.children) : '');
+  switch (node.type) {
+    case 'paragraph':
+      return html`<p>${inner()}</p>`;
+    case 'strong':
+      return html`<strong>${inner()}</strong>`;
+    case 'emphasis':
+      return html`<em>${inner()}</em>`;
+    case 'inlineCode':
+      return html`<code>${node.value}</code>`;
+    case 'code':
+      return html`<pre class="markdown-block" tabindex="0"><code>${node.value}</code></pre>`;
+    case 'heading':
+      return html`<h3>${inner()}</h3>`;
+    case 'blockquote':
+      return html`<blockquote>${inner()}</blockquote>`;
+    case 'break':
+      return html`<br>`;
+    case 'thematicBreak':
+      return html`<hr>`;
+    case 'link':
+      return html`<a href=${node.url} title=${node.url} target="_blank"
+        rel="noopener noreferrer">${inner()}</a>`;
+    case 'image':
+      return html`<img class="markdown-picture" src=${node.url} alt=${node.alt ?? ''}>`;
+    case 'table':
+      return drawTable(node);
+    case 'formula': {
+      const formula = guard([node.mathml], () => mathElement(node.mathml ?? node.value));
+      return node.isDisplayed
+        ? html`<span class="markdown-block" tabindex="0">${formula}</span>`
+        : formula;
+    }
+    case 'list':
+      return node.ordered
+        ? html`<ol start=${node.start ?? 1}>${inner()}</ol>`
+        : html`<ul>${inner()}</ul>`;
+    case 'listItem':
+      return html`<li>${inner()}</li>`;
+    case 'textDirective':
+      return html`<b class="value value-${node.name}">${inner()}</b>`;
+    default:
+      return toString(node);
+  }
+}
+
+/** The mistakes in a text. @param {readonly Problem[]} problems */
+export const problemList = (problems) =>
+  html`<ul class="lesson-problems">${problems.map(
+    ({ line, problem }) => html`<li>
+    <b>${t('lesson-line', { line })}</b> ${problem}</li>`,
+  )}</ul>`;
