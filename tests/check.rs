@@ -187,6 +187,28 @@ fn each_property_is_judged() {
 }
 
 #[test]
+fn a_violated_property_lists_the_fields_that_it_reads() {
+    let program = "def start(me): me.unread, me.long, me.twice = 0, 'x' * 200, 2 * me.id\n\
+        def receive(me, m): pass\n";
+    let states = |property: &str, faults: &str| {
+        let (text, model) = (text_of(&format!("{program}{property}")), CRASH.replace(' ', "&"));
+        let report = Run::begin(&format!("{text}&{model}&problem=custom{faults}"))
+            .unwrap()
+            .finish()
+            .report();
+        let states = report.violation.expect("a violation").states.into_iter();
+        states.map(|it| format!("{}: {}", it.node, it.fields.join(" "))).collect::<Vec<_>>()
+    };
+    let small = "def invariant_small(nodes): return all(it.twice < it.n for it in nodes)";
+    assert_eq!(states(small, ""), ["0: twice=0", "1: twice=2", "2: twice=4"]);
+    // Only the correct nodes are judged at the deadline.
+    let late = small.replace("invariant", "eventually");
+    assert_eq!(states(&late, "&do=5-crash-1"), ["0: twice=0", "2: twice=4"]);
+    let long = states("def invariant_short(nodes): return not nodes[0].long", "");
+    assert_eq!(long[0], format!("0: long='{}…", "x".repeat(114)));
+}
+
+#[test]
 fn a_log_must_commit_what_the_client_requests() {
     let leader = "def start(me): me.log, me.committed = [], 0\n\
         def request(me, command):\n if me.id == 0: me.broadcast(log=me.log + [(1, command)])\n\

@@ -145,6 +145,18 @@ fn typical_mistakes_fail_the_case_that_is_about_them() {
 }
 
 #[test]
+fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
+    let folder = Folder::new("typing-error");
+    let vote = "save(me, me.term, message.sender)";
+    let solution = program("solutions/raft-election");
+    assert!(solution.contains(vote));
+    let files = write(&folder, &[solution.replace(vote, "me.votedfor = message.sender")]);
+    let answer = grade("raft-election", &files, &["--case", "1"]);
+    let voter = "then has term=1, voted_for=None, role='follower', leader=None.";
+    assert!(answer.out.contains(voter), "{}", answer.out);
+}
+
+#[test]
 fn a_leader_also_crashes_when_all_nodes_are_quiet() {
     let quiet = program("solutions/raft-election").replace(
         "def wake(me, name):\n",

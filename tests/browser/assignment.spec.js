@@ -2,6 +2,7 @@
 // lecturer turns a file into a link.
 
 import { readFileSync } from 'node:fs';
+import { openView } from './panel.js';
 import { expect, test } from './test.js';
 
 /** @param {string} path from the top of the repository */
@@ -31,6 +32,9 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await step.click();
   await expect(step).toHaveAttribute('aria-current', 'step');
   await expect(page).toHaveURL(/do=crash/);
+  await openView(page, 'spacetime');
+  await openView(page, 'editor');
+  await expect(step).toBeInViewport();
 
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText(read('tests/assignments/solutions/floodset.py'));
@@ -44,6 +48,28 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(editor).toContainText('passes on each value once');
   await button.click();
   await expect(status).toContainText('Points: 10 of 10.', { timeout: 120_000 });
+});
+
+test('a violated property shows the nodes, and a new program leaves the assignment', async ({
+  page,
+}) => {
+  const { task, editor, button, cases } = partsOf(page);
+  await page.goto('./#assignment=raft-election');
+  await expect(editor).toContainText('import random');
+  await editor.press('ControlOrMeta+a');
+  await page.keyboard.insertText("def start(me): me.role, me.term = 'king', me.id");
+  await button.click();
+  await cases.first().getByText('Violated: fields_are_valid.').click();
+  await expect(cases.first()).toContainText("Node 2 then has role='king', term=2.");
+
+  await page.locator('[data-action=program-library]').selectOption('A new program');
+  await expect(task).toHaveCount(0);
+  await page.locator('[data-action=run-program]').click();
+  await expect(page.locator('.narration')).toContainText('End of the run');
+  await page.locator('[data-action=check]').click();
+  await expect(page.locator('.check-result')).toContainText('Violated: agreement.');
+  await page.locator('[data-action=show-drafts]').click();
+  await expect(page.locator('[data-action=open-draft]')).toContainText("Raft's leader election");
 });
 
 test('each assignment of the page opens from Learn', async ({ page }) => {

@@ -4,21 +4,25 @@
 import { html, nothing, render } from 'lit';
 import { fileName, download } from '../platform/browser.js';
 import { t } from '../i18n/index.js';
+import { paramsOf } from '../trace/scenario.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Documents, Draft } from '../platform/documents.js' */
 
-/** @typedef {{ kind: keyof typeof ENDINGS, text: string }} Content */
+/** @typedef {{ kind: keyof typeof ENDINGS, text: string, base?: string }} Content */
 /** @typedef {{ documents: Documents,
  *   openDraft: (draft: Draft) => void }} DraftServices */
 
 const ENDINGS = { python: 'py', lesson: 'md', answers: 'json' };
 const TITLE_MAX = 80;
 
-/** The first line of a draft, which is usually a heading or a comment. @param {Content} content */
-const titleOf = ({ kind, text }) =>
-  (kind !== 'answers' && /[^#\s].*/.exec(text)?.[0].slice(0, TITLE_MAX)) ||
-  t(`drafts-kind.${kind}`);
+/** The title of its assignment. Else its first line that is no fault model, which is usually a heading
+ * or a comment. @param {Content} content */
+function titleOf({ kind, text, base = '' }) {
+  const { assignment, title } = kind === 'python' ? paramsOf(base) : {};
+  const line = kind !== 'answers' && /[^#\s].*/.exec(text.replace(/^# bivouac:.*/, ''))?.[0];
+  return ((assignment && title) || line || t(`drafts-kind.${kind}`)).slice(0, TITLE_MAX);
+}
 
 /** @param {Content} content */
 const nameOf = (content) => `${fileName(titleOf(content))}.${ENDINGS[content.kind]}`;

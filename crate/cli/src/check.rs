@@ -7,7 +7,7 @@ use crate::sentences::{self, filled, milliseconds, visible};
 use crate::style::{BAD, BOLD, paint};
 use bivouac::check::exhaustive::{Exhaustive, ExhaustiveReport, Options};
 use bivouac::check::{self, CheckReport, Checker, Finding, ModelReport, StoryStep};
-use bivouac::{Notice, Source, preview};
+use bivouac::{NodeFields, Notice, Source, preview};
 use clap::{ValueEnum, value_parser};
 use indicatif::ProgressBar;
 use serde_json::{Value, json};
@@ -178,7 +178,11 @@ pub(crate) fn text(report: &CheckReport) -> String {
     let Some(violation) = &report.violation else { return head.join("\n") };
     let story = report.story.iter().map(step).chain([sentences::violation(violation)]);
     let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
-    head.into_iter().chain(story).collect::<Vec<_>>().join("\n")
+    let states = violation.states.iter().map(|NodeFields { node, fields }| {
+        let given = json!({ "node": node, "fields": fields.join(", ") });
+        format!("     {}", filled("violation", "state", &given))
+    });
+    head.into_iter().chain(story).chain(states).collect::<Vec<_>>().join("\n")
 }
 
 /// The parameters of the sentences about an exhaustive search.

@@ -28,7 +28,7 @@ pub use bivouac_protocols::protocol::report::{
     Printed, Report, RunFault, Verdict,
 };
 pub use bivouac_protocols::protocol::run::{Progress, Run};
-pub use bivouac_protocols::protocol::violation::{PropertyKind, Violation};
+pub use bivouac_protocols::protocol::violation::{NodeFields, PropertyKind, Violation};
 pub use bivouac_protocols::protocol::{
     Algorithm, AlgorithmStep, Analyses, Capabilities, Scenario, Speed, ValidDecision,
 };

@@ -73,6 +73,7 @@ fn results(text: &mut Vec<String>) {
         text,
         protocol::report::Report,
         protocol::violation::Violation,
+        protocol::violation::NodeFields,
         protocol::violation::PropertyKind,
         protocol::report::Counts,
         protocol::report::Verdict,

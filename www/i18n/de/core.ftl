@@ -722,4 +722,5 @@ core-violation =
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $entry } aus
         seinem Log.
     .invariant = Bei { $ms } ms gilt „{ $name }“ nicht.
+    .state = Knoten { $node } hat dann { $fields }.
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }

@@ -4,6 +4,7 @@ editor-run = Ausführen
 editor-editor = Programm in Python
 editor-keys = Strg+Eingabe. Escape und Tab verlassen den Editor.
 editor-library = Programm öffnen
+editor-new = Ein neues Programm
 editor-uncalled =
     Niemand ruft { $name }() auf. Knoten rufen nur start, receive, end_round, wake, recover, request
     und show auf.

@@ -673,4 +673,5 @@ core-violation =
         { $first } committed { $earlier }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $entry } from its log.
     .invariant = At { $ms } ms, “{ $name }” does not hold.
+    .state = Node { $node } then has { $fields }.
     .error = At { $ms } ms, the program fails in node { $first }. { $error }

@@ -4,6 +4,7 @@ editor-run = Run
 editor-editor = Program in Python
 editor-keys = Ctrl+Enter. Escape and Tab leave the editor.
 editor-library = Open a program
+editor-new = A new program
 editor-uncalled =
     Nobody calls { $name }(). Nodes call only start, receive, end_round, wake, recover, request and
     show.

@@ -61,9 +61,9 @@ function followRuns(store, drafts, openRun) {
     lastShown: () => lastShown,
     /** Opens a run, and leaves the text as it is. @param {string} text
      * @param {Opened['from']} from */
-    async open(text, from) {
+    async open(text, from, play = false) {
       follow();
-      const isNewest = openRun(text, { from });
+      const isNewest = openRun(text, { from, play });
       openedByEditor = store.state().opened;
       return isNewest.finally(follow);
     },
@@ -139,11 +139,11 @@ export function createEditProgram(store, client, openRun, drafts) {
       return error;
     },
     /** Runs a scenario with the text of the editor. */
-    async runProgram(scenario = store.state().scenario) {
+    async runProgram(scenario = store.state().scenario, { play = false } = {}) {
       const withProgram = withProgramText(scenario, store.state().program.text);
       const error = await errorIn(withProgram);
       update({ error, isRestored: false });
-      if (!error) await runs.open(withProgram, 'settings');
+      if (!error) await runs.open(withProgram, 'settings', play);
     },
   };
 }

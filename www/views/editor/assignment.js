@@ -1,6 +1,6 @@
 // An assignment around the editor: its task above, and its cases in place of Check.
 
-import { html, nothing } from 'lit';
+import { html, noChange, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
 import { errorText, modelText, propertyName, violationText } from '../../i18n/core.js';
@@ -89,7 +89,9 @@ function caseItem(one, index, store, commands) {
   const name = translated(one.name);
   const progress = html`<progress max=${one.runs} value=${tried.at(index) ?? 0}
     aria-label=${name}></progress>`;
-  return html`<li data-result=${grade?.result ?? 'unknown'}><details>
+  // The case whose counterexample is on the page is open again after a visit to another tab.
+  const isShown = Boolean(grade?.report) && grade?.report === store.state().check.report;
+  return html`<li data-result=${grade?.result ?? 'unknown'}><details ?open=${isShown || noChange}>
     <summary>${icons.verdict[verdict]}<span><bdi>${name}</bdi>
       ${grade ? html`<span class="small">${resultText(grade, one)}</span>` : nothing}
       ${!grade && phase === 'running' ? progress : nothing}</span>

@@ -184,6 +184,13 @@ export function counterexample({ story, violation }, state, { showCounterexample
     <span>${sentence}</span></button></li>`;
   return html`<ol class="check-steps" aria-label=${t('check-counterexample')}>
       ${[...story.map(storyText), violationText(violation)].map(item)}</ol>
+    ${violation.states.map(
+      ({ node, fields }) =>
+        html`<p class="check-state small">${t('core-violation.state', {
+          node,
+          fields: fields.join(', '),
+        })}</p>`,
+    )}
     <p><button data-action="open-counterexample"
       @click=${() => showCounterexample(story.length)}>${t('check-open')}</button></p>`;
 }

@@ -24,6 +24,21 @@ import { checkSection } from './check.js';
 /** Lines that do nothing in a call: comments, branches, and what stands outside functions. */
 const SILENT = /^(?:\S|\s*(?:#|def |else:|$))/;
 
+/** What a new program begins with. Its nodes do not agree yet. */
+const NEW_PROGRAM = {
+  scenario: withParams(PROGRAM, { n: 4, f: 1 }),
+  text: `# bivouac: n=4 f=1 faults=crash timing=sync problem=consensus
+def start(me):
+    me.broadcast(me.input)
+
+def receive(me, message):
+    pass
+
+def end_round(me, round):
+    me.decide(me.value)
+`,
+};
+
 /** After gossip, a program of the library runs in the network on the page. Else it has settings of
  * its own. @param {Store} store @param {Commands} commands @param {boolean} afterGossip */
 function library(store, { openProgramText }, afterGossip) {
@@ -32,6 +47,7 @@ function library(store, { openProgramText }, afterGossip) {
     const [name, key] = choice.value.split(' ');
     const algorithm = libraryAlgorithm(name);
     choice.value = '';
+    if (name === 'new') openProgramText(NEW_PROGRAM.text, NEW_PROGRAM.scenario);
     if (!algorithm) return;
     openProgramText(
       algorithm.program,
@@ -43,7 +59,8 @@ function library(store, { openProgramText }, afterGossip) {
       ({ name }) => html`<option value=${name + ending}>${algorithmTitle(name)}</option>`,
     );
   return html`<select class="field" data-action="program-library" aria-label=${t('editor-library')}
-    @change=${open}><option value="">${t('editor-library')}</option>${options()}${
+    @change=${open}><option value="">${t('editor-library')}</option>
+    <option value="new">${t('editor-new')}</option>${options()}${
       afterGossip
         ? nothing
         : html`<optgroup label=${t('editor-failing')}>${options(' fails')}</optgroup>`

@@ -42,10 +42,11 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   let shown = '';
   let marks = '';
   let printedBefore = 0;
+  let hadEditor = false;
 
   /** @param {string} [scenario] */
   async function run(scenario) {
-    await commands.runProgram(scenario);
+    await commands.runProgram(scenario, { play: true });
     marks = '';
     update();
   }
@@ -113,6 +114,10 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     updated(state) {
       markLines(state);
       followPrints(state);
+      // Whoever comes back from another tab goes on at the same step of a counterexample.
+      if (editor && !hadEditor)
+        el.querySelector('.check-steps [aria-current]')?.scrollIntoView({ block: 'center' });
+      hadEditor = editor !== null;
       commands.loadProgramCall();
     },
     dispose: () => editor?.destroy(),

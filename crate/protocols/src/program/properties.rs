@@ -9,7 +9,7 @@ use super::run::Shared;
 use super::steps::Judgement;
 use super::{COMMIT, SENDER};
 use crate::protocol::report::RunFault;
-use crate::protocol::violation::{PropertyKind, Violation};
+use crate::protocol::violation::{NodeFields, PropertyKind, Violation};
 use crate::protocol::{Scenario, purposes};
 use bivouac_interpreter::{Argument, Data, Machine, Problem, Program};
 use bivouac_scenario::model::{Model, ProblemKind};
@@ -28,6 +28,10 @@ pub(super) const EVENTUALLY: &str = "eventually_";
 const GRACE_ROUNDS: Round = 2;
 /// The commands of the client of a replicated log.
 const COMMANDS: [&str; 3] = ["x", "y", "z"];
+/// The fields of `me` that no program changes, and that say nothing about a violation.
+const CONSTANTS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
+/// The most characters of a field in a violation.
+const FIELD_MAX: usize = 120;
 
 fn is_property(function: &str) -> bool {
     function.starts_with(INVARIANT) || function.starts_with(EVENTUALLY)
@@ -197,8 +201,38 @@ impl Properties {
         })
     }
 
-    /// What the finished run violates.
-    pub(super) fn violation(&self, engine: &(impl Observed + ?Sized)) -> Option<Violation> {
+    /// What the finished run violates. A run ends there, so the nodes are as the property saw them.
+    pub(super) fn violation_with_states(&self, engine: &Engine) -> Option<Violation> {
+        let violation = self.violation(engine)?;
+        let is_given = |node: &NodeId| {
+            violation.property == PropertyKind::Invariant || engine.faults().is_correct(*node)
+        };
+        let nodes = self.honest(engine).filter(|_| violation.name.is_some()).filter(is_given);
+        let states = nodes.filter_map(|node| self.fields_of(engine, node)).collect();
+        Some(Violation { states, ..violation })
+    }
+
+    /// `None` if the node has not started, or if there is nothing to say about it.
+    fn fields_of(&self, engine: &Engine, node: NodeId) -> Option<NodeFields> {
+        let shared = self.shared.borrow();
+        let Some(Data::Record(_, own)) = &shared.states[node as usize].fields else { return None };
+        let own = own.iter().filter(|(name, _)| !CONSTANTS.contains(&name.as_str()));
+        let decision = Observed::decision(engine, node).map(|it| shared.values.borrow().data(it));
+        let fields = own
+            .map(|(name, data)| format!("{name}={data}"))
+            .chain(decision.map(|data| format!("decision={data}")))
+            .chain(engine.faults().crashed(node).then(|| "crashed=True".into()));
+        let shortened = |mut field: String| {
+            if let Some((end, _)) = field.char_indices().nth(FIELD_MAX) {
+                field.replace_range(end.., "…");
+            }
+            field
+        };
+        let fields: Vec<String> = fields.map(shortened).collect();
+        (!fields.is_empty()).then_some(NodeFields { node, fields })
+    }
+
+    fn violation(&self, engine: &(impl Observed + ?Sized)) -> Option<Violation> {
         if self.violation.is_some() {
             return self.violation.clone();
         }

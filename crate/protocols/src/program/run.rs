@@ -218,7 +218,7 @@ impl ProtocolRun for ProgramRun {
     }
 
     fn violation(&self, _scenario: &Scenario) -> Option<Violation> {
-        self.engine().monitor::<Properties>()?.violation(self.engine())
+        self.engine().monitor::<Properties>()?.violation_with_states(self.engine())
     }
 
     fn terminated(&self) -> Option<Tick> {

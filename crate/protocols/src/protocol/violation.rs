@@ -46,11 +46,32 @@ pub struct Violation {
     pub entries: Vec<String>,
     /// The error of the program, if there is one.
     pub fault: Option<RunFault>,
+    /// If it is a function in Python: the nodes that it was given.
+    pub states: Vec<NodeFields>,
+}
+
+/// A node as a property in Python saw it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct NodeFields {
+    /// The node.
+    pub node: NodeId,
+    /// The fields that the properties can read, as in `term=2`, then `decision` and `crashed` if it
+    /// has decided or crashed. Constants such as `n` are left out, and long values are shortened.
+    pub fields: Vec<String>,
 }
 
 impl Violation {
     pub(crate) fn new(property: PropertyKind, t: Tick, nodes: Vec<NodeId>) -> Self {
-        Self { property, name: None, t, nodes, entries: Vec::new(), fault: None }
+        Self {
+            property,
+            name: None,
+            t,
+            nodes,
+            entries: Vec::new(),
+            fault: None,
+            states: Vec::new(),
+        }
     }
 
     /// Whether both violate the same property.
