@@ -3,8 +3,8 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
-import { lineOf, readMarkdown, shortened } from '../markdown/parse.js';
-import { readSource } from '../markdown/source.js';
+import { lineOf, readMarkdown } from '../markdown/parse.js';
+import { readSource, shortened } from '../markdown/source.js';
 import { SHOW_ALL } from '../store/lesson-state.js';
 import { remarkOf, withDirective } from './show.js';
 import { numberIn } from './tasks.js';

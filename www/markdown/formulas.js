@@ -2,7 +2,7 @@
 
 import temml from 'temml';
 import { t } from '../i18n/index.js';
-import { shortened } from './parse.js';
+import { shortened } from './source.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
 /** @import { Formula } from './parse.js' */

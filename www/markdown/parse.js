@@ -9,6 +9,7 @@ import { directive } from 'micromark-extension-directive';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 import { t } from '../i18n/index.js';
+import { shortened } from './source.js';
 
 /** @import { Definition, Nodes, Root, RootContent } from 'mdast' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -34,14 +35,9 @@ const VALUE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its signs. So "$5 and $10" is text. */
 const DOLLARS = /^\$\s|\s\$$/;
 const OF_A_STEP = ['run', 'show', 'world', 'remark', 'homework'];
-const SHOWN_MAX = 60;
 
 /** @param {Positioned} node */
 export const lineOf = ({ position }) => position?.start.line ?? 1;
-
-/** @param {string} text @returns {string} short enough for an error */
-export const shortened = (text) =>
-  text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 
 /** @param {Nodes} node @returns {Definition[]} */
 const definitionsIn = (node) =>

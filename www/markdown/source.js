@@ -12,6 +12,7 @@ const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000
 const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };
 /** The last column in which the marker of a list or a quote may end. This limits their depth. */
 const LIST_COLUMN_MAX = 12;
+const SHOWN_MAX = 60;
 
 const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
 /** The data of a picture, as the address of `![…](…)` or of a definition `[…]: …`. */
@@ -19,6 +20,10 @@ const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{1
 
 /** @param {string} line @returns {string} its start, up to the last marker of a list or a quote */
 const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
+
+/** @param {string} text @returns {string} short enough for an error */
+export const shortened = (text) =>
+  text.length > SHOWN_MAX ? `${text.slice(0, SHOWN_MAX)}…` : text;
 
 /** @param {string} text */
 export const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
