@@ -61,9 +61,13 @@ test('a violated property shows the nodes, and a new program leaves the assignme
   await button.click();
   await cases.first().getByText('Violated: fields_are_valid.').click();
   await expect(cases.first()).toContainText("Node 2 then has role='king', term=2.");
+  await page.locator('#tab-diagram').click();
+  await expect(page.locator('.panel-spacetime')).toBeVisible();
+  await openView(page, 'editor');
 
   await page.locator('[data-action=program-library]').selectOption('A new program');
   await expect(task).toHaveCount(0);
+  await expect(page.locator('.check-result')).toBeEmpty();
   await page.locator('[data-action=run-program]').click();
   await expect(page.locator('.narration')).toContainText('End of the run');
   await page.locator('[data-action=check]').click();
@@ -135,7 +139,7 @@ points = 1\nmodel = 'n=3 faults=crash timing=sync problem=custom'`;
     [`${'> '.repeat(20)}Deep.`, 'nested too deeply'],
   ]) {
     await open(text);
-    await expect(task.getByRole('listitem')).toContainText(problem);
+    await expect(task.locator('.lesson-problems')).toContainText(problem);
     await expect(task).toContainText(text);
     await expect(task.getByRole('link')).toHaveCount(0);
   }

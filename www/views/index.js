@@ -61,7 +61,7 @@ export const VIEWS = [
     'votes',
     'diagram',
     () => import('./votes.js'),
-    ({ votes }) => votes,
+    ({ votes }, { problem }) => votes && problem !== 'custom',
   ),
   view(
     'chain',

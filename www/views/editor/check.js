@@ -127,10 +127,11 @@ function form(store, commands, editor) {
 }
 
 /** @param {Check} check @param {boolean} isCurrent whether it is of this program and model */
-function status({ phase, isShrinking, tried, states, report, message }, isCurrent) {
+function status({ text, phase, isShrinking, tried, states, report, message }, isCurrent) {
   if (phase === 'running' && states !== null) return t('check-exhaustive', { tried });
   if (phase === 'running') return t(isShrinking ? 'check-shrinking' : 'check-searching');
-  if (!isCurrent) return report ? t('check-outdated') : nothing;
+  // The counterexample of an assignment has no text.
+  if (!isCurrent) return report && text ? t('check-outdated') : nothing;
   if (!report) return message;
   const { result, violation, runs, model, exhaustive } = report;
   const property = violation && propertyName(violation);
