@@ -172,6 +172,7 @@ fn each_property_is_judged() {
         ("problem=election t=0", "def end_round(me, r): me.decide(max(me.all))", ""),
         ("problem=election t=0", "def end_round(me, r): me.decide(min(me.all))", "Validity"),
         ("problem=custom", "def invariant_few(nodes): return len(nodes[0].all) != 2", "few"),
+        ("problem=custom", "def invariant_never(nodes): assert not nodes", "never"),
         ("problem=custom", "def eventually_all(nodes): return len(nodes[0].all) == 3", "all"),
         ("problem=custom t=0", "def eventually_all(nodes): return len(nodes[0].all) == 3", ""),
         (

@@ -157,6 +157,22 @@ fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
 }
 
 #[test]
+fn an_assert_in_a_property_violates_it_and_says_why() {
+    let source = "title = 'T'\ntask = 'T'\nstart = 'pass'\n[[case]]\nname = 'C'\npoints = 1
+model = 'n=2 f=0 faults=crash timing=sync problem=custom'\nproperties = '''
+def invariant_small(nodes):
+    for node in nodes: assert node.x < 1, f'{node.id} is too large'
+    return True'''";
+    let programs = ["def start(me): me.x = me.id", "def start(me): me.y = 0"];
+    let out = grade_by("assert", source, &programs, "table").out;
+    let (large, unset) = out.split_once("1.py, case").expect("the second submission fails");
+    for part in ["Violated: small.", "1 is too large", "Node 1 then has x=1."] {
+        assert!(large.contains(part), "{part}: {out}");
+    }
+    assert!(unset.contains("Violated: absence of errors."), "{out}");
+}
+
+#[test]
 fn a_leader_also_crashes_when_all_nodes_are_quiet() {
     let quiet = program("solutions/raft-election").replace(
         "def wake(me, name):\n",

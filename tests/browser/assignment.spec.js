@@ -29,6 +29,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   const failed = cases.nth(1);
   await failed.getByText('Violated: agreement.').click();
   const step = failed.getByRole('button', { name: /crashes/ });
+  await expect(step).toBeInViewport();
   await step.click();
   await expect(step).toHaveAttribute('aria-current', 'step');
   await expect(page).toHaveURL(/do=crash/);

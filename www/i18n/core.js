@@ -107,7 +107,7 @@ export function violationText({ property, name, t: tick, nodes, entries, fault }
     earlier: entries[0],
     entry: entries.at(-1),
     error: fault ? errorText(fault.error) : '',
-  });
+  }).trimEnd();
 }
 
 /** The library shares the help texts and steps of a reader's program. @param {string} algorithm */

@@ -57,9 +57,9 @@ pub(crate) fn violation(violation: &Violation) -> String {
         "last": nodes.last(),
         "earlier": entries.first(),
         "entry": entries.last(),
-        "error": fault.as_ref().map(|fault| error(&fault.error)),
+        "error": fault.as_ref().map(|fault| error(&fault.error)).unwrap_or_default(),
     });
-    filled("violation", code, &given)
+    filled("violation", code, &given).trim_end().into()
 }
 
 /// Ticks as milliseconds.

@@ -716,11 +716,11 @@ core-violation =
     .integrity = Bei { $ms } ms ändert Knoten { $first } seine Entscheidung. { $error }
     .termination = Der Lauf endet bei { $ms } ms. Korrekte Knoten, die nicht terminiert haben:
         { $nodes }.
-    .eventually = Der Lauf endet bei { $ms } ms, und „{ $name }“ gilt nicht.
+    .eventually = Der Lauf endet bei { $ms } ms, und „{ $name }“ gilt nicht. { $error }
     .log_agreement = Bei { $ms } ms schreibt Knoten { $last } { $entry } an der Stelle fest, an der
         Knoten { $first } { $earlier } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $entry } aus
         seinem Log.
-    .invariant = Bei { $ms } ms gilt „{ $name }“ nicht.
+    .invariant = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }
     .state = Knoten { $node } hat dann { $fields }.
     .error = Bei { $ms } ms scheitert das Programm in Knoten { $first }. { $error }

@@ -668,10 +668,10 @@ core-violation =
     .unrequested = At { $ms } ms, node { $first } commits { $entry }, which no client has requested.
     .integrity = At { $ms } ms, node { $first } changes its decision. { $error }
     .termination = The run ends at { $ms } ms. Correct nodes that have not terminated: { $nodes }.
-    .eventually = The run ends at { $ms } ms, and “{ $name }” does not hold.
+    .eventually = The run ends at { $ms } ms, and “{ $name }” does not hold. { $error }
     .log_agreement = At { $ms } ms, node { $last } commits { $entry } at the index where node
         { $first } committed { $earlier }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $entry } from its log.
-    .invariant = At { $ms } ms, “{ $name }” does not hold.
+    .invariant = At { $ms } ms, “{ $name }” does not hold. { $error }
     .state = Node { $node } then has { $fields }.
     .error = At { $ms } ms, the program fails in node { $first }. { $error }

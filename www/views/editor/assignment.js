@@ -69,8 +69,14 @@ function steps(report, { state, dispatch }, commands) {
     return commands.showCounterexample(step);
   };
   const withReport = { ...state(), check: { ...state().check, report } };
-  return html`<p class="small">${modelText(report.model)}</p>
-    ${counterexample(report, withReport, { ...commands, showCounterexample })}`;
+  return html`${counterexample(report, withReport, { ...commands, showCounterexample })}
+    <p class="small">${modelText(report.model)}</p>`;
+}
+
+/** A case that the reader opens comes into sight. @param {Event} event a click on its summary */
+function reveal({ currentTarget }) {
+  const details = /** @type {Element} */ (currentTarget).parentElement;
+  requestAnimationFrame(() => details?.scrollIntoView({ block: 'nearest' }));
 }
 
 /** @param {Grade} grade @param {AssignmentCase} graded */
@@ -92,7 +98,7 @@ function caseItem(one, index, store, commands) {
   // The case whose counterexample is on the page is open again after a visit to another tab.
   const isShown = Boolean(grade?.report) && grade?.report === store.state().check.report;
   return html`<li data-result=${grade?.result ?? 'unknown'}><details ?open=${isShown || noChange}>
-    <summary>${icons.verdict[verdict]}<span><bdi>${name}</bdi>
+    <summary @click=${reveal}>${icons.verdict[verdict]}<span><bdi>${name}</bdi>
       ${grade ? html`<span class="small">${resultText(grade, one)}</span>` : nothing}
       ${!grade && phase === 'running' ? progress : nothing}</span>
       <b>${grade?.points ?? '–'} / ${one.points}</b></summary>

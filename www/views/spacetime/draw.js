@@ -298,7 +298,7 @@ function drawFoot(pen, scene, layout, ids) {
 
 const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
-/** While nothing is selected, equal labels are at least this far apart in time, in pixels. */
+/** Equal labels of kinds are at least this far apart in time, in pixels. */
 const REPEAT_MIN = 90;
 /** The opacity of future messages, and of messages that are not among the causes the reader asked
  * for. */
@@ -448,23 +448,24 @@ function drawWithheld(pen, scene, layout) {
   }
 }
 
-/** Labels the messages of a counterexample, or else of the selection, or else those with a kind.
+/** Labels the messages of a counterexample, or else of the selection. Without a selection, or around
+ * a counterexample, the other messages with a kind follow where there is room.
  * @param {Pen} pen @param {SpacetimeScene} scene @param {SpacetimeLayout} layout
  * @param {number[]} ids */
 function drawLabels(pen, scene, layout, ids) {
-  const { told, trace, t: tick } = scene;
-  const isOverview = !told?.size && !hasFocus(scene);
-  if (isOverview && scene.many) return;
-  const near = ids.filter((id) => isSelected(scene, id));
-  const labelled = isOverview
-    ? ids.filter((id) => trace.messages.departed[id] <= tick && programKindOf(trace, id))
-    : ids.filter((id) => (told?.size ? told.has(id) : isNear(scene, id)));
-  const others = labelled.filter(
-    (id) => !isSelected(scene, id) && !(scene.past && !scene.past.messages[id]),
-  );
+  const { told, trace, past, t: tick } = scene;
+  const isMain = (/** @type {number} */ id) => (told?.size ? told.has(id) : isNear(scene, id));
+  const selected = ids.filter((id) => isSelected(scene, id));
+  const others = ids.filter((id) => !isSelected(scene, id) && !(past && !past.messages[id]));
+  const kinds =
+    scene.many || (hasFocus(scene) && !told?.size)
+      ? []
+      : others.filter(
+          (id) => !isMain(id) && trace.messages.departed[id] <= tick && programKindOf(trace, id),
+        );
   /** @type {{x: number, y: number, width: number, text: string}[]} */
   const taken = [];
-  for (const id of [...near, ...others]) {
+  for (const id of [...selected, ...others.filter(isMain), ...kinds]) {
     if (taken.length === LABELS_MAX) break;
     const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
     const middleY = (y1 + y2) / 2;
@@ -481,7 +482,7 @@ function drawLabels(pen, scene, layout, ids) {
       (one) => Math.abs(one.y - y) < 15 && Math.abs(one.x - middle) < (one.width + width) / 2,
     );
     const repeats = taken.some((one) => one.text === text && Math.abs(one.y - y) < REPEAT_MIN);
-    if (clash || (isOverview && repeats)) continue;
+    if (clash || (repeats && kinds.includes(id))) continue;
     taken.push({ x: middle, y, width, text });
     pen.rect(middle - width / 2, y - 9, width, 16).paint('label-plate');
     pen.text(text, middle, y + 3.5, isVisibleLie(scene, id) ? 'label-lie' : 'label-strong');

@@ -2,7 +2,7 @@
 //! own, which the program cannot reach. They get plain copies of the nodes, so none of the program's
 //! code runs in them.
 
-use super::properties::{EVENTUALLY, INVARIANT, of_fault};
+use super::properties::{EVENTUALLY, INVARIANT, of_fault, outcome};
 use super::run::Shared;
 use crate::protocol::report::RunFault;
 use crate::protocol::violation::{PropertyKind, Violation};
@@ -68,8 +68,8 @@ impl GivenProperties {
         self.program.function_names().filter(move |name| name.starts_with(prefix))
     }
 
-    fn error(&self, node: NodeId, t: Tick, error: Error) -> Violation {
-        of_fault(RunFault { node, t, error: InputError::of_program(KEY, &self.text, error) })
+    fn fault(&self, node: NodeId, t: Tick, error: Error) -> RunFault {
+        RunFault { node, t, error: InputError::of_program(KEY, &self.text, error) }
     }
 }
 
@@ -126,19 +126,16 @@ impl GivenMonitor {
             return Ok(());
         }
         let (given, t, budget) = (&self.given, engine.now(), self.shared.borrow().budget.clone());
-        let check = |machine: &mut Machine, prefix, property, nodes: &Data| {
+        let check = |machine: &mut Machine, prefix: &'static str, property, nodes: &Data| {
             given.functions(prefix).try_for_each(|function| {
                 let result = machine.call(function, vec![Argument::Data(nodes.clone())], &mut ());
-                if result.map_err(|error| given.error(node, t, error))?.is_true() {
-                    return Ok(());
-                }
-                let name = Some(function[prefix.len()..].into());
-                Err(Violation { name, ..Violation::new(property, t, Vec::new()) })
+                let holds = result.map(|it| it.is_true()).map_err(|it| given.fault(node, t, it));
+                outcome(holds, property, &function[prefix.len()..], t)
             })
         };
         let boot = || Machine::new(given.program.clone(), &[], budget.clone(), &mut ());
-        let mut machine =
-            self.machine.take().map_or_else(boot, Ok).map_err(|it| given.error(node, t, it))?;
+        let machine = self.machine.take().map_or_else(boot, Ok);
+        let mut machine = machine.map_err(|it| of_fault(given.fault(node, t, it)))?;
         check(&mut machine, INVARIANT, PropertyKind::Invariant, &self.nodes(|it| !it.lies))?;
         if self.has_eventually {
             // They are asked early only to measure the program, so they must leave no trace.

@@ -431,17 +431,32 @@ impl Properties {
             let mut copy = pristine.copy(shared.budget.clone());
             let result = copy.call(&function, vec![Argument::Data(nodes)], &mut ());
             copy.release();
-            let holds = result.map_err(|fault| {
+            let holds = result.map(|it| it.is_true()).map_err(|fault| {
                 let error = InputError::of_program(KEY, &shared.config.text, fault);
-                of_fault(RunFault { node, t, error })
-            })?;
-            if !holds.is_true() {
-                let name = Some(function[prefix.len()..].into());
-                return Err(Violation { name, ..Violation::new(property, t, Vec::new()) });
-            }
+                RunFault { node, t, error }
+            });
+            outcome(holds, property, &function[prefix.len()..], t)?;
         }
         Ok(())
     }
+}
+
+/// What the call of a property in Python means. An `assert` that fails violates it, and says why.
+pub(super) fn outcome(
+    holds: Result<bool, RunFault>,
+    property: PropertyKind,
+    name: &str,
+    t: Tick,
+) -> Result<(), Violation> {
+    let fault = match holds {
+        Ok(true) => return Ok(()),
+        Ok(false) => None,
+        Err(fault) => match fault.error.allowed {
+            Allowed::Fault { problem: Problem::Assertion { .. }, .. } => Some(fault),
+            _ => return Err(of_fault(fault)),
+        },
+    };
+    Err(Violation { name: Some(name.into()), fault, ..Violation::new(property, t, Vec::new()) })
 }
 
 pub(super) fn of_fault(fault: RunFault) -> Violation {

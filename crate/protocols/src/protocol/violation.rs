@@ -44,7 +44,7 @@ pub struct Violation {
     pub nodes: Vec<NodeId>,
     /// The entries of logs that show it, as Python writes them.
     pub entries: Vec<String>,
-    /// The error of the program, if there is one.
+    /// The error of the program, or the `assert` in its property that has failed.
     pub fault: Option<RunFault>,
     /// If it is a function in Python: the nodes that it was given.
     pub states: Vec<NodeFields>,
