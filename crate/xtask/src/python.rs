@@ -38,7 +38,9 @@ pub(crate) fn with(requirements: &str) -> Result<PathBuf> {
     let name = requirements.replace(['/', '.'], "-");
     let folder = shell::target_dir()?.join("python").join(name);
     let python = folder.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
-    if !python.exists() {
+    // pip is added last. Without it, an earlier attempt was interrupted.
+    let pip = python.with_file_name("pip").with_extension(std::env::consts::EXE_EXTENSION);
+    if !python.exists() || !pip.exists() {
         println!("installing the packages of {requirements}");
         shell::run(&["python3", "-m", "venv", "--clear", shell::text(&folder)?])?;
     }
