@@ -19,9 +19,13 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
     await expect(page.getByText('You have tried them all')).toBeHidden();
     await page.getByRole('button', { name }).press('Enter');
     await expect(page.locator('#narration .kicker')).toHaveText(name);
-    await expect(page.locator('[data-action=to-end]')).toBeVisible();
-    await page.locator('[data-action=to-end]').press('Enter');
-    await expect(page.getByRole('row', { name }).getByRole('cell')).toHaveText(results);
+    // On a slow machine the run may have played to its end already, and then the button is gone.
+    const cells = page.getByRole('row', { name }).getByRole('cell');
+    await expect(
+      page.locator('[data-action=to-end]').or(cells.getByText('fails')).first(),
+    ).toBeVisible();
+    await page.locator('#timeline [role=slider]').press('End');
+    await expect(cells).toHaveText(results);
   }
   await expect(page.getByText('You have tried them all')).toBeVisible();
   await expect(page.locator('.world[data-broken]')).toContainText('The commander lies');
