@@ -102,6 +102,6 @@ export function readMarkdown(markdown, pictures, report) {
 }
 
 /** Gives the formulas of a text their MathML. @param {{ formulas: Formula[] }} text
- * @returns {Promise<Problem[]>} what is wrong with them */
+ * @returns {Promise<Problem[]>} the mistakes in the formulas */
 export const typeset = async ({ formulas }) =>
   formulas.length > 0 ? formulas.flatMap((await import('./formulas.js')).typesetFormula) : [];

@@ -201,7 +201,8 @@ impl Properties {
         })
     }
 
-    /// What the finished run violates. A run ends there, so the nodes are as the property saw them.
+    /// The violation of the finished run, with the fields of its nodes. A run ends at its first
+    /// violation, so these fields are those that the property was called with.
     pub(super) fn violation_with_states(&self, engine: &Engine) -> Option<Violation> {
         let violation = self.violation(engine)?;
         let is_given = |node: &NodeId| {

@@ -50,7 +50,7 @@ pub struct Violation {
     pub states: Vec<NodeFields>,
 }
 
-/// A node as a property in Python saw it.
+/// The fields of a node at the moment when a property in Python was violated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct NodeFields {
