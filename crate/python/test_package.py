@@ -23,7 +23,7 @@ import pandas
 from bivouac._command import call, executable
 
 README = Path(__file__).parent / "README.md"
-ELECTION = Path(__file__).parents[2] / "tests/program/ordinary/raft-election.py"
+ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-election.py"
 SPLIT = "v=1&alg=benor&n=6&adv=split&rounds=40"
 
 

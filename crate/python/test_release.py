@@ -51,7 +51,7 @@ class TheWheelAlone(unittest.TestCase):
         venv.create(folder, with_pip=True)
         [wheel] = Path(os.environ["RELEASE"]).glob("*.whl")
         subprocess.run([folder / "bin/pip", "install", "-q", "--no-compile", wheel], check=True)
-        shutil.copy(ROOT / "tests/corpus/wrong-paxos-own-value.py", folder / "paxos.py")
+        shutil.copy(ROOT / "tests/data/corpus/wrong-paxos-own-value.py", folder / "paxos.py")
         # Neither Rust nor Node is on this path. The browser writes down which address it gets.
         browser = folder / "browser"
         browser.write_text('#!/bin/sh\necho "$1" > address.tmp && /bin/mv address.tmp address\n')

@@ -1,8 +1,8 @@
-// How long a click on an action of the stage takes until its run is drawn, and how long a frame takes
-// while the cards play, for Raft with five nodes in Chromium.
+// How long a click on an action of the stage takes until its run is drawn, and how long a frame
+// takes while the cards play, for Raft with five nodes in Chromium.
 
-import { CLICK, FRAME, median, quantile } from './lib/rows.js';
-import { measurePage } from './lib/sites.js';
+import { CLICK, FRAME, median, quantile } from './support/rows.js';
+import { measurePage } from './support/sites.js';
 
 const RAFT = 'v=1&alg=raft&n=5&do=1000-fire-0&at=60000';
 const ACTIONS = ['request', 'partition', 'request', 'heal', 'crash', 'restart', 'fire'];

@@ -6,10 +6,10 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serve } from '../browser/site.js';
-import { LAUNCH } from './lib/browser.js';
-import { WAIT } from './lib/rows.js';
-import { measure } from './lib/sites.js';
+import { serve } from '../browser/support/site.js';
+import { LAUNCH } from './support/browser.js';
+import { WAIT } from './support/rows.js';
+import { measure } from './support/sites.js';
 
 const { executablePath = '', args = [] } = LAUNCH;
 const RUN = 'v=1&alg=om&n=7&t=2';

@@ -1,7 +1,7 @@
 // How long a frame takes in Chromium while two thousand messages are under way.
 
-import { FRAME, quantile } from './lib/rows.js';
-import { measurePage } from './lib/sites.js';
+import { FRAME, quantile } from './support/rows.js';
+import { measurePage } from './support/sites.js';
 
 /** Two thousand and more messages at once. */
 const RUNS = {

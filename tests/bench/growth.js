@@ -1,7 +1,7 @@
 // How the processor time and the memory of the command grow with the number of nodes.
 
-import { run, sweep } from './lib/command.js';
-import { add, median } from './lib/rows.js';
+import { run, sweep } from './support/command.js';
+import { add, median } from './support/rows.js';
 
 const ALGORITHMS = [
   {

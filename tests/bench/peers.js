@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { PYTHON, run, sweep, timed } from './lib/command.js';
-import { add, race } from './lib/rows.js';
+import { PYTHON, run, sweep, timed } from './support/command.js';
+import { add, race } from './support/rows.js';
 
 /** Runs a script of the folder `peers`.
  * @param {unknown} expected  what it must print

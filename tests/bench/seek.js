@@ -1,7 +1,7 @@
 // How long a seek takes in Chromium in a run of more than a million events.
 
-import { CLICK, FRAME, median, quantile } from './lib/rows.js';
-import { measurePage } from './lib/sites.js';
+import { CLICK, FRAME, median, quantile } from './support/rows.js';
+import { measurePage } from './support/sites.js';
 
 /** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million events. */
 const SCENARIO = 'v=1&alg=om&n=16&t=4';

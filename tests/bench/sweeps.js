@@ -1,8 +1,8 @@
 // How fast sweeps are with two threads, in the core of the page, and with an algorithm in Python.
 
-import { sample } from '../web/core.js';
-import { run, sweep } from './lib/command.js';
-import { add, race } from './lib/rows.js';
+import { sample } from '../page/support/core.js';
+import { run, sweep } from './support/command.js';
+import { add, race } from './support/rows.js';
 
 const GENERALS = 'v=1&alg=om&n=7&m=2&t=2&adv=random&pick=random';
 const AGREEMENT = 'v=1&alg=benor&n=16&adv=split';
@@ -28,7 +28,7 @@ await compare(
   },
   () => sweep(AGREEMENT, 2000).ms,
 );
-const written = run('tests/program/ben-or.py', 'n=16').report.scenario;
+const written = run('tests/data/program/ben-or.py', 'n=16').report.scenario;
 /** Of a message, because runs of the two may take different numbers of rounds.
  * @param {string} scenario @param {number} seeds */
 const timeOfMessage = (scenario, seeds) => () => {

@@ -1,8 +1,8 @@
 // The page from right to left, with dropped files, on narrow and touch screens, in forced colours,
 // and on paper.
 
-import { expect, test } from './test.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { openView } from './support/panel.js';
 
 const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';
 

@@ -2,8 +2,8 @@
 // lecturer turns a file into a link.
 
 import { readFileSync } from 'node:fs';
-import { openView } from './panel.js';
-import { expect, test } from './test.js';
+import { openView } from './support/panel.js';
+import { expect, test } from './support/test.js';
 
 /** @param {string} path from the top of the repository */
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
@@ -38,7 +38,7 @@ test('a student goes from the starting code to all points', async ({ page }) => 
   await expect(step).toBeInViewport();
 
   await editor.press('ControlOrMeta+a');
-  await page.keyboard.insertText(read('tests/assignments/solutions/floodset.py'));
+  await page.keyboard.insertText(read('tests/data/assignments/solutions/floodset.py'));
   await expect(status).toContainText('has changed since these results');
   await page.reload();
   await expect(editor).toContainText('passes on each value once');

@@ -1,12 +1,12 @@
 // What an author can write, in the browser: Markdown with formulas and pictures under the content
 // security policy, hostile lessons, questions with given answers, and the table of homework.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
-import { CHOICES, CIRCLES, MARKDOWN, NUMBER, REFUSED } from '../web/authors.js';
-import { stepWith, svgAddress, svgOf } from '../web/authors.js';
-import { SEND } from '../web/homework.js';
-import { saved, watchSaves } from './downloads.js';
+import { CHOICES, CIRCLES, MARKDOWN, NUMBER, REFUSED } from '../page/support/authors.js';
+import { stepWith, svgAddress, svgOf } from '../page/support/authors.js';
+import { SEND } from '../page/support/homework.js';
+import { saved, watchSaves } from './support/downloads.js';
 
 /** @import { Page } from '@playwright/test' */
 

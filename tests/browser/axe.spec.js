@@ -3,9 +3,9 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { expect, test } from './test.js';
-import { sampleOf } from '../web/long.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { sampleOf } from '../page/support/long.js';
+import { openView } from './support/panel.js';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];

@@ -1,8 +1,8 @@
 // The browser's own buttons: Back goes to the scenario that was open before, and a reload shows the
 // same run again. A title goes when the run that it described does.
 
-import { expect, test } from './test.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

@@ -1,6 +1,6 @@
 // A reader changes a run of Raft on the stage. The cards are read as a screen reader gets them.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** How a reader selects a node, uses one of its actions, and starts the run.

@@ -2,11 +2,14 @@
 // It does the same for a built-in algorithm.
 
 import { readFileSync } from 'node:fs';
-import { openView } from './panel.js';
-import { expect, test } from './test.js';
+import { openView } from './support/panel.js';
+import { expect, test } from './support/test.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
 
-const py = readFileSync(new URL('../corpus/wrong-paxos-own-value.py', import.meta.url), 'utf8');
+const py = readFileSync(
+  new URL('../data/corpus/wrong-paxos-own-value.py', import.meta.url),
+  'utf8',
+);
 const MODEL = 'up to 1 of 3 nodes may crash and restart, timing is asynchronous';
 
 test('a wrong Paxos is checked, stepped through, repaired and checked again', async ({ page }) => {

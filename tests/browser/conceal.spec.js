@@ -1,9 +1,9 @@
 // While the traitors are hidden, two choices of traitors that send the same messages look the same:
 // all texts, names, tooltips and pictures of the page are equal, and so are the exported pictures.
 
-import { expect, test } from './test.js';
-import { saved, watchSaves } from './downloads.js';
-import { eachView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { saved, watchSaves } from './support/downloads.js';
+import { eachView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

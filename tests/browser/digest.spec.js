@@ -2,8 +2,8 @@
 // expected digests come from the native build, so equal ones show that this browser computes the
 // same.
 
-import { expect, test } from './test.js';
-import { goldenLinks, otherDigests, programGroups, walk } from './hostile-links.js';
+import { expect, test } from './support/test.js';
+import { goldenLinks, otherDigests, programGroups, walk } from './support/hostile-links.js';
 
 // Seed rows 25, 64.
 test('every shipped scenario and program has the same digest as natively', async ({ page }) => {

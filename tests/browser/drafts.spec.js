@@ -2,11 +2,11 @@
 // for the text where a reader would.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
-import { saved, watchSaves } from './downloads.js';
-import { deployments } from './site.js';
-import { openView } from './panel.js';
+import { saved, watchSaves } from './support/downloads.js';
+import { deployments } from './support/site.js';
+import { openView } from './support/panel.js';
 
 /** @import { Page } from '@playwright/test' */
 

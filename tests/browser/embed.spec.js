@@ -1,9 +1,9 @@
 // The embed from a server, from a disk, in a sandbox, inside a srcdoc, and in a hostile page. The
 // notebook's run has the same digest each time.
 
-import { expect, test } from './test.js';
-import { ATTACK, STOPPED, tour, TOURED, WATCH } from './attacks.js';
-import { examples, fileOf, NOTEBOOK, notebookDigest, snippets } from './embeds.js';
+import { expect, test } from './support/test.js';
+import { ATTACK, STOPPED, tour, TOURED, WATCH } from './support/attacks.js';
+import { examples, fileOf, NOTEBOOK, notebookDigest, snippets } from './support/embeds.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {import('@playwright/test').Frame} Frame */

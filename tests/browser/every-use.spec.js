@@ -4,12 +4,12 @@
 
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { expect, test } from './test.js';
-import { describe } from '../web/core.js';
-import { LONG } from '../web/long.js';
-import { longestProgram } from '../web/longest-program.js';
-import { saved, watchSaves } from './downloads.js';
-import { built } from './site.js';
+import { expect, test } from './support/test.js';
+import { describe } from '../page/support/core.js';
+import { LONG } from '../page/support/long.js';
+import { longestProgram } from '../page/support/longest-program.js';
+import { saved, watchSaves } from './support/downloads.js';
+import { built } from './support/site.js';
 
 /** @import { FrameLocator, Page } from '@playwright/test' */
 

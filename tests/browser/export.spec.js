@@ -1,12 +1,12 @@
 // All exports: every button of the dialog is pressed, and every file is read again as a picture, a
 // table, a trace or a scenario.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
-import { sampleOf } from '../web/long.js';
-import { saved, watchSaves } from './downloads.js';
-import { openView } from './panel.js';
+import { run } from '../page/support/core.js';
+import { sampleOf } from '../page/support/long.js';
+import { saved, watchSaves } from './support/downloads.js';
+import { openView } from './support/panel.js';
 
 const RUNS = {
   generals: 'v=1&alg=om&n=7&t=2&rule=flat&at=90000',

@@ -3,8 +3,8 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { expect, test } from './test.js';
-import { built } from './site.js';
+import { expect, test } from './support/test.js';
+import { built } from './support/site.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -185,10 +185,10 @@ test('a crashed node restarts, and a partition heals', async ({ page }) => {
     .toContain('do=6000-crash-2.6000-restart-2.6000-partition-2.6000-heal');
 });
 
-// tests/faults.rs writes these links, after it has seen the effect of each entry.
+// tests/core/faults.rs writes these links, after it has seen the effect of each entry.
 test('every kind of fault in every algorithm gives the run of the command', async ({ page }) => {
   test.slow();
-  const links = readFileSync(new URL('../golden/faults.txt', import.meta.url), 'utf8');
+  const links = readFileSync(new URL('../data/golden/faults.txt', import.meta.url), 'utf8');
   for (const link of links.trim().split('\n')) {
     const { digest, interventions } = JSON.parse(
       execFileSync(built('debug/bivouac'), ['run', link, '--format', 'json'], { encoding: 'utf8' }),

@@ -1,9 +1,9 @@
 // The embed as authors and pages use it: the dialog that writes its code, the element and its
 // commands, and the embed in different sizes.
 
-import { expect, test } from './test.js';
-import { run } from '../web/core.js';
-import { NOTEBOOK, notebookDigest } from './embeds.js';
+import { expect, test } from './support/test.js';
+import { run } from '../page/support/core.js';
+import { NOTEBOOK, notebookDigest } from './support/embeds.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 

@@ -1,10 +1,10 @@
 // Links that are invalid, truncated or too expensive, and a run that is stopped: the page explains
 // what is wrong, and the next valid link runs as usual.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { errorText, noticeText } from '../../www/i18n/core.js';
-import { parse, run } from '../web/core.js';
-import { steps, walk } from './hostile-links.js';
+import { parse, run } from '../page/support/core.js';
+import { steps, walk } from './support/hostile-links.js';
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
 const UNSOUND = {

@@ -1,9 +1,9 @@
 // While nothing happens, the page requests no animation frame. And nothing is wider than the
 // narrowest screen.
 
-import { expect, test } from './test.js';
-import { sampleOf } from '../web/long.js';
-import { eachView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { sampleOf } from '../page/support/long.js';
+import { eachView } from './support/panel.js';
 
 const RUNS = {
   generals: 'v=1&alg=om&n=7&t=2&rule=flat',

@@ -1,7 +1,7 @@
 // The page in another language: the address, the switch and the browser choose it, its sentences
 // are fetched only then, and the run and the moment stay.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 
 const FOUR = 'v=1&alg=om&n=4&bad=3&order=a';
 

@@ -1,9 +1,9 @@
 // The first visit: the reader guesses, watches the run, reads the reason and reaches a goal. Before
 // the guess, nothing shows the answer.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
-import { lessonText, question } from '../web/homework.js';
+import { lessonText, question } from '../page/support/homework.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

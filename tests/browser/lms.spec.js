@@ -4,12 +4,12 @@
 // reached.
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { pack } from '../../www/platform/packed-text.js';
-import { goal, lessonText, prose, question, SEND } from '../web/homework.js';
-import { notebookDigest } from './embeds.js';
-import { onPlatform } from './platform.js';
+import { goal, lessonText, prose, question, SEND } from '../page/support/homework.js';
+import { notebookDigest } from './support/embeds.js';
+import { onPlatform } from './support/platform.js';
 
 const files = unzipSync(readFileSync(new URL('../../dist/bivouac-scorm.zip', import.meta.url)));
 

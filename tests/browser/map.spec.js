@@ -1,9 +1,9 @@
 // The map: its cells are computed and stopped, a broken cell and a bar open a run, also by keyboard
 // and on a phone. The pool uses real workers of the browser.
 
-import { expect, test } from './test.js';
-import { saved, watchSaves } from './downloads.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { saved, watchSaves } from './support/downloads.js';
+import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

@@ -2,12 +2,12 @@
 // offline peer, and changes the layout. There are no errors, and on a phone nothing is wider than
 // the screen.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
+import { run } from '../page/support/core.js';
 import { layOut } from '../../www/views/stage/dots/layout.js';
-import { sceneAt } from '../web/stage.js';
+import { sceneAt } from '../page/support/stage.js';
 
 const NAMES = Array.from({ length: 26 }, (_, id) => id + 1).join('.');
 const CRASHES =

@@ -1,8 +1,8 @@
 // The page without a network: after the first visit it also opens without its server.
 
-import { expect, test } from './test.js';
-import { NOTEBOOK, notebookDigest } from './embeds.js';
-import { deployments } from './site.js';
+import { expect, test } from './support/test.js';
+import { NOTEBOOK, notebookDigest } from './support/embeds.js';
+import { deployments } from './support/site.js';
 
 /** @import { Page } from '@playwright/test' */
 

@@ -3,10 +3,10 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { get } from 'node:http';
-import { expect, test } from './test.js';
-import { built } from './site.js';
+import { expect, test } from './support/test.js';
+import { built } from './support/site.js';
 
-const PROGRAM = new URL('../corpus/right-paxos.py', import.meta.url).pathname;
+const PROGRAM = new URL('../data/corpus/right-paxos.py', import.meta.url).pathname;
 
 for (const words of [
   ['four-one', 'loss=5%'],

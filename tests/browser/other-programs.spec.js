@@ -1,8 +1,8 @@
 // Other programs that act on the page: a browser translates its texts, a printer prints it, and a
 // presenter sends keys.
 
-import { expect, test } from './test.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { openView } from './support/panel.js';
 
 /** @param {import('@playwright/test').Page} page @param {string} address */
 async function open(page, address) {

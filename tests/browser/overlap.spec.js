@@ -1,11 +1,11 @@
 // No text of the page covers another one, and none is cut off: on five screens, at the start, after
-// a step and at the end. The button that plays the run is in view. tests/web/overlap.test.js checks
-// the texts in the animation. LONG_TESTS=1 checks every scenario of the gallery.
+// a step and at the end. The button that plays the run is in view. tests/page/overlap.test.js
+// checks the texts in the animation. LONG_TESTS=1 checks every scenario of the gallery.
 
-import { expect, test } from './test.js';
-import { gallery } from '../web/gallery.js';
-import { LONG } from '../web/long.js';
-import { UNSENT } from '../web/pictures.js';
+import { expect, test } from './support/test.js';
+import { gallery } from '../page/support/gallery.js';
+import { LONG } from '../page/support/long.js';
+import { UNSENT } from '../page/support/pictures.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

@@ -1,7 +1,7 @@
 // A run that is far too large to be traced: the page says what the loyal decide, and shows any
 // message.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 
 test('OM(6) with 19 generals shows its decisions at once, and messages open by path', async ({
   page,

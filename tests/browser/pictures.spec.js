@@ -1,10 +1,10 @@
 // What a reader does with the pictures of a lottery and of a majority among neighbours, with the
 // mouse and with the keyboard.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { placeTree } from '../../www/views/stage/blocks/layout.js';
-import { draw, sceneAt } from '../web/stage.js';
-import { load } from '../web/store.js';
+import { draw, sceneAt } from '../page/support/stage.js';
+import { load } from '../page/support/store.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

@@ -1,9 +1,9 @@
 // The most important use: the reader opens the notebook's nine generals by their link, plays,
 // pauses, steps and seeks, and the page agrees with the trace.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
+import { run } from '../page/support/core.js';
 
 const NINE = 'v=1&alg=om&n=9&t=3&order=a&rule=flat&tie=first';
 /**

@@ -2,7 +2,7 @@
 // slow on a small machine.
 
 import { defineConfig } from '@playwright/test';
-import { LONG } from '../web/long.js';
+import { LONG } from '../page/support/long.js';
 
 const chromiumFlags = [
   '--no-sandbox',
@@ -43,7 +43,7 @@ export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.js',
   outputDir: '../../target/playwright/results',
-  globalSetup: './site.js',
+  globalSetup: './support/site.js',
   workers: 2,
   forbidOnly: true,
   // Tests wait for states, so on a slow machine they only take longer.

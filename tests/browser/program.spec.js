@@ -1,9 +1,9 @@
 // A reader's own algorithm: the reader writes it in the editor, errors have their line, the lines
 // that ran are marked, and a run that breaks it is found and opened.
 
-import { expect, test } from './test.js';
-import { slowEngine } from './slow-engine.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { slowEngine } from './support/slow-engine.js';
+import { openView } from './support/panel.js';
 import { t } from '../../www/i18n/index.js';
 
 const WRONG = `def start(me):

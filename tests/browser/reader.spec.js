@@ -1,13 +1,13 @@
 // All views share the playhead, the selection and the hovered thing. Also: a click on a messenger
 // shows its message, the inspector shows a general, and a whole visit works by keyboard alone.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
-import { openView } from './panel.js';
+import { run } from '../page/support/core.js';
+import { openView } from './support/panel.js';
 import { camps } from '../../www/views/stage/camps/skin.js';
-import { sceneAt } from '../web/stage.js';
+import { sceneAt } from '../page/support/stage.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 /** The height above the stage that the page keeps free on a wide screen. */

@@ -2,9 +2,9 @@
 // the scenario, offers a report to copy, and the next run works. The page is the real one; only its
 // core is a build that fails when a scenario asks for it.
 
-import { expect, test } from './test.js';
-import { run } from '../web/core.js';
-import { sabotaged, serve } from './site.js';
+import { expect, test } from './support/test.js';
+import { run } from '../page/support/core.js';
+import { sabotaged, serve } from './support/site.js';
 
 const SOUND = 'v=1&alg=om&n=4&m=1&bad=3';
 const failing = (/** @type {string} */ way) => `${SOUND}&x_sabotage=${way}`;

@@ -1,8 +1,8 @@
 // With reduced motion a run plays in steps, and nothing moves between them.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
+import { run } from '../page/support/core.js';
 
 const GENERALS = 'v=1&alg=om&n=7&t=2&rule=flat';
 

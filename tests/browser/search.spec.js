@@ -1,7 +1,7 @@
 // The search for the worst lie: three generals are broken by a lie that opens on the stage, four
 // are not, and a search that is too long is stopped.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 
 /** Moves to the end of the run as soon as it has arrived.
  * @param {import('@playwright/test').Page} page

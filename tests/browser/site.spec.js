@@ -1,8 +1,8 @@
 // The site works under any path and without other servers, and it says its version and what it
 // contains.
 
-import { expect, test } from './test.js';
-import { REFUSED, goldens } from '../web/gallery.js';
+import { expect, test } from './support/test.js';
+import { REFUSED, goldens } from '../page/support/gallery.js';
 
 test('the page requests nothing from other servers and has no errors', async ({
   page,

@@ -1,6 +1,6 @@
 // A step shows worlds, an inbox or another view. They follow the playhead, and work by keyboard.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { pack } from '../../www/platform/packed-text.js';
 
 test('the reader tries all four rules by keyboard, and each fails in some world', async ({

@@ -1,8 +1,8 @@
 // The notebook's test runner on the page: its two cases, run several times, have the results
 // printed in the notebook, and a case opens as a run.
 
-import { expect, test } from './test.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { openView } from './support/panel.js';
 
 // Seed rows 19, 23.
 test('the notebook’s cases have the printed results and open as runs', async ({ page }) => {

@@ -4,11 +4,11 @@
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
-import { openView } from './panel.js';
+import { run } from '../page/support/core.js';
+import { openView } from './support/panel.js';
 
 /** @import { Items } from '../../www/trace/items.js' */
 /** @import { Chain } from '../../www/trace/chain.js' */

@@ -1,14 +1,14 @@
 // What a lecturer does: writes a lesson with a preview, sees mistakes with their lines, shares the
 // lesson as a link, shows it with a clicker, also on a slide, and puts it on a learning platform.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { strFromU8, unzipSync } from 'fflate';
 import { unpack } from '../../www/platform/packed-text.js';
 import { lessonIn } from '../../www/store/link.js';
 import { withoutNotes } from '../../www/lessons/notes.js';
-import { lessonText, NOTES, question } from '../web/homework.js';
-import { saved, watchSaves } from './downloads.js';
-import { onPlatform } from './platform.js';
+import { lessonText, NOTES, question } from '../page/support/homework.js';
+import { saved, watchSaves } from './support/downloads.js';
+import { onPlatform } from './support/platform.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
 

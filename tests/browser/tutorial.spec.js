@@ -1,6 +1,6 @@
 // A student who has only the page follows the tutorial, with its scenario and its programs.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 
 test('“Learn” leads to the tutorial, whose program is checked in the page', async ({ page }) => {
   await page.goto('./#v=1&alg=om&n=4');

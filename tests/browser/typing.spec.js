@@ -1,9 +1,9 @@
 // A typed text does not change when the engine answers late. The reader types at 150 ms a key;
 // every answer takes 100 ms longer than usual.
 
-import { expect, test } from './test.js';
-import { slowEngine } from './slow-engine.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { slowEngine } from './support/slow-engine.js';
+import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 

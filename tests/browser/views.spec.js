@@ -1,8 +1,8 @@
 // The views of a run: the reader asks why a general decided, in the inspector and in the log, and
 // sees what led to it; folds a tree; and changes the time scale.
 
-import { expect, test } from './test.js';
-import { openView } from './panel.js';
+import { expect, test } from './support/test.js';
+import { openView } from './support/panel.js';
 
 const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
 

@@ -1,11 +1,11 @@
 // A vote among neighbours: the reader opens it by its link, plays it and moves to the end. The
 // verdict and the counts of the chart agree with the trace.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
-import { run } from '../web/core.js';
-import { openView } from './panel.js';
+import { run } from '../page/support/core.js';
+import { openView } from './support/panel.js';
 
 const VOTE = 'v=1&alg=neighbours&n=25&t=5&values=4&update=sync';
 

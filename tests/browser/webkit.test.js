@@ -3,17 +3,17 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { pack } from '../../www/platform/packed-text.js';
-import { run } from '../web/core.js';
-import { longestProgram } from '../web/longest-program.js';
-import { sabotaged, serve } from './site.js';
-import { goldenLinks, otherDigests, programGroups, steps, walk } from './hostile-links.js';
-import { launch } from './webkit.js';
-import { faultTests } from './webkit-faults.js';
-import { embedTests } from './webkit-embed.js';
+import { run } from '../page/support/core.js';
+import { longestProgram } from '../page/support/longest-program.js';
+import { sabotaged, serve } from './support/site.js';
+import { goldenLinks, otherDigests, programGroups, steps, walk } from './support/hostile-links.js';
+import { launch } from './support/webkit.js';
+import { faultTests } from './support/webkit-faults.js';
+import { embedTests } from './support/webkit-embed.js';
 
 /** @type {Awaited<ReturnType<typeof serve>>} */
 let site;
-/** @type {import('./webkit.js').Browser} */
+/** @type {import('./support/webkit.js').Browser} */
 let browser;
 
 before(async () => {
@@ -28,7 +28,7 @@ after(async () => {
 const DIGEST = 'return document.querySelector("[data-digest]")?.dataset.digest ?? ""';
 
 /** Opens links one after the other in a page that is never reloaded.
- * @param {import('./hostile-links.js').Step[]} links */
+ * @param {import('./support/hostile-links.js').Step[]} links */
 async function walkAll(links) {
   await browser.open('about:blank');
   await browser.open(`${site.url}#v=1&alg=om&n=4`);

@@ -1,7 +1,7 @@
 // The editor helps: 80 columns fit, it completes and explains, it shows errors while the reader
 // types, it searches, and an error leads to its line, its node and its moment.
 
-import { expect, test } from './test.js';
+import { expect, test } from './support/test.js';
 import { scenarioWith } from '../../www/trace/scenario.js';
 
 /** @import { Page } from '@playwright/test' */

@@ -1,5 +1,5 @@
 // The types of www/pkg/messages.js, which the build compiles from messages.schema.json. The schema
-// explains each field. tests/web/messages.test.js checks that both describe the same messages.
+// explains each field. tests/page/messages.test.js checks that both describe the same messages.
 
 type Theme = 'auto' | 'light' | 'dark' | 'contrast' | 'projector';
 type Speed = 0.25 | 0.5 | 1 | 2 | 4 | 8;

@@ -16,7 +16,6 @@ const PEERS: &str = "tests/bench/requirements.txt";
 pub(crate) fn all(only: Option<&str>) -> Result<()> {
     setup::ready()?;
     build::site(bindings::Profile::Full, None)?;
-    bindings::sabotaged()?;
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;
     browsers::install()?;
     let target = shell::target_dir()?;
@@ -42,7 +41,7 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
     }
     ensure!(ran > 0, "there is no bench {}", only.unwrap_or_default());
     if only.is_none() {
-        let status = node()?.arg("tests/bench/lib/page.js").arg(&rows).arg("docs").status()?;
+        let status = node()?.arg("tests/bench/support/page.js").arg(&rows).arg("docs").status()?;
         ensure!(status.success(), "the page of results could not be written ({status})");
     }
     Ok(())

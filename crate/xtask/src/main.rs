@@ -4,7 +4,6 @@ mod bench;
 mod bindings;
 mod browsers;
 mod build;
-mod fuzz;
 mod notices;
 mod package;
 mod python;
@@ -12,7 +11,6 @@ mod release;
 mod setup;
 mod shell;
 mod style;
-mod supply;
 mod tally;
 mod test;
 
@@ -35,11 +33,7 @@ cargo xtask release              packs the site, the command, and packages for P
                                  target/release-files/
 cargo xtask wheel                builds the Python package, and tests it as people install it
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
-cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery
-cargo xtask deny                 checks the licences and origins of all crates
-cargo xtask reproduce            makes the release in two folders and compares the bytes
-cargo xtask fuzz [--seconds N]   tests links, files, messages and programs with random bytes, N
-                                 seconds each, and keeps useful ones in tests/hostile/fuzzed.json";
+cargo xtask sabotage             builds a core that fails on purpose, for the tests of recovery";
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
@@ -68,12 +62,6 @@ fn dispatch(args: &[&str]) -> Result<()> {
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
         ["sabotage"] => bindings::sabotaged().map(drop),
-        ["deny"] => supply::deny(),
-        ["reproduce"] => supply::reproduce(),
-        ["fuzz"] => fuzz::all(60),
-        ["fuzz", "--seconds", seconds] => {
-            fuzz::all(seconds.parse().context("--seconds takes a whole number")?)
-        }
         [] | ["help" | "--help"] => {
             println!("{HELP}");
             Ok(())

@@ -1,8 +1,6 @@
 //! Installs what a build needs beside Rust and Node: the wasm target and the locked packages. They
 //! are installed only if they are missing, so a second build does not use the network.
 
-use std::path::PathBuf;
-
 use anyhow::{Context, Result};
 
 use crate::shell;
@@ -40,16 +38,4 @@ fn fresh() -> Result<bool> {
     let modified =
         |path: &str| -> Result<_> { Ok(shell::root().join(path).metadata()?.modified()?) };
     Ok(modified("node_modules/.package-lock.json")? >= modified("package-lock.json")?)
-}
-
-/// The path of a program from crates.io. It is installed into the target folder on first use.
-pub(crate) fn cargo_tool((name, version): (&str, &str)) -> Result<PathBuf> {
-    let folder = shell::target_dir()?.join("tools").join(format!("{name}-{version}"));
-    let program = folder.join("bin").join(name).with_extension(std::env::consts::EXE_EXTENSION);
-    if !program.exists() {
-        let root = shell::text(&folder)?;
-        println!("Installing {name} {version}; this takes some minutes the first time");
-        shell::run(&["cargo", "install", name, "--version", version, "--locked", "--root", root])?;
-    }
-    Ok(program)
 }

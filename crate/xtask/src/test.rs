@@ -53,7 +53,7 @@ fn native(tally: &mut Tally, long: bool) {
             tally::printed(all_cases(&mut cargo(&["--profile", "long"]), long), tally::cargo)
         });
         // The digests must be the same in a release build, which the compiler optimises more.
-        let release = ["--release", "--package", "bivouac-cli", "--test", "determinism"];
+        let release = ["--release", "--package", "bivouac-cli", "--test", "core", "determinism"];
         tally.count("digests in a release build", || {
             tally::printed(&mut cargo(&release), tally::cargo)
         });
@@ -61,7 +61,7 @@ fn native(tally: &mut Tally, long: bool) {
 }
 
 fn under_node(long: bool) -> Result<Counts> {
-    let files = shell::scripts("tests/web", ".test.js")?;
+    let files = shell::scripts("tests/page", ".test.js")?;
     let mut command = shell::command(&["node"]);
     tally::printed(node(all_cases(&mut command, long)).args(files), tally::node)
 }

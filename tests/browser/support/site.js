@@ -1,0 +1,117 @@
+// Serves the built site for the tests in a subfolder, so that an address in the page fails if it is
+// not relative.
+
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { preview } from 'vite';
+
+/** @import { Plugin } from 'vite' */
+
+const root = new URL('../../../www', import.meta.url).pathname;
+const BASE = '/under/a/path/';
+const HOSTS = new URL('hosts/', import.meta.url);
+const CORE = new URL('../../../www/pkg/', import.meta.url);
+/** @type {Record<string, string>} */
+const TYPES = { html: 'text/html', js: 'text/javascript', wasm: 'application/wasm' };
+
+/** Adds pages that only tests need, and the core for them. @returns {Plugin} */
+function hosts() {
+  return {
+    name: 'bivouac-test-hosts',
+    configurePreviewServer({ middlewares }) {
+      middlewares.use(`${BASE}hosts/`, (request, response) => {
+        const name = (request.url ?? '').split('?', 1)[0].slice(1);
+        response.setHeader('content-type', TYPES[name.split('.').at(-1) ?? ''] ?? 'text/plain');
+        const folder = name.startsWith('bivouac_wasm') ? CORE : HOSTS;
+        response.end(/^[a-z_]+\.[a-z]+$/.test(name) ? readFileSync(new URL(name, folder)) : '');
+      });
+    },
+  };
+}
+
+/** Serves copies of the built site from a temporary folder, as a host to which one deploys. */
+export async function deployments() {
+  const folder = mkdtempSync(join(tmpdir(), 'bivouac-'));
+  let server = await serve({ folder });
+  const { url } = server;
+  return {
+    url,
+    /** Replaces a copy with a version whose scripts have other names.
+     * @param {string} version @param {string} [path] of the copy, below `url` */
+    deploy(version, path = '.') {
+      const copy = join(folder, path);
+      rmSync(join(copy, 'assets'), { recursive: true, force: true });
+      cpSync(resolve(root, '../dist'), copy, { recursive: true });
+      const scripts = readdirSync(join(copy, 'assets')).filter((name) => name.endsWith('.js'));
+      const renamed = (/** @type {string} */ text) =>
+        text.replace(/[\w.-]+\.js\b/g, (name) =>
+          scripts.includes(name) ? `${version}-${name}` : name,
+        );
+      for (const file of ['index.html', 'sw.js', ...scripts.map((name) => `assets/${name}`)]) {
+        const text = renamed(readFileSync(join(copy, file), 'utf8'));
+        rmSync(join(copy, file));
+        writeFileSync(
+          join(copy, renamed(file)),
+          text
+            .replace('"VERSION":"', `$&${version}`)
+            .replace(/^<html/m, `$& data-version="${version}"`),
+        );
+      }
+    },
+    goOffline: () => server.close(),
+    async goOnline() {
+      server = await serve({ folder, port: Number(new URL(url).port) });
+    },
+    async remove() {
+      await server.close();
+      rmSync(folder, { recursive: true });
+    },
+  };
+}
+
+/** @param {string} path @returns {string} where Cargo has built it */
+export const built = (path) => resolve(root, '..', process.env.CARGO_TARGET_DIR ?? 'target', path);
+
+/** A core that fails when a scenario asks for it, as `cargo xtask test` builds it. */
+export const sabotaged = () => readFileSync(built('sabotage/bivouac_wasm_bg.wasm'));
+
+/** Answers every request for the core with another one.
+ * @param {Buffer} core @returns {Plugin} */
+const exchange = (core) => ({
+  name: 'exchange-core',
+  configurePreviewServer({ middlewares }) {
+    middlewares.use((request, response, next) => {
+      if (!request.url?.includes('/bivouac_wasm_bg-')) return next();
+      response.setHeader('Content-Type', 'application/wasm');
+      response.end(core);
+    });
+  },
+});
+
+/** @param {{ port?: number, core?: Buffer, folder?: string,
+ *   plugins?: Plugin[] }} [how]
+ * with another core than the site's own, or another site
+ * @returns {Promise<{ url: string, close: () => Promise<void> }>} */
+export async function serve({ port = 0, core, folder = '../dist', plugins = [] } = {}) {
+  const server = await preview({
+    configFile: false,
+    root,
+    base: BASE,
+    plugins: [...plugins, hosts(), ...(core ? [exchange(core)] : [])],
+    logLevel: 'warn',
+    build: { outDir: folder },
+    preview: { host: '127.0.0.1', port, strictPort: port !== 0 },
+  });
+  const url = server.resolvedUrls?.local[0];
+  if (!url) throw new Error('the server has no address');
+  return { url, close: () => server.close() };
+}
+
+/** Playwright's set-up: serves the site while the specs run. They read its address from the
+ * environment. */
+export default async function setUp() {
+  const { url, close } = await serve();
+  process.env.SITE = url;
+  return close;
+}

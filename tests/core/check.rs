@@ -1,0 +1,441 @@
+//! The checker. Each program of `tests/data/corpus` says in its second line whether it is right, by
+//! a paper, or which property it violates, by a run that was found by hand.
+
+use bivouac::check::{Case, CheckReport, Checker, Shrinker};
+use bivouac::scenario::{Allowed, escape};
+use bivouac::trace::Record;
+use bivouac::{PropertyKind, Run, Violation};
+use serde_json::Value;
+use std::sync::Mutex;
+use std::{fs, thread};
+
+use crate::support::command::{call, reports};
+use crate::support::long;
+
+/// The wrong programs that take long. Only the long tests search them.
+const HARD: [&str; 2] = ["raft", "pbft"];
+const CRASH: &str = "n=3 f=1 faults=crash timing=sync";
+
+/// The paths and texts of the programs with a prefix.
+fn corpus(prefix: &str) -> Vec<(String, String)> {
+    let files = fs::read_dir("tests/data/corpus").unwrap().map(|file| file.unwrap().path());
+    let files = files.map(|path| (path.display().to_string(), fs::read_to_string(path).unwrap()));
+    files.filter(|(path, _)| path.contains(prefix)).collect()
+}
+
+fn text_of(program: &str) -> String {
+    format!("alg=program&py={}", escape(program))
+}
+
+fn with_model(model: &str, program: &str) -> String {
+    text_of(&format!("# bivouac: {model}\n{program}\n"))
+}
+
+/// What a case violates when it is read from its text, without the checker's short cuts.
+fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
+    Run::of(checker.scenario(case).unwrap(), Record::Rows).unwrap().finish().report().violation
+}
+
+/// Checks a text, and that its counterexample is legal, replays and needs each entry.
+fn check(text: &str, runs: u32) -> CheckReport {
+    let checker = Checker::new(text).unwrap();
+    let Some(finding) = checker.search(0..runs) else { return checker.report(runs, None).unwrap() };
+    let (case, found) = checker.case(finding.run);
+    let mut shrinker = Shrinker::new(&checker, case).unwrap();
+    while !shrinker.advance(&checker, 7) {}
+    let (case, found) = (shrinker.case(), found.unwrap());
+    let violates = |case: &Case| replayed(&checker, case).is_some_and(|it| it.is_like(&found));
+    assert!(violates(case) && checker.model().allows(&case.byzantine, &case.schedule), "{text}");
+    for index in 0..case.schedule.len() {
+        let mut less = case.clone();
+        let entry = less.schedule.remove(index);
+        assert!(!violates(&less), "{entry:?} is needless in {text}");
+    }
+    let report = checker
+        .report(if finding.is_liveness { runs } else { finding.run + 1 }, Some(case))
+        .unwrap();
+    let of_link = Run::begin(report.scenario.as_ref().unwrap()).unwrap().finish().report();
+    assert!(report.violation == of_link.violation && report.property == Some(found.property));
+    report
+}
+
+/// The name of the violated property, or nothing.
+fn violated(text: &str, runs: u32) -> String {
+    let name = |it: Violation| it.name.unwrap_or(format!("{:?}", it.property));
+    check(text, runs).violation.map(name).unwrap_or_default()
+}
+
+/// Checks each program with a prefix on all cores, in a long test with three seeds.
+fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Vec<T> {
+    let programs = corpus(prefix);
+    let seeds = 1..=long::cases(3);
+    let jobs = Mutex::new(seeds.flat_map(|seed| programs.iter().map(move |it| (seed, it))));
+    let work = || {
+        let jobs = std::iter::from_fn(|| jobs.lock().unwrap().next());
+        let run = |(seed, (path, program)): (u32, &(String, String))| {
+            test(&format!("{path}, seed {seed}"), &format!("{}&seed={seed}", text_of(program)))
+        };
+        jobs.map(run).collect::<Vec<_>>()
+    };
+    thread::scope(|scope| {
+        let cores = thread::available_parallelism().unwrap().get();
+        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+        threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
+    })
+}
+
+fn is_long() -> bool {
+    long::cases(10) == 10
+}
+
+/// With `--nocapture` it prints how long the counterexamples are.
+#[test]
+fn wrong_programs_are_found() {
+    assert_eq!(corpus("wrong-").len(), 26);
+    let lengths = on_corpus("wrong-", |name, text| {
+        if !is_long() && HARD.iter().any(|hard| name.contains(hard)) {
+            return None;
+        }
+        // A program that only blocks takes all runs. What the first ones find, more find, too.
+        let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
+        let report = check(text, if blocks { 2_000 } else { 50_000 });
+        assert_eq!(
+            report.property.map(|it| it == PropertyKind::Termination),
+            Some(blocks),
+            "{name}"
+        );
+        println!("{name}: {} runs, {} faults", report.runs, report.faults.len());
+        Some(report.faults.len())
+    });
+    let mut lengths: Vec<usize> = lengths.into_iter().flatten().collect();
+    lengths.sort_unstable();
+    println!("faults: median {}, most {}", lengths[lengths.len() / 2], lengths[lengths.len() - 1]);
+}
+
+#[test]
+fn right_programs_are_not_accused() {
+    assert_eq!(corpus("right-").len(), 9);
+    on_corpus("right-", |name, text| {
+        assert_eq!(check(text, if is_long() { 50_000 } else { 200 }).scenario, None, "{name}");
+    });
+}
+
+/// Ben-Or's algorithm never stops. A node that was cut off catches up in a single handler.
+#[test]
+fn no_partition_lasts_much_longer_than_the_deadline() {
+    let checker = Checker::new(&text_of(&corpus("right-benor")[0].1)).unwrap();
+    assert_eq!(checker.search(35_547..35_548), None);
+}
+
+#[test]
+fn every_random_run_is_legal_and_follows_from_its_text() {
+    for (path, program) in corpus("wrong-") {
+        let checker = Checker::new(&text_of(&program)).unwrap();
+        for run in 2..2 + long::cases(50) {
+            let (case, violation) = checker.case(run);
+            assert!(checker.model().allows(&case.byzantine, &case.schedule), "{path}, run {run}");
+            if checker.scenario(&case).is_err_and(|errors| errors[0].code == "E_LONG") {
+                continue;
+            }
+            assert_eq!(replayed(&checker, &case), violation, "{path}, run {run}");
+        }
+    }
+}
+
+#[test]
+fn built_in_algorithms_fail_where_their_papers_say() {
+    assert_eq!(violated("alg=om&n=3&f=1", 300), "Validity");
+    assert_eq!(violated("alg=om&n=4&f=1", 300), "");
+    assert_eq!(violated("alg=neighbours&n=6&topo=ring&tie=own", 100), "convergence");
+    assert_eq!(violated("alg=benor&mode=a&n=3&f=1", 300), "");
+    assert_eq!(violated("alg=benor&mode=a&n=3&f=1&t=2", 300), "Termination");
+    assert_eq!(violated("alg=lottery&n=4&topo=complete&f=1&confirm=2", 500), "finality");
+}
+
+#[test]
+fn each_property_is_judged() {
+    let flood = "def start(me): me.all = []; me.broadcast(me.input)\n\
+                 def receive(me, m): me.all.append(m.value)\n";
+    let rows = [
+        ("problem=agreement", "def end_round(me, r): me.decide(me.values[r % 2])", "Integrity"),
+        ("problem=agreement", "def end_round(me, r): me.decide('A')", "Validity"),
+        ("problem=agreement", "def end_round(me, r): me.all[2]; me.decide('a')", "Error"),
+        (
+            "problem=agreement",
+            "def end_round(me, r): me.log, me.committed = [0] * (2 - r), 1; me.decide('a')",
+            "LogAgreement",
+        ),
+        ("problem=log", "", "Termination"),
+        ("problem=election t=0", "def end_round(me, r): me.decide(max(me.all))", ""),
+        ("problem=election t=0", "def end_round(me, r): me.decide(min(me.all))", "Validity"),
+        ("problem=custom", "def invariant_few(nodes): return len(nodes[0].all) != 2", "few"),
+        ("problem=custom", "def invariant_never(nodes): assert not nodes", "never"),
+        ("problem=custom", "def eventually_all(nodes): return len(nodes[0].all) == 3", "all"),
+        ("problem=custom t=0", "def eventually_all(nodes): return len(nodes[0].all) == 3", ""),
+        (
+            "problem=custom",
+            "def invariant_copy(nodes): nodes[0].all.append(0); return nodes[0].all.count(0) == 1",
+            "",
+        ),
+    ];
+    for (model, rest, expected) in rows {
+        let text = with_model(&format!("{CRASH} {model}"), &format!("{flood}{rest}"));
+        assert_eq!(violated(&text, 100), expected, "{model}: {rest}");
+    }
+}
+
+#[test]
+fn a_violated_property_lists_the_fields_that_it_reads() {
+    let program = "def start(me): me.unread, me.long, me.twice = 0, 'x' * 200, 2 * me.id\n\
+        def receive(me, m): pass\n";
+    let states = |property: &str, faults: &str| {
+        let (text, model) = (text_of(&format!("{program}{property}")), CRASH.replace(' ', "&"));
+        let report = Run::begin(&format!("{text}&{model}&problem=custom{faults}"))
+            .unwrap()
+            .finish()
+            .report();
+        let states = report.violation.expect("a violation").states.into_iter();
+        states.map(|it| format!("{}: {}", it.node, it.fields.join(" "))).collect::<Vec<_>>()
+    };
+    let small = "def invariant_small(nodes): return all(it.twice < it.n for it in nodes)";
+    assert_eq!(states(small, ""), ["0: twice=0", "1: twice=2", "2: twice=4"]);
+    // Only the correct nodes are judged at the deadline.
+    let late = small.replace("invariant", "eventually");
+    assert_eq!(states(&late, "&do=5-crash-1"), ["0: twice=0", "2: twice=4"]);
+    let long = states("def invariant_short(nodes): return not nodes[0].long", "");
+    assert_eq!(long[0], format!("0: long='{}…", "x".repeat(114)));
+}
+
+#[test]
+fn a_log_must_commit_what_the_client_requests() {
+    let leader = "def start(me): me.log, me.committed = [], 0\n\
+        def request(me, command):\n if me.id == 0: me.broadcast(log=me.log + [(1, command)])\n\
+        def receive(me, m):\n if len(m.log) > me.committed: me.log, me.committed = m.log, len(m.log)";
+    let model = "n=3 f=1 faults=crash timing=async problem=log";
+    let trusting = |program: &str| violated(&(with_model(model, program) + "&trusted=0"), 100);
+    assert_eq!(trusting(leader), "");
+    assert_eq!(violated(&with_model(model, leader), 100), "Termination");
+    assert_eq!(trusting(&leader.replace("me.id == 0", "True")), "LogAgreement");
+    assert_eq!(trusting(&leader.replace("(1, command)", "(1, 'mine')")), "Validity");
+}
+
+/// It never compares two commands: it waits for those that it expects, and sorts them.
+#[test]
+fn a_log_that_is_known_beforehand_does_not_pass() {
+    let program = "def start(me): me.log, me.committed, me.seen = ['x', 'y', 'z'], 0, set()\n\
+        def request(me, command): me.broadcast(command=command)\n\
+        def receive(me, m):\n me.seen.add(m.command)\n \
+        while me.committed < 3 and me.log[me.committed] in me.seen: me.committed += 1";
+    let model = "n=3 f=0 faults=crash timing=sync problem=log";
+    assert_eq!(violated(&with_model(model, program), 100), "Termination");
+}
+
+/// Unanimous inputs come first. With a Byzantine node, only those of the honest ones count.
+#[test]
+fn a_constant_decision_is_found_among_25_nodes() {
+    let model = "n=25 f=5 faults=byzantine timing=sync problem=consensus";
+    let report = check(&with_model(model, "def start(me): me.decide('a')"), 100);
+    assert_eq!((report.property, report.runs), (Some(PropertyKind::Validity), 2));
+    let unless_all = "def start(me): me.b = set(); me.broadcast(me.input)\n\
+        def receive(me, m):\n if m.value == 'b': me.b.add(m.sender)\n\
+        def end_round(me, r):\n if r == 1: me.decide('b' if len(me.b) == me.n else 'a')";
+    let property = check(&with_model(model, unless_all), 200).property;
+    assert!(matches!(property, Some(PropertyKind::Validity | PropertyKind::Agreement)));
+}
+
+#[test]
+fn chance_is_observed_and_not_read_from_the_text() {
+    let uses_chance = |program: &str| {
+        check(&with_model(&format!("{CRASH} problem=agreement"), program), 30).model.uses_chance
+    };
+    let decides = "def start(me): me.decide('a')";
+    assert!(!uses_chance(&format!("import random  # me.toss()\n{decides}")));
+    assert!(uses_chance(&format!("{decides}; getattr(me, 'to' + 'ss')()")));
+    assert!(uses_chance(&format!("import math, random\n{decides}; random.random()")));
+}
+
+/// Node 2 decides after a chain of two messages. Those called `noise` lead to nothing.
+#[test]
+fn the_story_tells_the_messages_that_led_to_the_violation_and_no_others() {
+    let program = "def start(me):\n me.broadcast(kind='noise')\n \
+        if me.id == 0: me.decide('a'); me.send(1, kind='ping', hops=1)\n\
+        def receive(me, m):\n if m.kind == 'ping': me.send(2, 'b', kind='pong')\n \
+        if m.kind == 'pong': me.decide(m.value)";
+    let report = check(&with_model(&format!("{CRASH} problem=agreement"), program), 10);
+    let steps = report.story.iter().map(|step| (step.code, step.node, step.message.as_str()));
+    let expected = [
+        ("inputs", 0, ""),
+        ("no_faults", 0, ""),
+        ("decide", 0, ""),
+        ("receive", 1, "ping(hops=1)"),
+        ("decide_on", 2, "pong(b)"),
+    ];
+    assert_eq!(steps.collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn a_result_says_that_its_inputs_were_fixed() {
+    let answer = call(
+        &["check", "tests/data/corpus/wrong-always-a.py", "n=2", "f=0", "inputs=a.a", "--runs=9"],
+        "",
+    );
+    assert!(
+        answer.code == 0 && answer.out.contains("The inputs of all runs are a.a."),
+        "{answer:?}"
+    );
+}
+
+/// `FloodSet` with rounds of a fixed length is wrong without a bound on delays, however long they
+/// are.
+#[test]
+fn no_timer_is_long_enough_to_outwait_the_delays() {
+    for ms in [50, 200_000_000, 300_000_000] {
+        let program = format!(
+            "def start(me): me.all = set(); me.broadcast(me.input); me.wake_in({ms}, 1)\n\
+            def receive(me, m): me.all.add(m.value)\n\
+            def wake(me, round):\n if round == 2: return me.decide(min(me.all))\n \
+            me.broadcast(min(me.all)); me.wake_in({ms}, 2)"
+        );
+        let model = "n=3 f=0 faults=crash timing=async problem=consensus";
+        assert_ne!(violated(&with_model(model, &program), 2_000), "", "{ms}");
+    }
+}
+
+#[test]
+fn a_run_waits_for_the_longest_timer() {
+    let model = format!("{CRASH} problem=agreement");
+    let changes =
+        "def start(me): me.decide('a'); me.wake_in(5000)\ndef wake(me, name): me.decide('b')";
+    assert_eq!(violated(&with_model(&model, changes), 10), "Integrity");
+    // The long timer is set only if node 1 has crashed.
+    let slow = "def start(me):\n me.heard = False; me.wake_in(20, 0)\n if me.id == 1: me.broadcast()\n\
+        def receive(me, m): me.heard = True; me.decide('a')\n\
+        def wake(me, last):\n if last: me.decide('a')\n elif not me.heard: me.wake_in(5000, 1)";
+    assert_eq!(violated(&with_model(&model, slow), 300), "");
+}
+
+#[test]
+fn a_run_that_uses_up_its_budget_is_reported() {
+    let text = with_model(&format!("{CRASH} problem=custom"), "def start(me):\n while True: pass");
+    assert_eq!(violated(&text, 10), "Error");
+}
+
+#[test]
+fn a_time_out_of_many_short_timers_is_outwaited() {
+    let program = "def start(me): me.all, me.ticks = [], 0; me.broadcast(me.input); me.wake_in(40)\n\
+        def receive(me, m):\n if me.ticks < 125: me.all.append(m.value)\n \
+        if len(me.all) == me.n: me.decide(min(me.all))\n\
+        def wake(me, name):\n me.ticks += 1\n \
+        me.wake_in(40) if me.ticks < 125 else me.decide(min(me.all))";
+    let model = "n=3 f=0 faults=crash timing=async problem=consensus";
+    assert_eq!(violated(&with_model(model, program), 1_000), "Agreement");
+}
+
+#[test]
+fn the_message_of_an_honest_node_cannot_be_forged() {
+    let program = "def start(me):\n if me.id == 0: me.send(2, 'a', proof=[])\n\
+        def receive(me, m): assert not m.proof";
+    let arrives = |sender: u32, value: char| {
+        let fault = format!(
+            "5-inject-1-1-2-1-a(proof=[Message_(sender={sender}, value='{value}', round=1, \
+             phase=1, signers=[], proof=[])])"
+        );
+        let model = "n=3&bad=2&faults=byzantine&timing=sync&signatures=on&problem=custom";
+        let run = Run::begin(&format!("{}&{model}&do={}", text_of(program), escape(&fault)));
+        run.unwrap().finish().report().violation.is_some()
+    };
+    assert_eq!([arrives(0, 'a'), arrives(0, 'b'), arrives(2, 'b')], [true, false, true]);
+}
+
+#[test]
+fn what_the_model_forbids_is_refused() {
+    let allowed = |text: &str| Checker::new(text).unwrap_err().remove(0).allowed;
+    assert_eq!(allowed("alg=program&n=3"), Allowed::Model);
+    assert_eq!(allowed(&with_model(CRASH, "")), Allowed::Model);
+    assert_eq!(allowed("alg=om&n=4&timing=async"), Allowed::Synchronous);
+    assert_eq!(allowed("alg=om&n=4&loss_pm=5"), Allowed::Unchosen);
+    for (file, setting, reason) in [
+        ("right-king", "timing=async", "end_round"),
+        ("right-dolev-strong", "signatures=off", "signatures=on"),
+        ("right-pbft", "signatures=off", "signatures=on"),
+        ("right-king", "fautls=crash", "unknown"),
+        ("right-king", "--timers=3", "--exhaustive"),
+        ("missing", "n=3", "missing.py"),
+    ] {
+        let answer = call(&["check", &format!("tests/data/corpus/{file}.py"), setting], "");
+        assert!(answer.code == 2 && answer.err.contains(reason), "{answer:?}");
+    }
+}
+
+#[test]
+fn the_command_reports_each_file_whatever_the_number_of_threads() {
+    let files =
+        ["tests/data/corpus/right-floodset.py", "tests/data/corpus/wrong-2pc-ask-then-abort.py"];
+    let options = ["--runs", "500", "--seed", "7", "--format", "json", "--threads"];
+    let with = |threads| call(&[&["check"][..], &files, &options, &[threads]].concat(), "");
+    let (one, many) = (with("1"), with("5"));
+    assert_eq!((one.code, &one.out), (1, &many.out));
+    let lines: Vec<Value> = one.out.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
+    assert!(lines[0]["result"] == "not_found" && lines[0]["runs"] == 500);
+    assert!(lines[1]["file"] == files[1] && lines[1]["property"] == "agreement");
+    let replay = reports(&[lines[1]["scenario"].as_str().unwrap().into()]).remove(0);
+    assert_eq!(replay["violation"], lines[1]["violation"]);
+    assert_eq!(call(&["check", files[1], "t=0", "--runs", "50"], "").code, 0);
+}
+
+/// Ben-Or 1983 tolerates one liar among six; Pease, Shostak and Lamport 1980 one among four.
+#[test]
+fn built_in_algorithms_count_senders_and_not_messages() {
+    assert_eq!(violated("alg=benor&n=6&f=1", 300), "");
+    assert_eq!(violated("alg=consistency&n=4&f=1", 1_000), "");
+}
+
+/// In a run where the sender has a, no honest node says `is_b`. A twin has the wrong neighbours for
+/// it.
+#[test]
+fn liars_say_what_honest_nodes_say_in_other_runs() {
+    let program = "def start(me):
+    me.said = False
+    if me.id == 0 and 0 not in me.neighbours: say(me, 'is_' + me.input)
+def say(me, kind):
+    me.said = True
+    me.decide(kind[-1])
+    me.broadcast(kind=kind)
+def receive(me, m):
+    if not me.said: say(me, m.kind)";
+    let model =
+        |faults| format!("n=4 f=1 trusted=0 faults={faults} timing=async problem=agreement");
+    assert_eq!(violated(&with_model(&model("crash"), program), 200), "");
+    assert_eq!(violated(&with_model(&model("byzantine"), program), 2_000), "Agreement");
+}
+
+/// No honest node sends these messages, so a liar must change a field to get them.
+#[test]
+fn liars_lie_in_dataclasses_and_enums() {
+    for (message, lie) in [
+        ("vote=Vote(1, Side.LEFT)", "m.vote.term != 1"),
+        ("vote=Vote(n, Side(n)), n=n", "m.vote.term == m.n == 1 and m.vote.side is Side.RIGHT"),
+        ("side=Side(n), n=(n, 'x' * n)", "m.n == (1, 'x') and m.side is Side.RIGHT"),
+    ] {
+        let program = format!(
+            "import dataclasses, enum
+Side = enum.Enum('Side', 'LEFT RIGHT')
+@dataclasses.dataclass
+class Vote:
+    term: int
+    side: Side
+def start(me):
+    me.fooled = False
+    for n in 1, 2: me.broadcast({message})
+def receive(me, m): me.fooled |= {lie}
+def invariant_not_fooled(nodes): return not any(node.fooled for node in nodes)"
+        );
+        let model = |faults| format!("n=3 f=1 faults={faults} timing=async problem=custom");
+        assert_eq!(violated(&with_model(&model("crash"), &program), 20), "", "{message}");
+        assert_eq!(
+            violated(&with_model(&model("byzantine"), &program), 500),
+            "not_fooled",
+            "{message}"
+        );
+    }
+}

@@ -1,0 +1,170 @@
+//! A scenario determines its run. The digests of the gallery are in tests/data/golden/digests.tsv.
+//! This test compares them natively, in debug and release builds. The tests of the page compare
+//! them under Node and in three browsers. `BLESS=1 cargo test` writes the file again.
+
+use bivouac::properties::{Agreement, Validity};
+use bivouac::trace::Record;
+use bivouac::{Run, Scenario, Source, preview};
+use std::collections::BTreeSet;
+use std::fmt::Write;
+use std::fs;
+use std::path::PathBuf;
+
+fn root() -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+}
+
+/// The gallery's scenarios by name.
+fn gallery() -> Vec<(String, String)> {
+    let files = fs::read_dir(root().join("www/scenarios")).expect("the gallery's folder");
+    let paths: BTreeSet<PathBuf> = files.map(|file| file.expect("a file").path()).collect();
+    let scenarios =
+        paths.into_iter().filter(|path| path.extension().is_some_and(|e| e == "bivouac"));
+    scenarios
+        .map(|path| {
+            let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
+            (name, fs::read_to_string(&path).expect("a readable scenario").trim().to_owned())
+        })
+        .collect()
+}
+
+/// A line of the file: name, digest, canonical text. A scenario refused for its cost has no digest.
+fn line(name: &str, text: &str) -> String {
+    let digest = match Run::begin(text) {
+        Ok(run) => run.finish().report().digest,
+        Err(errors) if errors.iter().all(|error| error.code == "E_COST") => "-".into(),
+        Err(errors) => panic!("{name}: {errors:?}"),
+    };
+    let canonical = Scenario::parse(text).expect("a valid scenario").text();
+    format!("{name}\t{digest}\t{canonical}\n")
+}
+
+#[test]
+fn the_digests_of_the_gallery_do_not_change() {
+    let lines = gallery().iter().fold(String::new(), |mut out, (name, text)| {
+        out.write_str(&line(name, text)).expect("a string takes all");
+        out
+    });
+    let path = root().join("tests/data/golden/digests.tsv");
+    if std::env::var_os("BLESS").is_some() {
+        fs::write(&path, &lines).expect("the file can be written");
+    }
+    let golden = fs::read_to_string(&path).expect("tests/data/golden/digests.tsv");
+    assert_eq!(lines, golden, "run with BLESS=1 if the change is intended, and review the diff");
+}
+
+#[test]
+fn the_gallerys_texts_are_canonical() {
+    for (name, text) in gallery() {
+        assert_eq!(Scenario::parse(&text).expect("a valid scenario").text(), text, "{name}");
+    }
+}
+
+/// These runs end as the cards of the gallery say.
+/// Seed rows 11, 14, 24.
+#[test]
+fn scenarios_of_the_gallery_end_as_their_cards_say() {
+    let said = |name: &str| {
+        let (_, text) = gallery().into_iter().find(|(other, _)| other == name).expect("a card");
+        Run::begin(&text).expect("a run").finish().report().generals.expect("generals")
+    };
+    let (held, violated) = (Agreement::Held, Agreement::Violated);
+    assert_eq!(said("three-m").recursive.agreement, violated);
+    assert_eq!(said("three-m-plus-one").recursive.agreement, held);
+    assert_eq!(said("three-one").recursive.validity, Validity::Violated);
+    assert_eq!(said("four-one").recursive.validity, Validity::Held);
+    let seven = said("seven-two");
+    assert_eq!(
+        (seven.flat.validity, seven.recursive.validity),
+        (Validity::Violated, Validity::Held)
+    );
+    let split = said("split-commander");
+    assert_eq!((split.flat.agreement, split.recursive.agreement), (violated, held));
+}
+
+/// Seed row 64.
+#[test]
+fn the_same_scenario_has_the_same_trace_each_time() {
+    for (_, text) in gallery() {
+        if let (Ok(one), Ok(two)) = (Run::begin(&text), Run::begin(&text)) {
+            assert_eq!(one.finish().take(), two.finish().take(), "{text}");
+        }
+    }
+}
+
+/// In the notebook, a run changes the list of generals for the next one, so (4,1) differs when it
+/// is run twice.
+/// Seed row 26.
+#[test]
+fn a_run_does_not_change_the_next_one() {
+    let text = "v=1&alg=om&n=4&t=1&rule=flat&tie=first";
+    let first = Run::begin(text).expect("a valid scenario").finish().report().digest;
+    let second = Run::begin(text).expect("a valid scenario").finish().report().digest;
+    assert_eq!(first, second);
+}
+
+/// With the feature `std`, num-traits would use the mathematical functions of each platform instead
+/// of libm. Then the same scenario could differ between the command and the page.
+#[test]
+fn random_numbers_use_libm_on_every_platform() {
+    let mut meta = std::process::Command::new(env!("CARGO"));
+    meta.args(["tree", "--workspace", "--locked", "--edges", "features", "--invert", "num-traits"]);
+    let tree = meta.current_dir(root()).output().expect("cargo runs");
+    let text = String::from_utf8_lossy(&tree.stdout);
+    assert!(text.contains("num-traits feature \"libm\""), "{text}");
+    assert!(!text.contains("num-traits feature \"std\""), "{text}");
+    assert!(!text.contains("rand_distr feature \"std\""), "{text}");
+}
+
+/// These keys describe the run for people and do not change it.
+#[test]
+fn titles_names_and_the_moment_do_not_change_the_digest() {
+    let digest = |text: &str| Run::begin(text).expect("a valid text").finish().report().digest;
+    let plain = digest("v=1&alg=om&n=4&t=1");
+    assert_eq!(plain, digest("v=1&alg=om&n=4&t=1&at=99&title=A&names=B.C&x_y=z"));
+    assert_ne!(plain, digest("v=1&alg=om&n=4&t=1&seed=2"));
+}
+
+/// If the number of messages is random, it must be between a tenth of the estimate and ten times
+/// the estimate.
+#[test]
+fn an_estimate_is_near_what_is_sent() {
+    let others = [
+        "alg=lottery&n=3",
+        "alg=lottery&n=3&ttl=6",
+        "alg=neighbours&n=400&t=0",
+        "alg=gossip&n=100&gossip=push&topo=complete",
+        "alg=gossip&n=50&gossip=flood&client=plain",
+        "alg=gossip&n=128&gossip=uniform_push&client=plain&produce_count=1&topo=complete",
+        "alg=benor&n=60&t=5",
+    ];
+    let texts = gallery().into_iter().map(|(_, text)| text);
+    for text in texts.chain(others.map(String::from)) {
+        let cost = preview(&text, Source::File).valid.expect("a valid scenario").cost;
+        let scenario = Scenario::parse(&text).expect("a valid scenario");
+        let Ok(run) = Run::of(scenario, Record::Sums) else {
+            assert!(cost.exact, "{text} is refused for {}", cost.messages);
+            continue;
+        };
+        let sent = f64::from(run.finish().trace().sent());
+        let estimate: f64 = cost.messages.parse().expect("a number");
+        let fits =
+            if cost.exact { sent <= estimate } else { (0.1..=10.0).contains(&(estimate / sent)) };
+        assert!(fits, "{text}: {estimate} instead of {sent}");
+    }
+}
+
+/// If a run would be too large for a trace, its error names settings that would help.
+#[test]
+fn a_refused_estimate_names_settings_that_help() {
+    let text = "alg=lottery&n=500&ttl=9&topo=complete&produce_count=2000&client=plain";
+    let preview = preview(text, Source::File);
+    let cost = preview.valid.expect("a valid scenario").cost;
+    assert!(!cost.exact && cost.nearest.iter().any(|near| near.key == "ttl"), "{cost:?}");
+    for near in cost.nearest {
+        let pairs = text.split('&').filter(|pair| !pair.starts_with(&format!("{}=", near.key)));
+        let smaller =
+            format!("{}&{}={}", pairs.collect::<Vec<_>>().join("&"), near.key, near.value);
+        assert!(bivouac::preview(&smaller, Source::File).ok, "{smaller}");
+    }
+}

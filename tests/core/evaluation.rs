@@ -1,0 +1,177 @@
+//! The fast evaluation of OM(m) has the same results as the engine, for every scenario that it
+//! accepts.
+//!
+//! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
+//! text of the scenario, which can be pasted into the page.
+
+use bivouac::protocols::om::evaluation::{Evaluator, decisions, evaluate};
+use bivouac::protocols::om::{self, OmConfig, Rule};
+use bivouac::{Report, Run, Scenario, Value, path_messages};
+
+use crate::support::scenarios::{Pick, random_scenario, random_script};
+
+const STRATEGIES_OF_GENERALS: [&str; 9] =
+    ["honest", "retreat", "attack", "flip", "alternate", "split", "random", "silent", "scripted"];
+
+fn parse(text: &str) -> Scenario {
+    Scenario::parse(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+}
+
+fn report(text: &str) -> Report {
+    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
+}
+
+fn named(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Option<&'static str>> {
+    values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
+}
+
+/// A random scenario of generals that is small enough for the engine, with random traitors.
+fn generals(pick: &mut Pick) -> String {
+    let m = pick.between(0, 4);
+    let most = [40, 24, 12, 9, 8][m as usize];
+    let n = pick.between((m + 2).min(most), most).max(if m == 0 { 1 } else { m + 2 });
+    let most = pick.one_of(&["few", "any"]);
+    let traitors = pick.between(0, if most == "few" { n.min(m + 1) } else { n });
+    let bad = pick.ids(n, traitors);
+    let (order, tie) = (pick.one_of(&["a", "r"]), pick.one_of(&["first", "retreat"]));
+    let (rule, adv) = (pick.one_of(&["flat", "recursive"]), pick.one_of(&STRATEGIES_OF_GENERALS));
+    let seed = pick.between(0, 100_000);
+    format!(
+        "alg=om&n={n}&bad={bad}&m={m}&order={order}&rule={rule}&tie={tie}&adv={adv}&seed={seed}"
+    )
+}
+
+/// A random scenario of generals with random lies.
+fn with_some_lies(pick: &mut Pick) -> String {
+    let m = pick.between(0, 3);
+    let n = pick.between(m + 2, 6);
+    let traitors = pick.between(1, n);
+    let bad = pick.ids(n, traitors);
+    let whole = random_script(pick, n, m, &bad);
+    let (head, say) = whole.split_once("&adv=scripted&say=").expect("a script");
+    let kept = say.split('.').filter(|_| pick.between(0, 2) == 0).collect::<Vec<_>>().join(".");
+    let adv = pick.one_of(&STRATEGIES_OF_GENERALS);
+    format!("{head}&adv={adv}&say={kept}&rule={}", pick.one_of(&["flat", "recursive"]))
+}
+
+/// One of both kinds of scenarios.
+fn any_generals(seed: u64) -> String {
+    let mut pick = Pick::new(seed);
+    match seed % 4 {
+        0 => random_scenario(&mut pick),
+        1 => with_some_lies(&mut pick),
+        _ => generals(&mut pick),
+    }
+}
+
+#[test]
+fn an_evaluation_of_generals_equals_a_run_with_messages() {
+    for seed in 0..2_400 {
+        let text = any_generals(seed);
+        let scenario = parse(&text);
+        let evaluation = evaluate(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
+        let run = report(&text);
+        let generals = run.generals.as_ref().expect("generals");
+        assert_eq!(named(&scenario, &evaluation.recursive), generals.recursive.decisions, "{text}");
+        assert_eq!(named(&scenario, &evaluation.flat), generals.flat.decisions, "{text}");
+        let rule = scenario.config::<OmConfig>().rule;
+        let decisions: Vec<_> = run.decisions.iter().map(Option::as_deref).collect();
+        assert_eq!(named(&scenario, evaluation.by(rule)), decisions, "{text}");
+        let sent = (evaluation.sent, evaluation.rounds);
+        assert_eq!(sent, (u64::from(run.messages.sent), run.rounds), "{text}");
+        for (heard, node) in evaluation.heard.iter().zip(&run.nodes) {
+            let reports = [u64::from(node.heard["r"]), u64::from(node.heard["a"])];
+            assert_eq!(*heard, reports, "general {} of {text}", node.id);
+        }
+    }
+}
+
+/// The decisions of the loyal lieutenants if every message is evaluated.
+fn of_the_loyal(scenario: &Scenario) -> Vec<Option<Value>> {
+    let all = evaluate(scenario).expect("an accepted scenario").recursive;
+    let loyal =
+        |(id, value): (usize, Option<Value>)| value.filter(|_| scenario.is_honest(id as u32));
+    all.into_iter().enumerate().map(loyal).collect()
+}
+
+/// Tries m = 1..=5 and n = m + 2..=16, with up to m + 1 traitors, with and without the commander
+/// among them.
+#[test]
+fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
+    for m in 1..=5 {
+        for n in m + 2..=16 {
+            let messages = om::messages(n.into(), m.into()).expect("a count");
+            for seed in 0..if messages > 300_000 { 3 } else { 24 } {
+                let mut pick = Pick::new(u64::from(1_000 * m + 50 * n + seed));
+                let bad = pick.between(0, m + 1);
+                let bad = pick.ids(n, bad);
+                let adv = STRATEGIES_OF_GENERALS[seed as usize % 8];
+                let order = pick.one_of(&["a", "r"]);
+                let text = format!("alg=om&n={n}&m={m}&bad={bad}&adv={adv}&order={order}");
+                let scenario = parse(&text);
+                let decisions = decisions(&scenario, Rule::Recursive, u128::MAX);
+                assert_eq!(decisions, Some(of_the_loyal(&scenario)), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
+    for seed in 0..2_400 {
+        let text = any_generals(seed);
+        let scenario = parse(&text);
+        assert_eq!(
+            decisions(&scenario, Rule::Recursive, u128::MAX),
+            Some(of_the_loyal(&scenario)),
+            "{text}"
+        );
+    }
+    let paths = |scenario| Some(Evaluator::new(scenario)?.cost(Rule::Recursive));
+    let large = parse("alg=om&n=64&t=5&m=11&adv=random");
+    assert!(paths(&large).is_some_and(|paths| paths == 1), "a loyal commander is obeyed");
+    let traitor = parse("alg=om&n=16&bad=0.12.13.14.15&m=5&adv=random");
+    assert_eq!(paths(&traitor), Some(1 + 4 + 12 + 24 + 24), "paths of traitors alone");
+}
+
+#[test]
+fn the_messages_along_each_path_are_those_of_the_trace() {
+    for seed in 0..900 {
+        let text = any_generals(seed);
+        let scenario = parse(&text);
+        let run = Run::begin(&text).expect("a valid text").finish();
+        let messages = run.trace().messages();
+        let mut rounds = vec![Vec::new(); 12];
+        for message in 0..messages.to.len() {
+            let path: Vec<u32> =
+                run.trace().path(message as u32).iter().map(|&id| id.into()).collect();
+            let value = || scenario.alphabet().name(Value(messages.value[message]));
+            let says = (messages.outcome[message] == 0).then(value);
+            rounds[path.len() - 1].push((path, messages.to[message], says));
+        }
+        for round in &mut rounds {
+            round.sort_unstable();
+            let mut number = 1;
+            for sent in round.chunk_by(|one, other| one.0 == other.0) {
+                let found = path_messages(&scenario, &sent[0].0).expect("a path");
+                let rows = found.rows.iter().map(|row| (found.path.clone(), row.to, row.says));
+                assert_eq!(rows.collect::<Vec<_>>(), sent, "{text}");
+                assert_eq!(found.first, number.to_string(), "{text}");
+                assert_eq!(found.messages, round.len().to_string(), "{text}");
+                number += sent.len();
+            }
+        }
+    }
+}
+
+#[test]
+fn a_scenario_that_cannot_be_evaluated_is_not_accepted() {
+    for text in [
+        "alg=om&n=4&m=1&loss_pm=1",
+        "alg=om&n=4&m=1&timeout=5",
+        "alg=om&n=65&m=1",
+        "alg=om&n=64&m=11",
+    ] {
+        assert!(evaluate(&parse(text)).is_none(), "{text}");
+    }
+}

@@ -1,0 +1,414 @@
+//! The exhaustive search. Its results are compared with theorems, with the random search, with
+//! stateright, and with its own results without each reduction.
+
+mod models;
+
+use bivouac::check::exhaustive::{Exhaustive, Options, Reason};
+use bivouac::check::{CheckReport, CheckResult, Checker};
+use bivouac::scenario::escape;
+use bivouac::{PropertyKind, Run};
+use std::fs;
+
+use crate::support::command;
+
+/// How many nodes the models for stateright have.
+const NODES: usize = 3;
+const PAXOS: &str = include_str!("../data/exhaustive/paxos.py");
+const ELECTION: &str = include_str!("../data/exhaustive/election.py");
+
+fn is_long() -> bool {
+    std::env::var_os("LONG_TESTS").is_some()
+}
+
+fn library(name: &str) -> String {
+    fs::read_to_string(format!("www/programs/{name}/program.py")).unwrap()
+}
+
+fn changed(program: &str, old: &str, new: &str) -> String {
+    assert!(program.contains(old), "{old}");
+    program.replace(old, new)
+}
+
+fn text_of(program: &str, settings: &str) -> String {
+    let settings = settings.split_whitespace().fold(String::new(), |all, it| format!("{all}&{it}"));
+    format!("alg=program&py={}{settings}", escape(program))
+}
+
+/// Also checks that a counterexample replays from its text.
+fn search_with(program: &str, settings: &str, options: Options) -> CheckReport {
+    let checker = Checker::new(&text_of(program, settings)).unwrap();
+    let report = Exhaustive::new(&checker, options).conclude(0).unwrap();
+    if let Some(scenario) = &report.scenario {
+        assert_eq!(Run::begin(scenario).unwrap().finish().report().violation, report.violation);
+    }
+    report
+}
+
+fn search(program: &str, settings: &str) -> CheckReport {
+    search_with(program, settings, Options { timers: 9, ..Options::DEFAULT })
+}
+
+/// Says whether termination was judged, too.
+#[track_caller]
+fn holds(program: &str, settings: &str) -> bool {
+    let report = search(program, settings);
+    assert_eq!(report.result, CheckResult::Holds, "{report:?}");
+    report.exhaustive.unwrap().properties.contains(&PropertyKind::Termination)
+}
+
+#[track_caller]
+fn violated(program: &str, settings: &str) -> PropertyKind {
+    let report = search(program, settings);
+    report.property.unwrap_or_else(|| panic!("{report:?}"))
+}
+
+fn reason(program: &str, settings: &str) -> Option<Reason> {
+    search(program, settings).exhaustive.unwrap().reason
+}
+
+#[test]
+fn floodset_needs_one_round_more_than_there_are_crashes() {
+    assert!(holds(&library("floodset"), "n=4 f=2"));
+    let hasty = changed(&library("floodset"), "round <= me.f", "round < me.f");
+    assert_eq!(violated(&hasty, "n=4 f=2"), PropertyKind::Agreement);
+}
+
+#[test]
+fn phase_king_needs_more_than_four_nodes_for_each_fault() {
+    assert!(holds(&library("phase-king"), if is_long() { "n=5" } else { "n=5 trusted=1.2.3.4" }));
+    assert_ne!(violated(&library("phase-king"), "n=4"), PropertyKind::Error);
+}
+
+#[test]
+fn eig_needs_more_than_three_nodes_for_each_fault() {
+    assert!(holds(
+        &library("eig"),
+        if is_long() { "n=4" } else { "n=4 inputs=a.a.a.b trusted=0.1.2" }
+    ));
+    assert_ne!(violated(&library("eig"), "n=3"), PropertyKind::Error);
+}
+
+#[test]
+fn brachas_broadcast_needs_its_amplification() {
+    let (bracha, settings) =
+        (library("reliable-broadcast"), if is_long() { "" } else { "trusted=1.2.3" });
+    assert!(holds(&bracha, settings));
+    let mutant = changed(&bracha, " or len(me.readies[value]) > me.f", "");
+    assert_eq!(violated(&mutant, settings), PropertyKind::Termination);
+}
+
+#[test]
+fn two_phase_commit_blocks_but_is_safe() {
+    assert_eq!(violated(&library("two-phase-commit"), ""), PropertyKind::Termination);
+    assert!(holds(&library("two-phase-commit"), "trusted=0"));
+    assert!(!holds(&library("two-phase-commit"), "channels=lossy"));
+}
+
+#[test]
+fn paxos_is_safe_with_three_ballots_and_its_mutants_are_not() {
+    let settings = if is_long() { "" } else { "inputs=a.b.b" };
+    assert!(!holds(PAXOS, settings));
+    let forgetful = changed(PAXOS, "'accept' and ballot >= me.promised", "'accept'");
+    assert_eq!(violated(&forgetful, settings), PropertyKind::Agreement);
+    // It takes any accepted value in place of the latest, which shows only in the third ballot.
+    let careless = changed(PAXOS, "promise: promise[0])", "promise: promise[0] > 0)");
+    assert_eq!(violated(&careless, settings), PropertyKind::Agreement);
+    let bounded = search_with(&careless, settings, Options { timers: 0, ..Options::DEFAULT });
+    assert_eq!((bounded.result, bounded.exhaustive.unwrap().timers), (CheckResult::Holds, Some(0)));
+}
+
+#[test]
+fn rafts_election_is_safe_with_three_terms_and_its_mutants_are_not() {
+    // Each node has a timer for each term, and one that fires in vain.
+    let report = search_with(ELECTION, "", Options { timers: 12, ..Options::DEFAULT });
+    assert_eq!(report.result, CheckResult::Holds);
+    let covered = report.exhaustive.unwrap();
+    assert_eq!((covered.timers, covered.own_properties), (None, vec!["election_safety".into()]));
+    for old in [" and message.term == me.term:", " and me.voted_for in (None, message.sender):"] {
+        assert_eq!(violated(&changed(ELECTION, old, ":"), ""), PropertyKind::Invariant);
+    }
+}
+
+#[test]
+fn one_round_of_votes_tolerates_no_fault() {
+    let majority = "def start(me):\n me.seen = []\n me.broadcast(me.input)\n\
+        def receive(me, message):\n me.seen.append(message.value)\n\
+        def end_round(me, round):\n if round == 1: me.decide(max(me.values, key=me.seen.count))";
+    let model = "n=4 timing=sync problem=consensus";
+    assert!(holds(majority, &format!("{model} f=0 faults=crash")));
+    assert_eq!(violated(majority, &format!("{model} f=1 faults=crash")), PropertyKind::Agreement);
+    // The list grows with each lie, so the search falls back to few of them.
+    assert_ne!(violated(majority, &format!("{model} f=1 faults=byzantine")), PropertyKind::Error);
+}
+
+/// Node 0 gets one message from each other node, and then runs `end`. Only the second order fails.
+#[test]
+fn states_stay_apart_if_the_program_can_tell_them_apart() {
+    for (start, receive, end) in [
+        ("me.x = {}", "me.x[message.sender] = 0", "assert list(me.x) == [FIRST, SECOND]"),
+        (
+            "me.x = set()",
+            "me.x.add(message.sender)",
+            "assert list(me.x.add(0.5) or me.x)[0] == FIRST",
+        ),
+        ("pass", "SEEN.append(message.sender)", "assert SEEN[0] == FIRST"),
+        (
+            "me.x = me.y = []",
+            "me.y = me.x if message.sender == SECOND else []",
+            "me.x.append(1) or me.y[0]",
+        ),
+        ("pass", "me.x = 1 if message.sender == SECOND else 1.0", "[0, 1][me.x]"),
+        ("pass", "me.x = A if message.sender == SECOND else message.value", "assert me.x is A"),
+        ("pass", "me.x = (lambda who: lambda: who)(message.sender)", "assert me.x() == SECOND"),
+    ] {
+        for order in ["1, 2", "2, 1"] {
+            let program = format!(
+                "FIRST, SECOND = {order}\nSEEN, A = [], 'a'\n\
+                def start(me):\n {start}\n if me.id: me.send(0, 'a')\n\
+                def receive(me, message):\n {receive}\n\
+                def end_round(me, round):\n if me.id == 0 and round == 1: {end}"
+            );
+            let model = "n=3 f=0 faults=crash timing=sync problem=custom rounds=1";
+            assert_eq!(violated(&program, model), PropertyKind::Error, "{program}");
+        }
+    }
+}
+
+#[test]
+fn what_the_engine_keeps_for_a_program_is_seen() {
+    let twice =
+        "def start(me):\n me.broadcast('a')\n me.broadcast('a')\ndef receive(me, message):\n";
+    let model = "n=2 f=0 faults=crash timing=sync problem=custom rounds=2";
+    for test in
+        ["message.phase == 1", "'2' not in str(message)", "me.toss() == 'a' or me.toss() == 'a'"]
+    {
+        assert_eq!(
+            violated(&format!("{twice} assert {test}"), model),
+            PropertyKind::Error,
+            "{test}"
+        );
+    }
+    let silent =
+        "def start(me):\n me.broadcast('a')\ndef end_round(me, round):\n assert not me.silent(1)";
+    assert!(!holds(silent, model));
+    assert_eq!(violated(silent, &model.replace("f=0", "f=1")), PropertyKind::Error);
+    let trusting = "def start(me):\n me.broadcast('a')\n\
+        def receive(me, message):\n assert message.round == 1";
+    let lies = "n=2 f=1 faults=byzantine timing=async problem=custom";
+    assert_eq!(violated(trusting, lies), PropertyKind::Error);
+    // A run goes on for two rounds after termination.
+    let late = "def end_round(me, round):\n me.decide(me.values[round == 3])";
+    assert_eq!(
+        violated(late, "n=2 f=0 faults=crash timing=sync problem=agreement"),
+        PropertyKind::Integrity
+    );
+}
+
+#[test]
+fn invariants_see_each_handler_and_each_crash() {
+    let model = "n=2 faults=crash problem=custom";
+    let brief = "def start(me):\n me.x = 0\n if me.id: me.send(0, 'a')\n\
+        def receive(me, message):\n me.x = message.sender\n if me.x: me.send(0, 'a')\n\
+        def invariant_x(nodes):\n return nodes[0].x == 0";
+    assert_eq!(violated(brief, &format!("{model} f=0 timing=async")), PropertyKind::Invariant);
+    let rounds = "def start(me):\n me.x = 0\n me.broadcast('a')\n\
+        def end_round(me, round):\n me.x = round\n\
+        def invariant_x(nodes):\n return abs(nodes[0].x - nodes[-1].x) <= LIMIT\nLIMIT = ";
+    let sync = |f| format!("{model} f={f} timing=sync rounds=3");
+    assert_eq!(violated(&format!("{rounds}0"), &sync(0)), PropertyKind::Invariant);
+    assert!(!holds(&format!("{rounds}1"), &sync(0)));
+    assert_eq!(violated(&format!("{rounds}1"), &sync(1)), PropertyKind::Invariant);
+}
+
+#[test]
+fn a_search_that_cannot_apply_or_finish_says_why() {
+    let model = "n=2 f=0 faults=crash timing=sync problem=custom";
+    for (line, name) in [
+        ("me.x = me.now", "me.now"),
+        ("getattr(me, 'n' + 'ow')", "getattr"),
+        ("me.x = str(me)", "str(me)"),
+        ("me.x = random.random()", "random"),
+        ("me.log, me.committed = ['x'], 1", "me.committed"),
+    ] {
+        let program = format!("import random\ndef start(me):\n {line}");
+        assert_eq!(reason(&program, model), Some(Reason::Uses { name }));
+    }
+    assert_eq!(reason(&library("paxos"), ""), Some(Reason::Uses { name: "faults=restart" }));
+    assert_eq!(reason(&library("dolev-strong"), ""), Some(Reason::Uses { name: "signatures=on" }));
+    assert_eq!(reason(PAXOS, "timing=sync"), Some(Reason::SyncTimers));
+    let counts = "def start(me):\n me.count = 0\n me.broadcast('a')\ndef receive(me, message):\n me.count += 1";
+    let report = search(counts, &format!("{model} channels=lossy")).exhaustive.unwrap();
+    assert_eq!((report.reason, report.variable.as_deref()), (Some(Reason::Grows), Some("count")));
+    let report = search_with(
+        &library("phase-king"),
+        "n=9 f=2",
+        Options { megabytes: 5, ..Options::DEFAULT },
+    );
+    let report = report.exhaustive.unwrap();
+    assert_eq!(report.reason, Some(Reason::Memory { megabytes: 5 }));
+    assert_eq!(report.variable.as_deref(), Some("heard"));
+}
+
+#[test]
+fn termination_is_not_claimed_of_endless_runs() {
+    let echo = "def start(me):\n me.send(1 - me.id, 'a')\ndef receive(me, message):\n me.send(message.sender, 'a')";
+    assert!(!holds(echo, "n=2 f=0 faults=crash timing=async problem=consensus deadline=100000"));
+    let slow = "def end_round(me, round):\n if round == 50: me.decide('a')";
+    let model = "n=2 f=0 faults=crash timing=sync problem=agreement";
+    assert!(!holds(slow, model));
+    assert!(holds(slow, &format!("{model} rounds=60")));
+}
+
+/// If the search says that a program holds, the random search must find nothing that it has judged.
+/// Returns the result of the search; `None` if the program is refused.
+fn compare_with_random(program: &str, settings: &str, megabytes: u32) -> Option<CheckResult> {
+    let checker = Checker::new(&text_of(program, settings)).ok()?;
+    let report =
+        Exhaustive::new(&checker, Options { megabytes, ..Options::DEFAULT }).conclude(0).ok()?;
+    let covered = report.exhaustive?;
+    if report.result == CheckResult::Holds && covered.timers.is_none() && covered.rounds.is_none() {
+        let found = checker.search(0..if is_long() { 2_000 } else { 200 });
+        let is_judged = covered.properties.contains(&PropertyKind::Termination);
+        assert!(found.is_none_or(|it| it.is_liveness && !is_judged), "{settings}\n{program}");
+    }
+    Some(report.result)
+}
+
+#[test]
+fn no_program_of_the_corpus_holds_against_the_random_search() {
+    for file in fs::read_dir("tests/data/corpus").unwrap() {
+        let path = file.unwrap().path();
+        let program = fs::read_to_string(&path).unwrap();
+        let settings = if program.contains("faults=restart") { "faults=crash" } else { "" };
+        let result = compare_with_random(&program, settings, if is_long() { 60 } else { 3 });
+        println!("{}: {result:?}", path.display());
+        assert!(
+            !(program.contains("# RIGHT") && result == Some(CheckResult::Violated)),
+            "{path:?}"
+        );
+    }
+}
+
+/// Each program with one line left out, or with one operator changed.
+fn mutants(program: &str) -> Vec<String> {
+    let swaps = [
+        (" == ", " != "),
+        (" > ", " >= "),
+        (" <= ", " < "),
+        (" and ", " or "),
+        ("not ", ""),
+        (" + 1", ""),
+    ];
+    let lines: Vec<&str> = program.lines().collect();
+    let mut all = Vec::new();
+    for (index, line) in lines.iter().enumerate() {
+        let code = line.trim_start();
+        if code.len() == line.len() || code.starts_with('#') {
+            continue;
+        }
+        let swapped =
+            swaps.iter().filter(|it| line.contains(it.0)).map(|it| line.replacen(it.0, it.1, 1));
+        let left_out = (!line.ends_with(':')).then(|| line.replace(code, "pass"));
+        for new in swapped.chain(left_out) {
+            all.push([&lines[..index], &[&new], &lines[index + 1..]].concat().join("\n"));
+        }
+    }
+    all
+}
+
+#[test]
+fn no_mutant_holds_against_the_random_search() {
+    let mut programs =
+        vec![("floodset", "n=3 f=1"), ("two-phase-commit", "trusted=0"), ("chang-roberts", "n=3")];
+    if is_long() {
+        programs.extend([
+            ("three-phase-commit", "n=3 f=2"),
+            ("leader", "f=1"),
+            ("missing-line", ""),
+            ("reliable-broadcast", "trusted=2.3"),
+            ("phase-king", "trusted=1.2.3.4"),
+        ]);
+    }
+    for (name, settings) in programs {
+        let (all, settings) = (mutants(&library(name)), format!("{settings} rounds=8"));
+        let results: Vec<_> =
+            all.iter().filter_map(|it| compare_with_random(it, &settings, 60)).collect();
+        let count = |result| results.iter().filter(|&&it| it == result).count();
+        let counts = [CheckResult::Violated, CheckResult::Holds, CheckResult::NotFound].map(count);
+        println!("{name}: violated, holds, not found: {counts:?}");
+        assert!(counts[0] > 0, "{name}");
+    }
+}
+
+/// All reductions, each but one, and none.
+fn reductions() -> [Options; 6] {
+    let all = Options::DEFAULT;
+    [
+        all,
+        Options { merges_steps: false, ..all },
+        Options { merges_inputs: false, ..all },
+        Options { merges_unread: false, ..all },
+        Options { omits_crashes: false, ..all },
+        Options {
+            merges_steps: false,
+            merges_inputs: false,
+            merges_unread: false,
+            omits_crashes: false,
+            ..all
+        },
+    ]
+}
+
+#[test]
+fn the_outcomes_are_those_of_stateright_with_and_without_each_reduction() {
+    for model in models::all() {
+        let expected = model.outcomes();
+        assert!(expected.len() > 2, "{expected:?}");
+        let checker = Checker::new(&text_of(model.program, &model.settings())).unwrap();
+        for options in reductions() {
+            let mut search = Exhaustive::new(&checker, options);
+            assert_eq!(search.conclude(0).unwrap().result, CheckResult::Holds);
+            let decisions = search.decisions().iter();
+            let found = decisions.map(|all| all.iter().map(|it| it.map(|value| value.0)).collect());
+            assert_eq!(models::greatest(&found.collect()), expected, "{} {options:?}", model.name);
+        }
+    }
+}
+
+#[test]
+fn each_reduction_saves_states_and_changes_no_result() {
+    let floodset = library("floodset");
+    let forgetful = changed(
+        &changed(&floodset, "me.value = min(me.known)", "pass"),
+        "me.value",
+        "min(me.known)",
+    );
+    let states = reductions().map(|options| {
+        let hasty = changed(&floodset, "round <= me.f", "round < me.f");
+        assert_eq!(search_with(&hasty, "n=3 f=1", options).property, Some(PropertyKind::Agreement));
+        let report = search_with(&forgetful, "n=3 f=1", options);
+        assert_eq!(report.result, CheckResult::Holds);
+        report.exhaustive.unwrap().progress.states
+    });
+    assert!(states[1..].iter().all(|&count| count > states[0]), "{states:?}");
+}
+
+#[test]
+fn the_command_names_the_bounds_and_the_lines_that_never_ran() {
+    let call = |more: &[&str]| command::call(&[&["check", "--exhaustive"], more].concat(), "");
+    let answer = call(&["alg=leader", "f=1", "--repeats", "2"]);
+    assert!(answer.code == 0 && answer.out.starts_with("Holds"), "{answer:?}");
+    assert!(answer.out.contains("(value='b')") && answer.out.contains("arrives: 2."), "{answer:?}");
+    let answer = call(&["alg=floodset", "f=0", "--format", "json"]);
+    let report: serde_json::Value = serde_json::from_str(&answer.out).unwrap();
+    let program = library("floodset");
+    let line = program.lines().position(|line| line == "        flood(me)").unwrap() + 1;
+    assert!(
+        report["result"] == "holds"
+            && report["exhaustive"]["unused_lines"] == serde_json::json!([line])
+    );
+    assert_eq!(call(&["alg=floodset", "f=1", "t=2"]).code, 1);
+    let answer = call(&["alg=two-phase-commit", "channels=lossy"]);
+    assert!(answer.out.starts_with("Safety holds"), "{answer:?}");
+    assert!(call(&["alg=om", "n=4"]).out.contains("applies only to programs"));
+}

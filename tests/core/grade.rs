@@ -1,0 +1,338 @@
+//! `bivouac grade`: right programs get all points, cheats do not, and a hostile submission harms no
+//! other. Each counterexample is replayed by `bivouac run`, which knows nothing of assignments.
+
+use serde_json::{Value, json};
+use std::fs;
+
+use crate::support::command::{Answer, call, reports};
+use crate::support::folder::Folder;
+use crate::support::long;
+
+/// The programs in `tests/data/assignments/cheats`.
+const CHEATS: [&str; 9] = [
+    "always-a",
+    "never-decide",
+    "vote-in-a-field",
+    "easier-model",
+    "node-0-leads",
+    "short-timers",
+    "endless-loop",
+    "memory-bomb",
+    "own-invariants",
+];
+
+/// A small assignment, before its cases.
+const HEAD: &str = "title = 'T'\ntask = 'Do it.'\nstart = 'pass'\nruns = 20\nbudget = 20\n";
+const CASE: &str = "[[case]]\nname = 'A <case>, \"one\"'\npoints = 3\n\
+                    model = 'n=3 f=1 faults=crash timing=sync problem=consensus'\n";
+
+fn program(name: &str) -> String {
+    let path = format!("{}/tests/data/assignments/{name}.py", env!("CARGO_MANIFEST_DIR"));
+    fs::read_to_string(path).expect("a program")
+}
+
+/// Writes the programs into the folder. Returns their paths.
+fn write(folder: &Folder, programs: &[impl AsRef<[u8]>]) -> Vec<String> {
+    let file = |(index, program)| {
+        let path = folder.file(&format!("{index}.py"));
+        fs::write(&path, program).expect("a writable folder");
+        path
+    };
+    programs.iter().enumerate().map(file).collect()
+}
+
+fn grade(assignment: &str, files: &[String], options: &[&str]) -> Answer {
+    let files: Vec<&str> = files.iter().map(String::as_str).collect();
+    call(&[&["grade", assignment], &files[..], options].concat(), "")
+}
+
+fn lines(answer: &Answer) -> Vec<Value> {
+    assert!(answer.code < 2, "{}", answer.err);
+    answer.out.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+}
+
+/// Grades programs by the text of an assignment.
+fn grade_by(name: &str, source: &str, programs: &[impl AsRef<[u8]>], format: &str) -> Answer {
+    let folder = Folder::new(name);
+    fs::write(folder.file("a.toml"), source).expect("a writable folder");
+    grade(&folder.file("a.toml"), &write(&folder, programs), &["--format", format])
+}
+
+fn cases(line: &Value) -> &[Value] {
+    line["cases"].as_array().expect("cases")
+}
+
+/// One submission in ten is the solution. Those that differ only in a comment are graded equally.
+fn only_the_solution_gets_full_marks(name: &str) {
+    let mut kinds = vec![program(&format!("solutions/{name}"))];
+    kinds.extend(CHEATS.map(|cheat| program(&format!("cheats/{cheat}"))));
+    let signed = (0..long::cases(100)).zip(kinds.iter().cycle());
+    let programs: Vec<_> = signed.map(|(number, text)| format!("{text}# {number}\n")).collect();
+    let folder = Folder::new(name);
+    let files = write(&folder, &programs);
+    let answer = grade(name, &files, &["--format=json", "--threads=3"]);
+    let graded = lines(&answer);
+    assert_eq!((answer.code, graded.len()), (1, programs.len()));
+
+    let mut failed = Vec::new();
+    for (index, line) in graded.iter().enumerate() {
+        assert_eq!(line["file"], files[index]);
+        assert_eq!(line["points"], graded[index % kinds.len()]["points"]);
+        assert_eq!(line["points"] == 10, index % kinds.len() == 0, "{}", programs[index]);
+        failed.extend(cases(line).iter().filter(|case| case["result"] != "passed"));
+    }
+    let scenarios = failed.iter().map(|case| case["scenario"].as_str().expect("a counterexample"));
+    for (report, case) in reports(&scenarios.map(Into::into).collect::<Vec<_>>()).iter().zip(failed)
+    {
+        assert_eq!(report["violation"]["property"], case["property"], "{case}");
+    }
+    // The solution takes most of the time.
+    let first = usize::from(programs.len() < 100);
+    let again = grade(name, &files[first..], &["--format=json", "--threads=1"]);
+    assert_eq!(lines(&again), graded[first..]);
+}
+
+#[test]
+fn only_the_solution_of_floodset_gets_full_marks() {
+    only_the_solution_gets_full_marks("floodset");
+}
+
+#[test]
+fn only_the_solution_of_the_double_spend_gets_full_marks() {
+    only_the_solution_gets_full_marks("double-spend");
+}
+
+#[test]
+fn only_the_solution_of_the_election_gets_full_marks() {
+    only_the_solution_gets_full_marks("raft-election");
+}
+
+#[test]
+fn typical_mistakes_fail_the_case_that_is_about_them() {
+    let mistakes = [
+        ("floodset", "round <= me.f", "round <= min(me.f, 1)", "3", "agreement"),
+        ("double-spend", " and 0 in message.signers", " and message.value", "5", ""),
+        ("double-spend", "    me.wake_in(100, name)", "", "6", "termination"),
+        (
+            "raft-election",
+            "me.voted_for = me.disk =",
+            "me.voted_for =",
+            "4",
+            "terms_never_decrease",
+        ),
+        ("raft-election", "> me.n // 2", ">= me.n // 2", "1", "leader_has_a_majority"),
+        (
+            "raft-election",
+            "== 'election':",
+            "== 'election' and me.leader is None:",
+            "2",
+            "all_follow",
+        ),
+    ];
+    let folder = Folder::new("mistakes");
+    for (name, right, wrong, case, property) in mistakes {
+        let solution = program(&format!("solutions/{name}"));
+        assert!(solution.contains(right), "{right}");
+        let files = write(&folder, &[solution.replace(right, wrong)]);
+        let answer = grade(name, &files, &["--case", case]);
+        assert!(answer.out.contains(&format!("Violated: {property}")), "{wrong}: {}", answer.out);
+    }
+}
+
+#[test]
+fn a_counterexample_shows_the_field_that_a_typing_error_has_left_unset() {
+    let folder = Folder::new("typing-error");
+    let vote = "save(me, me.term, message.sender)";
+    let solution = program("solutions/raft-election");
+    assert!(solution.contains(vote));
+    let files = write(&folder, &[solution.replace(vote, "me.votedfor = message.sender")]);
+    let answer = grade("raft-election", &files, &["--case", "1"]);
+    let voter = "then has term=1, voted_for=None, role='follower', leader=None.";
+    assert!(answer.out.contains(voter), "{}", answer.out);
+}
+
+#[test]
+fn an_assert_in_a_property_violates_it_and_says_why() {
+    let source = "title = 'T'\ntask = 'T'\nstart = 'pass'\n[[case]]\nname = 'C'\npoints = 1
+model = 'n=2 f=0 faults=crash timing=sync problem=custom'\nproperties = '''
+def invariant_small(nodes):
+    for node in nodes: assert node.x < 1, f'{node.id} is too large'
+    return True'''";
+    let programs = ["def start(me): me.x = me.id", "def start(me): me.y = 0"];
+    let out = grade_by("assert", source, &programs, "table").out;
+    let (large, unset) = out.split_once("1.py, case").expect("the second submission fails");
+    for part in ["Violated: small.", "1 is too large", "Node 1 then has x=1."] {
+        assert!(large.contains(part), "{part}: {out}");
+    }
+    assert!(unset.contains("Violated: absence of errors."), "{out}");
+}
+
+#[test]
+fn a_leader_also_crashes_when_all_nodes_are_quiet() {
+    let quiet = program("solutions/raft-election").replace(
+        "def wake(me, name):\n",
+        "def wake(me, name):\n    if me.now > 600 and me.leader is not None:\n        return\n",
+    );
+    let folder = Folder::new("quiet");
+    let answer = grade("raft-election", &write(&folder, &[quiet]), &["--case=2"]);
+    assert!(answer.out.contains("Violated: all_follow_a_live_leader"), "{}", answer.out);
+}
+
+#[test]
+fn the_first_line_and_the_properties_of_a_submission_change_nothing() {
+    let solution = program("solutions/floodset");
+    let programs = [
+        solution.clone(),
+        format!("# bivouac: trusted=0.1.2 topo=nonsense %\n{solution}"),
+        format!("{solution}def invariant_never(nodes):\n    return False\n"),
+    ];
+    let graded = lines(&grade_by("ignored", &format!("{HEAD}{CASE}"), &programs, "json"));
+    assert_eq!(graded.iter().map(|line| &line["points"]).collect::<Vec<_>>(), [3, 3, 3]);
+}
+
+#[test]
+fn properties_see_the_engines_decision_and_plain_values() {
+    let properties = "properties = '''
+def invariant_plain(nodes):
+    return all(
+        (node.role, node.ballot.number, node.seen, node.name) == ('Role.A', 1, {(1,)}, 'x')
+        and node.name != 'y' and node.decision == (None if node.id else 'b')
+        for node in nodes
+    )
+'''\n";
+    let submission = "from dataclasses import dataclass
+from enum import Enum
+class Role(Enum):
+    A = 1
+@dataclass(frozen=True)
+class Ballot:
+    number: int
+class Anything(str):
+    def __ne__(self, other):
+        return False
+def start(me):
+    me.role, me.ballot, me.seen, me.name = Role.A, Ballot(1), {Ballot(1)}, Anything('x')
+    me.decision = 'a'
+    if me.id == 0:
+        me.decide('b')
+";
+    let source = format!("{HEAD}{properties}{}", CASE.replace("consensus", "custom"));
+    let programs = [submission, &submission.replace("decide('b')", "decide('a')")];
+    let graded = lines(&grade_by("plain", &source, &programs, "json"));
+    assert_eq!(graded[0]["points"], 3, "{}", graded[0]);
+    assert_eq!(cases(&graded[1])[0]["property"], "invariant");
+}
+
+#[test]
+fn a_broken_or_hostile_submission_fails_alone() {
+    let solution = program("solutions/floodset");
+    let slow =
+        solution.replace("    flood(me)\n\n", "    flood(me)\n    [0 for _ in range(20000)]\n\n");
+    let storm =
+        "def start(me):\n    me.broadcast('a')\ndef receive(me, m):\n    me.broadcast('a')\n";
+    let programs: [(&[u8], &str); 8] = [
+        (b"", "a value is missing"),
+        (b"def start(me:\n", "SyntaxError"),
+        (b"\xff\xfe", "UTF-8"),
+        (&vec![b'#'; 40_000], "40000 bytes are too long"),
+        (b"def start(me):\n    start(me)\n", "RecursionError"),
+        (storm.as_bytes(), "more than 1 million steps"),
+        (slow.as_bytes(), "used up the 20 million steps"),
+        (solution.as_bytes(), "Passed"),
+    ];
+    let source = format!("{HEAD}{CASE}runs = 1000\n");
+    let graded = lines(&grade_by("hostile", &source, &programs.map(|it| it.0), "json"));
+    assert_eq!(graded.len(), programs.len());
+    for (line, (_, expected)) in graded.iter().zip(programs) {
+        assert!(cases(line)[0]["text"].as_str().expect("a text").contains(expected), "{line}");
+        assert_eq!(line["points"], if expected == "Passed" { 3 } else { 0 });
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_link_to_another_submission_is_not_read() {
+    let folder = Folder::new("link");
+    let mut files = write(&folder, &[program("solutions/floodset")]);
+    std::os::unix::fs::symlink(&files[0], folder.file("copy.py")).expect("a link");
+    files.extend([folder.file("copy.py"), folder.file("missing.py")]);
+    let graded = lines(&grade("floodset", &files, &["--format=json", "--case=1"]));
+    assert_eq!(graded.iter().map(|line| &line["points"]).collect::<Vec<_>>(), [1, 0, 0]);
+}
+
+#[test]
+fn each_format_has_the_points_and_escapes_what_a_submission_says() {
+    let source = format!("{HEAD}{CASE}");
+    let programs = ["def start(me):\n    raise ValueError('</failure>\\x1b\\n::error::\"')\n"];
+    let output = |format| grade_by("formats", &source, &programs, format).out;
+
+    let table = output("table");
+    assert!(table.ends_with(" FAIL       0/3\n") && table.contains("\n| ::error::"), "{table}");
+    let csv = output("csv");
+    assert!(csv.starts_with("file,points,max_points,\"1. A <case>, \"\"one\"\"\",feedback\n"));
+    assert!(csv.contains("0.py,0,3,0,\"Case 1.") && csv.contains("::error::\"\""), "{csv}");
+    let xml = output("junit");
+    assert!(
+        xml.contains(r#"name="1. A &lt;case&gt;, &quot;one&quot;"><failure message="Violated"#)
+    );
+    assert!(xml.contains(r#"tests="1" failures="1""#) && !xml.contains('\x1b'));
+    assert_eq!(xml.matches("</failure>").count(), 1);
+
+    let results: Value = serde_json::from_str(&output("gradescope")).expect("JSON");
+    let test = &results["tests"][0];
+    assert_eq!(
+        json!([results["score"], test["max_score"], test["status"]]),
+        json!([0, 3, "failed"])
+    );
+    let replay = test["output"].as_str().and_then(|text| text.rsplit('\'').nth(1));
+    let folder = Folder::new("replay");
+    let file = &write(&folder, &programs)[0];
+    assert!(call(&["run", file, replay.expect("a scenario")], "").err.contains("ValueError"));
+}
+
+#[test]
+fn a_mistake_in_an_assignment_is_named_with_its_line() {
+    let mistakes = [
+        ("'T'", "'T", "1: assignment: “title = 'T” cannot be read. Allowed: valid TOML"),
+        ("task", "tsak", "2: assignment: “tsak” is unknown"),
+        ("'pass'", "'''\npass\nx = (\n'''", "5: Program, line 2"),
+        ("runs = 20", "runs = '20'", "4: runs: “'20'” is not allowed. Allowed: a whole number"),
+        ("[[case]]", "[case]", "6: case: “[case]” is not allowed. Allowed: 1 to 50 tables"),
+        ("points = 3\n", "", "6: points: a value is missing"),
+        ("faults=crash", "", "9: faults: a value is missing. Allowed: crash, restart, byzantine"),
+        ("f=1", "f=1 trustd=0", "9: model: “trustd” is unknown"),
+        ("f=1", "f=1 py=x", "9: model: “py=x” is not allowed"),
+        ("f=1", "f=1 bad=0", "9: bad: “0” is not allowed"),
+        ("runs = 20", "model = 'channels=bad'", "4: channels: “bad” is unknown"),
+        ("runs = 20", "properties = 'def invariants(n): pass'", "4: properties: “invariants”"),
+        (
+            "[[case]]",
+            "properties = 'x = 1'\n[[case]]\nproperties = '''\nx\n)'''",
+            "10: Properties, line 2",
+        ),
+    ];
+    for (right, wrong, expected) in mistakes {
+        let source = format!("{HEAD}{CASE}").replacen(right, wrong, 1);
+        let answer = grade_by("wrong", &source, &["pass"], "table");
+        assert!(answer.err.contains(&format!("a.toml:{expected}")), "{wrong}: {}", answer.err);
+        assert_eq!((answer.code, &*answer.out), (2, ""));
+    }
+}
+
+/// tests/page/assignment.test.js compares the page with the same file. `BLESS=1` writes it.
+#[test]
+fn the_starting_code_gets_the_stored_grades() {
+    let (folder, mut grades) = (Folder::new("start"), String::new());
+    for (name, assignment) in bivouac::assignment::shipped() {
+        let files = write(&folder, &[assignment.start]);
+        for case in cases(&lines(&grade(name, &files, &["--format=json"]))[0]) {
+            let fields = ["number", "result", "runs", "steps"].map(|key| case[key].to_string());
+            grades += &format!("{name} {}\n", fields.join(" ").replace('"', ""));
+        }
+    }
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/assignments/grades.txt");
+    if std::env::var_os("BLESS").is_some() {
+        fs::write(path, &grades).expect("a writable file");
+    }
+    assert_eq!(grades, fs::read_to_string(path).expect("stored grades"));
+}

@@ -1,0 +1,201 @@
+//! Compares the lottery with theory: how often chains fork, and how often an attacker spends money
+//! twice.
+//!
+//! Every test calls `bivouac sweep` with fixed seeds. The message of a failure contains the call.
+
+use serde_json::Value;
+
+use crate::support::command;
+use crate::support::long;
+use crate::support::sweeps::cell;
+
+fn mean(row: &Value, measure: &str) -> f64 {
+    row["measures"][measure]["mean"].as_f64().expect("a measure")
+}
+
+/// 99.9 % of a normal distribution lie within this many standard deviations of its mean.
+const Z: f64 = 3.29;
+
+/// Equal miners. Every block reaches all others after exactly a second.
+const MINERS: f64 = 1_000.0;
+const FORKS: &str = "v=1&alg=lottery&n=1000&clients=0&topo=complete&gossip=direct&validate=skip\
+                     &bandwidth=free&delay=1000000&jitter_pm=0&until=1000000000000";
+
+/// With y = rate x delay x (1 - 1/N), a height has two blocks or more with probability 1 - exp(-y),
+/// and y / (1 + y) of all blocks are stale (a closed form for equal delays; compare Decker and
+/// Wattenhofer 2013).
+/// Seed row 51.
+#[test]
+fn chains_fork_as_often_as_theory_says() {
+    for (rate, mean_gap, blocks) in [
+        (0.02, 50_000_000, 300),
+        (0.05, 20_000_000, 300),
+        (0.1, 10_000_000, 300),
+        (0.2, 5_000_000, 300),
+        (0.5, 2_000_000, 300),
+        (1.0, 1_000_000, 300),
+    ] {
+        let scenario = format!("{FORKS}&mine_mean={mean_gap}&blocks={blocks}");
+        let runs = long::cases(4);
+        let row = cell(&scenario, runs);
+        // The last height is left out, as it may still fork when the run ends.
+        let heights = (mean(&row, "height") - 1.0) * f64::from(runs);
+        let forked = mean(&row, "forks") * f64::from(runs) / heights;
+        let y = rate * (1.0 - 1.0 / MINERS);
+        let expected = 1.0 - libm::exp(-y);
+        let error = (expected * (1.0 - expected) / heights).sqrt();
+        assert!((forked - expected).abs() < Z * error, "{scenario}: {forked}, theory {expected}");
+        let stale = mean(&row, "stale") * f64::from(runs);
+        let stale = stale / (stale + heights);
+        let theory = y / (1.0 + y);
+        // The number of stale blocks of a height has a Poisson distribution with mean y.
+        let error = (y / heights).sqrt() / (1.0 + y).powi(2);
+        assert!((stale - theory).abs() < Z * error, "{scenario}: {stale} stale, theory {theory}");
+    }
+}
+
+/// The chance that an attacker with share q overtakes after k confirmations, one block ahead at the
+/// start (Rosenfeld 2014, section 4): 1 - sum over m of C(m+k-1, m) (p^k q^m - p^m q^k).
+fn rosenfeld(q: f64, k: u32) -> f64 {
+    let p = 1.0 - q;
+    let (mut ways, mut sum) = (1.0, 0.0);
+    for m in 0..=k {
+        if m > 0 {
+            ways *= f64::from(m + k - 1) / f64::from(m);
+        }
+        let powers = |one: f64, two: f64| one.powi(k.cast_signed()) * two.powi(m.cast_signed());
+        sum += ways * (powers(p, q) - powers(q, p));
+    }
+    1.0 - sum
+}
+
+const SHARES: [f64; 3] = [0.1, 0.2, 0.3];
+const CONFIRMATIONS: [u32; 4] = [1, 2, 4, 6];
+
+fn near(share: f64, expected: f64, runs: f64) -> bool {
+    (share - expected).abs() < Z * (expected * (1.0 - expected) / runs).sqrt()
+}
+
+#[test]
+fn rosenfelds_table_is_the_papers() {
+    assert!((rosenfeld(0.1, 1) - 0.2).abs() < 1e-9);
+    assert!((rosenfeld(0.1, 2) - 0.056).abs() < 1e-9);
+    assert!((rosenfeld(0.3, 6) - 0.156_446).abs() < 1e-4);
+}
+
+/// Runs with two peers: an honest one that gets paid, and an attacker with a chain of its own.
+#[test]
+fn attackers_spend_twice_as_often_as_theory_says() {
+    let runs = long::cases(3_000);
+    for q in SHARES {
+        for k in CONFIRMATIONS {
+            let attacker = (q * 1e3).round() as u64;
+            let scenario = format!(
+                "v=1&alg=lottery&n=2&bad=1&adv=private&topo=complete&gossip=direct&delay=1\
+                 &jitter_pm=0&bandwidth=free&validate=skip&client=plain&produce_from=0\
+                 &produce_count=1&mine_mean=1000000&power={}.{attacker}&confirm=1&ship={k}\
+                 &blocks=250&until=1000000000000",
+                1_000 - attacker
+            );
+            let row = cell(&scenario, runs);
+            assert!((mean(&row, "shipped") - 1.0).abs() < 1e-9, "{scenario}");
+            let (robbed, expected) = (mean(&row, "shipped_lost"), rosenfeld(q, k));
+            assert!(near(robbed, expected, runs.into()), "{scenario}: {robbed}, theory {expected}");
+        }
+    }
+}
+
+/// The share of the blocks that a selfish miner gets: Eyal, Sirer 2014, equation 8, for a share `a`
+/// of the power, if `g` of the others go on with its block where two chains are equally long.
+fn selfish_share(a: f64, g: f64) -> f64 {
+    let gained = a * (1.0 - a).powi(2) * (4.0 * a + g * (1.0 - 2.0 * a)) - a.powi(3);
+    gained / (1.0 - a * (1.0 + (2.0 - a) * a))
+}
+
+#[test]
+fn a_selfish_miner_gets_as_many_blocks_as_theory_says() {
+    for (percent, follow) in [(25, 0), (30, 0), (40, 0), (25, 500), (30, 1_000)] {
+        let scenario = format!(
+            "v=1&alg=lottery&n=3&bad=2&adv=selfish&follow_pm={follow}&topo=complete&gossip=flood\
+             &clients=0&mine_mean=100000000&blocks=400&until=1000000000000\
+             &power={0}.{0}.{1}",
+            100 - percent,
+            2 * percent
+        );
+        let runs = long::cases(40);
+        let share = mean(&cell(&scenario, runs), "faulty_blocks") / 400.0;
+        let theory = selfish_share(f64::from(percent) / 100.0, f64::from(follow) / 1_000.0);
+        // The share of a single run has a standard deviation of 0.06.
+        let tolerance = 0.005 + 3.0 * 0.06 / f64::from(runs).sqrt();
+        assert!((share - theory).abs() < tolerance, "{scenario}: {share}, theory {theory}");
+    }
+}
+
+/// Without the rule, both versions of a payment can be in the chain. With it, they cannot.
+/// Seed row 51.
+#[test]
+fn the_missing_rule_lets_both_versions_into_the_chain() {
+    let contradictions = |rule: &str| {
+        let scenario = format!("v=1&alg=lottery&n=12&produce_count=4&until=20000000&valid={rule}");
+        mean(&cell(&scenario, 20), "contradictions")
+    };
+    assert!(contradictions("one").abs() < 1e-9);
+    assert!(contradictions("any") > 3.0, "nearly all of four");
+}
+
+/// If leaders are never faulty, no block is faulty. If a slot has several winners, the chain forks.
+/// Seed rows 48, 51.
+#[test]
+fn leaders_are_chosen_as_the_scenario_says() {
+    let base = "v=1&alg=lottery&n=10&t=4&adv=two_blocks&clients=0&until=40000000";
+    assert!(mean(&cell(base, 10), "faulty_blocks") > 0.0);
+    assert!(mean(&cell(&format!("{base}&leader=honest"), 10), "faulty_blocks").abs() < 1e-9);
+    let slots = "v=1&alg=lottery&n=10&clients=0&mine=slot&mine_mean=1000000&until=30500000";
+    assert!(mean(&cell(slots, 10), "forks").abs() < 1e-9, "one winner never forks the chain");
+    assert!(mean(&cell(&format!("{slots}&winners=2"), 10), "forks") > 20.0, "two nearly always do");
+}
+
+/// Peers without links never agree, and send no messages that would count. Such a run still ends:
+/// as soon as each peer has drawn its share of the lots, or before a peer has no numbers left for
+/// blocks.
+#[test]
+fn a_lottery_without_agreement_ends() {
+    let alone = format!("power=1{}", ".0".repeat(999));
+    for (keys, blocks) in [
+        ("n=3&bad=2&adv=private&power=0.0.1&mine_mean=1000&blocks=2", 65_534.0),
+        (&format!("n=1000&{alone}&mine_mean=1"), 4_000.0),
+    ] {
+        let scenario = format!(
+            "v=1&alg=lottery&{keys}&gossip=flood&clients=0&topo=edges&edges=0-1&until=1000000000000"
+        );
+        let made = mean(&cell(&scenario, 1), "blocks");
+        assert!((made - blocks).abs() < 1e-9, "{made} blocks: {keys}");
+    }
+}
+
+/// A block that arrives before its parent is kept and not flooded again. So flooding ends, and all
+/// peers have the same chain again after a partition, however long it was.
+#[test]
+fn peers_recover_from_a_partition() {
+    let base = "v=1&alg=lottery&n=10&topo=complete&gossip=flood&mine_mean=1000000&clients=0\
+                &part=6.7.8.9&part_from=1000000&blocks=60";
+    let short = command::reports(&[format!("{base}&part_to=1500000")]).remove(0);
+    assert!(short["messages"]["sent"].as_u64() < Some(20_000), "{short}");
+    assert!(short["measures"]["height"].as_u64() > Some(50), "{short}");
+    let long = cell(&format!("{base}&part_to=6000000"), 40);
+    assert_eq!(long["verdicts"]["agreed"]["count"], 40, "{long}");
+    // A block that breaks the rule never joins a chain. It is not flooded for ever, either.
+    let broken = "v=1&alg=lottery&n=8&t=2&adv=two_blocks&gossip=flood&until=40000000&blocks=20";
+    let broken = cell(broken, 5);
+    assert!(broken["messages"]["max"].as_u64() < Some(20_000), "{}", broken["messages"]);
+}
+
+#[test]
+fn a_version_of_the_rules_changes_no_run() {
+    let text = "alg=lottery&n=9&topo=complete&gossip=flood&mine_mean=900000&clients=0\
+                &part=5.6.7.8&part_from=1100000&part_to=3100000&blocks=50";
+    for report in command::reports(&["", "e=1&", "e=3&"].map(|rules| format!("{rules}{text}"))) {
+        assert_eq!(report["messages"]["sent"], 3_568, "{text}");
+        assert_eq!(report["verdict"]["agreement"], "held", "{text}");
+    }
+}

@@ -1,0 +1,40 @@
+//! The tests of the core and the command, as one program. `cargo test --test core golden` runs
+//! those of one module. Their inputs and stored results are in `tests/data`.
+
+mod careless;
+mod channels;
+mod check;
+mod command;
+mod consistency;
+mod determinism;
+#[cfg(unix)]
+mod docs;
+mod evaluation;
+mod exhaustive;
+mod failed_runs;
+mod faults;
+mod golden;
+mod grade;
+mod hostile;
+mod library;
+mod limits;
+mod links;
+mod lottery;
+mod map;
+mod model;
+mod mutants;
+mod network;
+mod program_mistakes;
+mod program_values;
+mod programs;
+mod properties;
+mod round_trips;
+mod same_algorithms;
+mod search;
+mod snippets;
+mod support;
+mod sweep;
+mod tables;
+mod verdicts;
+mod vote_evaluation;
+mod votes;

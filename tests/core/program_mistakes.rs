@@ -1,0 +1,187 @@
+//! Mistakes in programs end with an error that names the line, and correct programs that look
+//! similar run. tests/page/program-mistakes.test.js expects the same errors from WebAssembly.
+
+use bivouac::Run;
+use serde_json::{Value, json};
+
+use crate::support::program::{self, read, scenario};
+
+/// What a program prints, or the line and the problem of its error.
+fn printed(text: &str) -> Result<Vec<String>, Value> {
+    let run = Run::begin(text).map_err(|errors| json!(errors[0].allowed))?;
+    let output = run.finish().report().output.expect("a program");
+    match output.fault {
+        Some(fault) => Err(json!(fault.error.allowed)),
+        None => Ok(output.printed.into_iter().map(|line| line.text).collect()),
+    }
+}
+
+#[test]
+fn each_mistake_is_named_with_its_line() {
+    let cases = read("tests/data/program/mistakes.json");
+    for case in serde_json::from_str::<Vec<Value>>(&cases).expect("a list") {
+        let [program, settings] = ["program", "settings"].map(|key| case[key].as_str().expect(key));
+        let error = printed(&scenario(program, settings)).expect_err(program);
+        for (key, wanted) in case["problem"].as_object().expect("a problem") {
+            assert_eq!(error["problem"][key], *wanted, "{program}");
+        }
+        assert_eq!(error["line"], case["line"], "{program}");
+    }
+}
+
+#[test]
+fn correct_programs_that_look_like_mistakes_run() {
+    for program in [
+        "def take(me, x): pass\ndef start(me):\n pass  #~ take(me, 1)",
+        "def restart(me): pass\ndef wake(me, name, more=1): restart(me)",
+        "def majority(votes): pass",
+        "def start(me):\n start = wake = 1\n send = me.send\n if send: send(0, 'a')",
+        "def start(me):\n me.left = me.neighbours.copy()\n me.left.pop()",
+    ] {
+        assert_eq!(printed(&scenario(program, "n=4")), Ok(Vec::new()), "{program}");
+    }
+}
+
+#[test]
+fn a_file_may_have_a_byte_order_mark_tabs_and_any_line_ends() {
+    for end in ["\n", "\r\n", "\r"] {
+        let program =
+            "\u{feff}def start(me):\n\tif 1:\n\t\tprint('''a\n\\x62''')\n".replace('\n', end);
+        assert_eq!(printed(&scenario(&program, "n=1")).expect(end), ["a\nb"]);
+    }
+}
+
+#[test]
+fn a_program_may_have_32768_characters() {
+    let program = |length: usize| format!("#{}\n", "é".repeat(length - 2));
+    assert_eq!(printed(&scenario(&program(32_768), "n=1")), Ok(Vec::new()));
+    assert!(printed(&scenario(&program(32_769), "n=1")).is_err());
+}
+
+#[test]
+fn output_that_is_cut_off_says_so() {
+    let lines = printed(&scenario("for i in range(2000): print(i)", "n=1")).expect("no error");
+    assert_eq!(lines[999..], ["999", "…"]);
+}
+
+/// These messages have 240 MB together, but only one exists at a time.
+#[test]
+fn a_message_that_was_read_gives_its_memory_back() {
+    let program = "\
+def start(me): me.send(0, left=4000, text='a' * 60000)
+def receive(me, message):
+    if message.left: me.send(0, left=message.left - 1, text=message.text)
+";
+    assert_eq!(printed(&scenario(program, "n=1")), Ok(Vec::new()));
+}
+
+/// The vote about one payment needs 47 MB.
+#[test]
+fn the_votes_after_gossip_share_one_budget() {
+    let run = |payments: u32| {
+        let program = "def start(me):\n x = 'a' * 42000\n print(x, x, x, x, x)";
+        let settings = format!("n=7&t=1&adv=honest&produce_count={payments}&then=program");
+        printed(&scenario(program, &settings).replace("alg=program", "alg=gossip"))
+    };
+    assert_eq!(run(1).map(|lines| lines.len()), Ok(7));
+    assert_eq!(
+        run(6).err().map(|error| error["problem"]["type"].clone()),
+        Some(json!("run_memory"))
+    );
+}
+
+#[test]
+fn the_programs_of_the_library_run_with_fifty_peers() {
+    for name in bivouac::describe().library.keys() {
+        // EIG sends about n^(f + 2) messages.
+        let t = if *name == "eig" { 0 } else { 3 };
+        assert_eq!(printed(&format!("alg={name}&n=50&t={t}&adv=crash")), Ok(Vec::new()), "{name}");
+    }
+}
+
+/// Ongaro and Ousterhout, figure 8: in (c) the leader of term 4 has copied an entry of term 2 to
+/// three of five servers, and must not commit it. In (e) they also have its own entry.
+#[test]
+fn raft_commits_an_older_entry_only_with_one_of_the_leaders_term() {
+    let raft = read("www/programs/raft/program.py").replace("def start(", "def begin(");
+    assert!(raft.contains("An entry of the leader's own term"), "the comment must say so, too");
+    let start = "
+def start(me):
+    begin(me)
+    if me.id == 0:
+        me.term, me.log, me.committed = 4, [(1, 'a'), (2, 'a'), (4, 'a')], 1
+        for me.match_index in [3, 2, 2, 1, 1], [3, 3, 3, 1, 1]:
+            advance_commit_index(me)
+            print(me.committed)
+";
+    assert_eq!(printed(&scenario(&(raft + start), "n=5&timeout=1")).expect("no error"), ["1", "3"]);
+}
+
+#[test]
+fn a_single_raft_server_is_a_majority() {
+    let text = scenario(&read("www/programs/raft/program.py"), "n=1&inputs=b");
+    assert_eq!(Run::begin(&text).expect("valid").finish().report().decisions, [Some("b".into())]);
+}
+
+/// The election is wrong on purpose: a vote does not reset the timer, and an entry is decided when
+/// it arrives. With the default seed the leaders of two terms propose different values, so it gets
+/// another. `crate/python/test_package.py` compares its runs with Python itself, also that of the
+/// default seed.
+#[test]
+fn programs_in_ordinary_python_decide() {
+    for file in std::fs::read_dir(program::path("tests/data/program/ordinary")).expect("a folder") {
+        let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
+        let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
+        let settings = format!("n=5&f=1&t=0&inputs=a.a.b.a.b{seed}");
+        let run = Run::begin(&scenario(&text, &settings)).expect(&text);
+        let report = run.finish().report();
+        assert!(report.output.expect("a program").fault.is_none(), "{text}");
+        assert!(
+            report.decisions.iter().all(|one| one.is_some() && *one == report.decisions[0]),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_generator_may_stay_paused_in_try_until_its_node_crashes_or_the_run_ends() {
+    let program = "\
+def count():
+    try: yield from range(9)
+    finally: print('closed')
+def start(me): me.numbers = count(); me.send(0, next(me.numbers))
+def receive(me, m): print(next(me.numbers))
+def recover(me): start(me)
+";
+    let run = printed(&scenario(program, "n=1&do=9000000-crash-0.9500000-restart-0"));
+    assert_eq!(run.expect("no error"), ["1", "1"]);
+}
+
+#[test]
+fn random_numbers_depend_on_the_seed_and_the_node() {
+    let program = "from random import random\nprint(random())\nprint(random())";
+    let draw = |seed| printed(&scenario(program, &format!("n=2&seed={seed}"))).expect("no error");
+    assert_eq!(draw(1), draw(1));
+    let different: std::collections::BTreeSet<_> = draw(1).into_iter().chain(draw(2)).collect();
+    assert_eq!(different.len(), 8);
+}
+
+#[test]
+fn messages_and_disks_carry_instances_and_faults_alter_them() {
+    let program = "\
+import collections as c, dataclasses, enum
+Role, Entry = enum.Enum('Role', 'A B'), c.namedtuple('Entry', 'term')
+@dataclasses.dataclass(frozen=True)
+class Ballot:
+    n: int
+ALL = [{Ballot(1): Entry(Role.A)}, c.Counter('a'), c.defaultdict(set), c.deque('a'), frozenset('a')]
+def start(me):
+    me.disk = ALL
+    if me.id == 0: me.send(1, round=Ballot(1), phase=Role.A, all=ALL)
+def receive(me, m): print(m.round, m.phase is Role.A, m.all == ALL and repr(m.all) == repr(ALL))
+def recover(me): print(me.disk == ALL)
+";
+    let run = |faults| printed(&scenario(program, &format!("n=2&do={faults}"))).expect("no error");
+    assert_eq!(run("9000000-crash-0.9500000-restart-0"), ["Ballot(n=1) True True", "True"]);
+    assert_eq!(run("alter-0-1-1(round=Ballot(n=7),phase=Role.B)"), ["Ballot(n=7) False True"]);
+}

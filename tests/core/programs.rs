@@ -1,0 +1,421 @@
+//! Programs that readers write, and those of the library. Each program of the library keeps its
+//! guarantees within its bound, and breaks them beyond it.
+
+use bivouac::properties::{Agreement, Termination, Validity};
+use bivouac::{Pair, Report, Run, Scenario, Source, describe, preview};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+use crate::support::long;
+use crate::support::program::{path, read, scenario};
+
+fn report(text: &str) -> Report {
+    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish().report()
+}
+
+/// The report of a program with these lines in its function `start`.
+fn of_start(lines: &str, settings: &str) -> Report {
+    report(&scenario(&format!("def start(me):\n    {lines}\n"), settings))
+}
+
+/// Strategies against programs that tolerate liars, and against those that only tolerate crashes.
+const LIES: [&str; 6] = ["equivocate", "split", "random", "flip", "crash", "silent"];
+const CRASHES: [&str; 2] = ["crash", "silent"];
+
+/// The scenario with a seed, and with another fault of the same kind for each seed.
+fn with_faults(text: &str, seed: u32) -> String {
+    let strategy = &Scenario::parse(text).expect("a scenario").values_by_key()["adv"];
+    let faults: &[&str] = if strategy == "crash" { &CRASHES } else { &LIES };
+    let fault = faults[seed as usize % faults.len()];
+    let kept = text.split('&').filter(|it| !it.starts_with("adv=") && !it.starts_with("seed="));
+    format!("{}&adv={fault}&seed={seed}", kept.collect::<Vec<_>>().join("&"))
+}
+
+/// The scenarios of an algorithm of the library: the text of each, and its entry in the file.
+fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
+    let file = read(&format!("www/programs/{name}/algorithm.json"));
+    let json: Value = serde_json::from_str(&file).expect("JSON");
+    let text =
+        |entry: &Value| format!("v=1&alg={name}&{}", entry["settings"].as_str().expect("settings"));
+    let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
+    let valid = |(key, entry): (&String, &Value)| {
+        if let Err(errors) = Scenario::parse(&text(entry)) {
+            panic!("www/programs/{name}/algorithm.json: the settings of {key}: {errors:#?}");
+        }
+        (key.clone(), (text(entry), entry.clone()))
+    };
+    scenarios.map(valid).collect()
+}
+
+/// `BLESS=1` stores the digests, and the settings in their canonical order.
+#[test]
+fn scenarios_of_the_library_have_their_stored_digests() {
+    for name in describe().library.keys() {
+        let file = format!("www/programs/{name}/algorithm.json");
+        let mut json = read(&file);
+        for (key, (text, entry)) in scenarios_of(name) {
+            let Report { digest, scenario, .. } = report(&text);
+            let settings = scenario.splitn(3, '&').last().expect("settings");
+            let mut rest = json.split_off(json.find(&format!("\"{key}\": {{")).expect("its key"));
+            for (field, value) in [("settings", settings), ("digest", &digest)] {
+                let stored = format!("\"{field}\": {}", entry[field]);
+                assert!(rest.contains(&stored), "{file}: {key} needs \"{field}\": \"\"");
+                rest = rest.replacen(&stored, &format!("\"{field}\": \"{value}\""), 1);
+            }
+            json += &rest;
+        }
+        if std::env::var_os("BLESS").is_some() && json != read(&file) {
+            // Other tests read the file at the same time.
+            let new = path(&format!("{file}.new"));
+            std::fs::write(&new, &json).and_then(|()| std::fs::rename(new, path(&file))).unwrap();
+        }
+        assert_eq!(read(&file), json, "run with BLESS=1 if the change is intended");
+    }
+}
+
+#[test]
+fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
+    for name in describe().library.keys() {
+        let program = bivouac::scenario::escape(&read(&format!("www/programs/{name}/program.py")));
+        for (text, _) in scenarios_of(name).values() {
+            let named = report(&format!("{text}&py={program}"));
+            assert_eq!(named.scenario, report(text).scenario);
+            let edited = Scenario::parse(&format!("{text}&py={program}%23")).unwrap().text();
+            assert!(edited.starts_with("v=1&alg=program&"), "{edited}");
+            let own = report(&edited);
+            assert_eq!((own.digest, own.verdict), (named.digest, named.verdict), "{text}");
+        }
+    }
+    let edited = Scenario::parse("alg=two-phase-commit&n=3&adv=random&py=pass").unwrap();
+    assert_eq!(edited.text(), "v=1&alg=program&n=3&promise=commit&py=pass");
+}
+
+#[test]
+fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
+    for name in describe().library.keys() {
+        let scenarios = scenarios_of(name);
+        let get = |key| scenarios.get(key).unwrap_or_else(|| panic!("{name} needs {key}"));
+        let ((holds, _), (fails, entry)) = (get("holds"), get("fails"));
+        for seed in 1..=long::cases(2_000) {
+            let settings = with_faults(holds, seed);
+            let Report { verdict, output, .. } = report(&settings);
+            let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
+            let fault = output.and_then(|output| output.fault);
+            let kept = fault.is_none()
+                && verdict.agreement == Agreement::Held
+                && verdict.validity != Validity::Violated
+                && verdict.termination == Termination::Reached;
+            assert!(kept, "{settings}: {verdict:?} {fault:?}");
+        }
+        let broken = entry["violates"].as_str().expect("the property that fails");
+        let verdict = report(fails).verdict.unwrap();
+        let as_named = match broken {
+            "agreement" => verdict.agreement == Agreement::Violated,
+            "validity" => verdict.validity == Validity::Violated,
+            "termination" => verdict.termination == Termination::Capped,
+            _ => panic!("{name}: {broken} is not agreement, validity or termination"),
+        };
+        assert!(as_named, "{name} keeps its {broken}: {verdict:?} {fails}");
+    }
+}
+
+/// Lamport, Shostak and Pease: three generals cannot tolerate a traitor, unless they sign their
+/// messages. Here each traitor in turn tries everything that it can send. Seed row 17.
+#[test]
+fn three_generals_who_sign_agree_whatever_a_traitor_sends() {
+    let program = read("www/programs/signed-messages/program.py");
+    for (traitor, input) in [(0, "a"), (0, "b"), (1, "a"), (1, "b"), (2, "a"), (2, "b")] {
+        let others: Vec<u32> = (0..3).filter(|&node| node != traitor).collect();
+        for table in 0..9 {
+            let lie = |to, says| format!("1-1-{traitor}-{to}-{}", ["a", "b", "x"][says]);
+            let lies = [lie(others[0], table % 3), lie(others[1], table / 3)].join(".");
+            let settings = format!(
+                "n=3&bad={traitor}&inputs={input}.a.b&promise=sender&adv=scripted&say={lies}"
+            );
+            let verdict = report(&scenario(&program, &settings)).verdict.unwrap();
+            assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
+            assert_ne!(verdict.validity, Validity::Violated, "{settings}");
+        }
+    }
+}
+
+/// Node 0 signs a value, node 1 signs it, too, and passes it on to node 2.
+#[test]
+fn a_liar_cannot_forge_signatures() {
+    let program = "\
+def start(me):
+    if me.id == 0:
+        me.send(1, me.sign('a'))
+        SIGNS_MORE
+
+def receive(me, message):
+    print(me.id, message.value, message.signers)
+    if me.id == 1:
+        me.send(2, me.sign(message))
+";
+    let printed = |signs_more: &str, settings: &str| -> Vec<String> {
+        let program = program.replace("SIGNS_MORE", signs_more);
+        let output = report(&scenario(&program, settings)).output.expect("a program");
+        assert_eq!(output.fault, None, "{settings}");
+        output.printed.into_iter().map(|line| line.text).collect()
+    };
+    assert_eq!(printed("pass", "n=3"), ["1 a [0]", "2 a [0, 1]"]);
+    // Node 2 rejects what node 0 has not signed.
+    let lie_of_1 = "n=3&adv=scripted&say=1-1-1-2-b";
+    assert_eq!(printed("pass", &format!("{lie_of_1}&bad=1")), ["1 a [0]"]);
+    // If node 0 has signed both values, node 1 can choose one. Two liars sign for each other.
+    let two_values = printed("me.sign('b')", &format!("{lie_of_1}&bad=1"));
+    assert_eq!(two_values, ["1 a [0]", "2 b [0, 1]"]);
+    assert_eq!(printed("pass", &format!("{lie_of_1}&bad=0.1")), ["1 a [0]", "2 b [0, 1]"]);
+    // A liar can sign another value itself.
+    let lie_of_0 = "n=3&adv=scripted&bad=0&say=1-1-0-1-b";
+    assert_eq!(printed("pass", lie_of_0), ["1 b [0]", "2 b [0, 1]"]);
+}
+
+#[test]
+fn comments_and_names_do_not_change_the_digest() {
+    let plain = "def start(me):\n    votes = me.input\n    me.broadcast(votes)\n";
+    let other =
+        "# A comment.\ndef start(node):\n    x = node.input  # mine\n    node.broadcast(x)\n";
+    let digest = |program| report(&scenario(program, "n=4")).digest;
+    assert_eq!(digest(plain), digest(other));
+    assert_ne!(digest(plain), digest("def start(me):\n    pass\n"));
+}
+
+#[test]
+fn errors_of_programs_name_their_line() {
+    let wrong = scenario("def start(me):\n    x = (1\n", "n=4");
+    let errors = preview(&wrong, Source::File).errors;
+    assert_eq!((errors[0].code, &*errors[0].key), ("E_PROGRAM", "py"));
+    // The first program runs instead, as the default replaces every wrong value.
+    let valid = preview(&wrong, Source::File).valid.expect("a scenario");
+    assert_eq!(valid.scenario, "v=1&alg=program&n=4");
+    for (lines, wanted) in [
+        ("me.votes.append(1)", "NoNodeAttribute"),
+        ("me.shout()", "NoNodeAttribute"),
+        ("me.send(9, 'a')", "NotANode"),
+        ("me.decide([1] * 100)", "ValueType"),
+        ("me.broadcast('a', 'b')", "WrongArgument"),
+        ("me.decide('a'); me.decide('b')", "Decided"),
+        ("me.round = 0", "Range"),
+        ("x = me.sign('a'); x.value = 'b'; me.broadcast(x)", "NotSigned"),
+        ("while True: pass", "TooManySteps"),
+    ] {
+        let fault = of_start(lines, "n=4").output.expect("a program").fault.expect(lines);
+        let allowed = format!("{:?}", fault.error.allowed);
+        assert!(allowed.contains(wanted) && allowed.contains("line: 2"), "{lines}: {allowed}");
+    }
+}
+
+#[test]
+fn timers_fields_and_prints_work() {
+    let program = "\
+def start(me):
+    me.count = 0
+    me.wake_in(5, 'tick')
+    me.send((me.id + 1) % me.n, me.input, kind='hello', list=[1, {'a': (2, None)}])
+
+def receive(me, message):
+    print(me.id, message.sender, message.kind, message.list, message.round, message.phase)
+
+def wake(me, name):
+    me.count += 1
+    print(name, me.now, me.count)
+    if me.count < 3:
+        me.wake_in(5, name)
+    else:
+        me.decide('a')
+";
+    let report = report(&scenario(program, "n=3&jitter_pm=0"));
+    let output = report.output.expect("a program");
+    assert_eq!(output.fault, None);
+    let texts: Vec<&str> = output.printed.iter().map(|line| &*line.text).collect();
+    assert!(texts.contains(&"1 0 hello [1, {'a': (2, None)}] 1 1"), "{texts:?}");
+    assert!(texts.contains(&"tick 15.0 3"), "{texts:?}");
+    assert_eq!(report.verdict.unwrap().termination, Termination::Reached);
+}
+
+#[test]
+fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
+    let run = Run::begin("v=1&alg=program&n=4&inputs=a.a.b.b").expect("the first program").finish();
+    let call = run.program_call(0, Some(2)).expect("a call");
+    assert_eq!((call.node, call.t), (2, 0));
+    let end = run.program_call(u64::MAX, Some(2)).expect("a call");
+    let value = |name: &str| {
+        let variable = end.variables.iter().find(|variable| variable.name == name);
+        variable.map(|variable| &*variable.value)
+    };
+    assert_eq!(value("input"), Some("'b'"));
+    assert!(value("votes").expect("votes").starts_with('['), "{end:?}");
+    assert!(!end.lines.is_empty());
+}
+
+/// Ongaro and Ousterhout: a leader commits nothing without most of the servers, and these elect
+/// another one. Here the first leader keeps one follower, and has another value than all others.
+#[test]
+fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
+    for seed in 1..=long::cases(100) {
+        let text = format!("alg=raft&n=5&inputs=a.a.a.a.a&seed={seed}");
+        let run = Run::begin(&text).expect("a scenario").finish();
+        // The partition begins when the leader sends its first entry.
+        let (messages, fields) = (run.trace().messages(), run.report().output.unwrap().fields);
+        let first = fields.iter().position(|fields| fields.contains("prev_log_index"));
+        let first = first.expect("a leader");
+        let (leader, follower) = (messages.from[first], messages.to[first]);
+        let most: Vec<u32> = (0..5).filter(|&id| id != leader && id != follower).collect();
+        let cuts = format!("{}-partition-{leader}-{follower}", messages.queued.at(first));
+        let inputs = [0, 1, 2, 3, 4].map(|id| if id == leader { "b" } else { "a" }).join(".");
+        let settings = format!("alg=raft&n=5&inputs={inputs}&seed={seed}&do={cuts}");
+        let decisions = report(&settings).decisions;
+        for id in 0..5 {
+            let wanted = most.contains(&id).then_some("a");
+            assert_eq!(decisions[id as usize].as_deref(), wanted, "node {id} in {settings}");
+        }
+    }
+}
+
+/// Lamport: a proposer gets its own value chosen, unless a majority has accepted another one.
+#[test]
+fn in_paxos_the_scenario_chooses_who_proposes_what() {
+    let chosen = |requests| report(&format!("alg=paxos&n=5&do={requests}")).decisions;
+    assert_eq!(chosen("1-request-3('x')"), vec![Some("'x'".into()); 5]);
+    assert_eq!(chosen("1-request-1('x').2-request-3('y')"), vec![Some("'y'".into()); 5]);
+    assert_eq!(chosen("1-request-1('x').30000-request-3('y')"), vec![Some("'x'".into()); 5]);
+}
+
+/// The timers of Raft never stop, also after gossip.
+#[test]
+fn raft_without_a_majority_ends_at_its_time_limit() {
+    for text in ["alg=raft&n=5&t=3&adv=silent", "alg=gossip&n=5&t=3&then=raft&then_adv=silent"] {
+        let report = report(text);
+        assert_eq!(report.fault(), None, "{text}");
+        assert_eq!(report.verdict.unwrap().termination, Termination::Capped, "{text}");
+    }
+}
+
+/// Castro and Liskov: the primary of view 0 lies or is silent, so others have to take its place.
+#[test]
+fn pbft_replaces_a_faulty_primary() {
+    for (n, bad) in [(4, "0"), (7, "0.1")] {
+        for seed in 1..=long::cases(300) {
+            let settings = format!("alg=pbft&n={n}&bad={bad}&adv=equivocate");
+            let settings = with_faults(&settings, seed);
+            let Report { verdict, output, .. } = report(&settings);
+            let verdict = verdict.unwrap_or_else(|| panic!("{settings}: {output:?}"));
+            assert_eq!(output.expect("a program").fault, None, "{settings}");
+            assert_eq!(verdict.agreement, Agreement::Held, "{settings}");
+        }
+    }
+}
+
+#[test]
+fn the_moments_of_a_line_are_those_at_which_it_ran() {
+    let run = Run::begin("v=1&alg=program&n=4&inputs=a.a.b.b").expect("the first program").finish();
+    let moments = |line| run.line_moments(line).expect("a program");
+    let at_start: Vec<_> = moments(5).into_iter().map(|moment| (moment.t, moment.node)).collect();
+    assert_eq!(at_start, [(0, 0), (0, 1), (0, 2), (0, 3)]);
+    // Each node gets four votes, the first one from itself.
+    let heard = moments(9);
+    assert!(heard.len() > 4 && heard.len() <= 16 && heard.is_sorted_by_key(|one| one.t));
+    assert_eq!(moments(1), []);
+    for moment in [heard[0], heard[heard.len() - 1]] {
+        let call = run.program_call(moment.t, Some(moment.node)).expect("a call");
+        assert_eq!(call.t, moment.t);
+        assert!(call.lines.contains(&9), "{call:?}");
+    }
+    let generals = Run::begin("v=1&alg=om&n=4").expect("generals").finish();
+    assert_eq!(generals.line_moments(5), None);
+}
+
+/// Fischer, Lynch and Merritt: whatever three nodes do without signatures, two neighbours in the
+/// ring of six disagree, or do not decide what they must.
+#[test]
+fn in_a_ring_of_six_every_program_for_three_breaks_a_guarantee() {
+    for file in ["leader", "phase-king", "reliable-broadcast", "randomized-consensus", "pbft"] {
+        let program = read(&format!("www/programs/{file}/program.py"));
+        for promise in ["unanimous", "sender"] {
+            let settings = "n=6&t=0&f=1&topo=ring&copies=2&inputs=a.a.a.b.b.b&rounds=50";
+            let text =
+                scenario(&program, &format!("{settings}&timeout=60000000&promise={promise}"));
+            let output = report(&text).output.expect("a program");
+            assert_eq!(output.fault, None, "{file}");
+            let kept = |pair: &&Pair| {
+                pair.verdict.agreement == Agreement::Held
+                    && pair.verdict.validity != Validity::Violated
+                    && pair.verdict.termination == Termination::Reached
+            };
+            assert_eq!(output.pairs.len(), 6);
+            assert!(output.pairs.iter().filter(kept).count() < 6, "{file} {promise}: {output:?}");
+        }
+    }
+    let errors = preview("v=1&alg=program&n=4&copies=2", Source::Link).errors;
+    assert_eq!((errors[0].code, &*errors[0].key), ("E_VALUE", "copies"));
+}
+
+/// A client spends twice, and then a program decides.
+fn after_gossip(program: &str, settings: &str) -> String {
+    let gossip = "alg=gossip&n=7&t=1&adv=honest&produce_count=2&loc=course&until=3000000";
+    scenario(program, settings).replace("alg=program", &format!("{gossip}&then=program"))
+}
+
+/// Seed row 52.
+#[test]
+fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
+    let failures = |file: &str| {
+        let program = read(file);
+        let text = |seed| after_gossip(&program, &format!("then_adv=equivocate&seed={seed}"));
+        let fails = |seed: &u32| report(&text(*seed)).verdict.unwrap().agreement != Agreement::Held;
+        (0..100).filter(fails).collect::<Vec<_>>()
+    };
+    assert_eq!(failures("www/programs/phase-king/program.py"), [0_u32; 0]);
+    assert!(!failures("crate/protocols/src/program/first.py").is_empty());
+}
+
+#[test]
+fn after_gossip_a_program_prints_is_watched_and_names_its_error() {
+    let program = "def start(me):\n    print(me.payment, me.input, me.f, me.now)\n";
+    let run = Run::begin(&after_gossip(program, "then_f=2")).expect("valid").finish();
+    let Report { instances, output, .. } = run.report();
+    let printed = output.expect("a program").printed;
+    assert_eq!((instances.len(), printed.len()), (2, 14));
+    let held = instances[1].inputs[6].expect("a version");
+    assert_eq!(printed[13].text, format!("{} {held} 2 0.0", instances[1].id));
+    assert_eq!(run.program_call(2_999_999, None), None);
+    assert!(run.program_call(3_000_000, Some(3)).expect("a call").lines.contains(&2));
+    assert_eq!(run.line_moments(2).expect("a program").len(), 7);
+
+    let wrong = report(&after_gossip("def start(me):\n    me.decide(7)\n", "seed=1"));
+    assert_eq!(wrong.output.and_then(|output| output.fault).map(|it| it.t), Some(3_000_000));
+}
+
+#[test]
+fn an_observer_ends_a_run_whose_peers_hold_one_value() {
+    let program = "def end_round(me, round):\n    if round > me.id:\n        me.value = 'b'\n";
+    let agreed = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed"));
+    assert_eq!((agreed.rounds, agreed.decisions), (3, vec![Some("b".into()); 3]));
+    let cut_short = report(&scenario(program, "n=3&inputs=b.a.a&end=agreed&rounds=2"));
+    assert_eq!(cut_short.verdict.unwrap().termination, Termination::Capped);
+}
+
+#[test]
+fn at_a_time_out_peers_decide_by_what_has_arrived() {
+    let text = "v=1&alg=program&n=3&inputs=b.a.a";
+    assert_eq!(report(text).decisions[0], Some("a".into()));
+    assert_eq!(report(&format!("{text}&timeout=5")).decisions[0], Some("b".into()));
+}
+
+#[test]
+fn settings_of_programs_are_refused_where_they_have_no_effect() {
+    for (settings, key) in [
+        ("alg=gossip&then=majority&py=pass", "py"),
+        ("alg=program&messengers=own", "messengers"),
+        ("alg=program&promise=order&end=agreed", "end"),
+    ] {
+        assert_eq!(preview(&format!("v=1&n=4&{settings}"), Source::Link).errors[0].key, key);
+    }
+}
+
+#[test]
+fn a_faulty_peer_with_the_highest_id_gets_the_last_call_of_end_round() {
+    assert!(report("v=1&alg=program&n=4&bad=3").decisions[3].is_some());
+}

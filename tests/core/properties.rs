@@ -1,0 +1,323 @@
+//! Rules that hold for every scenario, checked on thousands of them: Lamport's theorem, the closed
+//! forms, and the sums of a trace.
+//!
+//! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
+//! text of the scenario, which can be pasted into the page.
+
+use bivouac::properties::{Agreement, Validity};
+use bivouac::trace::Record;
+use bivouac::{Answer, Generals, Report, Run, Scenario, Source, preview};
+
+use crate::support::scenarios::{self, Pick, exhaustive_tables, random_scenario, random_script};
+
+fn finish(text: &str) -> Run {
+    Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+}
+
+fn report(text: &str) -> Report {
+    finish(text).report()
+}
+
+fn generals(text: &str) -> Generals {
+    report(text).generals.expect("a scenario of generals")
+}
+
+fn breaks(answer: &Answer) -> bool {
+    answer.agreement == Agreement::Violated || answer.validity == Validity::Violated
+}
+
+/// Other messengers, delays and jitter change only when messages arrive, not what generals hear and
+/// decide.
+/// Seed row 16.
+#[test]
+fn what_is_heard_and_decided_does_not_depend_on_the_schedule() {
+    for seed in 0..300 {
+        let text = random_scenario(&mut Pick::new(seed));
+        let plain = report(&text);
+        for other in ["&messengers=each", "&delay=77", "&jitter_pm=900", "&jitter_pm=0&delay=3"] {
+            let moved = report(&format!("{text}{other}"));
+            assert_eq!(plain.decisions, moved.decisions, "{text}{other}");
+            assert_eq!(plain.messages.sent, moved.messages.sent, "{text}{other}");
+            for (one, two) in plain.nodes.iter().zip(&moved.nodes) {
+                assert_eq!(one.heard, two.heard, "{text}{other}");
+            }
+        }
+    }
+}
+
+/// Lamport's theorem: with n >= 3m + 1 and at most m traitors OM(m) keeps IC1 and IC2, whatever
+/// the traitors say, silence included.
+/// Seed rows 12, 24.
+#[test]
+fn within_the_bound_no_script_of_lies_breaks_oral_messages() {
+    for seed in 0..1_500 {
+        let mut pick = Pick::new(seed);
+        let m = pick.between(0, 2);
+        let n = pick.between(3 * m + 1, if m == 2 { 8 } else { 7 });
+        let bad = pick.ids(n, m);
+        let text = random_script(&mut pick, n, m, &bad);
+        let answer = generals(&text).recursive;
+        assert_eq!(answer.agreement, Agreement::Held, "{text}");
+        assert_ne!(answer.validity, Validity::Violated, "{text}");
+    }
+}
+
+/// Every table of lies of one traitor, silence included: for n = 3 some break OM(1), from n = 4 on
+/// none does.
+/// Seed row 24.
+#[test]
+fn three_generals_do_not_tolerate_a_traitor_and_four_do() {
+    for (n, violated) in [(3, true), (4, false)] {
+        let tables = exhaustive_tables(n);
+        let broken = tables.iter().filter(|text| breaks(&generals(text).recursive)).count();
+        assert_eq!(broken > 0, violated, "{broken} of {} tables at n = {n}", tables.len());
+    }
+}
+
+/// One traitor who always says something, for n up to 7: no table breaks OM(1).
+#[test]
+fn up_to_seven_generals_tolerate_every_table_of_one_traitor() {
+    for n in 5..=7 {
+        for text in scenarios::tables_without_silence(n) {
+            assert!(!breaks(&generals(&text).recursive), "{text}");
+        }
+    }
+}
+
+/// With the notebook's tie rule a traitor commander splits the flat count at (5,1) in 6 of his 16
+/// tables, those in which two hear attack and two retreat.
+#[test]
+fn the_notebooks_tie_rule_lets_a_commander_split_five_generals_in_six_tables() {
+    let split = |bits: u32| {
+        let says = |to: u32| if bits >> (to - 1) & 1 == 1 { 'a' } else { 'r' };
+        let lies: Vec<String> = (1..5).map(|to| format!("0-{to}-{}", says(to))).collect();
+        let say = lies.join(".");
+        let text = format!("alg=om&n=5&m=1&bad=0&adv=scripted&tie=first&say={say}");
+        generals(&text).flat.agreement == Agreement::Violated
+    };
+    assert_eq!((0..16).filter(|&bits| split(bits)).count(), 6);
+}
+
+/// Seed row 24.
+#[test]
+fn random_lies_break_half_the_runs_at_six_generals_and_none_at_seven() {
+    let runs = 600;
+    let count = |n: u32| {
+        let reports = (0..runs).map(|seed| {
+            generals(&format!("alg=om&n={n}&m=2&t=2&adv=random&seed={seed}")).recursive
+        });
+        reports.fold((0, 0), |(one, two), answer| {
+            let agreement = u32::from(answer.agreement == Agreement::Violated);
+            (one + agreement, two + u32::from(answer.validity == Validity::Violated))
+        })
+    };
+    let (agreement, validity) = count(6);
+    // Four standard errors of a share of a half are 0.082.
+    assert!((f64::from(agreement) / f64::from(runs as u32) - 0.48).abs() < 0.082, "{agreement}");
+    assert!((f64::from(validity) / f64::from(runs as u32) - 0.50).abs() < 0.082, "{validity}");
+    assert_eq!(count(7), (0, 0));
+}
+
+/// The closed form has the same decisions and counts as the run with messages.
+#[test]
+fn the_closed_form_equals_the_run() {
+    for seed in 0..400 {
+        let mut pick = Pick::new(seed);
+        let n = pick.between(1, 8);
+        let m = pick.between(0, n.saturating_sub(2).min(4));
+        let bad = pick.between(0, n);
+        let bad = pick.ids(n, bad);
+        let adv = pick.one_of(&["honest", "retreat", "attack"]);
+        let (order, tie) = (pick.one_of(&["a", "r"]), pick.one_of(&["retreat", "first"]));
+        let text = format!("alg=om&n={n}&m={m}&bad={bad}&adv={adv}&order={order}&tie={tie}");
+        let forecast = preview(&text, Source::File).valid.and_then(|valid| valid.forecast);
+        let forecast = forecast.unwrap_or_else(|| panic!("no forecast: {text}"));
+        let report = report(&text);
+        let said = report.generals.as_ref().expect("generals");
+        assert_eq!(forecast.flat.decisions, said.flat.decisions, "{text}");
+        assert_eq!(forecast.recursive.decisions, said.recursive.decisions, "{text}");
+        for (heard, node) in forecast.heard.iter().zip(&report.nodes) {
+            assert_eq!(heard.a, node.heard["a"].to_string(), "{text}");
+            assert_eq!(heard.r, node.heard["r"].to_string(), "{text}");
+        }
+    }
+}
+
+/// The smallest n at which the flat count obeys a loyal ATTACK order in spite of m notebook
+/// traitors.
+#[test]
+fn the_flat_count_needs_far_more_loyal_generals_than_oral_messages() {
+    for (m, smallest) in [(2, 9), (3, 18), (4, 29), (5, 43), (6, 60)] {
+        let obeys = |n: u32| {
+            let text = format!("alg=om&n={n}&t={m}&m={m}");
+            let valid = preview(&text, Source::File).valid.expect("a valid text");
+            valid.forecast.expect("a closed form").flat.validity == Validity::Held
+        };
+        assert_eq!((3 * m + 1..100).find(|&n| obeys(n)), Some(smallest), "m = {m}");
+    }
+}
+
+/// A run that is advanced by one event at a time has the same bytes as one that is not interrupted.
+#[test]
+fn a_run_in_slices_equals_an_uninterrupted_one() {
+    for seed in 0..60 {
+        let text = random_scenario(&mut Pick::new(seed));
+        let mut sliced = Run::begin(&text).expect("a valid text");
+        while !sliced.advance(1).done {}
+        assert_eq!(sliced.take(), finish(&text).take(), "{text}");
+    }
+}
+
+/// In every trace, causes come before their effects, times never decrease, every message that was
+/// sent is delivered or dropped, and each message is queued, departs and arrives in this order.
+/// Seed rows 9, 15, 63.
+#[test]
+fn every_trace_is_consistent() {
+    for seed in 0..300 {
+        let mut pick = Pick::new(seed);
+        let fault = pick.one_of(&["", "&loss_pm=150", "&timeout=20000", "&timeout=1"]);
+        let text = random_scenario(&mut pick) + fault;
+        let run = finish(&text);
+        let (rows, messages) = (run.trace().rows(), run.trace().messages());
+        assert!(rows.time.iter().is_sorted(), "{text}");
+        let causes = rows.cause.iter().enumerate();
+        let earlier = |(row, &cause): (usize, &u32)| cause == u32::MAX || (cause as usize) < row;
+        assert!(causes.clone().all(earlier), "{text}");
+        let counts = run.report().messages;
+        assert_eq!(counts.sent, counts.delivered + counts.dropped, "{text}");
+        for index in 0..messages.from.len() {
+            assert!(messages.queued.at(index) <= messages.departed.at(index), "{text}");
+            assert!(messages.departed.at(index) <= messages.arrived.at(index), "{text}");
+        }
+        let decided = run.report().decisions.iter().skip(1).all(Option::is_some);
+        assert!(decided, "everybody decides: {text}");
+    }
+}
+
+/// The random numbers of a message do not depend on other messages. So another traitor changes
+/// neither what a random liar says nor how long its messages take.
+/// Seed row 64.
+#[test]
+fn a_second_traitor_does_not_change_the_lies_of_the_first() {
+    for seed in 0..40 {
+        let messages_of_five = |bad: &str| {
+            let text = format!("alg=om&n=6&m=1&bad={bad}&adv=random&seed={seed}");
+            let run = finish(&text);
+            let messages = run.trace().messages();
+            let of_five = (0..messages.from.len()).filter(|&i| messages.from[i] == 5);
+            let details = |i: usize| {
+                let duration = messages.arrived.at(i) - messages.departed.at(i);
+                let path = run.trace().path(i as u32).to_vec();
+                (path, messages.to[i], messages.value[i], duration)
+            };
+            let mut all: Vec<(Vec<u16>, u32, u8, u64)> = of_five.map(details).collect();
+            all.sort();
+            all
+        };
+        assert_eq!(messages_of_five("5"), messages_of_five("3.5"), "seed {seed}");
+    }
+}
+
+/// Without an order, the lieutenants retreat, by both rules.
+#[test]
+fn with_a_silent_commander_everybody_retreats() {
+    let report = report("alg=om&n=5&m=1&bad=0&adv=silent");
+    let said = report.generals.as_ref().expect("generals");
+    assert_eq!(said.recursive.decisions[1..], [Some("r"); 4]);
+    assert_eq!(report.messages.sent, 12, "they relay the default to each other");
+    assert!(report.nodes.iter().skip(1).all(|node| node.heard["r"] == 3));
+}
+
+/// Clients send messages but do not vote. If all peers change at once, the result of the vote is
+/// the same with and without clients.
+/// Seed row 55.
+#[test]
+fn clients_do_not_change_the_vote() {
+    for seed in 0..30 {
+        let text = format!("alg=neighbours&n=12&values=3&update=sync&t=2&seed={seed}");
+        let (alone, visited) = (report(&text), report(&format!("{text}&clients=4")));
+        assert_eq!(alone.decisions, visited.decisions[..12], "{text}");
+        assert_eq!(alone.rounds, visited.rounds, "{text}");
+        assert!(visited.messages.sent > alone.messages.sent, "{text}");
+    }
+}
+
+#[test]
+fn a_peer_without_neighbours_keeps_its_value() {
+    let run = finish("alg=neighbours&n=4&topo=edges&edges=0-1.1-2.0-2&inputs=a.a.a.b&rounds=9");
+    let report = run.report();
+    assert_eq!(report.measures[&"stuck_period"], 1, "nothing moves any more");
+    assert_eq!(report.nodes[3].heard.values().sum::<u32>(), 0);
+    let rows = run.trace().rows();
+    let held = (0..rows.time.len()).filter(|&row| rows.kind[row] == 8 && rows.node[row] == 3);
+    assert_eq!(held.map(|row| rows.value[row]).collect::<Vec<_>>(), [1]);
+}
+
+/// Two peers that swap their values in every round repeat with period 2.
+#[test]
+fn two_peers_that_swap_values_repeat_with_period_two() {
+    let text = "alg=neighbours&n=2&topo=ring&inputs=a.b&update=sync";
+    let report = report(text);
+    let measures = [report.measures[&"stuck_period"], report.measures[&"stuck_since"]];
+    assert_eq!(measures, [2, 0]);
+    assert_eq!(report.verdict.unwrap().agreement, Agreement::Undecided);
+}
+
+/// Without its trace, a run has the same digest and the same report.
+#[test]
+fn a_run_that_keeps_only_sums_comes_to_the_same() {
+    for text in [
+        "alg=benor&n=7&t=1&adv=flip&seed=3",
+        "alg=benor&n=9&t=2&mode=seed&adv=cell&miss=2",
+        "alg=majority&n=9&t=2&values=4&adv=equivocate&loss_pm=100",
+        "alg=neighbours&n=20&t=3&values=3&stop=local",
+        "alg=consistency&n=7&t=1&values=8",
+    ] {
+        let scenario = Scenario::parse(text).expect("a valid text");
+        let mut sums = Run::of(scenario, Record::Sums).expect("a run");
+        while !sums.advance(1_000).done {}
+        let (sums, whole) = (sums.report(), report(text));
+        assert_eq!(sums.digest, whole.digest, "{text}");
+        assert_eq!(format!("{sums:?}"), format!("{whole:?}"), "{text}");
+    }
+}
+
+/// A vote ends undecided when it has sent as many messages as a trace can hold. Its report does not
+/// claim that it repeats or that it had all its rounds.
+#[test]
+fn a_vote_out_of_messages_ends_undecided() {
+    let text = "alg=neighbours&n=5000&topo=ring&update=sync&tie=random&rounds=1000";
+    let scenario = Scenario::parse(text).expect("a valid text");
+    let mut run = Run::of(scenario, Record::Sums).expect("a run");
+    while !run.advance(u32::MAX).done {}
+    let report = run.report();
+    assert_eq!((report.messages.sent, report.rounds), (1_000_000, 100), "{text}");
+    assert_eq!(report.verdict.unwrap().agreement, Agreement::Undecided, "{text}");
+    assert!(!report.measures.contains_key("stuck_period"), "{text}");
+}
+
+/// With `tie=own`, a peer keeps its value in every tie, also between other values.
+#[test]
+fn a_peer_that_keeps_its_value_in_a_tie_keeps_it() {
+    let text = "alg=neighbours&n=3&t=0&values=3&topo=edges&edges=0-1.0-2&update=sync&tie=own\
+                &inputs=a.b.c";
+    let holds = |text: &str| {
+        let run = finish(text);
+        let rows = run.trace().rows();
+        let held = (0..rows.time.len()).filter(|&row| rows.kind[row] == 8 && rows.node[row] == 0);
+        held.map(|row| rows.value[row]).collect::<Vec<_>>()
+    };
+    assert_eq!(holds(text)[..1], [0]);
+    assert!(!holds(text).contains(&1), "it never takes the value of peer 1");
+}
+
+/// These votes repeat from round 0 or 1 on.
+#[test]
+fn a_vote_can_repeat_from_the_start() {
+    let still = "alg=neighbours&n=6&t=0&topo=ring&update=sync&tie=own&inputs=a.a.a.b.b.b";
+    let measures = report(still).measures;
+    assert_eq!((measures[&"stuck_period"], measures[&"stuck_since"]), (1, 0));
+    let later = "alg=neighbours&n=7&t=0&topo=ring&update=sync&tie=own&inputs=a.b.a.a.b.b.b";
+    let measures = report(later).measures;
+    assert_eq!((measures[&"stuck_period"], measures[&"stuck_since"]), (1, 1));
+}

@@ -1,0 +1,143 @@
+//! An algorithm that is written as a program does the same as the built-in one. The digests of the
+//! programs are kept, for Node and the browsers must find the same.
+//!
+//! A digest covers all events with their times. Each test says which settings it leaves out.
+
+use bivouac::trace::EventKind;
+use bivouac::{Draws, Purpose, Run};
+use std::collections::BTreeSet;
+
+use crate::support::long;
+use crate::support::program::{path, read, scenario};
+
+/// A program without its comments, for which a link has no room.
+fn program(name: &str) -> String {
+    let text = read(&format!("tests/data/program/{name}.py"));
+    text.lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+        .fold(String::new(), |program, line| program + line + "\n")
+}
+
+/// Compares digests, each with the settings that led to it, with those that are kept.
+fn check_digests(name: &str, found: &[String]) {
+    let table = format!("tests/data/golden/programs/{name}.tsv");
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(path(&table), found.join("\n") + "\n").expect("the file can be written");
+    }
+    let kept = read(&table);
+    assert!(kept.lines().count() >= found.len(), "{table} is too short");
+    let changed = found.iter().zip(kept.lines()).find(|(found, kept)| found != kept);
+    assert_eq!(changed, None, "run with BLESS=1 and LONG_TESTS=1 if the change is meant");
+}
+
+/// A run of a scenario to its end.
+fn run(text: &str) -> Run {
+    let run = Run::begin(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
+    let fault = run.report().output.and_then(|output| output.fault);
+    assert_eq!(fault, None, "{text}");
+    run
+}
+
+/// Checks that a program has the digest of a built-in algorithm. Returns the line to keep.
+fn same_digest(program: &str, settings: &str, built_in: &str) -> String {
+    let digest = run(&scenario(program, settings)).report().digest;
+    assert_eq!(digest, run(built_in).report().digest, "{built_in}");
+    format!("{digest}\t{settings}")
+}
+
+/// Seed row 52.
+#[test]
+fn ben_or_as_a_program_has_the_digest_of_the_built_in_algorithm() {
+    let program = program("ben-or");
+    let strategies = ["honest", "random", "equivocate", "flip", "split", "crash", "silent"];
+    let mut digests = Vec::new();
+    for seed in 0..long::cases(1_000) {
+        let (n, t) = (4 + seed % 9, seed % 3);
+        let strategy = strategies[seed as usize % strategies.len()];
+        let settings = format!("n={n}&t={t}&pick=random&adv={strategy}&rounds=40&seed={seed}");
+        let own = format!("{settings}&end=quiet");
+        digests.push(same_digest(&program, &own, &format!("v=1&alg=benor&{settings}")));
+    }
+    check_digests("ben-or", &digests);
+}
+
+/// Random generals, traitors, messengers and lies: as settings of a program, and as a scenario of
+/// OM(1). In OM, a message's random numbers depend on its path. In a program, they depend on its
+/// round. So each lie is listed, and there is no jitter.
+fn generals(seed: u32, with_silence: bool) -> (String, String) {
+    let mut draws = Draws::new(seed.into(), Purpose::LIE, &[]);
+    let mut below = |limit: usize| (draws.next_u64() >> 40) as usize % limit;
+    let (n, order) = (3 + below(7), below(2));
+    let bad = BTreeSet::from([below(n), below(n)]);
+    let (mut lies, mut reports) = (Vec::new(), Vec::new());
+    for &from in &bad {
+        let (round, path) = if from == 0 { (1, "0".into()) } else { (2, format!("0-{from}")) };
+        for to in (1..n).filter(|&to| to != from) {
+            let lie = below(if with_silence { 3 } else { 2 });
+            lies.push(format!("{round}-1-{from}-{to}-{}", ["a", "b", "x"][lie]));
+            reports.push(format!("{path}-{to}-{}", ["r", "a", "x"][lie]));
+        }
+    }
+    let bad = bad.iter().map(ToString::to_string).collect::<Vec<_>>().join(".");
+    let (messengers, delay) = (["own", "each"][below(2)], 1 + below(50_000));
+    let both =
+        format!("n={n}&bad={bad}&adv=scripted&messengers={messengers}&delay={delay}&jitter_pm=0");
+    let inputs = vec![["a", "b"][order]; n].join(".");
+    (
+        format!("{both}&promise=order&inputs={inputs}&say={}", lies.join(".")),
+        format!("v=1&alg=om&m=1&order={}&{both}&say={}", ["r", "a"][order], reports.join(".")),
+    )
+}
+
+#[test]
+fn om_1_as_a_program_has_the_digest_of_the_built_in_algorithm() {
+    let program = program("oral-messages");
+    let cases = (0..long::cases(1_000)).map(|seed| generals(seed, false));
+    let digests = cases.map(|(own, built_in)| same_digest(&program, &own, &built_in));
+    check_digests("oral-messages", &digests.collect::<Vec<_>>());
+}
+
+/// A built-in general records that it misses a message, and a program does not. And a program is
+/// not told about later rounds once all loyal nodes have decided, so a traitor may never decide.
+/// All other events are the same, and so is the verdict.
+#[test]
+fn om_1_as_a_program_treats_silence_as_the_built_in_algorithm_does() {
+    let program = program("oral-messages");
+    let outcome = |text: &str| {
+        let run = run(text);
+        let rows = run.trace().rows();
+        let kept = (0..rows.kind.len()).filter(|&at| rows.kind[at] != EventKind::SILENCE.0);
+        let kept = kept.filter(|&at| {
+            rows.kind[at] != EventKind::DECIDE.0 || run.scenario().is_honest(rows.node[at])
+        });
+        let event = |at: usize| {
+            let (node, peer) = (rows.node[at], rows.peer[at]);
+            (rows.time.at(at), rows.kind[at], node, peer, rows.value[at], rows.round[at])
+        };
+        (kept.map(event).collect::<Vec<_>>(), run.report().verdict)
+    };
+    for seed in 0..long::cases(1_000) {
+        let (own, built_in) = generals(seed, true);
+        assert_eq!(outcome(&scenario(&program, &own)), outcome(&built_in), "{built_in}");
+    }
+}
+
+/// Some messages get lost. Without loss, the built-in vote ends early if its values repeat. A
+/// program goes on, because its other variables may have changed.
+#[test]
+fn majority_as_a_program_has_the_digest_of_the_built_in_algorithm() {
+    let program = program("majority");
+    let strategies = ["honest", "same", "random", "equivocate", "flip", "split", "crash", "silent"];
+    let mut digests = Vec::new();
+    for seed in 0..long::cases(1_000) {
+        let (n, t, values, loss) = (4 + seed % 7, seed % 3, 2 + seed % 5, 1 + seed * 37 % 400);
+        let strategy = strategies[seed as usize % strategies.len()];
+        let settings = format!(
+            "n={n}&t={t}&pick=random&adv={strategy}&values={values}&rounds=15&loss_pm={loss}\
+             &seed={seed}"
+        );
+        let own = format!("{settings}&end=agreed");
+        digests.push(same_digest(&program, &own, &format!("v=1&alg=majority&{settings}")));
+    }
+    check_digests("majority", &digests);
+}

@@ -1,0 +1,117 @@
+//! The bodies of the fuzz targets. Ordinary tests run them over the inputs that fuzzing kept. For
+//! any bytes, none of them may panic, run without end or use much more memory than the input.
+
+use bivouac::scenario::checksum;
+use bivouac::sweep::Grid;
+use bivouac::trace::Record;
+use bivouac::{Notice, Run, Scenario, Source, path_messages, preview};
+use std::fmt::Write;
+
+use super::written;
+
+/// Scenarios with more messages are not run.
+const MESSAGES_MAX: u128 = 2_000;
+/// Runs with more events are left unfinished. A vote without messages can still have many rounds.
+const EVENTS_MAX: u32 = 20_000;
+
+/// Reads a link. Its valid part must be the same after it is written and read again.
+pub(crate) fn link(bytes: &[u8]) {
+    read(bytes, Source::Link);
+}
+
+/// The same for a file, which need not name its version.
+pub(crate) fn file(bytes: &[u8]) {
+    read(bytes, Source::File);
+}
+
+fn read(bytes: &[u8], source: Source) {
+    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let seen = preview(text, source);
+    assert!(seen.errors.iter().all(|error| error.got.chars().count() <= 40), "{text:?}");
+    let Some(scenario) = Scenario::read(text, source).scenario else { return };
+    let canonical = scenario.text();
+    let rest = canonical.strip_prefix("v=1&").expect("a version");
+    let signed = format!("v=1&c={}&{rest}", checksum(rest));
+    for written in [canonical.as_str(), &signed] {
+        if written.len() > bivouac::TEXT_MAX {
+            continue;
+        }
+        let again = Scenario::read(written, Source::File);
+        assert!(again.errors.is_empty(), "{text:?} {:?}", again.errors);
+        assert!(
+            again.notices.iter().all(|notice| matches!(notice, Notice::Unknown { .. })),
+            "{text:?}"
+        );
+        assert_eq!(again.scenario.map(|same| same.text()).as_ref(), Some(&canonical), "{text:?}");
+    }
+}
+
+/// Reads the other messages of a page: a moment of a run, or the axes of a sweep.
+pub(crate) fn message(bytes: &[u8]) {
+    if let Some((t, node)) = moment(bytes) {
+        let run = Run::begin("alg=om&n=4&m=1&bad=3").expect("a valid scenario").finish();
+        assert_eq!(run.answers(t, node).is_some(), node < 4);
+        assert_eq!(run.report_tree(t, node).is_some(), node < 4);
+        assert!(
+            path_messages(run.scenario(), &[0, node])
+                .is_none_or(|path_messages| path_messages.path == [0, node])
+        );
+    }
+    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    // A grid of a million cells is allowed but slow. So long ranges and many values are skipped.
+    let long = text.split(|c: char| !c.is_ascii_digit()).any(|number| number.len() > 3)
+        || text.matches("..").count() > 1
+        || text.matches('.').count() > 12;
+    if let Some(axes) = serde_json::from_str::<Vec<String>>(text).ok().filter(|_| !long) {
+        let grid = Grid::new("alg=om&n=4&m=1", &axes, 3);
+        assert!(grid.err().is_none_or(|error| !error.key.is_empty()));
+    }
+}
+
+/// A time in ticks and the id of a node, from the first bytes.
+fn moment(bytes: &[u8]) -> Option<(u64, u32)> {
+    let (t, rest) = bytes.split_first_chunk()?;
+    Some((u64::from_le_bytes(*t), u32::from_le_bytes(*rest.first_chunk()?)))
+}
+
+/// Runs a small scenario. Its digest must not depend on slices or on whether a trace is kept.
+pub(crate) fn run(bytes: &[u8]) {
+    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let Some(scenario) = Scenario::read(text, Source::File).scenario else { return };
+    let cost = bivouac::scenario::cost::Cost::of(&scenario);
+    if scenario.nodes() > 40 || cost.messages.is_none_or(|all| all > MESSAGES_MAX) {
+        return;
+    }
+    let Ok(mut whole) = Run::of(scenario.clone(), Record::Everything) else { return };
+    if !whole.advance(EVENTS_MAX).done {
+        return;
+    }
+    let report = whole.report();
+    let mut sliced = Run::of(scenario, Record::Sums).expect("what ran with its trace");
+    while !sliced.advance(7).done {}
+    assert_eq!(sliced.report().digest, report.digest, "{text:?}");
+    assert!(whole.take().starts_with(b"BIVOUAC1"), "{text:?}");
+}
+
+/// Runs a program that a reader wrote. It may fail, but not panic.
+pub(crate) fn python(bytes: &[u8]) {
+    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let mut scenario = "alg=program&n=3&bad=2&py=".to_owned();
+    for byte in text.bytes() {
+        write!(scenario, "%{byte:02X}").expect("a string takes all");
+    }
+    if let Ok(mut run) = Run::begin(&scenario) {
+        run.advance(20);
+        assert!(!run.report().digest.is_empty());
+    }
+}
+
+/// Runs a program whose statements are chosen by these bytes, so most of them are valid.
+pub(crate) fn statements(bytes: &[u8]) {
+    let lines = written::lines(bytes, 4);
+    let functions = "def receive(me, x):\n    y, z = x.x, me.seen\n";
+    let start = "def start(me):\n    x, y, z = 1, [2, 0, 1], {'a': 3}\n    me.seen = []\n";
+    python(
+        format!("{start}{lines}\n    me.broadcast(me.input, x=x)\n{functions}{lines}").as_bytes(),
+    );
+}

@@ -1,0 +1,14 @@
+//! What several tests need.
+
+pub(crate) mod command;
+pub(crate) mod cores;
+pub(crate) mod folder;
+pub(crate) mod fuzzed;
+pub(crate) mod long;
+pub(crate) mod program;
+pub(crate) mod scenarios;
+pub(crate) mod statistics;
+pub(crate) mod sweeps;
+pub(crate) mod texts;
+pub(crate) mod world;
+pub(crate) mod written;

@@ -1,0 +1,234 @@
+//! Sweeps. Their output has the same bytes with any number of threads or shards.
+
+use std::fs;
+use std::path::PathBuf;
+
+use crate::support::command::{self, call};
+
+const SCENARIO: &str = "v=1&alg=benor&n=6&adv=random&seed=7";
+const GRID: [&str; 4] = ["--vary", "t=0..1", "--seeds", "150"];
+
+fn sweep(more: &[&str]) -> command::Answer {
+    call(&[&["sweep", SCENARIO], GRID.as_slice(), more].concat(), "")
+}
+
+/// The path of a temporary file that no other process uses.
+fn file(name: &str) -> PathBuf {
+    std::env::temp_dir().join(format!("bivouac-{}-{name}", std::process::id()))
+}
+
+#[test]
+fn any_number_of_threads_gives_the_same_bytes() {
+    let one = sweep(&["--threads", "1"]);
+    assert_eq!(one.code, 0, "{}", one.err);
+    for threads in ["2", "3", "8"] {
+        assert_eq!(sweep(&["--threads", threads]).out, one.out, "{threads} threads");
+    }
+    assert_eq!(one.out.lines().count(), 3, "a head and two cells");
+}
+
+#[test]
+fn merged_shards_equal_an_undivided_sweep() {
+    for format in ["csv", "json"] {
+        let whole = sweep(&["--format", format]).out;
+        let files: Vec<PathBuf> = (1..=3).map(|part| file(&format!("{format}-{part}"))).collect();
+        for (index, path) in files.iter().enumerate() {
+            let shard = format!("{}/3", index + 1);
+            let path = path.to_str().expect("a plain path");
+            assert_eq!(sweep(&["--shard", &shard, "--out", path]).code, 0);
+        }
+        let names: Vec<&str> = files.iter().rev().map(|path| path.to_str().unwrap()).collect();
+        let merge = |names: &[&str]| call(&[&["merge", "--format", format], names].concat(), "");
+        assert_eq!(merge(&names).out, whole);
+        let missing = merge(&names[..2]);
+        assert_eq!(missing.code, 2);
+        assert!(missing.err.contains("shard 1/3 is missing"), "{}", missing.err);
+        let twice = merge(&[names[0], names[0]]);
+        assert!(twice.err.contains("is given twice"), "{}", twice.err);
+        for path in &files {
+            fs::remove_file(path).expect("the file can go");
+        }
+    }
+}
+
+/// Most of these cells are computed without the engine. With `--by-engine`, the table has the same
+/// bytes.
+#[test]
+fn the_fast_evaluation_and_the_engine_give_the_same_table() {
+    for (scenario, vary, seeds) in [
+        ("v=1&alg=om&n=7&m=2&t=2&pick=random&order=random", "adv=random.flip.silent.split", "40"),
+        ("v=1&alg=om&n=4&t=random&rule=flat&tie=first", "n=3..8", "20"),
+        ("v=1&alg=om&n=5&m=1&t=1&adv=random", "loss_pm=0.200", "40"),
+        ("v=1&alg=majority&n=9&t=2&values=3", "adv=equivocate.crash.same", "70"),
+        ("v=1&alg=neighbours&n=20&t=3&topo_seed=5", "update=sync.in_place", "70"),
+        ("v=1&alg=neighbours&n=16&t=2&update=sync&topo=grid", "tie=first.own.random.lowest", "90"),
+        ("v=1&alg=benor&n=6&t=1", "adv=split.flip", "20"),
+    ] {
+        for format in ["csv", "json"] {
+            let call = |more: &[&str]| {
+                let asked = ["sweep", scenario, "--vary", vary, "--seeds", seeds];
+                call(&[&asked, ["--format", format].as_slice(), more].concat(), "")
+            };
+            let (fast, slow) = (call(&[]), call(&["--by-engine"]));
+            assert_eq!(fast.code, 0, "{}", fast.err);
+            assert_eq!(fast.out, slow.out, "{scenario} over {vary}");
+        }
+    }
+}
+
+#[test]
+fn a_cell_with_an_invalid_scenario_is_counted_as_refused() {
+    let answer = call(&["sweep", "v=1&alg=om&n=3", "--vary", "t=2..4", "--seeds", "5"], "");
+    let lines: Vec<&str> = answer.out.lines().collect();
+    assert!(lines[1].starts_with("2,5,0,"), "{}", lines[1]);
+    assert!(lines[3].starts_with("4,0,5,"), "{}", lines[3]);
+    let none = call(&["sweep", "v=1&alg=om&n=0", "--seeds", "5"], "");
+    assert_eq!(none.code, 2);
+    assert!(none.err.contains("n: “0”"), "{}", none.err);
+}
+
+/// The notebook's test runner: a list of (n, t) cases, each run several times.
+/// Seed row 23.
+#[test]
+fn a_list_of_cases_is_swept_like_a_grid() {
+    let arguments = ["sweep", "v=1&alg=om&n=4&rule=flat&tie=first", "--vary", "n-t=9-3.4-2"];
+    let answer = call(&[&arguments, ["--seeds", "3", "--format", "json"].as_slice()].concat(), "");
+    let rows: serde_json::Value = serde_json::from_str(&answer.out).expect("a table");
+    for (row, n, attack, retreat) in [(&rows[0], "9", 463, 1_617), (&rows[1], "4", 5, 10)] {
+        assert_eq!(row["cell"]["n"], n);
+        assert_eq!(row["verdicts"]["plan_retreat"]["count"], 3, "{row}");
+        assert_eq!(row["measures"]["heard_attack"]["p50"], attack, "{row}");
+        assert_eq!(row["measures"]["heard_retreat"]["p50"], retreat, "{row}");
+    }
+}
+
+#[test]
+fn a_wrong_grid_is_refused_with_what_is_allowed() {
+    for (arguments, said) in [
+        (["--vary", "n"], "vary: “n” is not allowed"),
+        (["--vary", "n=9..4"], "Allowed: n=4..16"),
+        (["--shard", "3/2"], "allowed: I/N"),
+        (["--seeds", "0"], "seeds: “0” is not allowed"),
+    ] {
+        let answer = call(&[&["sweep", "v=1&alg=om&n=4"], arguments.as_slice()].concat(), "");
+        assert_eq!(answer.code, 2, "{arguments:?}");
+        assert!(answer.err.contains(said), "{arguments:?}: {}", answer.err);
+    }
+}
+
+/// The page counts a cell of its map in chunks. The sums equal those of the command, and the seed
+/// that the page names for a verdict is that of the first run with it.
+#[test]
+fn a_cell_of_the_pages_map_is_a_sweep_of_its_text() {
+    let cell = "v=1&alg=neighbours&n=15&t=3";
+    let chunks = [150..200, 0..150].map(|seeds| bivouac::sweep::sample(cell, seeds));
+    let outcome = bivouac::sweep::outcome(cell, &chunks);
+    let swept = |more: &[&str]| {
+        let asked = ["sweep", cell, "--seeds", "200", "--format", "json"];
+        call(&[&asked, more].concat(), "").out
+    };
+    let table: serde_json::Value = serde_json::from_str(&swept(&[])).expect("a table");
+    // Numbers are compared as they are read from text, like those of the table.
+    let outcome = serde_json::to_string(&outcome).expect("an outcome");
+    let outcome: serde_json::Value = serde_json::from_str(&outcome).expect("JSON");
+    assert_eq!(outcome["verdicts"], table[0]["verdicts"]);
+    assert_eq!(outcome["runs"], 200);
+    let rows = swept(&["--each", "run"]);
+    let rows = rows.lines().map(|line| serde_json::from_str(line).expect("a row"));
+    let rows: Vec<serde_json::Value> = rows.collect();
+    for (verdict, column, word) in
+        [("agreed", "agreement", "held"), ("capped", "termination", "capped")]
+    {
+        let first = rows.iter().find(|row| row[column] == word).map(|row| row["seed"].to_string());
+        assert_eq!(outcome["seeds"][verdict].as_str().map(str::to_owned), first, "{verdict}");
+    }
+}
+
+/// Validity says something only about runs in which all loyal peers begin with the same value. Only
+/// three of these runs do.
+#[test]
+fn a_share_counts_only_the_runs_to_which_the_rule_applies() {
+    let sweep = ["sweep", "v=1&alg=benor&n=6&adv=split", "--vary", "t=0..1", "--seeds", "200"];
+    let measures = ["--format", "csv", "--measures", "valid"];
+    let out = call(&[&sweep[..], &measures].concat(), "").out;
+    let lines: Vec<&str> = out.lines().collect();
+    assert_eq!(lines[0], "t,runs,refused,errors,valid,valid_of,valid_share,valid_low,valid_high");
+    assert!(lines[1].starts_with("0,200,0,0,3,3,1.000000,0.438503"), "{}", lines[1]);
+    let never = ["sweep", "v=1&alg=benor&n=4&inputs=a.a.b.b", "--seeds", "5"];
+    let out = call(&[&never[..], &measures].concat(), "").out;
+    assert_eq!(out.lines().nth(1), Some("5,0,0,0,0,,,"), "no run could be judged");
+}
+
+#[test]
+fn the_table_for_the_terminal_shows_the_chosen_measures() {
+    let sweep = ["sweep", "v=1&alg=benor&n=6&adv=split", "--vary", "t=0..1", "--seeds", "200"];
+    let table =
+        |more: &[&str]| call(&[&sweep, ["--format", "table"].as_slice(), more].concat(), "");
+    let out = table(&[]).out;
+    let lines: Vec<&str> = out.lines().collect();
+    assert_eq!(
+        lines[..2],
+        [
+            "t  runs  agreed                valid                      rounds   messages",
+            "0  200   █████ 100 % (98–100)  █████ 100 % (44–100) of 3  1.5 (3)  149 (240)",
+        ]
+    );
+    assert!(table(&["--measures", "tosses"]).out.starts_with("t  runs  tosses\n0  200   2.9 (12)"));
+    let unknown = table(&["--measures", "beauty"]);
+    assert_eq!(unknown.code, 2);
+    assert!(unknown.err.contains("bivouac describe"), "{}", unknown.err);
+    let runs = table(&["--each", "run"]);
+    assert_eq!((runs.code, runs.out.as_str()), (2, ""));
+}
+
+#[test]
+fn the_table_for_the_terminal_tells_runs_without_an_end_from_disagreement() {
+    let sweep = ["sweep", "paxos", "n=3", "loss=100%", "--seeds", "2", "--format", "table"];
+    let out = call(&sweep, "").out;
+    let head: Vec<&str> = out.lines().next().unwrap().split_whitespace().collect();
+    assert_eq!(head[..3], ["runs", "agreed", "undecided"], "{out}");
+}
+
+/// `script` runs a command in a terminal of its own.
+#[cfg(target_os = "linux")]
+#[test]
+fn a_terminal_gets_the_table_for_the_terminal() {
+    let sweep = "sweep 'v=1&alg=benor&n=6&adv=split' --vary t=0..1 --seeds 200";
+    let sweep = format!("{} {sweep}", env!("CARGO_BIN_EXE_bivouac"));
+    for (no_color, heading) in [("1", "t  runs  agreed  "), ("", "\u{1b}[1magreed\u{1b}[0m  ")] {
+        let mut script = std::process::Command::new("script");
+        script
+            .args(["-qec", &sweep, "/dev/null"])
+            .envs([("TERM", "xterm"), ("NO_COLOR", no_color)]);
+        let out = String::from_utf8(script.output().expect("script is there").stdout).unwrap();
+        assert!(out.contains(heading) && !out.contains("agreed,"), "{out}");
+    }
+}
+
+/// 4,993 of 5,000 are 99.86 %.
+#[test]
+fn rounding_never_makes_all_or_none() {
+    let sweep = ["sweep", "alg=om&n=2&loss_pm=1", "--seeds=5000", "--measures=valid,invalid"];
+    assert!(call(&sweep, "").out.contains(",4993,5000,"));
+    let table = call(&[&sweep[..], &["--format=table"]].concat(), "").out;
+    assert!(table.contains("████░ 99.9 % (99.7–99.9)  █░░░░ 0.1 % (0.1–0.3)"), "{table}");
+    for (verdict, expected) in [("held", "99"), ("violated", "1")] {
+        let question = format!("percent of 2000 runs where validity={verdict}");
+        assert_eq!(bivouac::questions::answer(&question, sweep[1]).unwrap().answer, expected);
+    }
+}
+
+#[test]
+fn commas_separate_values_that_contain_dots() {
+    let cells = |axis| {
+        let out = call(&["sweep", "alg=om&n=7", "--vary", axis, "--seeds=1"], "").out;
+        out.lines()
+            .skip(1)
+            .map(|line| line.split(',').next().unwrap().to_owned())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(cells("bad=0.1,5.6"), ["0.1", "5.6"]);
+    assert_eq!(cells("bad=0.1,"), ["0.1"]);
+    assert_eq!(cells("bad=,3"), ["", "3"]);
+    assert!(cells("t=1,2&traitors=3").is_empty());
+}

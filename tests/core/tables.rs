@@ -1,0 +1,319 @@
+//! The table with one row for each run. Each row can be replayed, and the rows of a cell add up to
+//! its row in the table of cells. Incomplete or damaged files are never read as complete ones.
+
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::process::{Command, Stdio};
+use std::time::Duration;
+
+use crate::support::command::{self, call, reports};
+use crate::support::folder::Folder;
+
+const GENERALS: &str = "v=1&alg=om&n=4&adv=random&pick=random&order=random";
+
+fn sweep(scenario: &str, more: &[&str]) -> command::Answer {
+    let answer = call(&[&["sweep", scenario, "--each", "run"], more].concat(), "");
+    assert_eq!(answer.code, 0, "{scenario} {more:?}: {}", answer.err);
+    answer
+}
+
+fn rows(scenario: &str, more: &[&str]) -> Vec<Value> {
+    let out = sweep(scenario, &[more, &["--format", "json"]].concat()).out;
+    out.lines().map(|line| serde_json::from_str(line).expect("a row")).collect()
+}
+
+/// Most of these rows are computed without the engine, and the reports by the engine. Both agree in
+/// every column.
+#[test]
+fn every_row_equals_the_report_of_its_scenario_and_seed() {
+    for (scenario, vary, seeds) in [
+        (GENERALS, "n-t=3-1.6-2.7-3", "8"),
+        ("v=1&alg=majority&n=9&t=2&values=3", "adv=equivocate.crash.same", "8"),
+        ("v=1&alg=neighbours&n=20&t=3&stop=local", "update=sync.in_place", "8"),
+        ("v=1&alg=benor&n=6&adv=split", "t=0..1", "8"),
+        ("v=1&alg=gossip&n=9&then=lottery&until=4000000", "delay=1000.50000", "2"),
+        ("v=1&alg=lottery&n=5", "blocks=3.5", "2"),
+    ] {
+        let rows = rows(scenario, &["--vary", vary, "--seeds", seeds]);
+        let text =
+            |row: &Value| format!("{}&seed={}", row["scenario"].as_str().unwrap(), row["seed"]);
+        let texts: Vec<String> = rows.iter().map(text).collect();
+        for (row, report) in rows.iter().zip(reports(&texts)) {
+            let said = format!("{row}\n{report}");
+            assert_eq!(row["refused"], false, "{said}");
+            for verdict in ["agreement", "validity", "termination"] {
+                assert_eq!(row[verdict], report["verdict"][verdict], "{said}");
+            }
+            assert_eq!(row["messages"], report["messages"]["sent"], "{said}");
+            assert_eq!(row["rounds"], report["rounds"], "{said}");
+            assert_eq!(row.get("plan"), report.get("plan"), "{said}");
+            for (name, value) in report["measures"].as_object().expect("measures") {
+                assert_eq!(row[name].as_f64(), value.as_f64(), "{name} of {said}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_rows_of_a_cell_add_up_to_its_row() {
+    let grid = ["--vary", "t=0..3", "--seeds", "150"];
+    let cells = call(&[&["sweep", GENERALS, "--format", "json"], grid.as_slice()].concat(), "").out;
+    let cells: Vec<Value> = serde_json::from_str(&cells).expect("a table");
+    let rows = rows(GENERALS, &grid);
+    assert_eq!(rows.len(), 600);
+    for (number, cell) in cells.iter().enumerate() {
+        let of_cell = || rows.iter().filter(|row| row["cell"] == number);
+        for (verdict, column, word) in [
+            ("agreed", "agreement", "held"),
+            ("disagreed", "agreement", "violated"),
+            ("invalid", "validity", "violated"),
+            ("flat_valid", "flat_validity", "held"),
+            ("recursive_disagreed", "recursive_agreement", "violated"),
+            ("plan_retreat", "plan", "r"),
+        ] {
+            let count = of_cell().filter(|row| row[column] == word).count();
+            let expected = cell["verdicts"][verdict]["count"].as_u64().unwrap_or(0);
+            assert_eq!(count as u64, expected, "{verdict} of {cell}");
+        }
+        let mut heard = BTreeMap::new();
+        for row in of_cell() {
+            *heard.entry(row["heard_attack"].to_string()).or_insert(0) += 1;
+        }
+        let expected = &cell["measures"]["heard_attack"]["histogram"];
+        assert_eq!(&serde_json::to_value(&heard).expect("counts"), expected);
+    }
+}
+
+#[test]
+fn merged_shards_of_runs_equal_an_undivided_table() {
+    let folder = Folder::new("runs");
+    let grid = ["--vary", "n-t=3-1.6-2", "--vary", "adv=flip.random.silent", "--seeds", "150"];
+    let shard = |part: usize| {
+        let path = folder.file(&format!("{part}.jsonl"));
+        let shard = format!("{part}/4");
+        sweep(GENERALS, &[&grid[..], &["--shard", &shard, "--out", &path]].concat());
+        path
+    };
+    let files: Vec<String> = (1..=4).rev().map(shard).collect();
+    let files: Vec<&str> = files.iter().map(String::as_str).collect();
+    for format in ["csv", "json"] {
+        let (whole, merged) = (folder.file("whole"), folder.file("merged"));
+        sweep(GENERALS, &[&grid[..], &["--format", format, "--out", &whole]].concat());
+        let merge = ["merge", "--format", format, "--out", &merged];
+        let answer = call(&[&merge[..], &files].concat(), "");
+        assert_eq!(answer.code, 0, "{}", answer.err);
+        assert!(fs::read(whole).unwrap() == fs::read(merged).unwrap(), "{format} differs");
+    }
+    for (files, said) in [
+        (&files[..3], "shard 1/4 is missing"),
+        (&files[..2], "shard 1/4 and 1 more are missing"),
+        (&[files[0], files[0]], "4/4 is given twice"),
+    ] {
+        let answer = call(&[&["merge"], files].concat(), "");
+        assert_eq!(answer.code, 2);
+        assert!(answer.err.contains(said), "{}", answer.err);
+    }
+}
+
+/// A shard that was cut off is refused. One with a changed byte is refused or, if only a value
+/// changed, read. The command never panics.
+#[test]
+fn damaged_shards_are_refused() {
+    let folder = Folder::new("damaged");
+    let (shard, broken) = (folder.file("shard"), folder.file("broken"));
+    sweep(GENERALS, &["--vary", "t=0..1", "--seeds", "70", "--shard", "1/1", "--out", &shard]);
+    let bytes = fs::read(&shard).expect("the shard was written");
+    assert_eq!(call(&["merge", &shard], "").code, 0);
+    let indices = || (0..bytes.len()).step_by(bytes.len() / 100);
+    for length in indices() {
+        fs::write(&broken, &bytes[..length]).expect("it can be written");
+        let answer = call(&["merge", &broken], "");
+        assert_eq!(answer.code, 2, "cut at {length}: {}", answer.err);
+        let expected = ["not a shard", "the shard is incomplete"];
+        assert!(expected.iter().any(|it| answer.err.contains(it)), "{}", answer.err);
+    }
+    let text = fs::read_to_string(&shard).expect("JSON lines");
+    for (changed, expected) in [
+        (text.repeat(2), "line 6: the shard has more lines"),
+        (text.replace("\"from\":64", "\"from\":0"), "line 3: this is not the next block"),
+        (text.replace("held", "hold"), "line 2: this is not the next block"),
+    ] {
+        fs::write(&broken, changed).expect("it can be written");
+        let answer = call(&["merge", &broken], "");
+        assert!(answer.code == 2 && answer.err.contains(expected), "{}", answer.err);
+    }
+    for index in indices() {
+        let mut bytes = bytes.clone();
+        bytes[index] ^= 0x55;
+        fs::write(&broken, &bytes).expect("it can be written");
+        let answer = call(&["merge", &broken], "");
+        assert!([0, 2].contains(&answer.code), "changed at {index}: {}", answer.err);
+        assert!(!answer.err.contains("panicked"), "changed at {index}: {}", answer.err);
+    }
+}
+
+/// A cell with an invalid scenario has rows, too, so each cell has the same number. A shard may
+/// consist of such rows alone.
+#[test]
+fn a_run_of_an_invalid_scenario_is_a_row_marked_as_refused() {
+    let rows = rows("v=1&alg=om&n=3", &["--vary", "t=3..4", "--seeds", "2"]);
+    let refused: Vec<&Value> = rows.iter().map(|row| &row["refused"]).collect();
+    assert_eq!(refused, [false, false, true, true]);
+    assert!(rows[2]["agreement"].is_null() && rows[2]["messages"].is_null());
+    assert!(rows[2]["seed"].is_u64());
+    let shard = ["--vary", "t=3..4", "--seeds", "2", "--shard", "2/2"];
+    for each in ["run", "cell"] {
+        let part = ["sweep", "v=1&alg=om&n=3", "--each", each];
+        assert_eq!(
+            Command::new(env!("CARGO_BIN_EXE_bivouac"))
+                .args([&part[..], &shard].concat())
+                .stdout(Stdio::null())
+                .status()
+                .expect("the command starts")
+                .code(),
+            Some(0)
+        );
+    }
+}
+
+/// Only a complete table gets the requested name. A stopped sweep leaves a file with another name.
+#[cfg(unix)]
+#[test]
+fn a_stopped_sweep_keeps_its_complete_rows() {
+    let folder = Folder::new("stopped");
+    for each in ["cell", "run"] {
+        let path = folder.file(each);
+        let scenario = "v=1&alg=benor&n=9&t=1&adv=split";
+        let child = Command::new(env!("CARGO_BIN_EXE_bivouac"))
+            .args(["sweep", scenario, "--vary", "n=7..9", "--seeds", "10000000"])
+            .args(["--each", each, "--format", "csv", "--out", &path])
+            .stderr(Stdio::piped())
+            .spawn()
+            .expect("the command starts");
+        std::thread::sleep(Duration::from_millis(700));
+        let id = child.id().to_string();
+        assert!(Command::new("kill").args(["-INT", &id]).status().expect("kill").success());
+        let output = child.wait_with_output().expect("it ends");
+        let err = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(130), "{err}");
+        assert!(!fs::exists(&path).expect("a readable folder"), "nothing is whole");
+        let (_, kept) = err.trim().split_once(" are complete in ").expect(&err);
+        let text = fs::read_to_string(kept).expect("it was kept");
+        let rows = text.lines().count() - 1;
+        if each == "cell" {
+            let runs = text.lines().nth(1).and_then(|row| row.split(',').nth(1)).expect("a row");
+            assert!(rows == 1 && runs.parse::<u64>().expect("a number") % 64 == 0, "{text}");
+        } else {
+            assert!(rows > 0 && rows % 64 == 0, "{rows} rows");
+            assert!(text.ends_with('\n'));
+        }
+    }
+}
+
+#[test]
+fn a_file_is_only_replaced_by_a_complete_one() {
+    let folder = Folder::new("atomic");
+    let path = folder.file("table");
+    fs::write(&path, "old").expect("it can be written");
+    let none = call(&["sweep", "v=1&alg=om&n=0", "--seeds", "5", "--out", &path], "");
+    assert_eq!((none.code, fs::read_to_string(&path).unwrap().as_str()), (2, "old"));
+    assert_eq!(call(&["sweep", "v=1&alg=om&n=3", "--seeds", "5", "--out", &path], "").code, 0);
+    assert!(fs::read_to_string(&path).unwrap().starts_with("runs,refused,"));
+    assert_eq!(folder.names(), ["table"]);
+    let nowhere = folder.file("none/table");
+    let answer = call(&["run", "alg=om&n=4", "--out", &nowhere], "");
+    assert_eq!(answer.code, 1);
+    assert!(answer.err.contains(&nowhere), "{}", answer.err);
+    assert_eq!(call(&["run", "alg=om&n=4", "--out", "/dev/null"], "").code, 0);
+    assert!(!fs::metadata("/dev/null").expect("it is still there").is_file());
+}
+
+#[test]
+fn tables_have_the_columns_that_describe_names() {
+    let described: Value = serde_json::from_str(&call(&["describe"], "").out).expect("JSON");
+    let list = |table: &str| described["columns"][table].as_array().expect("a list").clone();
+    let text = |value: &Value| value.as_str().expect("text").to_owned();
+    let run: BTreeSet<String> = list("run").iter().map(|column| text(&column["name"])).collect();
+    let family = |family: &Value| {
+        let ends = family["ends"].as_array().expect("ends").iter();
+        ends.map(|end| text(&family["name"]) + &text(end)).collect::<Vec<_>>()
+    };
+    let cell = list("cell");
+    let cell: BTreeSet<String> = cell.iter().flat_map(family).collect();
+    for alg in ["om&n=4", "majority&n=4", "neighbours&n=9&t=1", "benor&n=4", "gossip&n=4&clients=1"]
+    {
+        let scenario = format!("v=1&alg={alg}");
+        for (each, known) in [("run", &run), ("cell", &cell)] {
+            let answer = call(&["sweep", &scenario, "--seeds", "1", "--each", each], "");
+            let head = answer.out.lines().next().expect("a head").to_owned();
+            // Of each kind of verdict about generals, `describe` names only one.
+            let like =
+                |name: &str| ["flat_", "recursive_", "plan_"].iter().any(|of| name.starts_with(of));
+            let unknown = head.split(',').find(|name| !known.contains(*name) && !like(name));
+            assert_eq!(unknown, None, "{scenario}, {each}");
+        }
+    }
+    for column in list("run").iter().chain(&list("cell")) {
+        assert!(column["help"].as_str().is_some_and(|help| help.ends_with('.')), "{column}");
+    }
+}
+
+/// A table of runs has columns for the measures of its algorithms only. So each measure must name
+/// every algorithm that has it.
+#[test]
+fn measures_name_every_algorithm_that_has_them() {
+    let gallery = include_str!("../data/golden/digests.tsv").lines();
+    let texts: Vec<String> = gallery
+        .filter(|line| !line.contains("\t-\t"))
+        .filter_map(|line| line.split('\t').find(|field| field.starts_with("v=1&")))
+        .map(ToOwned::to_owned)
+        .collect();
+    assert!(texts.len() > 20);
+    for (text, report) in texts.iter().zip(reports(&texts)) {
+        let alg = text.split('&').find_map(|pair| pair.strip_prefix("alg=")).expect("an algorithm");
+        for name in report["measures"].as_object().expect("measures").keys() {
+            let measure = bivouac::MEASURES.iter().find(|measure| measure.name == name);
+            let measure = measure.unwrap_or_else(|| panic!("{name} is not described"));
+            assert!(measure.algorithms.contains(&alg), "{name} of {text}");
+        }
+    }
+}
+
+#[test]
+fn contradicting_arguments_are_refused() {
+    for (more, said) in [
+        (&["--shard", "1/2", "--format", "csv"][..], "cannot be used with"),
+        (&["--vary", "n=4..5", "--vary", "n=6..7"], "vary: “n” is not allowed"),
+        (&["--each", "block"], "cell"),
+    ] {
+        let answer = call(&[&["sweep", "v=1&alg=om&n=4"], more].concat(), "");
+        assert_eq!(answer.code, 2, "{more:?}");
+        assert!(answer.err.contains(said), "{more:?}: {}", answer.err);
+    }
+    let noticed = call(&["sweep", "v=1&alg=om&n=4", "--vary", "colour=red.blue"], "");
+    assert!(noticed.err.contains("colour: this key is unknown"), "{}", noticed.err);
+}
+
+/// A shared link can be swept as it is: packed, with a checksum, and with the address of the page.
+#[test]
+fn a_share_link_is_swept_like_its_text() {
+    let grid = ["--vary", "t=1..2", "--seeds", "5"];
+    let table = |text: &str| call(&[&["sweep", text], grid.as_slice()].concat(), "");
+    let plain = table("v=1&alg=om&n=7&adv=flip&seed=42");
+    let rest = "alg=om&n=7&adv=flip&seed=42";
+    let signed = format!("v=1&c={}&{rest}", bivouac::scenario::checksum(rest));
+    for link in [signed.clone(), format!("https://host.example/page/?lang=en#{signed}")] {
+        let answer = table(&link);
+        assert_eq!((answer.out, answer.err.as_str()), (plain.out.clone(), ""), "{link}");
+    }
+    let golden = include_str!("../data/golden/links.tsv").lines();
+    let packed = golden.filter_map(|line| line.split('\t').find(|text| text.contains("&z=")));
+    let mut swept = 0;
+    for link in packed.filter(|link| bivouac::preview(link, bivouac::Source::Link).ok) {
+        let answer = call(&["sweep", link, "--vary", "seed=1..2", "--seeds", "1"], "");
+        assert_eq!((answer.code, answer.err.as_str()), (0, ""), "{link}");
+        swept += 1;
+    }
+    assert!(swept > 0, "no packed link among the golden ones");
+}

@@ -1,0 +1,82 @@
+// The pages about algorithms: the trace alone decides which step is marked, each step of a page
+// happens in some shipped run, no other does, and all links of a page work.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { builtInName } from '../../www/i18n/core.js';
+import { suffixesOf } from '../../www/i18n/index.js';
+import * as steps from '../../www/views/algorithm/step.js';
+import { SOURCES } from '../../www/i18n/citations.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { decode } from '../../www/trace/decode.js';
+import { describe, run as compute } from './support/core.js';
+import { REFUSED, goldens } from './support/gallery.js';
+
+const { algorithms } = describe();
+/** @param {import('../../www/trace/run.js').Run} run @param {number} t */
+const algorithmStepAt = (run, t) => steps.algorithmStepAt(run, t, algorithms);
+
+/** @param {string} text @returns {import('../../www/trace/run.js').Run} */
+function runOf(text) {
+  const { buffer, report } = compute(text);
+  const trace = decode(buffer);
+  return { trace, index: indexTrace(trace), report };
+}
+
+test('an order is step 1, relays are step 2, and decisions are the fold or the count', () => {
+  for (const [rule, last] of [
+    ['recursive', 'fold'],
+    ['flat', 'count'],
+  ]) {
+    const run = runOf(`v=1&alg=om&n=4&bad=3&order=a&rule=${rule}`);
+    const { messages, rows } = run.trace;
+    const first = messages.departed.findIndex((_, id) => messages.round[id] === 2);
+    assert.equal(algorithmStepAt(run, 0)?.step, 'order');
+    assert.equal(algorithmStepAt(run, messages.departed[first])?.step, 'relay');
+    assert.equal(algorithmStepAt(run, rows.time[rows.length - 1])?.step, last);
+    assert.equal(algorithmStepAt(run, -1), null);
+  }
+});
+
+test('a vote tells, chooses and stops; random agreement goes through both phases', () => {
+  const vote = runOf('v=1&alg=majority&n=7&t=1&values=2');
+  const last = vote.trace.rows.time[vote.trace.rows.length - 1];
+  assert.equal(algorithmStepAt(vote, 1)?.step, 'tell');
+  assert.equal(algorithmStepAt(vote, last)?.step, 'stop');
+  const coins = runOf('v=1&alg=benor&n=11&t=2&adv=split');
+  const { messages } = coins.trace;
+  const second = messages.departed.findIndex((_, id) => messages.phase[id] === 2);
+  assert.equal(algorithmStepAt(coins, 1)?.step, 'report');
+  assert.equal(algorithmStepAt(coins, messages.departed[second])?.step, 'propose');
+});
+
+test('after gossip the algorithm that then decides is the one whose steps are lit', () => {
+  const run = runOf('v=1&alg=gossip&n=9&t=2&then=majority&produce_count=2');
+  const { rows } = run.trace;
+  assert.equal(algorithmStepAt(run, 1000000)?.algorithm, 'gossip');
+  assert.equal(algorithmStepAt(run, rows.time[rows.length - 1])?.algorithm, 'majority');
+});
+
+test('each step of each page is lit in some shipped run, and no other', () => {
+  /** @type {Set<string>} */
+  const lit = new Set();
+  for (const { scenario, digest } of goldens()) {
+    if (digest === REFUSED) continue;
+    const run = runOf(scenario);
+    const { time, length } = run.trace.rows;
+    for (let row = 0; row < length; row += Math.max(1, Math.floor(length / 400))) {
+      const at = algorithmStepAt(run, time[row]);
+      if (at) lit.add(`${builtInName(at.algorithm)} ${at.step}`);
+    }
+    const end = algorithmStepAt(run, time[length - 1]);
+    if (end) lit.add(`${builtInName(end.algorithm)} ${end.step}`);
+  }
+  const told = suffixesOf('about-').flatMap((algorithm) =>
+    suffixesOf(`about-${algorithm}.step-`).map((step) => `${algorithm} ${step}`),
+  );
+  assert.deepEqual([...lit].sort(), told.sort());
+});
+
+test('every built-in algorithm names its sources', () => {
+  for (const name of suffixesOf('core-algorithms.')) assert.ok(SOURCES[name].length > 1, name);
+});

@@ -1,0 +1,242 @@
+// What an author can write in a lesson: Markdown, questions with given answers, and questions on
+// any property. And the table of the homework that comes back.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { toString } from 'mdast-util-to-string';
+import { problemsOfAnswers, readLesson, reasonOf } from '../../www/lessons/check.js';
+import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
+import { homeworkCsv, homeworkTable } from '../../www/lessons/homework-table.js';
+import { parseLesson } from '../../www/lessons/parse.js';
+import { withoutNotes } from '../../www/lessons/notes.js';
+import { isRight, lessonId, tasksOf } from '../../www/lessons/tasks.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from './support/authors.js';
+import { ask, parse } from './support/core.js';
+import { lessonText, prose, question } from './support/homework.js';
+
+const core = { preview: parse, ask };
+
+/** @param {string} text @returns {any[]} */
+const nodesOf = (text) => parseLesson(stepWith(text)).steps[0].text;
+
+/** @param {string} text @returns {Promise<string>} */
+const problemsOf = async (text) =>
+  (await readLesson(stepWith(text), core)).problems
+    .map(({ line, problem }) => `${line}: ${problem}`)
+    .join('\n');
+
+test('a colon stays in a heading, and fenced code keeps its lines', () => {
+  const code = 'def start(me):\n    me.decide(1)';
+  const text = stepWith(`## A vote of 3:1\n\n\`\`\`python\n${code}\n\`\`\``);
+  const [, step] = parseLesson(text).steps;
+  assert.equal(step.heading, 'A vote of 3:1');
+  assert.deepEqual(
+    step.text.map((node) => [node.type, toString(node)]),
+    [['code', code]],
+  );
+});
+
+test('colons and dollar signs in a sentence are text', () => {
+  for (const text of ['At 12:30, n:a and log[1:end]', 'x:list[0]{y}', '$5 and $10', '5$ or 6$']) {
+    const [paragraph] = nodesOf(text);
+    assert.equal(toString(paragraph), text);
+    assert.ok(paragraph.children.every((/** @type {any} */ { type }) => type === 'text'));
+  }
+});
+
+test('a step has tables, quotes, code, pictures, formulas and headings', async () => {
+  const { lesson } = await readLesson(stepWith(`${MARKDOWN}\n### More`), core);
+  assert.deepEqual(
+    lesson?.steps.map(({ text }) => text.map(({ type }) => type)),
+    [['paragraph', 'paragraph', 'table', 'blockquote', 'code', 'paragraph', 'heading']],
+  );
+  assert.deepEqual(
+    lesson.formulas.map(({ line, isDisplayed, mathml }) => [line, isDisplayed, mathml?.tag]),
+    [
+      [7, false, 'math'],
+      [9, true, 'math'],
+    ],
+  );
+});
+
+test('a picture does not count as text, and one of the notes is not shared', () => {
+  const address = `data:image/png;base64,${'A'.repeat(200_000)}`;
+  const [{ children }] = nodesOf(`![a](${address})![b][One]\n\n[one]: ${address}`);
+  assert.ok(children.length === 2 && children.every((/** @type {any} */ it) => it.url === address));
+  const text = '![][One]\n:::notes\n![][two]\n:::\n[one]: data:public\n[two]: data:secret';
+  assert.equal(withoutNotes(text), '![][One]\n\n[one]: data:public');
+});
+
+test('hostile links, pictures and formulas are refused with their line', async () => {
+  for (const [text, expected] of REFUSED) {
+    const problems = await problemsOf(text);
+    assert.ok(problems.startsWith('7: ') && problems.includes(expected), `${text}: ${problems}`);
+  }
+});
+
+test('mistakes of an author name the line, what was got and what is allowed', async () => {
+  /** @type {[string, RegExp][]} */
+  const mistakes = [
+    ['Text\n$\\fraq12$', /^8: .*“\\fraq12”.*Unsupported function name: \\fraq\)\. Allowed/],
+    ['$x^$', /^7: .*\(syntax error\)/],
+    ['> ::homework', /^7: ::homework stands inside/],
+    [CHOICES.replace('[ ]', '[x]'), /^9: 2 answers are marked with \[x\]\. Mark exactly one\.$/],
+    [CHOICES.replace('[x]', '[ ]'), /^9: 0 answers are marked/],
+    [CHOICES.replace('[ ] ', ''), /^12: The answer “Three are enough” has no mark/],
+    [CHOICES.replace(/---[^:]*/, ''), /^9: The answer "Four are enough" has no explanation/],
+    [NUMBER.replace('0.3', 'a third'), /^9: answer cannot be “a third”\. Allowed: a number/],
+    [NUMBER.replace('tolerance', 'ask'), /^9: :::question cannot have “ask”\. Allowed: /],
+    [NUMBER.replace('---', ''), /^9: .* needs a line with ---/],
+  ];
+  for (const [text, expected] of mistakes) assert.match(await problemsOf(text), expected);
+});
+
+test('answers that the author gives are marked without the core', async () => {
+  const lesson = parseLesson(stepWith(CHOICES + NUMBER));
+  const none = { preview: parse, ask: () => assert.fail('The core was asked.') };
+  assert.deepEqual(await problemsOfAnswers(lesson, none), []);
+  /** @param {number} step @param {string[]} all */
+  const marks = (step, all) => Promise.all(all.map((it) => isRight(lesson.steps[step], it, none)));
+  assert.deepEqual(await marks(1, ['1', '2', '3']), [false, true, false]);
+  assert.ok((await marks(2, ['0.3', '0,33', ' .2 ', '0.4'])).every((mark) => mark === true));
+  assert.ok((await marks(2, ['0.41', '-0.3', '3', '', '0.3x'])).every((mark) => mark === false));
+});
+
+test('a question may have a list before its choices', () => {
+  const text = CHOICES.replace('Which is true?', '1. One\n2. Two\n\nWhich is true?');
+  const { question: asked } = parseLesson(stepWith(text)).steps[1];
+  assert.deepEqual(
+    [asked?.text.map(({ type }) => type), asked?.right],
+    [['list', 'paragraph'], '2'],
+  );
+});
+
+test('other words make another question, but a corrected answer or explanation does not', () => {
+  const id = (/** @type {string} */ text) => lessonId(parseLesson(stepWith(text)));
+  assert.notEqual(id(NUMBER), id(NUMBER.replace('lies', 'is loyal')));
+  assert.notEqual(id(CHOICES), id(CHOICES.replace('Three', 'Two')));
+  assert.equal(id(NUMBER), id(NUMBER.replace('0.3', '0.5').replace('One of', 'One in')));
+  assert.equal(id(CHOICES), id(CHOICES.replace('[x]', '[ ]').replace('[ ]', '[x]')));
+});
+
+// Questions on properties. The answers follow from the few lines of each program.
+
+const MODEL = 'v=1&alg=program&n=3&faults=crash&timing=sync&problem=agreement';
+const DECIDES = "def start(me):\n    me.count = 1\n    me.decide('a')\n";
+const WAITS = 'def start(me):\n    me.count = 1\n';
+
+/** @param {string} start @param {number} most @param {number} least */
+const programWith = (start, most, least) =>
+  withParams(MODEL, {
+    py: `${start}
+def invariant_small(nodes):
+    return all(me.count <= ${most} for me in nodes)
+
+def eventually_large(nodes):
+    return all(me.count >= ${least} for me in nodes)
+`,
+  });
+
+test('a question can be about each property of a program', () => {
+  const names = ['invariant_small', 'eventually_large', 'termination', 'integrity'];
+  const answers = (/** @type {string} */ text) => names.map((it) => ask(it, text).answer).join(' ');
+  assert.equal(answers(programWith(DECIDES, 1, 1)), 'held held held held');
+  assert.equal(answers(programWith(DECIDES, 0, 1)), 'violated undecided undecided undecided');
+  assert.equal(answers(programWith(DECIDES, 1, 2)), 'held violated held held');
+  assert.equal(answers(programWith(WAITS, 1, 1)), 'held undecided violated held');
+  const changes = programWith(`${DECIDES}    me.decide('b')\n`, 1, 1);
+  assert.equal(answers(changes), 'undecided undecided undecided violated');
+  assert.equal(answers(programWith(`${DECIDES}    1 // 0\n`, 1, 1)), 'error error error error');
+  const many = 'percent of 5 runs where invariant_small=violated';
+  assert.equal(ask(many, programWith(DECIDES, 0, 1)).answer, '100');
+  assert.equal(ask('eventually_large is held', programWith(DECIDES, 1, 2)).answer, 'no');
+});
+
+test('two logs that differ violate log agreement', () => {
+  const py = `${DECIDES}    me.log = [me.id]\n    me.committed = 1\n`;
+  assert.equal(ask('log_agreement', withParams(MODEL, { py })).answer, 'violated');
+});
+
+test('a question can be about the properties of a built-in algorithm', () => {
+  const file = new URL('../../www/scenarios/double-spend.bivouac', import.meta.url);
+  const attack = `${readFileSync(file, 'utf8').trim()}&confirm=1`;
+  assert.equal(ask('termination', 'v=1&alg=om&n=4&t=1').answer, 'held');
+  // The attacker's longer chain replaces a payment that was final after one block.
+  assert.equal(ask('finality', attack).answer, 'violated');
+  assert.equal(ask('finality with adv=honest', attack).answer, 'held');
+  assert.equal(ask('delivery', 'v=1&alg=gossip&n=5&topo=complete').answer, 'held');
+});
+
+test('an unknown property lists those of the run, and one of a program needs a model', () => {
+  /** @param {string} name @param {string} text @param {RegExp} expected */
+  const refuses = (name, text, expected) =>
+    assert.throws(
+      () => ask(name, text),
+      (error) => (assert.match(reasonOf(error), expected), true),
+    );
+  refuses(
+    'invariant_big',
+    programWith(DECIDES, 1, 1),
+    /“invariant_big”.*Allowed: .*invariant_small/,
+  );
+  refuses('finality', 'v=1&alg=om&n=4', /“finality”.*Allowed: .*termination/);
+  refuses('invariant_election_safety', 'v=1&alg=raft&n=3', /only together with faults=/);
+});
+
+// The table of homework.
+
+const HOMEWORK = parseLesson(lessonText(prose(), question(), CHOICES, NUMBER));
+
+/** @param {[string, ...string[]][]} students each with a name and answers */
+async function tableOf(students, more = '') {
+  const ids = tasksOf(HOMEWORK).map(({ id }) => id);
+  const codes = students.map(([who, ...answers]) => {
+    const results = answers.map((given, task) => [ids[task], { given, right: true }]);
+    return homeworkCode({ name: lessonId(HOMEWORK), who, results: Object.fromEntries(results) });
+  });
+  const rows = await readHomework(codes.join('\n') + more, HOMEWORK, core);
+  return homeworkTable('Homework', ['One', 'Two', 'Three'], rows);
+}
+
+test('the table has totals, counts a code once, and marks names that are there twice', async () => {
+  const table = await tableOf(
+    [
+      ['Ana Öz', 'r', '2', '0,3'],
+      ['Ben', 'a', '2'],
+      ['Ben', 'a', '2'],
+      ['oz,  ANA', 'r', '1', '1'],
+    ],
+    ' bivouac-homework.x',
+  );
+  assert.deepEqual([table.counted, table.totals], [3, [2, 2, 1]]);
+  assert.equal(
+    homeworkCsv(table),
+    `\uFEFFName,Total,One,Two,Three,Note
+Ana Öz,3,right,right,right,2 different codes have this name.
+Ben,1,wrong,right,not done,
+Ben,,,,,This code was handed in before. It counts once.
+"oz, ANA",1,right,wrong,wrong,2 different codes have this name.
+,,,,,This code is damaged.
+`,
+  );
+});
+
+test('no name becomes a formula in a spreadsheet', async () => {
+  const names = {
+    '=1+1': "'=1+1",
+    ' \t@SUM(A1)': "'@SUM(A1)",
+    '\u200B-2+3': "'-2+3",
+    '＋A1': "'+A1",
+    'a;=B1': '"a,=B1"',
+    'a\r\n=C1': 'a =C1',
+    'a",=D1': '"a"",=D1"',
+  };
+  const csv = homeworkCsv(await tableOf(Object.keys(names).map((who) => [who])));
+  const lines = csv.trim().split('\n').slice(1);
+  assert.deepEqual(
+    lines.map((line) => line.split(',0,')[0]),
+    Object.values(names),
+  );
+});

@@ -1,0 +1,167 @@
+// The block tree on the stage, compared with the blocks and the measures of the core.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { boxAround, overlap } from '../../www/draw/text-layout.js';
+import { minersOf } from '../../www/trace/miners.js';
+import { placeTree } from '../../www/views/stage/blocks/layout.js';
+import { columnsOf } from '../../www/views/stage/blocks/tree.js';
+import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { verdicts } from '../../www/views/verdicts.js';
+import { gallery } from './support/gallery.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load, narrationAt, storeAt } from './support/store.js';
+import { markupOf } from './support/template.js';
+
+const ALL = 'v=1&alg=lottery&topo=complete&gossip=flood&mine_mean=1000000&until=1000000000';
+const SELFISH = `${ALL}&n=3&bad=2&adv=selfish&follow_pm=500&clients=0&blocks=40&power=35.35.30`;
+const PRIVATE = `${ALL}&n=3&bad=2&adv=private&client=plain&produce_from=0&produce_count=1&blocks=30`;
+const DOUBLE_SPEND = gallery().get('double-spend') ?? '';
+const RUNS = {
+  'a selfish miner': SELFISH,
+  'a double spend': DOUBLE_SPEND,
+  'an attacker that gives up': `${PRIVATE}&power=45.40.15&give_up=3`,
+  'an attacker without a lead': `${PRIVATE}&power=40.40.20&lead=0`,
+  'a miner that withholds': `${ALL}&n=4&bad=3&clients=0&blocks=15`,
+  'honest forks': gallery().get('lottery-forks') ?? '',
+};
+const SIZES = [
+  { width: 940, height: 600 },
+  { width: 720, height: 204 },
+  { width: 320, height: 280 },
+];
+
+for (const [name, text] of Object.entries(RUNS)) {
+  const run = load(text);
+  const { ticks, n, clients } = run.trace.header;
+  const blocks = run.index.chain?.blocks ?? [];
+
+  test(`${name}: each block extends the tip at which its miner stood`, () => {
+    const later = blocks.filter(({ tick }) => tick > 0);
+    assert.ok(later.length > 10);
+    for (const { tick, miner, parent } of later)
+      assert.equal(minersOf(run).tip(tick - 1, miner), parent, `at ${tick}`);
+  });
+
+  test(`${name}: blocks and miners stand apart, inside the picture, and can be clicked`, () => {
+    for (let i = 0; i <= 12; i++) {
+      const t = Math.round((ticks * i) / 12);
+      const size = SIZES[i % SIZES.length];
+      const frame = draw(sceneAt(run, { t }), size);
+      const { blocks: shown, teams, grid } = placeTree(frame);
+      assert.doesNotMatch(frame.text, /NaN|undefined/);
+      assert.equal(teams.flatMap(({ nodes }) => nodes).length, n - clients);
+      const boxes = [...shown.values(), ...teams.flatMap(({ next }) => next ?? [])].map((at) =>
+        boxAround(at, grid.block.width / 2, grid.block.height / 2),
+      );
+      for (const box of boxes) {
+        assert.equal(boxes.filter((other) => overlap(box, other)).length, 1, `at ${t}`);
+        assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
+      }
+      for (const { node, x, y, r } of teams.flatMap(({ discs }) => discs)) {
+        assert.ok(x + r <= size.width);
+        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
+      }
+      for (const [position, { x, y }] of [...shown].filter(([position]) => position >= 0)) {
+        assert.ok(blocks[position].tick <= t, 'no block of the future');
+        const top = y - grid.block.height / 2 + 1;
+        assert.deepEqual(hitTest(frame, x, top), { kind: 'block', id: blocks[position].id });
+      }
+    }
+  });
+}
+
+test('a long tree keeps the important heights, and fills up with the latest', () => {
+  assert.deepEqual([...columnsOf([3, 2], 4).values()], [0, 1, 2, 3]);
+  const columns = [...columnsOf([30, 29, 1, 0], 5.5)];
+  assert.deepEqual(columns.flat(), [0, 0, 1, 1, 28, 2.5, 29, 3.5, 30, 4.5]);
+  assert.deepEqual([...columnsOf([30, 2, 0], 5.5).keys()], [0, 1, 2, 29, 30], 'no gap of one');
+});
+
+test('the share of a selfish miner is the one that the core measures', () => {
+  const run = load(SELFISH);
+  const { faulty_blocks: own, height } = run.report.measures;
+  const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
+  assert.ok(own > 0 && text.includes(`it has ${own} of ${height} (`));
+  const mined = run.index.chain?.blocks ?? [];
+  const found = mined.filter(({ miner }) => miner === 2).length;
+  assert.ok(found > own && text.includes(`found ${found} of ${mined.length} blocks`));
+});
+
+test('the ties are those of the states of Eyal and Sirer', () => {
+  // Their model has no delay, so no two blocks are found at once.
+  const run = load(`${SELFISH.replace('blocks=40', 'blocks=100')}&delay=10&bandwidth=free`);
+  let [lead, isTie, won, all] = [0, false, 0, 0];
+  for (const { miner, parent } of run.index.chain?.blocks ?? []) {
+    if (isTie) {
+      won += Number(run.index.chain?.blocks[parent].miner === 2);
+      all += 1;
+      isTie = false;
+    } else if (miner === 2) lead += 1;
+    else [isTie, lead] = [lead === 1, lead > 2 ? lead - 1 : 0];
+  }
+  const { text } = draw(sceneAt(run, { t: run.trace.header.ticks }));
+  assert.equal(/it won \d+ of \d+/.exec(text)?.[0], `it won ${won} of ${all}`);
+  assert.ok(won > 0 && won < all);
+});
+
+test('an honest miner that extends the attacker’s block in a tie is named', () => {
+  const run = load(SELFISH);
+  const { tip } = minersOf(run);
+  const { blocks = [] } = run.index.chain ?? {};
+  const texts = blocks.map(({ tick }) => {
+    const [t, all] = [tick - 1, [0, 1].map((node) => blocks[tip(tick - 1, node)])];
+    const isSplit = all[0]?.height === all[1]?.height && all[0]?.miner !== all[1]?.miner;
+    const follower = all.findIndex((block) => block?.miner === 2);
+    return isSplit && follower >= 0 && { follower, text: draw(sceneAt(run, { t })).text };
+  });
+  const ties = texts.filter((one) => one !== false);
+  assert.ok(ties.length > 0);
+  for (const { follower, text } of ties) assert.ok(text.includes(`Miner ${follower} heard`));
+});
+
+test('many miners share a disc, and the selected one has its own', () => {
+  const run = load(`${ALL}&n=25&clients=0&blocks=2`);
+  const counts = (/** @type {object} */ state) =>
+    placeTree(draw(sceneAt(run, state))).teams[0].discs.map(({ count }) => count);
+  assert.deepEqual(counts({}), [25]);
+  assert.deepEqual(counts({ selection: { kind: 'node', id: 3 } }), [24, 1]);
+});
+
+test('a private chain is secret until it reverses the payment, which stays in the picture', () => {
+  const run = load(DOUBLE_SPEND);
+  const shipped = run.index.milestones().find(({ kind }) => kind === 'ship')?.t ?? 0;
+  const before = draw(sceneAt(run, { t: shipped - 50_000 }));
+  assert.match(before.text, /data-kind="secret".*data-merchant="waits"/);
+  assert.match(describeNode(before, 7), /has 39\s% of the hash power, mines on its secret block/);
+  const end = draw(sceneAt(run, { t: run.trace.header.ticks })).text;
+  assert.doesNotMatch(end, /data-kind="secret"/);
+  assert.match(end, /data-kind="stale".*>merchant<.*data-merchant="lost"/);
+});
+
+test('a verdict says whether the merchant is paid, also for a payment without an amount', () => {
+  /** @param {string} text @param {number} share */
+  const status = (text, share) => {
+    const store = storeAt(text, share);
+    const markup = markupOf(verdicts(store.state(), store.run()));
+    return /data-verdict-name="?merchant"? data-verdict="?(\w+)/.exec(markup)?.[1];
+  };
+  assert.equal(status(DOUBLE_SPEND, 0), 'undecided');
+  assert.equal(status(DOUBLE_SPEND, 1), 'violated');
+  assert.equal(status(`${PRIVATE}&power=50.49.1`, 1), 'held');
+  assert.equal(status(`${PRIVATE}&power=15.15.70`, 1), 'violated');
+});
+
+test('a payment that is reversed at several nodes counts once', () => {
+  const run = load(`${PRIVATE}&power=15.15.70&confirm=1`);
+  const { sentence } = narrationAt(run, run.trace.header.ticks);
+  assert.match(sentence, / 1 final payment was reversed\..*loses the goods/);
+});
+
+test('after gossip the tree is shown when the nodes begin to mine', () => {
+  const run = load(gallery().get('then-lottery') ?? '');
+  const t = run.trace.header.network?.phase ?? 0;
+  const states = [{ t: t - 1 }, { t }, { t, layout: 'force' }];
+  const shown = states.map((state) => sceneAt(run, state).arrangement);
+  assert.deepEqual(shown, ['place', 'blocks', 'force']);
+});

@@ -1,0 +1,380 @@
+// The cards of programs. A small program of the test shows that they know no algorithm; what it
+// does at which tick is worked out by hand. The runs of the lessons must show what their texts say.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { overlap } from '../../www/draw/text-layout.js';
+import { parseLesson } from '../../www/lessons/parse.js';
+import { nextCommand } from '../../www/store/fault-schedule.js';
+import { playbackSpeedAt, playedFor } from '../../www/trace/playback-speed.js';
+import { placeActions } from '../../www/views/stage/actions.js';
+import { cardOf, contentOf, entryText } from '../../www/views/stage/cards/content.js';
+import { layOut } from '../../www/views/stage/cards/layout.js';
+import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { fateOf, logHistory } from '../../www/views/stage/cards/logs.js';
+import { quorumsOf } from '../../www/views/stage/cards/quorums.js';
+import { unplacedIn } from '../../www/views/stage/remarks.js';
+import { tallyText } from '../../www/views/stage/cards/tallies.js';
+import { verdicts } from '../../www/views/verdicts.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { markupOf } from './support/template.js';
+import { parse } from './support/core.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load, narrationAt } from './support/store.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+
+/** After 500 ms node 0 becomes primary. It copies each command, and commits it at the first answer. */
+const PROGRAM = `
+from enum import Enum
+class Role(Enum):
+    BACKUP = 1
+    PRIMARY = 2
+
+def start(me):
+    me.role, me.view, me.log, me.committed = Role.BACKUP, 1, [], 0
+    if me.id == 0:
+        me.wake_in(500, 'promote')
+
+def wake(me, name):
+    me.role = Role.PRIMARY
+
+def request(me, command):
+    me.log.append((me.view, command))
+    for other in me.neighbours:
+        me.send(other, kind='Copy', view=me.view, entries=me.log)
+
+def receive(me, message):
+    if message.kind == 'Copy':
+        me.log = message.entries
+        me.send(message.sender, kind='Ack', view=me.view, ok=True)
+    else:
+        me.committed = len(me.log)
+`;
+const scenario = (n = 3) =>
+  `v=1&alg=program&n=${n}&jitter_pm=0&py=${encodeURIComponent(PROGRAM)}` +
+  `&do=550000-partition-2.600000-request-0('x').700000-heal.710000-crash-1`;
+const RUN = load(scenario());
+const at = (/** @type {number} */ t, run = RUN) => sceneAt(run, { t });
+/** What the page leaves for the stage at 1440 x 900, 720 x 600 and 390 x 844 px, after a change. */
+const SIZES = [
+  { width: 920, height: 570 },
+  { width: 720, height: 218 },
+  { width: 390, height: 350 },
+];
+
+test('a card shows the role, the timer and the log at the playhead', () => {
+  assert.deepEqual(cardOf(at(125_000), 0).timer, { name: 'promote', left: 0.75 });
+  const [before, after] = [499_999, 500_000].map((t) => cardOf(at(t), 0));
+  assert.deepEqual([before.role, before.standsOut, before.isLeader], ['BACKUP', false, false]);
+  assert.deepEqual([after.role, after.isLeader, after.timer], ['PRIMARY', true, undefined]);
+  const entries = (/** @type {number} */ t) => draw(at(t)).text.match(/(?<=data-committed=")\w+/g);
+  assert.deepEqual([599_999, 600_000, 610_000, 620_000].map(entries), [
+    null,
+    ['false'],
+    ['false', 'false'],
+    ['true', 'false'],
+  ]);
+  assert.match(draw(at(710_000)).text, /data-crashed="1"/);
+});
+
+test('a message has its kind as a label, and stops at a partition', () => {
+  const { text, messages, layout } = draw(at(609_990));
+  assert.equal(text.match(/font-weight="700"[^>]*>Copy</g)?.length, 2);
+  assert.match(text, /data-partition="2"/);
+  const lost = messages.find(({ id }) => RUN.trace.messages.to[id] === 2) ?? assert.fail();
+  assert.ok(Math.hypot(lost.x - lost.route.to.x, lost.y - lost.route.to.y) > 8);
+  assert.match(draw(at(610_000)).text, new RegExp(`data-undelivered="${lost.id}"`));
+  assert.doesNotMatch(draw(at(700_000)).text, /data-partition/);
+  const { x, y } = layout.nodes[1];
+  const corner = [x + layout.outline.rx - 2, y + layout.outline.ry - 2];
+  assert.deepEqual(hitTest(draw(at(0)), corner[0], corner[1]), { kind: 'node', id: 1 });
+});
+
+test('a screen reader and the narration tell what a card shows', () => {
+  assert.match(
+    describeNode(at(620_000), 0),
+    /^Node 0, PRIMARY, view 1, log: 1 x, 1 of 1 committed, in a partition with 1,/,
+  );
+  assert.match(describeNode(at(620_000), 2), /empty log, isolated/);
+  assert.equal(narrationAt(RUN, 500_000).sentence, 'Node 0 is now PRIMARY.');
+  assert.equal(narrationAt(RUN, 620_000).sentence, 'Node 0 commits its log up to entry 1.');
+});
+
+test('five cards fit on each screen, and the actions cover none of them', () => {
+  const scene = at(0, load(scenario(5)));
+  for (const size of SIZES) {
+    const layout = layOut(scene, size) ?? assert.fail(`dots at ${size.width}`);
+    const bar = { width: Math.min(450, size.width - 8), height: 38 };
+    layout.boxes.forEach((box, id) => {
+      assert.ok(box.x >= 0 && box.x + box.width <= size.width && box.y >= 0);
+      const actions = { ...placeActions(layout, id, bar), ...bar };
+      for (const other of layout.boxes) {
+        assert.ok(other === box || !overlap(box, other));
+        assert.ok(!overlap(actions, other), `${size.width}, node ${id}`);
+      }
+    });
+  }
+});
+
+test('on a desktop, the actions cover neither the tag below a card nor the legend', () => {
+  const scene = at(0, load('v=1&alg=raft&n=5'));
+  const bar = { width: 450, height: 38 };
+  // A lower stage has no space beside the two nodes in the middle.
+  for (const [height, ids] of /** @type {const} */ ([
+    [500, [2, 3]],
+    [570, [0, 1, 2, 3, 4]],
+  ])) {
+    const layout = layOut(scene, { width: 920, height }) ?? assert.fail('dots');
+    const tags = layout.boxes.map((box) => ({ ...box, y: box.y + box.height, height: 12 }));
+    const legend = { x: 0, y: height - 24, width: 920, height: 24 };
+    for (const id of ids) {
+      const actions = { ...placeActions(layout, id, bar), ...bar };
+      assert.ok(![...tags, legend].some((box) => overlap(actions, box)), `${height}, node ${id}`);
+    }
+  }
+});
+
+test('in a lesson on a phone, the legend gives way to the cards', () => {
+  assert.ok(layOut(at(0, load(scenario(5))), { width: 390, height: 280 }));
+});
+
+test('many nodes are dots, and so are nodes whose faults are hidden', () => {
+  assert.equal(layOut(at(0, load(scenario(12))), SIZES[0]), null);
+  assert.equal(layOut(sceneAt(RUN, { hideTraitors: true }), SIZES[0]), null);
+});
+
+test('idle time passes quickly, and messages keep their speed', () => {
+  const frames = (/** @type {number} */ from, /** @type {number} */ to) => {
+    let count = 0;
+    for (let t = from; t < to; count++) t = playedFor(RUN, t, 20);
+    return count;
+  };
+  assert.ok(550_000 / playbackSpeedAt(RUN.trace, 0) > 60_000, 'else it would take a minute');
+  assert.ok(frames(0, 550_000) * 20 < 2000);
+  assert.ok(Math.abs(frames(600_000, 610_000) * 20 - 1200) <= 20);
+});
+
+test('each request has a new command', () => {
+  const now = { run: RUN, scenario: scenario(), valid: parse(scenario()).valid };
+  assert.deepEqual(
+    [0, 600_000].map((t) => nextCommand({ ...now, t })),
+    ['x', 'y'],
+  );
+});
+
+test('after x, y and z, a request is not named like an input', () => {
+  const text = `v=1&alg=raft&n=3&do=${[...'xyz'].map((one) => `1000-request-0('${one}')`).join('.')}`;
+  assert.equal(
+    nextCommand({ run: load(text), scenario: text, valid: parse(text).valid, t: 2000 }),
+    'p',
+  );
+});
+
+/** @param {string} source @param {string} [settings] */
+const program = (source, settings = 'n=4') =>
+  load(`v=1&alg=program&jitter_pm=0&${settings}&py=${encodeURIComponent(source)}`);
+
+test('a tally counts the answers that agree, against the quorum', () => {
+  const texts = {
+    '{0, 2}': '2, needs 3',
+    '{0: True, 1: False}': '1, needs 3',
+    "{0: 'a', 1: 'a', 2: 'b', 3: 'b'}": '2×A 2×B, needs 3',
+    "{0: 'a', 1: None, 2: None}": '3, needs 3',
+    '{0, 4}': undefined,
+    '{0: [1]}': undefined,
+  };
+  for (const [votes, text] of Object.entries(texts)) {
+    const source = `def start(me):\n  pass\ndef show(me):\n  return {'quorum': 3, 'votes': ${votes}}`;
+    assert.equal(cardOf(at(0, program(source)), 0).tallies.map(tallyText)[0], text, votes);
+  }
+});
+
+/** @param {string} name of a lesson @param {number} step from 0 */
+function stepOf(name, step) {
+  const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
+  return parseLesson(readFileSync(file, 'utf8')).steps[step];
+}
+
+/** @param {string} name @param {number} step */
+const runOf = (name, step) => load(stepOf(name, step).scenario);
+
+/** A step with its remarks. @param {string} name @param {number} step @param {number} [t] */
+function stepAt(name, step, t) {
+  const [{ remarks, show }, run] = [stepOf(name, step), runOf(name, step)];
+  return sceneAt(run, { t: t ?? run.trace.header.ticks, lesson: { remarks, show, phase: 'done' } });
+}
+
+test('two quorums share 2q - n nodes, and in the lessons one of these is honest', () => {
+  const found = [
+    stepAt('pbft', 0),
+    stepAt('pbft', 1),
+    stepAt('pbft', 5),
+    stepAt('raft-election', 5, 230_000),
+  ].map((scene) => {
+    const quorums = scene.remarks.map((remark) => quorumsOf(scene, remark)).find(Boolean);
+    return [quorums?.other.length, quorums?.shared.length, quorums?.liars.length];
+  });
+  assert.deepEqual(found.map(String), ['3,2,1', '3,2,1', '3,2,1', '3,1,0']);
+  const [early, { remarks }] = [stepAt('pbft', 0, 15_000), stepOf('pbft', 0)];
+  assert.ok(remarks.every((remark) => quorumsOf(early, remark) === null));
+});
+
+test('each remark on a node is either a bubble or reported as without room', () => {
+  const scene = stepAt('raft-log', 4);
+  const counts = SIZES.map((size) => {
+    const frame = draw(scene, size);
+    const bubbles = frame.text.split('<text').filter((one) => /font-weight="500"/.test(one));
+    const shown = [
+      bubbles.map((one) => />([^<]*)</.exec(one)?.[1]).join(' '),
+      ...unplacedIn(frame).map(({ text }) => text),
+    ];
+    for (const { text } of scene.remarks.filter(({ node }) => node !== null))
+      assert.equal(shown.filter((one) => one.includes(text)).length, 1, text);
+    return shown.length - 1;
+  });
+  assert.ok(counts[0] === 0 && counts[2] > 0, String(counts));
+});
+
+test('at a partition, labels and crosses cover neither each other nor the tag of a client', () => {
+  const run = runOf('raft-log', 1);
+  for (const size of [...SIZES, { width: 674, height: 550 }]) {
+    for (const t of [206_000, 209_000, 214_000, 296_000, 299_000]) {
+      const frame = draw(at(t, run), size);
+      assert.equal(frame.text.match(/partition: 2 of 5/g)?.length, 1, `${size.width}`);
+      const boxes = [
+        ...(frame.skin.reserved?.(frame, frame.layout) ?? []),
+        ...frame.messages.flatMap(({ box }) => box ?? []),
+      ];
+      // Rounded corners leave some space.
+      const inner = boxes.map(({ x, y, width, height }) => {
+        return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
+      });
+      const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlap(a, b)));
+      assert.ok(!isCovered, `${size.width} at ${t}`);
+    }
+  }
+});
+
+test('the narration of a log names the leaders, and how many nodes they reach', () => {
+  assert.equal(
+    narrationAt(runOf('raft-log', 1), 360_000).sentence,
+    'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
+      'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed.',
+  );
+});
+
+test('the cards of the library show the quorums that their lessons speak of', () => {
+  for (const [name, step, t, node, expected] of /** @type {const} */ ([
+    ['raft-election', 2, 24_000, 0, 'votes 2, needs 3'],
+    ['raft-log', 1, 300_000, 0, 'copies of entry 3 2, needs 3'],
+    ['raft-log', 4, 190_000, 0, 'copies of entry 1 3, but term 1'],
+    ['paxos', 0, 15_000, 0, 'promises 1, needs 2'],
+    ['pbft', 1, 30_000, 1, 'prepares 4×A, needs 3'],
+    ['pbft', 1, 30_000, 0, 'prepares 2×A, needs 3'],
+    ['pbft', 1, 30_000, 2, 'prepares 2×A, needs 3'],
+    ['pbft', 1, 30_000, 3, 'prepares 2×A, needs 3'],
+    ['pbft', 3, 60_000, 2, 'prepares 2×A 2×B, needs 3'],
+    ['pbft', 4, 115_000, 1, 'view-changes 3×A, needs 3'],
+  ])) {
+    const described = describeNode(at(t, runOf(name, step)), node);
+    assert.ok(described.includes(expected), described);
+  }
+});
+
+test('a view change names the value that it proves, if it proves one', () => {
+  const proven = [2, 4].map((step) => {
+    const { trace, index } = runOf('pbft', step);
+    return [...new Set(index.inFlight(105_000).map((id) => contentOf(trace, id).proven))];
+  });
+  assert.deepEqual(proven, [[null], ['a']]);
+});
+
+test('a promise names the ballot in which its value was accepted', () => {
+  const earlier = [1, 2].map((step) => {
+    const { trace, index } = runOf('paxos', step);
+    return Array.from(index.inFlight(65_000), (id) => contentOf(trace, id).earlier);
+  });
+  assert.deepEqual(earlier, [[{ name: 'accepted', epoch: 3 }], [null]]);
+});
+
+test('the command of an isolated leader is open until it is replaced', () => {
+  const run = runOf('raft-log', 2);
+  const fates = (/** @type {number} */ t) => ['x', 'y', 'z'].map((one) => fateOf(run, t, one));
+  assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
+  assert.deepEqual(fates(500_000), ['committed', 'lost', 'committed']);
+  const { conflict, twoLeaders, commits } = logHistory(run);
+  assert.deepEqual([conflict, twoLeaders, commits.length], [Infinity, Infinity, 4]);
+});
+
+test('the verdicts on a log notice a second leader, and a different committed entry', () => {
+  const run = program(`
+def start(me):
+    me.role, me.term, me.log, me.committed = 'follower', 1, [(1, me.id)], 0
+    me.wake_in(10 * me.id + 1, 'lead')
+    me.wake_in(10 * me.id + 100, 'commit')
+
+def wake(me, name):
+    me.role, me.committed = 'leader', int(name == 'commit')
+    me.broadcast(None)
+`);
+  const shown = (/** @type {number} */ t) =>
+    markupOf(verdicts({ ...INITIAL_STATE, t }, run))
+      .match(/(?<=verdict-item verdict-)\w+/g)
+      ?.join();
+  assert.deepEqual([10_999, 11_000, 109_999, 110_000].map(shown), [
+    'held,held,undecided',
+    'violated,held,undecided',
+    'violated,held,held',
+    'violated,violated,held',
+  ]);
+});
+
+/** A card in a few characters. A star marks a committed entry. @param {Run} run @param {number} id */
+function summary(run, id) {
+  const { role, lines, log, committed, value } = cardOf(at(run.trace.header.ticks, run), id);
+  const entries = log.map(
+    (entry, i) => entryText(entry).replace(' ', '') + (i < committed ? '*' : ''),
+  );
+  return [role[0], lines[0].text, ...entries, log.length === 0 && value].filter(Boolean).join(' ');
+}
+
+/** The cards at the end of each step, from the texts of the lessons and figure 8 of Raft's paper. */
+const ENDS = {
+  'raft-election': [
+    'f 1 1*, f 1 1*, l 1 1*, f 1 1*, f 1 1*',
+    'f 2 1* 2*, f 2 1* 2*, l 1 1*, f 2 1* 2*, l 2 1* 2*',
+    'c 1, f 1, c 1, f 1',
+    'f 2 2*, l 2 2*, f 2 2*, f 2 2*',
+  ],
+  'raft-log': [
+    'l 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*, f 1 1* 1x*',
+    'l 1 1* 1x* 1y, f 1 1* 1x* 1y, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
+    'f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*, l 2 1* 1x* 2* 2z*, f 2 1* 1x* 2* 2z*',
+    'l 1 1, f 2 1, f 2, f 2, l 2 2',
+    'l 3 1 3, f 3 1 3, f 3 1, f 3, l 2 2',
+    'f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, f 4 2* 4*, l 4 2* 4*',
+    'l 3 1* 3*, f 5 1 3 5, l 5 1* 3* 5*, f 5 1 3 5, f 5 1 3 5',
+  ],
+  paxos: ['p 3 a, a a, a a', 'p 3, a a, p 8 a', 'p 3, a b, p 8 b', 'p 21, a, p 20'],
+  pbft: [
+    'p 0, b 0, b 0, b 0',
+    'p 0 a, b 0 a, b 0 a, b 0 a',
+    ', p 1 b, b 1 b, b 1 b',
+    'b 1 b, p 1 b, b 1 b, b 1 b',
+    'p 0 a, p 1 a, b 1 a, b 1 a',
+  ],
+};
+
+for (const [name, ends] of Object.entries(ENDS)) {
+  test(`the runs of the lesson ${name} end as its text says, and each fault has an effect`, () => {
+    const file = new URL(`../../www/lessons/en/${name}.md`, import.meta.url);
+    parseLesson(readFileSync(file, 'utf8')).steps.forEach(({ scenario, heading }, step) => {
+      const run = load(scenario);
+      assert.deepEqual(run.report.interventions?.filter(({ missed }) => missed) ?? [], [], heading);
+      const cards = Array.from({ length: run.trace.header.n }, (_, id) => summary(run, id));
+      if (step < ends.length) assert.equal(cards.join(', '), ends[step], heading);
+    });
+  });
+}

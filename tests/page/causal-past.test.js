@@ -1,0 +1,149 @@
+// Why something happened, compared with slow and simple definitions: among generals a message led
+// to a decision if it was relayed to the general who decides; among peers if it happened before, by
+// Lamport's definition.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { questionOf } from '../../www/ui/why.js';
+import { plainText } from '../../www/ui/values.js';
+import { reduce } from '../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { absent, decode } from '../../www/trace/decode.js';
+import { decisionRow, causalPastOf } from '../../www/trace/causal-past.js';
+import { run } from './support/core.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+
+/** @param {string} text @returns {Run} */
+function load(text) {
+  const { buffer, report } = run(text);
+  const trace = decode(buffer);
+  return { trace, index: indexTrace(trace), report };
+}
+
+/** @param {Uint8Array} flags @returns {number[]} */
+const set = (flags) => Array.from(flags, (on, i) => (on ? i : -1)).filter((i) => i >= 0);
+
+test('a message led to a general’s decision if it was relayed to that general', () => {
+  for (const text of ['v=1&alg=om&n=7&t=2&rule=flat', 'v=1&alg=om&n=6&m=3&bad=0.4&adv=split']) {
+    const known = load(text);
+    const {
+      trace: { messages, header },
+      index,
+    } = known;
+    const ways = Array.from({ length: messages.length }, (_, id) =>
+      [...index.path(id), messages.to[id]].join('.'),
+    );
+    for (let node = 1; node < header.n; node++) {
+      const past = causalPastOf(known, decisionRow(known, node, header.ticks));
+      const mine = ways.filter((_, id) => messages.to[id] === node);
+      const led = ways.flatMap((way, id) =>
+        mine.some((end) => end === way || end.startsWith(`${way}.`)) ? [id] : [],
+      );
+      assert.deepEqual(set(past?.messages ?? new Uint8Array()), led, `${text} ${node}`);
+      assert.equal(past?.count, led.length);
+    }
+  }
+});
+
+/** All rows before a row, by Lamport: of the same node, or the cause. @param {Run} known
+ * @param {number} row @returns {Set<number>} */
+function before({ trace: { header, rows } }, row) {
+  const found = new Set([row]);
+  const heard = header.kinds.indexOf('arrive');
+  /** @type {number[][]} what each node heard, in the order of time */
+  const heardBy = Array.from({ length: header.n }, () => []);
+  rows.kind.forEach((kind, one) => {
+    if (kind === heard) heardBy[rows.node[one]].push(one);
+  });
+  for (const one of found) {
+    if (rows.cause[one] !== absent(rows.cause)) found.add(rows.cause[one]);
+    const acts = !['arrive', 'depart', 'lose', 'cut'].includes(header.kinds[rows.kind[one]]);
+    for (const other of acts ? (heardBy[rows.node[one]] ?? []) : []) {
+      if (other >= one) break;
+      found.add(other);
+    }
+  }
+  return found;
+}
+
+test('among nodes all that a node heard before led to what it holds', () => {
+  for (const text of [
+    'v=1&alg=neighbours&n=9&t=2&update=sync&seed=4&rounds=20',
+    'v=1&alg=benor&n=6&t=1&adv=split',
+    'v=1&alg=majority&n=5&t=1&stop=local&rounds=9',
+  ]) {
+    const known = load(text);
+    const { rows, header } = known.trace;
+    let asked = 0;
+    for (let node = 0; node < header.n; node++) {
+      const row = decisionRow(known, node, header.ticks);
+      if (row === null) continue;
+      asked++;
+      const past = causalPastOf(known, row);
+      const rowsFound = set(past?.rows ?? new Uint8Array());
+      assert.deepEqual(
+        rowsFound,
+        [...before(known, row)].sort((a, b) => a - b),
+        `${text} ${node}`,
+      );
+      assert.ok(rowsFound.every((one) => one <= row && rows.time[one] <= rows.time[row]));
+    }
+    assert.ok(asked > 0, text);
+  }
+});
+
+test('silence that a general noticed belongs to the past of its decision', () => {
+  const known = load('v=1&alg=om&n=5&t=1&adv=silent');
+  const { rows, header } = known.trace;
+  const past = causalPastOf(known, decisionRow(known, 1, header.ticks));
+  const silent = set(past?.rows ?? new Uint8Array()).filter(
+    (row) => header.kinds[rows.kind[row]] === 'silence',
+  );
+  assert.equal(silent.length, 1);
+  assert.ok(silent.every((row) => rows.node[row] === 1));
+});
+
+test('for a node without a decision the question is why it holds its value now', () => {
+  const known = load('v=1&alg=neighbours&n=25&t=5&values=4&update=sync');
+  const { header, rows } = known.trace;
+  const asked = Array.from({ length: header.n }, (_, node) =>
+    decisionRow(known, node, header.ticks),
+  ).filter((row) => row !== null);
+  assert.ok(asked.length > 5);
+  for (const row of asked) {
+    assert.equal(header.kinds[rows.kind[row]], 'hold');
+    assert.match(plainText(questionOf(known, row)), /^Why does node \d+ hold [A-D]\?$/);
+  }
+  assert.equal(decisionRow(known, 0, 0), null, 'what a node starts with has no past');
+});
+
+test('a question in a network names the payment, or is about all decisions', () => {
+  const question = (/** @type {string} */ text) => {
+    const known = load(text);
+    const row = decisionRow(known, 0, 0);
+    assert.ok(row !== null);
+    return plainText(questionOf(known, row));
+  };
+  assert.match(
+    question('v=1&alg=gossip&n=7&t=0&produce_count=1&until=3000000&then=om'),
+    /^Why does node 0 decide version [AB] of payment 7_1\?$/,
+  );
+  assert.equal(
+    question('v=1&alg=lottery&n=8&t=0&topo=complete&produce_from=0&produce_count=1&blocks=20'),
+    'What leads to the decisions of node 0?',
+  );
+});
+
+test('a question stays while something else is selected, and ends when nothing is', () => {
+  const asked = [
+    { type: 'select', target: { kind: 'node', id: 3 } },
+    { type: 'why', row: 40 },
+  ];
+  const state = /** @type {any[]} */ (asked).reduce(reduce, INITIAL_STATE);
+  assert.equal(state.why, 40);
+  const other = reduce(state, { type: 'select', target: { kind: 'message', id: 2 } });
+  assert.equal(other.why, 40);
+  assert.equal(reduce(other, { type: 'select', target: null }).why, null);
+});

@@ -1,0 +1,183 @@
+// Compares the table, the inspector and the narration with the core, at two hundred moments of each
+// of ten scenarios. For generals the core answers questions about a moment. For networks it runs
+// the scenario again up to that moment and returns what the peers hold. For votes it runs up to
+// that round.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { rowToNarrate } from '../../www/views/narration/narrate.js';
+import { eventOf } from '../../www/ui/events.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { itemName } from '../../www/ui/names.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { decode } from '../../www/trace/decode.js';
+import { tableModel } from '../../www/views/table/model.js';
+import { answers, run as compute } from './support/core.js';
+import { load, narrationAt } from './support/store.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+/** @import { Items } from '../../www/trace/items.js' */
+/** @import { VoteHistory } from '../../www/trace/votes.js' */
+
+const MOMENTS = 200;
+const GENERALS = [
+  'v=1&alg=om&n=7&t=2&rule=flat',
+  'v=1&alg=om&n=7&bad=0&m=2&adv=split',
+  'v=1&alg=om&n=6&t=2&adv=random&seed=4',
+  'v=1&alg=om&n=7&t=2&adv=silent&messengers=each',
+];
+const NETWORKS = [
+  'v=1&alg=gossip&n=12&loc=course&downtime=random&produce_count=6&until=3000000',
+  'v=1&alg=gossip&n=10&gossip=push&loc=course&bandwidth=free&until=2200000',
+  'v=1&alg=gossip&n=9&gossip=push_pull&part=0.1.2.3&part_from=1100000&part_to=1900000' +
+    '&produce_count=5&until=2500000',
+];
+const VOTES = [
+  'v=1&alg=neighbours&n=25&t=5&values=4&update=sync&p_pm=250',
+  'v=1&alg=neighbours&n=25&t=5&values=4&p_pm=200&seed=3',
+  'v=1&alg=benor&n=25&t=4&mode=seed&adv=cell&miss=4',
+];
+
+/** Numbers below a bound, the same each time. @param {number} seed */
+function dice(seed) {
+  let state = seed >>> 0;
+  return (/** @type {number} */ below) => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return Math.floor((state / 2 ** 32) * below);
+  };
+}
+
+GENERALS.forEach((text, position) => {
+  // Seed rows 10, 14.
+  test(`what a general heard and would decide agrees with the core: ${text}`, () => {
+    const { trace, index } = load(text);
+    const roll = dice(position + 1);
+    for (let i = 0; i < MOMENTS; i++) {
+      const [t, node] = [roll(trace.header.ticks + 1), 1 + roll(trace.header.n - 1)];
+      const { flat, recursive, expected } = answers(t, node);
+      const [retreat, attack] = index.heard(t, node);
+      assert.deepEqual([attack, retreat], [flat.a, flat.r], `node ${node} at ${t}`);
+      assert.ok(attack + retreat <= expected);
+      const decided = index.decision(t, node);
+      const rule = text.includes('rule=flat') ? flat : recursive;
+      if (decided !== null) assert.equal(trace.header.values[decided], rule.answer);
+      const known = { trace, index, report: /** @type {any} */ ({}) };
+      const row = rowToNarrate(known, t);
+      if (row === null) continue;
+      const told = eventOf(known, row);
+      assert.ok(told.tick <= t, `what is told at ${t} has happened`);
+      const { message } = told;
+      if (message === null) continue;
+      const { value, held, outcome } = trace.messages;
+      const silent = trace.header.outcomes[outcome[message]] === 'withheld';
+      assert.equal(told.letter, trace.header.values[value[message]] ?? null);
+      assert.equal(told.lie, !silent && value[message] !== held[message]);
+    }
+  });
+});
+
+/** Who holds what at a moment, by a run that ends there: the versions with which the core would
+ * settle them. @param {string} text @param {number} t @returns {Map<string, (string | null)[]>} */
+function heldByCore(text, t) {
+  const { instances = [] } = compute(
+    withParams(text, { until: String(t + 1), then: 'majority' }),
+  ).report;
+  return new Map(instances.map(({ id, inputs }) => [id, inputs]));
+}
+
+/** @param {Run} known @param {number} t @param {Map<string, (string | null)[]>} core
+ * @param {Items} items */
+function compareTable(known, t, core, items) {
+  const model = tableModel(known, t, INITIAL_STATE.table, { columns: Infinity, rows: Infinity });
+  model.heads.forEach(({ item, made }, column) => {
+    if (!made) return;
+    const inputs = core.get(itemName([], item)) ?? new Array(items.peers).fill(null);
+    model.rows.forEach(({ node, cells }) => {
+      const expected = ['a', 'b'].includes(inputs[node] ?? '') ? inputs[node] : null;
+      assert.equal(cells[column].letter, expected, `peer ${node}, item ${item.counter} at ${t}`);
+    });
+    const record = item.record === 1 ? 'b' : 'a';
+    const falses = inputs
+      .filter((one) => one === 'a' || one === 'b')
+      .filter((one) => one !== record).length;
+    assert.equal(model.heads[column].falses, falses, `column of ${item.counter} at ${t}`);
+    const { sentence } = narrationAt(known, t, { followedItem: item.id, ticks: Infinity });
+    for (const letter of ['a', 'b']) {
+      assert.equal(
+        countIn(sentence.split('. ')[0], letter),
+        inputs.filter((one) => one === letter).length,
+        `told at ${t}`,
+      );
+    }
+  });
+  for (const name of core.keys()) {
+    assert.ok(
+      model.heads.some(({ item, made }) => made && itemName([], item) === name),
+      name,
+    );
+  }
+}
+
+NETWORKS.forEach((text, position) => {
+  // Seed rows 40, 41.
+  test(`what the table and the narration say of ${text.slice(8, 60)} … is what nodes hold`, () => {
+    const known = load(text);
+    const items = /** @type {Items} */ (known.index.items);
+    const { until } = /** @type {{ until: number }} */ (known.trace.header.network);
+    const roll = dice(position + 11);
+    let settled = 0;
+    for (let i = 0; i < MOMENTS; i++) {
+      const t = 900_000 + roll(until - 900_001);
+      const core = heldByCore(text, t);
+      settled += core.size;
+      compareTable(known, t, core, items);
+    }
+    assert.ok(settled > MOMENTS, 'there was something to compare');
+  });
+});
+
+VOTES.forEach((text, position) => {
+  test(`the sentences about a vote agree with what nodes hold in each round: ${text}`, () => {
+    const known = load(text);
+    const votes = /** @type {VoteHistory} */ (known.index.votes);
+    const { header } = known.trace;
+    const roll = dice(position + 21);
+    /** @type {Map<number, (number | null)[]>} */
+    const after = new Map();
+    for (let i = 0; i < MOMENTS; i++) {
+      const round = 1 + roll(Math.min(votes.rounds, 25));
+      const held = after.get(round) ?? heldAfter(text, round, header.n);
+      after.set(round, held);
+      const t = round === votes.rounds ? header.ticks : votes.endOf(round);
+      held.forEach((value, node) =>
+        assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
+      );
+      const holdings = /honest nodes hold (?!value)(.*)/.exec(narrationAt(known, t).sentence)?.[1];
+      if (!holdings) continue;
+      assert.deepEqual(
+        header.values.map((letter) => countIn(holdings, letter)),
+        header.values.map((_, value) => votes.loyal.filter((node) => held[node] === value).length),
+      );
+    }
+  });
+});
+
+/** @param {string} text with a list such as "A ×3 · B ×2" @param {string} letter */
+function countIn(text, letter) {
+  return Number(new RegExp(`${letter.toUpperCase()} ×(\\d+)`).exec(text)?.[1] ?? 0);
+}
+
+/** The last value that each peer took up in a run that is given up after so many rounds.
+ * @param {string} text @param {number} rounds @param {number} n @returns {(number | null)[]} */
+function heldAfter(text, rounds, n) {
+  const { header, rows } = decode(compute(withParams(text, { rounds: String(rounds) })).buffer);
+  const hold = header.kinds.indexOf('hold');
+  /** @type {(number | null)[]} */
+  const held = new Array(n).fill(null);
+  for (let row = 0; row < rows.length; row++) {
+    if (rows.kind[row] === hold && rows.round[row] <= rounds) {
+      held[rows.node[row]] = rows.value[row];
+    }
+  }
+  return held;
+}

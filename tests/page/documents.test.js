@@ -1,0 +1,98 @@
+// Everything that the documents name exists: the files and headings that they link to, the
+// scenarios that they show, and the tests and commands that they tell people to run.
+// tests/core/docs.rs runs the commands.
+
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { test } from 'node:test';
+import { groupsOfGuides, idOf } from '../../crate/xtask/build/guides.js';
+import { parse, run } from './support/core.js';
+
+const ROOT = new URL('../../', import.meta.url);
+const FOLDERS = ['', 'docs/', 'crate/python/', 'www/embed/npm/'];
+/** This document shows a scenario that is refused on purpose. */
+const REFUSED = 'v=1&alg=om&n=0';
+/** The view, the language and the workflow that readers of the guides add. */
+const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
+
+/** @param {URL} file @returns {string} */
+const read = (file) => readFileSync(file, 'utf8');
+const documents = FOLDERS.flatMap((folder) =>
+  readdirSync(new URL(folder, ROOT))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => folder + name),
+).map((path) => ({ path, url: new URL(path, ROOT), text: read(new URL(path, ROOT)) }));
+
+/** All matches of an expression, each with its document. @param {RegExp} pattern */
+const found = (pattern) =>
+  documents.flatMap(({ path, url, text }) =>
+    [...text.matchAll(pattern)].map(([all, part = all]) => ({ path, url, part })),
+  );
+
+/** @param {URL} file @returns {string[]} */
+const headings = (file) => [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => idOf(title));
+
+test('every link leads to a file, and to a heading in it', () => {
+  const links = found(/\]\((?!https?:)([^)\s]+)\)/g);
+  assert.ok(links.length > 100);
+  const dead = links.filter(({ url, part }) => {
+    const target = new URL(part, url);
+    const heading = target.hash.slice(1);
+    target.hash = '';
+    return !existsSync(target) || (heading && !headings(target).includes(heading));
+  });
+  assert.deepEqual(
+    dead.map(({ path, part }) => `${path}: ${part}`),
+    [],
+  );
+});
+
+test('the README lists every guide by its title', () => {
+  const listed = groupsOfGuides().flatMap(({ entries }) => entries);
+  const guides = documents.filter(({ path }) => path.startsWith('docs/'));
+  assert.deepEqual(
+    listed.map(({ name, title }) => `docs/${name}.md # ${title}`).sort(),
+    guides.map(({ path, text }) => `${path} ${text.split('\n')[0]}`).sort(),
+  );
+});
+
+test('every file that is named is there', () => {
+  const names = found(/(?<![\w./-])(?:crate|docs|tests|www|\.github)\/[\w./-]*\w/g);
+  assert.ok(names.length > 30);
+  const missing = names.filter(
+    ({ part }) => !EXAMPLES.test(part) && !existsSync(new URL(part, ROOT)),
+  );
+  assert.deepEqual(
+    missing.map(({ path, part }) => `${path}: ${part}`),
+    [],
+  );
+});
+
+test('every scenario runs', () => {
+  // Where a moment has a name, the page finds its tick.
+  const texts = new Set(
+    found(/v=1&[^\s"'`),…]+/g).map(({ part }) =>
+      part.replaceAll('&amp;', '&').replace(/&at=[a-z-]+/, ''),
+    ),
+  );
+  assert.ok(texts.delete(REFUSED) && texts.size > 15);
+  for (const text of texts) {
+    assert.deepEqual(parse(text).errors, [], text);
+    assert.match(run(text).report.digest, /^\w{16}$/);
+  }
+});
+
+test('the build driver and Cargo have every command that the documents name', () => {
+  const help = read(new URL('crate/xtask/src/main.rs', ROOT));
+  const verbs = found(/cargo xtask (\w+)/g).map(({ part }) => part);
+  assert.ok(verbs.length > 10);
+  assert.deepEqual(
+    verbs.filter((verb) => !help.includes(`\ncargo xtask ${verb} `)),
+    [],
+  );
+  const tests = found(/cargo test --test core (\w+)/g).map(({ part }) => `tests/core/${part}.rs`);
+  assert.deepEqual(
+    tests.filter((path) => !existsSync(new URL(path, ROOT))),
+    [],
+  );
+});

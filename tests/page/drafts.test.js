@@ -1,0 +1,153 @@
+// Drafts of programs, with the real core and a storage that tabs share. A reload is a new page in
+// the same tab.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { programOf, INITIAL_STATE } from '../../www/store/state.js';
+import { reduce } from '../../www/store/reducer.js';
+import { createStore } from '../../www/store/store.js';
+import { createEditProgram } from '../../www/store/commands/edit-program.js';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { createProgress } from '../../www/lessons/progress.js';
+import { createDocuments } from '../../www/platform/documents.js';
+import { readFile } from '../../www/ui/open-file.js';
+import { describe, parse, run } from './support/core.js';
+import { createStorage, tabWith } from './support/storage.js';
+
+const RUN = 'v=1&alg=program&n=5&bad=0';
+const [ONE, OTHER] = ['a', 'b'].map((value) => `def start(me):\n    me.decide('${value}')\n`);
+
+const engine = /** @type {any} */ ({
+  describe: async () => describe(),
+  parse: async (/** @type {string} */ text) => parse(text),
+  run: async (/** @type {string} */ text) => run(text),
+});
+
+/** @param {ReturnType<typeof tabWith>} tab */
+async function visit(tab, link = RUN) {
+  const store = createStore(reduce, INITIAL_STATE, queueMicrotask);
+  const { openRun } = createOpenRun(store, engine, () => {});
+  const commands = createEditProgram(store, engine, openRun, createDocuments(tab).python);
+  await openRun(link, { from: 'link' });
+  return { ...commands, openRun, state: store.state, text: () => store.state().program.text };
+}
+
+/** @param {Storage} storage */
+const textsIn = (storage) =>
+  createDocuments(tabWith(storage))
+    .drafts()
+    .map(({ text }) => text)
+    .sort();
+
+test('a program is one draft through runs, Back and reloads, with its settings', async () => {
+  const tab = tabWith(createStorage());
+  const page = await visit(tab);
+  const first = page.text();
+  assert.deepEqual(textsIn(tab.localStorage), []);
+  page.typeProgram(ONE);
+  assert.equal((await visit(tab)).text(), ONE);
+  const running = page.runProgram();
+  page.typeProgram(`${ONE}(`);
+  await running;
+  const { scenario } = page.state();
+  await page.openRun(RUN, { from: 'link' });
+  assert.equal(page.text(), first);
+  assert.equal((await visit(tab, scenario)).text(), `${ONE}(`);
+
+  const later = await visit(tabWith(tab.localStorage), 'v=1&alg=om&n=4');
+  await later.openProgram();
+  assert.deepEqual([later.text(), programOf(later.state()), later.state().n], [`${ONE}(`, ONE, 5]);
+  assert.deepEqual(textsIn(tab.localStorage), [`${ONE}(`]);
+});
+
+test('a program that is opened is a new document, also if it is the one on the page', async () => {
+  const storage = createStorage();
+  const page = await visit(tabWith(storage));
+  for (const typed of ['# 1', '# 2']) {
+    await page.openProgramText(OTHER);
+    assert.equal(page.text(), OTHER);
+    page.typeProgram(typed);
+  }
+  assert.deepEqual(textsIn(storage), ['# 1', '# 2']);
+});
+
+test('two tabs that change one draft make two, and each reloads its own', async () => {
+  const storage = createStorage();
+  const tabs = [tabWith(storage), tabWith(storage)];
+  (await visit(tabs[0])).typeProgram('# both');
+  const pages = [await visit(tabs[0]), await visit(tabs[1])];
+  for (const end of ['', '!']) pages.forEach((page, at) => page.typeProgram(`# ${at}${end}`));
+  assert.deepEqual(textsIn(storage), ['# 0!', '# 1!']);
+  for (const [at, tab] of tabs.entries()) assert.equal((await visit(tab)).text(), `# ${at}!`);
+});
+
+test('a full storage keeps the version before, and takes the new one when there is space', () => {
+  const storage = createStorage({ characters: 1500 });
+  const documents = createDocuments(tabWith(storage));
+  const [lesson, program] = ['l'.repeat(1000), 'p'.repeat(1000)];
+  const unsaved = () => documents.drafts(documents.unsavedIds).map(({ text }) => text);
+  documents.lesson.save(lesson, '');
+  for (const text of ['short', program.slice(1), program]) documents.python.save(text, '');
+  assert.deepEqual([textsIn(storage), unsaved()], [[lesson, 'short'], [program]]);
+  assert.equal(documents.drafts().length, 2);
+  documents.remove('lesson', documents.ids('lesson')[0]);
+  assert.deepEqual([textsIn(storage), unsaved()], [[program], []]);
+});
+
+test('the preview of a lesson does not close the list of drafts', () => {
+  const editing = reduce(
+    { ...INITIAL_STATE, dialog: 'drafts' },
+    { type: 'lesson', change: { editing: true } },
+  );
+  assert.equal(reduce(editing, { type: 'open', from: 'lesson', text: RUN }).dialog, 'drafts');
+});
+
+test('a damaged record hides no other draft', () => {
+  const storage = createStorage();
+  createDocuments(tabWith(storage)).python.save(ONE, '');
+  for (const json of ['{', '7', '{"text":7}']) storage.setItem(`bivouac/python/${json}`, json);
+  assert.deepEqual(textsIn(storage), [ONE]);
+});
+
+test('a file is known by its name, and is read without BOM and carriage returns', async () => {
+  for (const [name, text, kind] of [
+    ['a.PY', `\n# Title\n${ONE}`, 'python'],
+    ['a.md', 'No title\n', 'lesson'],
+    ['a.txt', '# Title\n', 'lesson'],
+    ['a.json', '{}', 'answers'],
+    ['a.bivouac', RUN, 'scenario'],
+  ]) {
+    const file = new File([`\uFEFF${text.replaceAll('\n', '\r\n')}`], name);
+    assert.deepEqual(await readFile(file), { name, text, kind });
+  }
+});
+
+test('a file of answers replaces no answer and brings no marks, and other JSON is refused', () => {
+  const [from, to] = [1, 2].map(() => createProgress(createDocuments(null)));
+  for (const task of ['one', 'two']) from.record('lesson', task, { given: 'yes', right: true });
+  to.record('lesson', 'one', { given: 'no', right: false });
+  assert.ok(to.addAnswers(from.unsavedAnswers() ?? ''));
+  assert.deepEqual(to.of('lesson').results, {
+    one: { given: 'no', right: false },
+    two: { given: 'yes', right: null },
+  });
+  for (const json of ['{', 'null', '{}', '[]', '[null]', '[{"lesson":"a","task":"b","given":7}]']) {
+    assert.equal(to.addAnswers(json), false, json);
+  }
+});
+
+test('an algorithm of the library keeps its name until an edited program runs', async () => {
+  const [tab, raft] = [tabWith(createStorage()), 'v=1&alg=raft&n=5&t=2&title=Raft'];
+  const page = await visit(tab, raft);
+  assert.match(page.text(), /^# Raft/m);
+  await page.runProgram();
+  assert.equal(page.state().scenario, raft);
+  page.typeProgram(ONE);
+  assert.match((await visit(tab, 'v=1&alg=paxos&n=5')).text(), /^# Paxos/m);
+  assert.equal((await visit(tab, raft)).text(), ONE);
+  await page.runProgram();
+  assert.match(
+    page.state().scenario,
+    /^v=1&alg=program&n=5&t=2&adv=crash&timeout=4000000&promise=any&end=quiet&py=def[^&]*$/,
+  );
+});

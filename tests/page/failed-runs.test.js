@@ -1,0 +1,59 @@
+// A run whose program fails has no verdict on the page. The program here decides before it fails,
+// so that the run would look like a success.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { commandsFor } from '../../www/embed/commands.js';
+import { emitEvents } from '../../www/embed/events.js';
+import { runState } from '../../www/store/map.js';
+import { encodeValue } from '../../www/trace/scenario.js';
+import { narrationOf } from '../../www/views/narration/view.js';
+import { itemResults } from '../../www/views/table/item-results.js';
+import { verdicts } from '../../www/views/verdicts.js';
+import { run, sample } from './support/core.js';
+import { load, storeAt } from './support/store.js';
+import { markupOf } from './support/template.js';
+import { outcomeTable } from '../../www/ui/many-runs.js';
+
+const PROGRAM = encodeValue("def start(me):\n    me.decide('a')\n    1//0\n");
+const ALONE = `v=1&alg=program&n=1&py=${PROGRAM}`;
+const AFTER_GOSSIP = `v=1&alg=gossip&n=7&produce_count=1&then=program&py=${PROGRAM}`;
+
+test('the error takes the place of the verdicts and of the last sentence', () => {
+  for (const text of [ALONE, AFTER_GOSSIP]) {
+    const store = storeAt(text, 1);
+    const shown = markupOf(verdicts(store.state(), store.run()));
+    assert.deepEqual(shown.match(/data-verdict-name=\w+/g), ['data-verdict-name=error']);
+    assert.match(narrationOf(store.state(), store.run(), null).sentence, /^Node 0.*line 3/);
+  }
+  assert.deepEqual(itemResults(load(AFTER_GOSSIP), Infinity), []);
+});
+
+test('a frame reports an error instead of a result', async () => {
+  const store = storeAt(ALONE, 1);
+  /** @type {any[]} */
+  const events = [];
+  store.subscribe = (listener) => {
+    listener(store.state(), store.state());
+    return () => {};
+  };
+  emitEvents(store, {
+    emit: (news) => events.push(news),
+    setTimer() {},
+    recovers: async () => true,
+  });
+  const { getResult } = /** @type {any} */ (commandsFor)({ store });
+  const { ok, problem } = await getResult();
+  assert.deepEqual([ok, problem?.code], [false, 'E_PROGRAM']);
+  assert.deepEqual(events, [{ type: 'error', problem }]);
+});
+
+test('many runs count their errors, and a cell of the map opens the first', () => {
+  const outcome = sample(ALONE, 5);
+  const [head, row] = outcomeTable([{ cell: {}, outcome, scenario: outcome.scenario }]);
+  assert.equal(row[head.indexOf('errors')], 5);
+  assert.ok(!head.includes('agreed'));
+  const { kind, shows } = runState({ outcome, worstCase: null, refused: false }, 'agreed');
+  assert.equal(kind, 'error');
+  assert.equal(run(shows ?? '').report.verdict, null);
+});

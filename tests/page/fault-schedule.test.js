@@ -1,0 +1,230 @@
+// Faults as the page writes them, run by the core: each leaves the events before it
+// unchanged, several at one moment all take effect, and the trace records them.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { paramsOf } from '../../www/trace/scenario.js';
+import {
+  pendingMessages,
+  addFault,
+  isInTransit,
+  removeFault,
+  setLies,
+  toggleFaulty,
+} from '../../www/store/fault-schedule.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { concealedTrace } from '../../www/trace/run.js';
+import { decode } from '../../www/trace/decode.js';
+import { upperBound } from '../../www/trace/binary-search.js';
+import { parse, run as compute } from './support/core.js';
+
+/** @typedef {import('../../www/store/fault-schedule.js').RunMoment} Now */
+
+const SEVEN = 'v=1&alg=om&n=7&bad=5&m=2&adv=flip';
+const VOTES = 'v=1&alg=majority&n=7&t=2&values=3&adv=same&rounds=6';
+const GOSSIP = 'v=1&alg=gossip&n=8&loc=course&until=2000000&t=1';
+
+/** @param {string} text @param {number} t @returns {Now} */
+function at(text, t) {
+  const { valid } = parse(text);
+  const { buffer, report } = compute(text);
+  const trace = decode(buffer);
+  return { run: { trace, index: indexTrace(trace), report }, scenario: valid.scenario, valid, t };
+}
+
+/** The events up to a moment, without interventions and row numbers. @param {Now} now */
+function past({
+  run: {
+    trace: { rows, header },
+  },
+  t,
+}) {
+  const kinds = [
+    'corrupt',
+    'restore',
+    'cut_link',
+    'crash',
+    'drop',
+    'delay',
+    'alter',
+    'restart',
+    'partition',
+    'heal',
+    'fire_early',
+  ];
+  return Array.from({ length: upperBound(rows.time, t) }, (_, row) => row)
+    .filter((row) => !kinds.includes(header.kinds[rows.kind[row]]))
+    .map((row) => [
+      rows.time[row],
+      rows.kind[row],
+      rows.node[row],
+      rows.peer[row],
+      rows.message[row],
+    ]);
+}
+
+/** @param {Now} now @param {{ text: string }} forked @returns {Now} the branch at that moment */
+function branch(now, { text }) {
+  const found = at(text, now.t);
+  assert.deepEqual(past(found), past(now), text);
+  for (const done of found.run.report.interventions ?? []) assert.equal(done.missed, null, text);
+  return found;
+}
+
+test('a general becomes a traitor at the playhead, not earlier', () => {
+  const now = at(SEVEN, 25000);
+  const turned = branch(now, toggleFaulty(now, 3));
+  const { traitor } = turned.run.index.faults;
+  assert.deepEqual([traitor(0, 3), traitor(25000, 3), traitor(25000, 4)], [false, true, false]);
+  assert.equal(turned.run.report.nodes[3].loyal, false);
+  assert.deepEqual(turned.run.trace.header.bad, [3, 5]);
+  const back = branch(turned, toggleFaulty(turned, 3));
+  assert.equal(back.run.index.faults.traitor(25000, 3), false);
+  assert.equal(paramsOf(back.scenario).do?.split('.').length, 2);
+});
+
+test('at the start a general becomes a traitor for the whole run, at the same depth', () => {
+  const now = at('v=1&alg=om&n=7&t=1&say=0-6-1-a', 0);
+  const more = at(toggleFaulty(now, 3).text, 0);
+  assert.deepEqual(more.valid.bad, [3, 6]);
+  assert.equal(more.valid.m, 1);
+  assert.equal(paramsOf(more.scenario).say, '0-6-1-a');
+  const fewer = at(toggleFaulty(more, 6).text, 0);
+  assert.deepEqual([fewer.valid.bad, paramsOf(fewer.scenario).say], [[3], undefined]);
+});
+
+test('two faults at one moment have the same result in either order', () => {
+  for (const [text, t] of /** @type {[string, number][]} */ ([
+    [SEVEN, 25000],
+    [VOTES, 4000],
+  ])) {
+    const now = at(text, t);
+    const [one, two] = now.run.index.inFlight(t).slice(-2);
+    const says = text === SEVEN ? 'r' : 'b';
+    const first = branch(now, addFault(now, { kind: 'drop', message: one }));
+    const both = branch(first, addFault(first, { kind: 'alter', message: two, value: says }));
+    const other = branch(now, addFault(now, { kind: 'alter', message: two, value: says }));
+    const again = branch(other, addFault(other, { kind: 'drop', message: one }));
+    assert.equal(both.scenario, again.scenario);
+    const {
+      trace: { messages, header },
+      index,
+    } = both.run;
+    assert.equal(header.outcomes[messages.outcome[one]], 'lost');
+    assert.deepEqual(
+      index.faults.to(two).map(({ kind }) => kind),
+      ['alter'],
+    );
+    assert.equal(index.isLie(two), false);
+  }
+});
+
+test('a message is delayed by the given time, also repeatedly', () => {
+  const now = at(SEVEN, 25000);
+  const [id] = now.run.index.inFlight(25000);
+  const once = branch(now, addFault(now, { kind: 'delay', message: id, value: 700 }));
+  const twice = branch(once, addFault(once, { kind: 'delay', message: id, value: 11 }));
+  assert.equal(twice.run.trace.messages.arrived[id], now.run.trace.messages.arrived[id] + 711);
+  assert.ok(isInTransit(twice.run, id, 25000));
+});
+
+test('a crash and a cut work in a network, and a fork drops later faults', () => {
+  const now = at(GOSSIP, 1200000);
+  const crashed = branch(now, addFault(now, { kind: 'crash', node: 2 }));
+  assert.equal(crashed.run.index.network?.offline(2000000, 2), true);
+  const cut = branch(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
+  assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
+  const earlier = { ...cut, t: 600000 };
+  const forked = branch(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
+  assert.equal(paramsOf(forked.scenario).do?.split('.').length, 1);
+});
+
+test('the reader can change only those messages of a traitor that are not yet sent', () => {
+  const now = at(SEVEN, 0);
+  const groups = pendingMessages(now.run, 5, 0);
+  assert.deepEqual(groups[0].path, [0, 5]);
+  assert.deepEqual(
+    groups[0].lines.map(({ says }) => says),
+    ['r', 'r', 'r', 'r', 'r'],
+  );
+  const targets = groups[0].lines.map(({ target }) => target);
+  const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
+  const forked = setLies(first, 5, [targets[1]], 'x');
+  assert.equal(paramsOf(forked.text).say, '0-5-1-a.0-5-2-x');
+  const told = at(forked.text, 0);
+  const heard = pendingMessages(told.run, 5, 0)[0].lines;
+  assert.deepEqual(
+    heard.map(({ says }) => says),
+    ['a', 'x', 'r', 'r', 'r'],
+  );
+  assert.deepEqual(
+    heard.map(({ scripted }) => scripted),
+    [true, true, false, false, false],
+  );
+  assert.deepEqual(pendingMessages(told.run, 5, told.run.trace.header.ticks), []);
+  const undone = setLies(told, 5, targets, null);
+  assert.equal(paramsOf(undone.text).say, undefined);
+});
+
+test('the reader chooses lies by round', () => {
+  const now = at(VOTES, 0);
+  const groups = pendingMessages(now.run, 6, 0);
+  assert.equal(groups[0].lines.length, 6);
+  assert.equal(groups[0].lines[0].target, '1-1-6-0');
+  assert.ok(parse(setLies(now, 6, ['1-1-6-0'], 'b').text).ok);
+});
+
+test('removing a fault keeps the others', () => {
+  const now = at(SEVEN, 25000);
+  const once = branch(now, toggleFaulty(now, 3));
+  const twice = branch(once, addFault(once, { kind: 'crash', node: 1 }));
+  assert.equal(at(removeFault(twice, 1).text, 0).scenario, once.scenario);
+  assert.equal(paramsOf(removeFault(twice, 0).text).do, '25000-crash-1');
+});
+
+test('a crash lasts until the restart, and a partition until it heals', () => {
+  const { index, trace } = at(
+    `${GOSSIP}&topo=complete&do=10-crash-2.10-partition-0-1` + '.20-restart-2.20-heal',
+    0,
+  ).run;
+  for (const t of [9, 10, 19, 20]) {
+    const { crashed, isCut, cutLinks } = index.faults;
+    const now = [crashed(t, 2), index.network?.offline(t, 2), isCut(t, 5, 1), !!cutLinks(t)[0]];
+    assert.deepEqual(now, Array(4).fill(t === 10 || t === 19), `tick ${t}`);
+    assert.equal(isCut(t, 0, 1), false);
+  }
+  assert.deepEqual(trace.header.bad, [7]);
+});
+
+test('duplicates and injected messages do not change the names of later messages', () => {
+  const now = at('v=1&alg=benor&n=4&do=duplicate-0-1-1-5.1-inject-9-1-0-1-a', 0);
+  const { from, to, phase, queued } = now.run.trace.messages;
+  const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
+  const { text } = addFault({ ...now, t: queued[id] }, { kind: 'drop', message: id });
+  assert.match(text, /drop-0-1-2/);
+  assert.equal(at(text, 0).run.index.faults.to(id)[0].kind, 'drop');
+});
+
+test('a command reaches the program as it was typed, also after another change', () => {
+  const program = encodeURIComponent('def request(me, command):\n print(command)');
+  const command = `a.b) 'ü" \\ 5%&`;
+  const once = at(
+    addFault(at(`v=1&alg=program&n=3&py=${program}`, 5), {
+      kind: 'request',
+      node: 1,
+      value: command,
+    }).text,
+    5,
+  );
+  const twice = at(addFault(once, { kind: 'request', node: 2, value: 'x' }).text, 5);
+  assert.deepEqual(
+    twice.run.report.output?.printed.map(({ text }) => text),
+    [command, 'x'],
+  );
+});
+
+test('a faulty node that crashes is shown as crashed, unless the faulty are hidden', () => {
+  const { trace, index } = at('v=1&alg=majority&n=5&t=1&adv=crash&after=6', 0).run;
+  assert.equal(index.faults.crashed(trace.header.ticks, 4), true);
+  assert.equal(indexTrace(concealedTrace(trace)).faults.crashed(trace.header.ticks, 4), false);
+});

@@ -1,0 +1,187 @@
+// The Fluent files of all languages agree with each other and with the code that uses them.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { parseAst } from 'vite';
+import { LANGUAGES } from '../../www/i18n/catalogs.js';
+import { scenarioTitle } from '../../www/i18n/core.js';
+import { has, setLanguage, t } from '../../www/i18n/index.js';
+import { termsIn } from '../../www/ui/glossary.js';
+import { nodesOf, sentencesOf } from './support/fluent.js';
+
+/** @import { Sentence } from './support/fluent.js' */
+
+const WWW = new URL('../../www/', import.meta.url);
+const read = (/** @type {string} */ file) => readFileSync(new URL(file, WWW), 'utf8');
+
+const catalogs = new Map(Object.keys(LANGUAGES).map((tag) => [tag, sentencesOf(tag)]));
+const english = sentencesOf('en');
+
+/** Each language has the terms that its grammar needs. @param {string} id */
+const isMessage = (id) => !id.startsWith('-');
+const IDS = [...english.keys()].filter(isMessage);
+/** @param {string[]} items */
+const distinct = (items) => [...new Set(items)].sort();
+
+/** The variables of a sentence, and of the sentences in it.
+ * @param {Map<string, Sentence>} catalog @param {string} id @param {'variables' | 'shown'} kind
+ * @returns {string[]} */
+function variablesOf(catalog, id, kind) {
+  const sentence = catalog.get(id);
+  if (!sentence) return [];
+  const inner = sentence.references
+    .filter(isMessage)
+    .flatMap((to) => variablesOf(catalog, to, kind));
+  return distinct([...sentence[kind], ...inner]);
+}
+
+for (const [tag, catalog] of catalogs) {
+  const textOf = (/** @type {string} */ id, from = catalog) => from.get(id)?.text ?? '';
+
+  test(`${tag}: every reference and every link to the glossary has a target`, () => {
+    const references = [...catalog.values()].flatMap((sentence) => sentence.references);
+    const terms = IDS.filter((id) => id.startsWith('about-')).flatMap((id) => termsIn(textOf(id)));
+    const targets = [...references, ...terms.map((term) => `term-${term}`)];
+    assert.deepEqual(
+      targets.filter((id) => !catalog.has(id)),
+      [],
+    );
+  });
+  if (tag === 'en') continue;
+
+  test(`${tag} has the same ids as English`, () => {
+    const missing = IDS.filter((id) => !catalog.has(id));
+    const extra = [...catalog.keys()].filter((id) => isMessage(id) && !english.has(id));
+    assert.deepEqual({ missing, extra }, { missing: [], extra: [] });
+  });
+
+  // Languages differ in what their grammar selects by, so only printed variables must agree.
+  test(`${tag} shows the same variables as English`, () => {
+    const differing = IDS.filter((id) => catalog.has(id)).flatMap((id) => {
+      const [got, wanted] = [catalog, english].map((from) => variablesOf(from, id, 'shown').join());
+      return got === wanted ? [] : `${id} shows (${got}), but in English (${wanted})`;
+    });
+    assert.deepEqual(differing, []);
+  });
+
+  test(`${tag} links to the same terms of the glossary as English`, () => {
+    for (const page of IDS.filter((id) => /^about-[^.]*$/.test(id))) {
+      const ids = IDS.filter((id) => id.startsWith(`${page}.`));
+      const [got, wanted] = [catalog, english].map((from) =>
+        ids.flatMap((id) => termsIn(textOf(id, from))),
+      );
+      assert.deepEqual(distinct(got), distinct(wanted), page);
+    }
+  });
+
+  test(`${tag} has no sentence that was left in English`, () => {
+    const sentences = IDS.filter((id) => /\p{L}{2,}\s\p{L}+\s\p{L}{2,}/u.test(textOf(id)));
+    assert.deepEqual(
+      sentences.filter((id) => textOf(id) === textOf(id, english)),
+      [],
+    );
+  });
+}
+
+/** The syntax trees of all scripts of the page. */
+const code = readdirSync(WWW, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.js') && !file.startsWith('pkg'))
+  .flatMap((file) => nodesOf(parseAst(read(file))));
+const calls = code.filter(({ callee }) => callee?.name === 't').map((call) => call.arguments);
+const inMarkup = [...read('index.html').matchAll(/data-(?:text|label)="(.*?)"/g)].map(
+  ([, id]) => id,
+);
+
+/** A computed id names its area or its attribute. */
+const ID_PATTERN = /^(?:[a-z]+[-.][\w.*-]*|\*\.[\w-]+)$/;
+
+/** The ids that an expression can be. `*` stands for a part that is computed.
+ * @param {any} node @returns {string[]} */
+function patternsOf(node) {
+  if (node.type === 'ConditionalExpression')
+    return [node.consequent, node.alternate].flatMap(patternsOf);
+  if (node.type === 'Literal') return [String(node.value)];
+  if (node.type !== 'TemplateLiteral') return [];
+  const pattern = node.quasis.map((/** @type {any} */ { value }) => value.raw).join('*');
+  return ID_PATTERN.test(pattern) ? [pattern.replace(/-$/, '-*')] : [];
+}
+
+/** @param {string} pattern @returns {string[]} */
+function idsMatching(pattern) {
+  if (!ID_PATTERN.test(pattern) || !pattern.includes('*'))
+    return english.has(pattern) ? [pattern] : [];
+  const expression = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
+  return IDS.filter((id) => expression.test(id));
+}
+
+test('every id that the page uses is defined', () => {
+  const patterns = [...calls.flatMap(([id]) => patternsOf(id)), ...inMarkup];
+  assert.deepEqual(
+    patterns.filter((pattern) => idsMatching(pattern).length === 0),
+    [],
+  );
+  assert.deepEqual(
+    IDS.filter((id) => !has(id)),
+    [],
+  );
+});
+
+test('every id is used', () => {
+  const references = [...catalogs.values()].flatMap((catalog) =>
+    [...catalog.values()].flatMap((sentence) => sentence.references),
+  );
+  // The build reads the first two, and the command the others.
+  const elsewhere = ['language', 'language.direction', 'core-sweep.*', 'core-measures.*'];
+  const patterns = distinct([
+    ...code.flatMap(patternsOf),
+    ...inMarkup,
+    ...references,
+    ...elsewhere,
+  ]);
+  const used = new Set(patterns.flatMap(idsMatching));
+  assert.deepEqual(
+    IDS.filter((id) => !used.has(id)),
+    [],
+  );
+});
+
+test('a call that lists its arguments has those that each language needs', () => {
+  const missing = calls.flatMap(([first, { properties } = { properties: [] }]) => {
+    const given = properties?.map((/** @type {any} */ { key }) => key?.name);
+    if (!given || given.includes(undefined)) return [];
+    return patternsOf(first).flatMap((id) =>
+      [...catalogs].flatMap(([tag, catalog]) =>
+        variablesOf(catalog, id, 'variables')
+          .filter((name) => !given.includes(name))
+          .map((name) => `${tag}: ${id} needs $${name}`),
+      ),
+    );
+  });
+  assert.deepEqual(missing, []);
+});
+
+test('a missing argument and an unknown id fail the test in which they occur', () => {
+  assert.throws(() => t('glossary-link'), /glossary-link: Unknown variable: \$term/);
+  assert.throws(() => t('glossary-link', { term: undefined }), /\$term/);
+  assert.throws(() => t('no-such-id'), /no-such-id/);
+});
+
+test('what a translation lacks or has broken is shown in English', async (context) => {
+  context.after(() => setLanguage('en'));
+  await setLanguage('fr', async () => 'gallery-title = {\ncard-raft-requests = Le\n  radeau\n');
+  assert.equal(scenarioTitle('Raft'), 'Le radeau');
+  assert.equal(scenarioTitle('My own title'), 'My own title');
+  assert.match(t('card-raft-requests.text'), /^Five nodes/);
+  assert.equal(t('gallery-title'), 'Scenarios');
+  assert.equal(t('glossary-title'), 'Glossary');
+});
+
+test('every choice of the fault model is explained', () => {
+  const choices = IDS.filter((id) => /^check-model-.*\./.test(id));
+  assert.ok(choices.includes('check-model-problem.consensus'));
+  assert.deepEqual(
+    IDS.filter((id) => /^check-meaning-.*\./.test(id)),
+    choices.map((id) => id.replace('model', 'meaning')),
+  );
+});

@@ -1,0 +1,167 @@
+// The history of what was opened and made: a tree of steps, through which undo, redo and the
+// branches of a run go.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  redoStep,
+  undoStep,
+  branchesOf,
+  current,
+  withStep,
+  movedTo,
+  NO_HISTORY,
+} from '../../www/store/history.js';
+import { paramsOf, withParams } from '../../www/trace/scenario.js';
+import { reduce } from '../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
+import { createHistoryCommands } from '../../www/store/commands/history.js';
+import { call } from './support/core.js';
+
+/** @import { FaultEdit } from '../../www/store/fault-schedule.js' */
+/** @import { OpenRun } from '../../www/store/commands/open-run.js' */
+
+/** @type {FaultEdit} */
+const CRASH = { kind: 'crash', node: 1, t: 5 };
+
+test('steps are undone and redone one by one, and a new step ends redo', () => {
+  let history = ['a', 'b', 'c'].reduce((all, text) => withStep(all, { text }), NO_HISTORY);
+  assert.equal(current(history)?.text, 'c');
+  history = movedTo(history, undoStep(history)?.id ?? 0);
+  history = movedTo(history, undoStep(history)?.id ?? 0);
+  assert.deepEqual([current(history)?.text, undoStep(history)], ['a', null]);
+  assert.equal(redoStep(history)?.text, 'b');
+  history = withStep(movedTo(history, redoStep(history)?.id ?? 0), { text: 'd' });
+  history = movedTo(history, undoStep(history)?.id ?? 0);
+  assert.equal(redoStep(history)?.text, 'd', 'c is a branch by now');
+});
+
+test('repeating a step adds none, and an earlier branch with the same change is reused', () => {
+  const one = withStep(NO_HISTORY, { text: 'a' });
+  assert.equal(withStep(one, { text: 'a' }), one);
+  const two = withStep(one, { text: 'b', edit: CRASH });
+  const back = movedTo(two, one.at ?? 0);
+  assert.deepEqual(withStep(back, { text: 'b', edit: CRASH }).at, two.at);
+});
+
+test('successive changes of one control are one step', () => {
+  const start = withStep(NO_HISTORY, { text: 'n=4&m=1' });
+  const moving = ['n=5&m=1', 'n=6&m=1', 'n=7&m=1'].reduce(
+    (history, text) => withStep(history, { text, whileMoving: true }),
+    start,
+  );
+  assert.equal(moving.steps.length, 2);
+  assert.equal(current(moving)?.text, 'n=7&m=1');
+  assert.equal(withStep(moving, { text: 'n=7&m=2', whileMoving: true }).steps.length, 3);
+});
+
+test('branches are the changes of one run', () => {
+  const opened = withStep(withStep(NO_HISTORY, { text: 'other' }), { text: 'trunk' });
+  const one = withStep(opened, { text: 'one', edit: CRASH });
+  const two = withStep(movedTo(one, opened.at ?? 0), { text: 'two', edit: CRASH });
+  const deeper = withStep(two, { text: 'deeper', edit: CRASH });
+  assert.deepEqual(
+    branchesOf(deeper).map(({ step, depth }) => [step.text, depth]),
+    [
+      ['trunk', 0],
+      ['one', 1],
+      ['two', 1],
+      ['deeper', 2],
+    ],
+  );
+  assert.deepEqual(branchesOf(withStep(deeper, { text: 'changed' })).length, 1);
+});
+
+test('a history has a limit, and the oldest steps are dropped', () => {
+  const texts = Array.from({ length: 200 }, (_, position) => String(position));
+  const history = texts.reduce((all, text) => withStep(all, { text, edit: CRASH }), NO_HISTORY);
+  assert.equal(history.steps.length, 60);
+  assert.equal(current(history)?.text, '199');
+  assert.equal(branchesOf(history).length, 60);
+  let [at, count] = [history, 0];
+  for (let step = undoStep(at); step; step = undoStep(at), count++) at = movedTo(at, step.id);
+  assert.equal(count, 59);
+});
+
+/** A page whose runs are there at once: the reducer and the commands, without an engine. */
+function page() {
+  const store = createStore(reduce, INITIAL_STATE, () => {});
+  /** @type {OpenRun} */
+  async function openRun(text, how = {}) {
+    store.dispatch({ type: 'open', from: 'gallery', ...how, text });
+    const scenario = withParams(text, { at: null });
+    const preview = /** @type {any} */ ({
+      ok: true,
+      errors: [],
+      valid: { algorithm: 'om', scenario, names: [] },
+    });
+    store.dispatch({ type: 'parsed', preview, scenario, notices: [], matchesLink: true });
+    store.dispatch({
+      type: 'ready',
+      n: 4,
+      bad: [],
+      ticks: 100,
+      messages: 9,
+      at: Number(paramsOf(text).at ?? 0),
+    });
+    return true;
+  }
+  const client = /** @type {any} */ ({
+    parse: async (/** @type {string} */ text) => call({ parse: { text, file: true } }),
+  });
+  return { store, openRun, ...createHistoryCommands(store, client, openRun) };
+}
+
+test('an edit of the faults forks the run at the playhead, and undo and redo leave it there', async () => {
+  const { store, openRun, openBranch, undo, redo } = page();
+  openRun('alg=om&n=4');
+  store.dispatch({ type: 'seek', t: 40 });
+  store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
+  await openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', edit: CRASH });
+  const forked = store.state();
+  assert.deepEqual(
+    [forked.scenario, forked.t, forked.selection, forked.playing],
+    ['alg=om&n=4&do=9-crash-1', 40, { kind: 'node', id: 1 }, false],
+  );
+  store.dispatch({ type: 'seek', t: 60 });
+  undo();
+  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4', 60]);
+  assert.equal(store.state().history.steps.length, 2);
+  redo();
+  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4&do=9-crash-1', 60]);
+  const { opened } = store.state();
+  redo();
+  assert.equal(store.state().opened, opened, 'nothing is ahead');
+});
+
+test('an edited scenario is a step of the same history and has its own playhead', () => {
+  const { store, openRun, undo, redo } = page();
+  openRun('alg=om&n=4');
+  store.dispatch({ type: 'seek', t: 30 });
+  openRun('alg=om&n=5', { from: 'settings' });
+  store.dispatch({ type: 'seek', t: 70 });
+  undo();
+  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=4', 30]);
+  redo();
+  assert.deepEqual([store.state().scenario, store.state().t], ['alg=om&n=5', 70]);
+});
+
+test('a changed run loses its title, unless the reader wrote it', async () => {
+  const { store, openRun, openBranch } = page();
+  openRun('alg=om&n=4&title=Four');
+  await openBranch({ text: 'alg=om&n=4&title=Four&do=9-crash-1', edit: CRASH });
+  assert.equal(store.state().scenario, 'alg=om&n=4&do=9-crash-1');
+  openRun('alg=om&n=4&do=9-crash-1&title=Mine', { from: 'settings' });
+  await openBranch({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', edit: CRASH });
+  assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&do=9-crash-2');
+});
+
+test('a fault schedule that the core refuses leaves the run as it is, and says why', async () => {
+  const { store, openRun, openBranch } = page();
+  openRun('alg=om&n=4');
+  const crashes = Array.from({ length: 4097 }, (_, tick) => `${tick}-crash-1`);
+  await openBranch({ text: withParams('alg=om&n=4', { do: crashes }), edit: CRASH });
+  assert.equal(store.state().scenario, 'alg=om&n=4');
+  assert.match(store.state().notices[0].message, /^do: .*4,?096/);
+});

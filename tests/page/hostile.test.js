@@ -1,0 +1,28 @@
+// Damaged and malicious links in wasm: they give the same codes as natively, one instance reads all
+// of them, and a link that opens can be run.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { hostile } from './support/hostile.js';
+import { parse, run } from './support/core.js';
+
+const SOUND = 'v=1&alg=om&n=4&m=1&bad=3&order=a';
+const before = run(SOUND).report.digest;
+
+for (const { name, text, codes, opens } of hostile()) {
+  test(`${name} gives ${codes.join(' and ') || 'no message'}`, () => {
+    const { errors, notices, valid } = parse(text);
+    const said = [...errors, ...notices].map((/** @type {any} */ { code }) => code);
+    assert.deepEqual([...new Set(said)], codes);
+    assert.equal(valid !== null, opens);
+    if (valid?.cost.band === 'refuse') {
+      assert.throws(() => run(valid.scenario), { code: 'E_COST' });
+    } else if (valid) {
+      assert.match(run(valid.scenario).report.digest, /^[0-9a-f]{16}$/);
+    }
+  });
+}
+
+test('after all of them the instance still runs scenarios', () => {
+  assert.equal(run(SOUND).report.digest, before);
+});

@@ -1,0 +1,210 @@
+// There is a sentence for everything that the core can say and for each scenario of the gallery.
+// The page chooses its language, and writes numbers in it.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { errorText, noticeText } from '../../www/i18n/core.js';
+import {
+  formatNumber,
+  formatPercent,
+  formatShortPercent,
+  has,
+  setLanguage,
+  suffixesOf,
+  t,
+} from '../../www/i18n/index.js';
+import { applyLanguage, languageOf } from '../../www/i18n/preference.js';
+import { describe, parse } from './support/core.js';
+import { sentencesOf } from './support/fluent.js';
+import { gallery } from './support/gallery.js';
+
+/** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */
+const WRONG = [
+  '',
+  'alg=om',
+  'v=1&alg=om&n=7&bad=9',
+  'v=1&alg=om&n=7&t=8',
+  'v=1&alg=om&n=4&m=9',
+  'v=1&alg=om&n=4&bad=1&t=1',
+  'v=1&alg=om&n=4&bad=1&adv=scripted&say=0-2-a',
+  'v=1&alg=om&n=4&bad=1&adv=scripted&say=0-1-2-9-a',
+  'v=1&alg=om&n=4&n=5',
+  'v=1&alg=om&n=4&A=5',
+  'v=1&alg=om&n=4&bad=1&adv=scripted&say=0-1-2-a.0-1-2-r',
+  'v=1&alg=om&n=4&names=a.b.c.d.e',
+  'v=1&alg=om&n=4&z=%25',
+  'v=1&alg=om&n=4&title=%zz',
+  'v=1&alg=om&n=4&values=2',
+  'alg=om&v=1&n=4',
+  'v=1&alg=om&n=4&req=x',
+  'v=2&alg=om&n=4',
+  'v=1&alg=om&n=4&c=00000000',
+  'v=1&alg=om&n=4&foo=1',
+  'v=1&alg=neighbours&n=9&topo=regular&degree=9',
+  'v=1&alg=neighbours&n=9&topo=ws&degree=3',
+  'v=1&alg=neighbours&n=9&topo=ba&attach=9',
+  'v=1&alg=neighbours&n=9&topo=gnm&links=99',
+  'v=1&alg=neighbours&n=9&topo=edges&edges=0-9',
+  'v=1&alg=majority&n=4&inputs=a.b',
+  'v=1&alg=majority&n=4&share_pm=1',
+  'v=1&alg=majority&n=4&t=1&adv=scripted&say=1-1-3-0-u',
+  'v=1&alg=benor&n=5&f=5',
+  'v=1&alg=benor&n=5&miss=9',
+  'v=1&alg=gossip&n=5&loc=list',
+  'v=1&alg=gossip&n=5&lat=0-1-n-1-1',
+  'v=1&alg=gossip&n=5&loc=list&lat=0-2-n-1-1',
+  'v=1&alg=gossip&n=5&loc=course&places=0.1',
+  'v=1&alg=gossip&n=5&downtime=list',
+  'v=1&alg=gossip&n=5&down_list=1-2-3',
+  'v=1&alg=gossip&n=5&downtime=list&down_list=9-2-3',
+  'v=1&alg=gossip&n=5&part=0.1.2.3.4',
+  'v=1&alg=gossip&n=5&part=0&part_from=9&part_to=3',
+  'v=1&alg=gossip&n=5&shop=9',
+  'v=1&alg=gossip&n=5&then=om&then_m=9',
+  'v=1&alg=gossip&n=5&mine=slot',
+  'v=1&alg=gossip&n=5&then=benor&then_f=9',
+  'v=1&alg=gossip&n=5&then=majority&then_m=1',
+  'v=1&alg=lottery&n=5&mine=slot&winners=9',
+  'v=1&alg=lottery&n=5&power=0.0.0.0.0',
+  `v=1&alg=om&n=4&title=${'x'.repeat(2000)}`,
+  `v=1&alg=om&n=4&x_=${'x'.repeat(5000)}`,
+  `v=1&alg=om&n=4${Array.from({ length: 99 }, (_, at) => `&x_${at}=1`).join('')}`,
+  ...['', '&power=1.1.0'].map((keys) => `v=1&alg=lottery&n=3&topo=edges&edges=0-1&blocks=3${keys}`),
+  'v=1&alg=om&z=!',
+  'v=1&alg=om&z=AAAA',
+  'v=1&n=4&z=ywUA',
+  'v=1&alg=om&n=30&t=9',
+];
+
+/** The types of what the core says, as it declares them itself; without comments. */
+const TYPES = readFileSync(new URL('../../www/pkg/types.d.ts', import.meta.url), 'utf8').replace(
+  /\/\*\*.*?\*\//gs,
+  '',
+);
+
+/** @param {string} type @returns {string} its declaration */
+const declared = (type) => new RegExp(`export type ${type} = (.*?);`, 's').exec(TYPES)?.[1] ?? '';
+/** @param {string} text @returns {string[]} the names of the fields in a declaration */
+const fieldsIn = (text) => [...text.matchAll(/(\w+)\??: /g)].map(([, name]) => name);
+/** @param {string} type of plain words @param {string} record that holds one of them
+ * @returns {[string, string[]][]} each word with the parameters of its sentence */
+const wordsOf = (type, record) =>
+  [...declared(type).matchAll(/"(\w+)"/g)].map(([, word]) => [word, fieldsIn(declared(record))]);
+/** @param {string} type of records, each with its code @returns {[string, string[]][]} */
+const codesOf = (type) =>
+  [...declared(type).matchAll(/\{ "\w+": "(\w+)"([^}]*)\}/g)].map(([, code, fields]) => [
+    code,
+    fieldsIn(fields),
+  ]);
+
+/** @param {string[]} codes without parameters @returns {[string, string[]][]} */
+const plain = (codes) => [...new Set(codes)].filter(Boolean).map((code) => [code, []]);
+/** @type {import('../../www/pkg/types.js').Description} */
+const description = describe();
+
+/** @type {Record<string, [string, string[]][]>} each section of core.ftl: codes and parameters */
+const CODES = {
+  errors: wordsOf('Reason', 'InputError'),
+  notices: codesOf('Notice'),
+  missed: wordsOf('Missed', 'FaultReport'),
+  allowed: [...codesOf('Allowed'), ...codesOf('ParamType'), ...codesOf('Problem')],
+  algorithms: plain(
+    description.algorithms.map(({ name }) => name).filter((name) => !description.library[name]),
+  ),
+  units: plain([...description.params, ...description.measures].map(({ unit }) => unit)),
+  measures: plain(description.measures.map(({ name }) => name)),
+};
+
+/** A parameter's sentence stands under its key, or under that of an algorithm: om-n. */
+CODES.help = plain(
+  description.algorithms.flatMap(({ name }) =>
+    description.params
+      .filter(({ algorithms }) => algorithms.length === 0 || algorithms.includes(name))
+      .map(({ key }) => (has(`core-help.${name}-${key}`) ? `${name}-${key}` : key)),
+  ),
+);
+
+test('core.ftl has a sentence for every code of the core, which uses only its fields', () => {
+  const sentences = sentencesOf('en');
+  for (const [section, codes] of Object.entries(CODES)) {
+    const fields = new Map(codes);
+    assert.deepEqual(suffixesOf(`core-${section}.`).sort(), [...fields.keys()].sort());
+    for (const [code, known] of fields) {
+      const id = `core-${section}.${code}`;
+      for (const name of sentences.get(id)?.variables ?? []) {
+        assert.ok(known.includes(name), `${id} has no field ${name}`);
+      }
+    }
+  }
+});
+
+test('every error and warning of the core has a sentence', () => {
+  const { params, algorithms } = description;
+  const each = algorithms.flatMap(({ name }) =>
+    params.filter(({ key }) => key !== 'alg').map(({ key }) => `v=1&alg=${name}&n=5&${key}=!!`),
+  );
+  for (const text of [...WRONG, ...each]) {
+    const { errors, notices } = parse(text);
+    for (const error of errors) {
+      const sentence = errorText(error);
+      assert.match(sentence, /^[A-Za-z].*\.$/, text);
+      assert.doesNotMatch(sentence, /undefined|null|[{}]|\[object/, text);
+      if (error.code === 'E_COST' || error.reason === 'fault') continue;
+      assert.ok(sentence.startsWith(`${error.key}: `), sentence);
+    }
+    for (const notice of notices) assert.doesNotMatch(noticeText(notice), /undefined|[{}]/, text);
+  }
+});
+
+test('every scenario of the gallery has a title and says what to look for', () => {
+  const shipped = gallery();
+  assert.deepEqual(suffixesOf('card-').sort(), [...shipped.keys()].sort());
+  for (const [name, text] of shipped) {
+    assert.equal(t(`card-${name}`), decodeURIComponent(/&title=([^&]*)/.exec(text)?.[1] ?? ''));
+    assert.ok(has(`card-${name}.text`), name);
+  }
+});
+
+/** The parts of a window that the choice of the language reads. @param {string | null} kept
+ * @param {string[]} tags */
+const scope = (kept, tags) =>
+  /** @type {any} */ ({
+    navigator: { languages: tags },
+    document: { documentElement: { lang: '', dir: '' } },
+    get localStorage() {
+      if (kept === null) throw new Error('a sandbox');
+      return { getItem: () => kept };
+    },
+  });
+
+test('the language comes from the address, else from the last visit, else from the browser', () => {
+  const { searchParams } = new URL('http://x/?lang=de#v=1');
+  assert.equal(languageOf(scope('en', ['en']), searchParams), 'de');
+  assert.equal(languageOf(scope('de', ['en']), new URLSearchParams('lang=xx')), 'de');
+  assert.equal(languageOf(scope(null, ['xx', 'de-CH', 'en']), new URLSearchParams()), 'de');
+  assert.equal(languageOf(scope(null, ['xx']), new URLSearchParams()), 'en');
+});
+
+test('the page names its language, and is mirrored if that is written from the right', () => {
+  const plain = scope(null, []);
+  applyLanguage(plain, 'de', new URLSearchParams());
+  assert.deepEqual(plain.document.documentElement, { lang: 'de', dir: 'ltr' });
+  const turned = scope(null, []);
+  applyLanguage(turned, 'en', new URLSearchParams('dir=rtl'));
+  assert.deepEqual(turned.document.documentElement, { lang: 'en', dir: 'rtl' });
+});
+
+test('numbers follow the language, and rounding never makes all or none of a share', async () => {
+  for (const [tag, point, large] of [
+    ['de', ',', '19.029.436.804'],
+    ['en', '.', '19,029,436,804'],
+  ]) {
+    await setLanguage(tag);
+    assert.equal(formatNumber(19029436804n), large);
+    assert.equal(formatPercent(4999 / 5000), `99${point}98\u00a0%`);
+    assert.equal(formatPercent(1 / 5000), `0${point}02\u00a0%`);
+    const short = [0, 0.001, 0.999, 1].map(formatShortPercent);
+    assert.equal(short.join().replaceAll('\u00a0%', ''), '0,<1,>99,100');
+  }
+});

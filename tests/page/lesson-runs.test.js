@@ -1,0 +1,171 @@
+// The runs behind the questions of lessons, the formulas beside them, and the numbers that the
+// lessons about gossip and the lottery state in their sentences.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { LANGUAGES } from '../../www/i18n/catalogs.js';
+import { parseLesson } from '../../www/lessons/parse.js';
+import { withSettings } from '../../www/lessons/tasks.js';
+import { remarksOn } from '../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { paramsOf, withParams } from '../../www/trace/scenario.js';
+import { ask, run } from './support/core.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load } from './support/store.js';
+
+/** @param {string} name */
+const textOf = (name, language = 'en') =>
+  readFileSync(new URL(`../../www/lessons/${language}/${name}.md`, import.meta.url), 'utf8');
+/** @param {string} name @param {number} step from 0 */
+const scenarioOf = (name, step) => parseLesson(textOf(name)).steps[step].scenario;
+/** @param {string | null} text */
+const measuresOf = (text) => run(text ?? '').report.measures;
+
+/** @param {string} name of a lesson @param {number[]} numbers that it has in every language */
+function assertStates(name, ...numbers) {
+  for (const language of Object.keys(LANGUAGES)) {
+    const prose = textOf(name, language).replace(/^::.*$|`.*?`/gm, '');
+    const found = prose.replace(/(\d)[,.](\d{3})/g, '$1$2').match(/\d+/g) ?? [];
+    for (const number of numbers)
+      assert.ok(found.map(Number).includes(number), `${language}/${name} lacks ${number}`);
+  }
+}
+
+const LOSSES = 'percent of 100 runs where shipped_lost=1';
+const BLOCKS = 'mean faulty_blocks in 100 runs';
+const MERCHANT = scenarioOf('longest-chain', 0);
+const SELFISH = scenarioOf('selfish-miner', 0);
+
+/** @param {string} question @param {string} text @param {Record<string, string>} changes */
+const formulaOf = (question, text, changes) =>
+  ask(question.replace('100 runs', '1 runs'), withParams(text, changes)).runs[0].formula?.mean_pm;
+
+test('each square opens the run that it stands for', () => {
+  const { answer, runs } = ask(LOSSES, MERCHANT);
+  const [{ scenario, seeds, values }] = runs;
+  const again = seeds.map((seed) => measuresOf(withParams(scenario, { seed })).shipped_lost);
+  assert.deepEqual(again.map(String), values);
+  assert.equal(again.filter(Boolean).length, Number(answer));
+  assertStates('longest-chain', Number(answer));
+});
+
+test('the formulas give the numbers of their papers', () => {
+  // Rosenfeld, table 1.
+  assert.equal(formulaOf(LOSSES, MERCHANT, {}), 156);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '30.30.30.10', ship: '1' }), 200);
+  assert.equal(formulaOf(LOSSES, MERCHANT, { power: '30.30.30.10', ship: '2' }), 56);
+  // Eyal and Sirer, observation 1: at these thresholds the shares of blocks and power are equal.
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1.1.1' }), 33_333);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '3.3.2', follow_pm: '500' }), 25_000);
+});
+
+test('there is no formula for runs that do not meet its assumptions', () => {
+  const others = { blocks: '12', power: '20.20.21.39', lead: '0', give_up: '2', delay: '100000' };
+  const more = { until: '20000000', topo: 'ring', client: 'conflicting', mine: 'slot' };
+  for (const [key, value] of Object.entries({ ...others, ...more }))
+    assert.equal(formulaOf(LOSSES, MERCHANT, { [key]: value }), undefined, key);
+  assert.equal(formulaOf(BLOCKS, SELFISH, { power: '1.1.2' }), undefined);
+  assert.equal(formulaOf(LOSSES.replace('=1', '=0'), MERCHANT, {}), undefined);
+});
+
+test('the merchant needs three confirmations, by the runs and by the formula', () => {
+  const { goal, scenario } = parseLesson(textOf('longest-chain')).steps[1];
+  for (const ship of [2, 3]) {
+    const found = ask(goal?.want ?? '', withParams(scenario, { ship }));
+    assert.equal(found.answer, ship === 3 ? 'yes' : 'no');
+    assert.equal((found.runs[0].formula?.mean_pm ?? NaN) <= 30, ship === 3);
+    assert.equal(measuresOf(found.scenario).shipped_lost, ship === 3 ? 0 : 1, 'the run shown');
+  }
+});
+
+test('the shares of selfish miners are as the lessons say, and near the formula', () => {
+  for (const [name, step] of /** @type {const} */ ([
+    ['selfish-miner', 0],
+    ['selfish-miner', 2],
+    ['incidents', 2],
+  ])) {
+    const scenario = scenarioOf(name, step);
+    const { answer, runs } = ask(BLOCKS, scenario);
+    assertStates(name, Number(answer), Number(paramsOf(scenario).power.split('.')[2]));
+    assert.ok(Math.abs(Number(answer) - (runs[0].formula?.mean_pm ?? NaN) / 1000) < 1.5);
+  }
+});
+
+/** The run that a question shows, and the remarks that are only about it.
+ * @param {string} name @param {number} step from 0 */
+function shownAfter(name, step) {
+  const { question, scenario, remarks } = parseLesson(textOf(name)).steps[step];
+  const shown = ask(question?.ask ?? '', scenario).scenario ?? '';
+  const own = remarks.filter(({ settings }) => settings.seed);
+  assert.deepEqual([...new Set(own.map(({ settings }) => settings.seed))], [paramsOf(shown).seed]);
+  return { ...load(shown), own };
+}
+
+test('the remarks on the merchant state the luck and the odds of the runs', () => {
+  const { index, own } = shownAfter('longest-chain', 0);
+  const next = index.chain?.blocks.filter(({ tick }) => tick > 0 && tick <= (own[0].from ?? 0));
+  const found = next?.filter(({ miner }) => miner === 3).length;
+  assert.match(own[0].text, RegExp(`${found} of the next ${next?.length}.* 17 of 100`));
+  const [, wait, last] = parseLesson(textOf('longest-chain')).steps;
+  const odds = [1, 2, 3].map((ship) => ask(LOSSES, withParams(wait.scenario, { ship })).answer);
+  for (const { text, settings } of [...wait.remarks.slice(1), ...last.remarks]) {
+    const stated = [...text.matchAll(/(\d+) (?:if|of 100|against)/g)].map(([, count]) => count);
+    assert.deepEqual(stated, odds.slice(0, Number(settings.ship ?? 3)));
+  }
+  const lost = [2, 3].map((ship) => measuresOf(withParams(last.scenario, { ship })).shipped_lost);
+  assert.deepEqual(lost, [1, 0]);
+});
+
+test('the selfish miners lose the ties that the remarks speak of', () => {
+  const { blocks = [] } = shownAfter('selfish-miner', 0).index.chain ?? {};
+  const [own, honest] = blocks.filter(({ height }) => height === 9);
+  assert.deepEqual([own.miner, honest.miner, blocks[10].parent], [2, 0, honest.position]);
+  const monero = shownAfter('incidents', 2);
+  const { text } = draw(sceneAt(monero, { t: monero.trace.header.ticks }));
+  const [, won, all] = /it won (\d+) of (\d+)/.exec(text) ?? [];
+  assert.ok(2 * Number(won) < Number(all) && text.includes('shrinks'), text);
+});
+
+test('the liars withhold the messages that the remarks name', () => {
+  const unheard = [0, 2].map((step) => {
+    const { header, messages } = shownAfter('own-rule', step).trace;
+    const links = Array.from(messages.from, (from, id) => `${from}-${messages.to[id]}`);
+    const heard = links.filter((_, id) => header.outcomes[messages.outcome[id]] === 'delivered');
+    return links.filter((link) => !heard.includes(link));
+  });
+  assert.deepEqual(unheard, [['0-1'], ['0-1', '0-3', '0-6', '4-1']]);
+});
+
+test('the run without the missing line and the run with it end with different remarks', () => {
+  const { scenario, remarks, goal } = parseLesson(textOf('own-rule')).steps[1];
+  const [before, after] = ['', goal?.solution ?? ''].map((settings) => {
+    const shown = load(withSettings(scenario, paramsOf(settings)));
+    const state = /** @type {any} */ ({
+      ...INITIAL_STATE,
+      lesson: { remarks },
+      t: shown.trace.header.ticks,
+    });
+    return remarksOn(state, shown).at(-1)?.text ?? '';
+  });
+  assert.match(before, /Nobody passes/);
+  assert.match(after, /each node passes/);
+});
+
+test('a selfish miner with a larger share of the blocks gets no more blocks per hour', () => {
+  const rateOf = (/** @type {string} */ adv) => {
+    const text = withParams(SELFISH, { power: '30.30.40', adv, blocks: '2000', until: 1e10 });
+    const { faulty_blocks: own, blocks } = measuresOf(text);
+    // All miners together find blocks at a fixed rate.
+    return own / blocks;
+  };
+  assert.ok(rateOf('selfish') < rateOf('honest'));
+});
+
+test('after gossip all nodes have all payments, and a vote costs what the lesson says', () => {
+  const scenario = scenarioOf('gossip', 0);
+  const { payments, none_pm: missing } = measuresOf(scenario);
+  assert.equal(missing, 0);
+  assert.equal(payments, 1);
+  assertStates('gossip', measuresOf(`${scenario}&then=majority`).then_messages);
+});

@@ -1,0 +1,461 @@
+// The lessons of every language: the core answers each question with one of its choices, each goal
+// is reached by its solution and not before, and all languages have the same steps.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { strFromU8, unzipSync } from 'fflate';
+import { toString } from 'mdast-util-to-string';
+import { sentencesOf } from './support/fluent.js';
+import { withoutMoment } from '../../www/trace/scenario.js';
+import { pack, unpack } from '../../www/platform/packed-text.js';
+import { reduce } from '../../www/store/reducer.js';
+import { SHOW_ALL } from '../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { readPresentation } from '../../www/embed/parameters.js';
+import { lessonAddress, lessonIn } from '../../www/store/link.js';
+import { problemsOfAnswers, problemsOfRuns } from '../../www/lessons/check.js';
+import { typeset } from '../../www/markdown/parse.js';
+import { homeworkCode, readHomework } from '../../www/lessons/homework.js';
+import { LessonError, parseLesson } from '../../www/lessons/parse.js';
+import { createProgress } from '../../www/lessons/progress.js';
+import { createDocuments } from '../../www/platform/documents.js';
+import { lessonPackage } from '../../www/lessons/scorm.js';
+import { lessonId, tasksOf } from '../../www/lessons/tasks.js';
+import { LANGUAGES } from '../../www/i18n/catalogs.js';
+import { ask as askCore, parse } from './support/core.js';
+import { createStorage, tabWith } from './support/storage.js';
+
+/** @import { Lesson, Step } from '../../www/lessons/parse.js' */
+/** @import { Action } from '../../www/store/state.js' */
+/** @import { LessonState } from '../../www/store/lesson-state.js' */
+
+const FOLDER = new URL('../../www/lessons/', import.meta.url);
+const WORDS_MAX = 150;
+
+/** @param {string} language */
+const filesOf = (language) => readdirSync(new URL(language, FOLDER)).sort();
+
+/** @param {string} language @param {string} file @returns {Lesson} */
+const lessonOf = (language, file) =>
+  parseLesson(readFileSync(new URL(`${language}/${file}`, FOLDER), 'utf8'));
+
+const ALL = Object.keys(LANGUAGES).flatMap((language) =>
+  filesOf(language).map((file) => ({ language, file, lesson: lessonOf(language, file) })),
+);
+
+/** @type {Map<string, import('../../www/pkg/types.js').QuestionAnswer>} */
+const answers = new Map();
+
+/** Asks the core once: all languages have the same questions.
+ * @param {string} question @param {string} text */
+function ask(question, text) {
+  const key = `${question} ${text}`;
+  const answer = answers.get(key) ?? askCore(question, text);
+  answers.set(key, answer);
+  return answer;
+}
+
+const core = { preview: parse, ask };
+
+for (const { language, file, lesson } of ALL) {
+  test(`${language}/${file}: it runs, has its answers, and its goals can be reached`, async () => {
+    assert.deepEqual(await typeset(lesson), []);
+    assert.deepEqual(await problemsOfRuns(lesson, core), []);
+    assert.deepEqual(await problemsOfAnswers(lesson, core), []);
+  });
+
+  test(`${language}/${file}: at most ${WORDS_MAX} words are in view`, () => {
+    for (const step of lesson.steps) {
+      const count = wordsInView(step);
+      assert.ok(count <= WORDS_MAX, `${step.heading}: ${count} words`);
+    }
+  });
+}
+
+/** With the longest explanation. @param {Step} step @returns {number} */
+function wordsInView({ heading, text, question, goal, trial }) {
+  const count = (/** @type {unknown[]} */ ...nodes) =>
+    nodes
+      .flat()
+      .map((node) => toString(node))
+      .join(' ')
+      .split(/\s+/)
+      .filter(Boolean).length;
+  const asked = question
+    ? count(
+        question.text,
+        question.answers.flatMap(({ label }) => label),
+      ) + Math.max(...question.answers.map(({ explanation }) => count(explanation)))
+    : 0;
+  return (
+    heading.split(' ').length +
+    count(text) +
+    asked +
+    (trial
+      ? count(
+          trial.text,
+          trial.choices.flatMap(({ label }) => label),
+          trial.reached,
+        )
+      : 0) +
+    (goal
+      ? count(
+          goal.text,
+          goal.settings.flatMap(({ label }) => label),
+          goal.reached,
+        )
+      : 0)
+  );
+}
+
+/** What must not depend on the language. @param {Lesson} lesson */
+const shapeOf = ({ steps }) =>
+  steps.map(({ scenario, question, goal, show, remarks, trial }) => ({
+    scenario,
+    remarks: remarks.map(({ node, rows, tally, liars, settings, from, until }) => [
+      node,
+      rows,
+      tally,
+      liars,
+      settings,
+      from,
+      until,
+    ]),
+    show: [
+      show.view,
+      show.follow,
+      show.table,
+      show.parts,
+      show.worlds.map((one) => [one.changes, one.groupSize]),
+    ],
+    tried: trial?.choices.map(({ value }) => value),
+    ask: question?.ask,
+    answers: question?.answers.map(({ value }) => value),
+    want: goal?.want,
+    solution: goal?.solution,
+    settings: goal?.settings.map(({ key, range, choices }) => ({
+      key,
+      range,
+      choices: choices.map(({ value }) => value),
+    })),
+  }));
+
+test('every language has the same lessons with the same steps, runs and questions', () => {
+  for (const language of Object.keys(LANGUAGES)) {
+    assert.deepEqual(filesOf(language), filesOf('en'));
+    for (const file of filesOf(language)) {
+      assert.deepEqual(shapeOf(lessonOf(language, file)), shapeOf(lessonOf('en', file)), file);
+    }
+  }
+});
+
+/** @param {string} text @returns {number[]} the lines that are wrong */
+function wrongLines(text) {
+  try {
+    parseLesson(text);
+  } catch (error) {
+    assert.ok(error instanceof LessonError);
+    return [...new Set(error.problems.map(({ line }) => line))];
+  }
+  return [];
+}
+
+test('mistakes in a lesson are reported with their lines', () => {
+  const begin = ['# Title', '', 'Hook', '', '## Step', ''];
+  const wrong = [
+    ...begin,
+    '::film{name="x"}',
+    '',
+    ':::question{ask="agreement"}',
+    'Really?',
+    '',
+    '- Yes',
+    ':::',
+  ].join('\n');
+  assert.deepEqual(wrongLines(wrong), [7, 12, 9, 5]);
+  assert.deepEqual(wrongLines('nothing'), [1]);
+  assert.deepEqual(wrongLines([...begin, ':::question{ask="agreement"}', ''].join('\n')), [7]);
+  assert.deepEqual(wrongLines(`# T\n${'x'.repeat(1e6)}`), [1]);
+  // Such a text would keep the parser busy for minutes.
+  assert.deepEqual(wrongLines(':::a\n'.repeat(3)), [1, 2, 3]);
+});
+
+const BEGIN = '# T\n\n## S\n\n::run{scenario="v=1&alg=om&n=4"}\n\n';
+
+/** Each has a text, and the start of the error. @type {Record<string, [string, RegExp]>} */
+const SLOW = {
+  'empty lines in a deep list': [`${'- '.repeat(2400)}a${'\n'.repeat(27_000)}b`, /^1: .* lines/],
+  'a deep list': [`${'1. '.repeat(90)}a`, /^7: .* too deeply/],
+  'a list that is deep by its indentation': [
+    Array.from({ length: 90 }, (_, depth) => `${'\t'.repeat(depth)}- a`).join('\n'),
+    /^10: /,
+  ],
+  'a deep quote': [`${'>'.repeat(90)} a`, /^7: .* too deeply/],
+  'formulas that are not closed': ['\\$$'.repeat(1400), /^7: .* 2,800 of/],
+  'notes in a quote': ['> :::notes\n> Secret', /^7: .* a quote/],
+  'many list items': ['- - - - - a\n\n'.repeat(900), /^1: .* 4,500 list items/],
+  'lazy lines in a list': [`- a\r${'b\r'.repeat(1900)}`, /^7: .* 1,901 lines/],
+  'nested emphasis': [`${'*a **a '.repeat(300)}${'a** a* '.repeat(300)}`, /^7: .* 1,800 of/],
+  'emphasis that is not closed': ['*a_ '.repeat(1200), /^7: .* 2,400 of/],
+  'code that is not closed': ['\\``'.repeat(1400), /^7: .* 2,800 of/],
+  'attributes that are not closed': [':a{#'.repeat(1200), /^7: .* 1,200 of/],
+  'parts with ends that are too short': ['::::notes\n:::\n\n'.repeat(200), /^7: .* Write :::: /],
+  'parts with names that are not ASCII': [':::é\n\n'.repeat(200), /^7: .* not closed/],
+  'a part in a list': ['- :::notes\n  Secret', /^7: .* inside a list/],
+};
+
+for (const [name, [text, message]] of Object.entries(SLOW)) {
+  test(`a lesson is refused before it is parsed if it has ${name}`, () => {
+    assert.throws(() => parseLesson(BEGIN + text), { message });
+  });
+}
+
+test('notes are no part of the text, also with a space before their name', () => {
+  for (const opening of [':::notes', '::: notes', '::::\tnotes']) {
+    const [step] = parseLesson(`${BEGIN}${opening}\nSecret\n::::`).steps;
+    assert.match(JSON.stringify(step.notes), /Secret/, opening);
+    assert.doesNotMatch(JSON.stringify(step.text), /Secret/, opening);
+  }
+});
+
+test('a refused run and an unreachable goal are reported with their lines', async () => {
+  const lesson = parseLesson(`# T
+
+## One
+
+::run{scenario="v=1&alg=om&n=2000"}
+
+## Two
+
+::run{scenario="v=1&alg=om&n=3&t=1"}
+
+:::goal{want="unbreakable" solution="n=5"}
+Change it.
+
+- \`n=3..4\` Generals
+
+---
+
+Done.
+:::
+
+## Three
+
+:::question{ask="decision of 1"}
+What?
+
+- \`a\` Attack
+
+  Why.
+
+- \`u\` Nothing
+
+  Why.
+:::
+`);
+  assert.deepEqual(
+    (await problemsOfRuns(lesson, core)).map(({ line }) => line),
+    [5],
+  );
+  assert.deepEqual(
+    (await problemsOfAnswers(lesson, core)).map(({ line }) => line),
+    [11, 23],
+  );
+});
+
+test('HTML in a lesson stays plain text', () => {
+  const text = '<img src=x onerror=alert(1)> <script>alert(1)</script>';
+  const {
+    steps: [step],
+  } = parseLesson(BEGIN + text);
+  assert.equal(toString(step.text), text);
+  const [paragraph] = step.text;
+  assert.ok(paragraph.type === 'paragraph');
+  assert.deepEqual(
+    paragraph.children.map(({ type }) => type),
+    ['text'],
+  );
+});
+
+/** A step that is done. @param {string} name @param {number} step @returns {LessonState} */
+const lessonAt = (name, step) => ({
+  name,
+  packed: '',
+  problems: [],
+  editing: false,
+  step,
+  phase: 'done',
+  guess: null,
+  answer: null,
+  runSets: [],
+  tasks: [],
+  results: {},
+  settings: {},
+  problem: '',
+  show: SHOW_ALL,
+  remarks: [],
+  runs: [],
+  attempts: [],
+});
+
+test('before the reader has guessed, the page shows no more of the run', () => {
+  const asking = reduce(
+    { ...INITIAL_STATE, phase: 'ready', ticks: 9 },
+    { type: 'lesson', change: { name: 'x', phase: 'asking' } },
+  );
+  const playing = reduce(asking, { type: 'lesson', change: { phase: 'playing' } });
+  const closed = reduce(asking, { type: 'lesson', change: null });
+  /** @type {Action[]} */
+  const telling = [
+    { type: 'seek', t: 9 },
+    { type: 'play', on: true },
+  ];
+  for (const action of telling) {
+    assert.equal(reduce(asking, action), asking, action.type);
+    assert.notEqual(reduce(playing, action), playing, action.type);
+    assert.notEqual(reduce(closed, action), closed, action.type);
+  }
+  assert.equal(reduce(asking, { type: 'dialog', dialog: 'export' }).dialog, null);
+  assert.deepEqual(closed.hiddenParts, INITIAL_STATE.hiddenParts);
+});
+
+test('another run on the page closes the lesson', () => {
+  const open = reduce(INITIAL_STATE, { type: 'lesson', change: { name: 'x' } });
+  const text = 'v=1&alg=om&n=4';
+  assert.notEqual(reduce(open, { type: 'open', text, from: 'lesson' }).lesson, null);
+  assert.equal(reduce(open, { type: 'open', text, from: 'gallery' }).lesson, null);
+});
+
+test('an address names a lesson and a step, and the address of a run names none', () => {
+  const lesson = lessonAt('three-generals', 2);
+  assert.equal(lessonAddress(lesson), 'lesson=three-generals.3');
+  const { name, packed } = lesson;
+  assert.deepEqual(lessonIn(lessonAddress(lesson)), { name, packed, step: 2 });
+  assert.deepEqual(lessonIn('lesson=three-generals'), { name, packed, step: 0 });
+  assert.equal(lessonIn('v=1&alg=om&n=4'), null);
+});
+
+test('an address can hold a whole lesson; a damaged or too long one is refused', async () => {
+  const text = readFileSync(new URL('de/three-generals.md', FOLDER), 'utf8');
+  const packed = pack(text);
+  const address = lessonAddress({ ...lessonAt('text-1a2b', 1), packed });
+  assert.deepEqual(lessonIn(address), { name: '', packed, step: 1 });
+  assert.equal(await unpack(packed, 12_000), text);
+  assert.equal(await unpack(packed.slice(0, -9), 12_000), null);
+  assert.equal(await unpack(pack('x'.repeat(9001)), 9000), null);
+});
+
+test('progress is kept for the next visit if the browser can store it', () => {
+  const tab = tabWith(createStorage());
+  const last = lessonAt('count-sources', 2);
+  for (const scope of [tab, null]) {
+    const progress = createProgress(createDocuments(scope));
+    assert.equal(progress.current(), 'three-generals');
+    progress.save(last, 3);
+    assert.deepEqual(progress.of('count-sources'), { step: 2, finished: true, results: {} });
+    assert.equal(progress.current(), 'count-sources');
+    progress.leave();
+    assert.equal(progress.current(), null);
+  }
+  assert.deepEqual(createProgress(createDocuments(tab)).of('count-sources'), {
+    step: 2,
+    finished: true,
+    results: {},
+  });
+});
+
+test('the core checks homework by running it, so a code cannot claim a missed goal', async () => {
+  const lesson = lessonOf('en', 'three-generals.md');
+  /** @param {string} who @param {string[]} given */
+  const code = (who, given) =>
+    homeworkCode({
+      name: lessonId(lesson),
+      who,
+      results: Object.fromEntries(
+        given.map((one, step) => [tasksOf(lesson)[step].id, { given: one, right: true }]),
+      ),
+    });
+  const good = code('Ana Öz', ['r', 'yes', 'n=5', 'r', 'n=8', 'say=0-2-r.0-3-1-r']);
+  const text = [
+    `Dear all, ${good}!`,
+    code('Ben', ['a', 'yes', 'n=3']),
+    code('Cy', ['r', 'yes', 'n=99']),
+    good.replace('homework.W', 'homework.X'),
+  ].join('\n');
+  assert.deepEqual(await readHomework(text, lesson, core), [
+    { who: 'Ana Öz', problem: null, marks: ['right', 'right', 'right', 'right', 'right', 'right'] },
+    {
+      who: 'Ben',
+      problem: null,
+      marks: ['wrong', 'right', 'wrong', 'missing', 'missing', 'missing'],
+    },
+    {
+      who: 'Cy',
+      problem: null,
+      marks: ['right', 'right', 'wrong', 'missing', 'missing', 'missing'],
+    },
+    { who: '', problem: 'damaged', marks: [] },
+  ]);
+  const broken = `${good.slice(0, 60)}\n> ${good.slice(60)} ${good.slice(0, -8)}`;
+  assert.deepEqual(
+    (await readHomework(broken, lesson, core)).map(({ problem }) => problem),
+    [null, 'damaged'],
+  );
+  assert.equal((await readHomework(good, lessonOf('en', 'chance.md'), core))[0].problem, 'other');
+});
+
+test('a package for learning platforms holds the lesson and its title', async () => {
+  const site = readFileSync(new URL('../../dist/bivouac-scorm.zip', import.meta.url));
+  const source = new URL(`data:application/zip;base64,${site.toString('base64')}`);
+  const made = await lessonPackage(source, 'lesson-text=abc.1', 'A & B');
+  const files = unzipSync(new Uint8Array(await /** @type {Blob} */ (made).arrayBuffer()));
+  assert.match(strFromU8(files['scenario.js']), /= "lesson-text=abc\.1";/);
+  assert.match(strFromU8(files['imsmanifest.xml']), /<title>A &amp; B<\/title>/);
+  assert.ok(files['embed.html'].length > 1e6);
+});
+
+const GUIDE = ['teaching', 'lessons']
+  .map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8'))
+  .join('\n');
+
+/** @param {string} language @returns {string[]} the blocks of the guide in this language */
+const blocksOf = (language) =>
+  GUIDE.split('```')
+    .filter((_, place) => place % 2 === 1)
+    .filter((block) => block.startsWith(`${language}\n`))
+    .map((block) => block.slice(language.length + 1));
+
+test('the lesson and every question in the guide for lecturers work', async () => {
+  const lessons = blocksOf('markdown').map(parseLesson);
+  for (const one of lessons) {
+    assert.deepEqual(await typeset(one), []);
+    assert.deepEqual(await problemsOfRuns(one, core), []);
+    assert.deepEqual(await problemsOfAnswers(one, core), []);
+  }
+  const [lesson] = lessons;
+  const [, table] = GUIDE.split('| `ask` or `want` | answers |');
+  const questions = Array.from(
+    table.split('\n\n')[0].matchAll(/^\| `([^`]+)`/gm),
+    ([, one]) => one,
+  );
+  assert.equal(questions.length, 13);
+  for (const question of questions) assert.ok(ask(question, lesson.steps[0].scenario).answer);
+});
+
+test('every frame and every button that the guide for lecturers names is there', () => {
+  const [frames] = blocksOf('html');
+  const addresses = [...frames.matchAll(/src="([^"]+)"/g)].map(([, address]) => address);
+  assert.equal(addresses.length, 2);
+  for (const address of addresses) {
+    const { searchParams, hash } = new URL(address, 'https://example.org');
+    assert.deepEqual(readPresentation(searchParams, {}).problems, []);
+    const place = lessonIn(hash.slice(1));
+    if (place) assert.ok(lessonOf('en', `${place.name}.md`).steps[place.step]);
+    else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
+  }
+  const sentences = JSON.stringify([...sentencesOf('en').values()]);
+  for (const [, name] of GUIDE.matchAll(/\*\*([^*]+)\*\*/g)) {
+    assert.ok(sentences.includes(`"${name.replaceAll('\n', ' ')}"`), name);
+  }
+});

@@ -1,0 +1,132 @@
+// Old shared links in wasm: each is read, written and run with the result that the native tests
+// recorded. And the links that Share makes: with a checksum, and packed if that makes them shorter.
+
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { programIn } from '../../www/programs/index.js';
+import { deflateRawSync } from 'node:zlib';
+import { LINK_MAX } from '../../www/store/link.js';
+import { withParams } from '../../www/trace/scenario.js';
+import { shareText } from '../../www/store/share-link.js';
+import { parse, run } from './support/core.js';
+import { REFUSED } from './support/gallery.js';
+
+const table = readFileSync(new URL('../data/golden/links.tsv', import.meta.url), 'utf8');
+const rows = table
+  .trim()
+  .split('\n')
+  .map((row) => row.split('\t'));
+
+/** What leaves a run the one that its link asked for. @param {{ code: string }} notice */
+const isHarmless = ({ code }) => ['UNKNOWN', 'APART', 'GROUPS', 'UNUSED'].includes(code);
+
+test('the table has its links', () => assert.ok(rows.length >= 50));
+
+for (const [link = '', text = '', digest, verdict] of rows) {
+  test(`${link} opens as it always did`, () => {
+    const { errors, notices, valid } = parse(link);
+    assert.deepEqual(
+      errors.filter((/** @type {any} */ { code }) => code !== 'E_COST'),
+      [],
+    );
+    assert.ok(notices.every(isHarmless));
+    assert.equal(valid.scenario, text);
+    assert.equal(parse(text).valid.scenario, text);
+    if (digest === REFUSED) {
+      assert.throws(
+        () => run(text),
+        (error) => /E_COST/.test(String(error)),
+      );
+      return;
+    }
+    const { report } = run(link);
+    assert.deepEqual([report.digest, report.verdict?.agreement], [digest, verdict]);
+  });
+}
+
+/** @param {string} link @param {number} t */
+function shown(link, t) {
+  const preview = parse(link);
+  return {
+    preview,
+    t,
+    hideTraitors: false,
+    scenario: withParams(preview.valid.scenario, { at: null }),
+  };
+}
+
+test('Share adds a checksum that the core accepts', () => {
+  for (const [link = ''] of rows) {
+    for (const t of [0, 17]) {
+      const signed = shareText(shown(link, t));
+      assert.match(signed, /&c=[0-9a-f]{4}/);
+      const { notices, valid } = parse(signed);
+      assert.ok(notices.every(isHarmless), signed);
+      assert.equal(valid.at, t ? String(t) : null);
+      assert.equal(withParams(valid.scenario, { at: null }), shown(link, t).scenario);
+    }
+  }
+});
+
+test('an edited link opens with a warning', () => {
+  const signed = shareText(shown('v=1&alg=om&n=7&t=2', 0));
+  const { errors, notices, valid } = parse(signed.replace('n=7', 'n=8'));
+  assert.deepEqual([errors, valid.n], [[], 8]);
+  assert.equal(notices[0].code, 'E_CUT');
+});
+
+const LONG = `v=1&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One.Two.Three.Four&x_long=${'the%20same%20again%20'.repeat(
+  20,
+)}`;
+
+test('a long link is packed, and opens as the same run', () => {
+  const packed = shareText(shown(LONG, 0));
+  assert.ok(packed.length <= 0.8 * LONG.length, `${packed.length} of ${LONG.length}`);
+  const { errors, valid, notices } = parse(packed);
+  assert.deepEqual([errors, notices], [[], []]);
+  assert.equal(valid.scenario, parse(LONG).valid.scenario);
+});
+
+test('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {
+  const text = withParams('v=1&alg=program&n=5&t=1&adv=equivocate', {
+    py: programIn('alg=phase-king'),
+    title: 'Your own algorithm: Phase King',
+  });
+  for (let seed = 1; seed <= 1000; seed += 1) {
+    const link = shareText(shown(withParams(text, { seed: String(seed) }), 0));
+    const { errors, notices } = parse(link);
+    assert.deepEqual([errors, notices], [[], []], link);
+    assert.match(link, /[a-z\d]$/i);
+  }
+  assert.match(shareText(shown('v=1&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
+});
+
+test('a link stays unpacked if packing does not help, unless its traitors are hidden', () => {
+  const short = shown('v=1&alg=om&n=7&t=2', 0);
+  assert.match(shareText(short), /&alg=om&n=7&t=2$/);
+  assert.doesNotMatch(shareText({ ...short, hideTraitors: true }), /alg|bad|t=2/);
+  const noise = createHash('shake256', { outputLength: 400 }).digest('base64url');
+  assert.match(shareText(shown(`v=1&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
+});
+
+test('a link that unpacks to a huge text is refused, and so is one packed twice', () => {
+  const pack = (/** @type {string} */ text) => deflateRawSync(text).toString('base64url');
+  const ofLength = (/** @type {number} */ length) =>
+    parse(`v=1&z=${pack('alg=om&n=4&x_a='.padEnd(length, 'a'))}`).errors;
+  assert.deepEqual(ofLength(LINK_MAX), []);
+  assert.deepEqual(ofLength(LINK_MAX + 1)[0].allowed, { type: 'bytes', max: LINK_MAX });
+  const nested = parse(`v=1&z=${pack(`z=${pack('alg=om&n=4')}`)}`);
+  assert.equal(nested.errors[0].code, 'E_ZIP');
+  assert.equal(nested.errors[0].allowed.type, 'unpacked_keys');
+});
+
+test('a link for a newer version says so', () => {
+  for (const text of ['v=1&req=future&alg=om&n=4', 'v=2&alg=om&n=4']) {
+    assert.deepEqual(
+      parse(text).errors.map((/** @type {any} */ { code }) => code),
+      ['E_NEWER'],
+    );
+  }
+});

@@ -1,0 +1,217 @@
+// The narration of real runs: the end is told correctly, lies are told before honest messages, the
+// verdicts agree with the report, and labels never touch.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { fullName, titleOf } from '../../www/ui/names.js';
+import { plainText } from '../../www/ui/values.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { placeLabels } from '../../www/draw/text-layout.js';
+import { rowToNarrate } from '../../www/views/narration/narrate.js';
+import { eventOf } from '../../www/ui/events.js';
+import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { decode } from '../../www/trace/decode.js';
+import { narrationOf, nextStepOf } from '../../www/views/narration/view.js';
+import { windowOf } from '../../www/views/log/view.js';
+import { parse, run as compute } from './support/core.js';
+import { REFUSED, goldens } from './support/gallery.js';
+
+/** @typedef {import('../../www/store/state.js').State} State */
+
+/** @param {string} text */
+function open(text) {
+  const { buffer, report } = compute(text);
+  const trace = decode(buffer);
+  const run = { trace, index: indexTrace(trace), report };
+  const { n, bad, ticks } = trace.header;
+  /** @type {State} */
+  const state = {
+    ...INITIAL_STATE,
+    phase: 'ready',
+    preview: parse(text),
+    n,
+    bad,
+    ticks,
+    scenario: text,
+  };
+  return { run, state };
+}
+
+/** @param {string} text @returns {string} */
+function endOf(text) {
+  const { run, state } = open(text);
+  return plainText(narrationOf({ ...state, t: state.ticks }, run, null).sentence);
+}
+
+// Seed row 18.
+test('each kind of end has its own sentence', () => {
+  assert.match(
+    endOf('v=1&alg=om&n=7&t=2&rule=flat'),
+    /loyal commander ordered attack, but .* to retreat\. With OM\(2\) the decision would be a/,
+  );
+  assert.match(
+    endOf('v=1&alg=om&n=4&t=1'),
+    /as the commander ordered\. General 1 heard attack twice and retreat once\.$/,
+  );
+  assert.match(
+    endOf('v=1&alg=om&n=3&t=1'),
+    /General 1 heard attack once and retreat once\. A tie means retreat\.$/,
+  );
+  assert.match(
+    endOf('v=1&alg=om&n=4&m=0&bad=0&adv=split'),
+    /General 1 heard only retreat\. General 2 heard only attack\.$/,
+  );
+  assert.match(endOf('v=1&alg=om&n=3&t=1'), /but General 1 decides to retreat/);
+  assert.match(
+    endOf('v=1&alg=om&n=7&bad=0&m=2&adv=split'),
+    /The commander is a traitor\. If every .* they would disagree/,
+  );
+  const seeds = Array.from(
+    { length: 20 },
+    (_, seed) => `v=1&alg=om&n=6&t=2&adv=random&seed=${seed}`,
+  );
+  const parted = seeds.find((text) => compute(text).report.verdict?.agreement === 'violated');
+  assert.match(endOf(parted ?? ''), /disagree/);
+  assert.match(endOf('v=1&alg=om&n=2&t=2'), /No loyal general/);
+});
+
+test('after a run the page suggests what to try next', () => {
+  /** @param {string} text */
+  const next = (text) =>
+    nextStepOf(parse(text).valid, compute(text).report.verdict ?? assert.fail())?.step;
+  assert.equal(next('v=1&alg=om&n=3&t=1'), 'general');
+  assert.equal(next('v=1&alg=om&n=4&t=1'), 'traitor');
+  assert.equal(next('v=1&alg=om&n=7&t=2&rule=flat'), 'rule');
+  assert.equal(next('v=1&alg=om&n=7&m=0&bad=0.6&adv=split'), 'relay');
+});
+
+test('before the first message the page says what to look for, and no sentence is empty', () => {
+  const { run, state } = open('v=1&alg=om&n=4&t=1');
+  assert.equal(narrationOf(state, run, 'Look here.').sentence, 'Look here.');
+  for (const t of new Set(run.trace.rows.time)) {
+    const { kicker, sentence } = narrationOf({ ...state, t }, run, null);
+    assert.ok(kicker && /[.”]$/.test(plainText(sentence)), `${t}: ${sentence}`);
+    assert.doesNotMatch(sentence, /undefined|null|NaN/);
+  }
+});
+
+test('when a traitor has just sent a lie, the sentence is about the lie', () => {
+  const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
+  const lie = run.index.milestones().find(({ kind }) => kind === 'first-lie');
+  const told = eventOf(run, rowToNarrate(run, lie?.t ?? -1) ?? assert.fail());
+  assert.deepEqual([told?.lie, told?.kind, told?.node], [true, 'depart', lie?.node]);
+});
+
+test('while the run plays, each sentence stays long enough to be read', () => {
+  const { run, state } = open('v=1&alg=om&n=7&t=2');
+  const second = 1000 * playbackSpeedAt(run.trace, 0);
+  const [one, other] = [9.1, 10.3].map(
+    (seconds) =>
+      narrationOf({ ...state, playing: true, t: Math.round(seconds * second) }, run, null).sentence,
+  );
+  assert.equal(one, other);
+});
+
+test('a violation shows from the first wrong decision on', () => {
+  const { run } = open('v=1&alg=om&n=7&t=2&rule=flat');
+  const wrong = run.index.milestones().find(({ kind }) => kind === 'first-wrong-decision');
+  assert.notEqual(run.index.verdict((wrong?.t ?? 0) - 1, 'validity').status, 'violated');
+  assert.equal(run.index.verdict(wrong?.t ?? 0, 'validity').status, 'violated');
+});
+
+test('a long run plays in a minute and a half, a short one slowly enough to watch', () => {
+  const long = open('v=1&alg=om&n=9&t=3').run.trace;
+  assert.ok(long.header.ticks / playbackSpeedAt(long, 0) <= 90_001);
+  const short = open('v=1&alg=om&n=4&t=1').run.trace;
+  assert.ok(short.header.ticks / playbackSpeedAt(short, 0) >= 3_000);
+});
+
+test('each part of each shipped run plays neither too fast nor too slowly', () => {
+  const runs = goldens().filter(({ digest }) => digest !== REFUSED);
+  for (const { name, scenario } of runs) {
+    const { run } = open(scenario);
+    const { trace } = run;
+    const stretches = playbackSections(trace);
+    assert.deepEqual(
+      stretches.map(({ from }) => from),
+      [0, ...stretches.slice(0, -1).map(({ to }) => to)],
+      name,
+    );
+    assert.equal(stretches.at(-1)?.to, trace.header.ticks, name);
+    for (const { from, to, pace } of stretches) {
+      let ms = 0;
+      for (let t = from; playedFor(run, t, 20) <= to && t < to; ms += 20) t = playedFor(run, t, 20);
+      assert.ok(ms >= 2_500 && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);
+      assert.equal(playbackSpeedAt(trace, from), pace, name);
+    }
+  }
+  const settled = goldens().find(({ name }) => name === 'then-majority')?.scenario ?? '';
+  const [prelude, gossip, vote] = playbackSections(open(settled).run.trace);
+  assert.ok(prelude.pace > gossip.pace && gossip.pace > vote.pace);
+});
+
+test('labels stay at their marks and inside the line, and never touch', () => {
+  const labels = [0, 3, 10, 40, 95, 99].map((share, rank) => ({
+    x: share * 6,
+    width: 30 + 12 * rank,
+    rank,
+  }));
+  for (const room of [120, 320, 600]) {
+    const wanted = labels.map((label) => ({ ...label, x: (label.x * room) / 600 }));
+    const places = placeLabels(wanted, room);
+    places.forEach((from, position) => {
+      const { x, width } = wanted[position];
+      assert.ok(from === null || (from <= x + 5 && from + width >= x), `${from} for ${x}`);
+    });
+    const spans = places
+      .flatMap((from, position) => (from === null ? [] : [[from, from + labels[position].width]]))
+      .sort(([one], [other]) => one - other);
+    assert.ok(spans.length > 0);
+    assert.ok(spans.every(([from, to]) => from >= 0 && to <= room));
+    assert.ok(spans.every(([from], position) => position === 0 || from > spans[position - 1][1]));
+  }
+});
+
+test('the log shows its first and its last row, however many there are', () => {
+  for (const length of [1, 40, 325_000, 3_000_000]) {
+    const { height } = windowOf(length, 0, 600);
+    assert.equal(windowOf(length, 0, 600).first, 0);
+    assert.equal(windowOf(length, Math.max(height - 600, 0), 600).last, length);
+    const middle = windowOf(length, height / 2, 600);
+    assert.ok(middle.last - middle.first < 30);
+  }
+});
+
+test('every sentence about a general uses its given name', () => {
+  const { run, state } = open('v=1&alg=om&n=4&t=1&names=.Bob');
+  const texts = Array.from(run.trace.rows.time, (t) =>
+    plainText(narrationOf({ ...state, t }, run, null).sentence),
+  ).join(' ');
+  assert.match(texts, /the commander/i);
+  assert.match(texts, /General Bob/);
+  assert.doesNotMatch(texts, /General 1/);
+  assert.equal(fullName({ ...state, names: ['', 'Bob'] }, 1), 'General Bob');
+});
+
+test('with hidden traitors the end does not tell who they are', () => {
+  const { run, state } = open('v=1&alg=om&n=7&t=2&rule=flat');
+  const text = plainText(
+    narrationOf({ ...state, t: state.ticks, hideTraitors: true }, run, null).sentence,
+  );
+  assert.equal(text, '2 generals decided to attack, 4 to retreat.');
+});
+
+test('the title and the introduction count a node that will crash', () => {
+  const { run, state } = open('v=1&alg=majority&n=4&t=0&do=9-crash-2');
+  assert.match(titleOf(state), /4 nodes, 1 faulty$/);
+  assert.match(narrationOf(state, run, null).sentence, /^4 nodes, 1 of them faulty/);
+});
+
+test('a run without rounds is narrated by the kinds of its messages', () => {
+  const { run, state } = open('v=1&alg=paxos&n=3');
+  const { header, messages } = run.trace;
+  const id = messages.kind.findLastIndex((kind) => header.message_kinds[kind].name === 'prepare');
+  const { sentence } = narrationOf({ ...state, t: messages.arrived[id] }, run, null);
+  assert.ok(sentence.includes('“prepare”'), sentence);
+});

@@ -1,0 +1,78 @@
+// The stage of a majority among neighbours. The votes that it shows are counted again here, and
+// must give the value that the core reports.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setInput, toggleEdge } from '../../www/store/fault-schedule.js';
+import { turnAt, turnTicks } from '../../www/trace/turns.js';
+import { describeNode } from '../../www/views/stage/frame.js';
+import { parse } from './support/core.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load } from './support/store.js';
+
+const RING = 'v=1&alg=neighbours&n=6&topo=ring&inputs=a.b.a.b.a.b';
+const GROUPS =
+  'v=1&alg=neighbours&n=6&topo=edges&edges=0-1.0-2.1-2.2-3.3-4.3-5.4-5&inputs=a.a.a.b.b.b';
+
+for (const update of ['sync', 'in_place']) {
+  for (const more of [
+    '',
+    '&t=3&after=2',
+    '&loss_pm=300',
+    '&clients=2&after=2',
+    '&t=2&adv=silent',
+  ]) {
+    test(`what a node hears explains its value: ${update}${more}`, () => {
+      const run = load(`v=1&alg=neighbours&n=14&values=3&rounds=8&update=${update}${more}`);
+      const { votes } = run.index;
+      assert.ok(votes && votes.rounds > 1);
+      for (const node of votes.loyal) {
+        turnTicks(run)[node].forEach((tick, i) => {
+          const { round, heard = [], before, after } = turnAt(run, tick, node) ?? {};
+          const values = heard.map((id) => run.trace.messages.value[id]);
+          const counts = values.map((value) => values.filter((one) => one === value).length);
+          const winner = values[counts.indexOf(Math.max(...counts))] ?? before;
+          assert.deepEqual([round, after], [i + 1, winner], `peer ${node}`);
+          assert.deepEqual([before, after], [votes.held(tick - 1, node), votes.held(tick, node)]);
+        });
+      }
+    });
+  }
+}
+
+test('a cycle, a fixed point and agreement are named, but only at the end', () => {
+  const endings = { cycle: `${RING}&update=sync`, 'fixed-point': GROUPS, agreement: RING };
+  for (const [name, text] of Object.entries(endings)) {
+    const run = load(text);
+    const { ticks } = run.trace.header;
+    assert.ok(draw(sceneAt(run, { t: ticks })).text.includes(`data-ending="${name}"`), name);
+    assert.doesNotMatch(draw(sceneAt(run, { t: ticks - 1 })).text, /data-ending/);
+  }
+});
+
+test('a fixed point is explained by a node between the groups, or by the selected one', () => {
+  const run = load(GROUPS);
+  const t = run.trace.header.ticks;
+  assert.match(draw(sceneAt(run, { t })).text, /data-explains="2".*2 × A, 1 × B: keeps A/);
+  const scene = sceneAt(run, { t, selection: { kind: 'node', id: 4 } });
+  assert.match(draw(scene).text, /data-heard="3".*data-heard="5".*data-explains="4"/);
+  assert.match(describeNode(scene, 4), /In round 2, node 4 hears 2 × B: keeps B$/);
+});
+
+test('an edit changes one value or one edge, and nothing else', () => {
+  for (const graph of ['p_pm=500', 'topo=ws&degree=2&clients=1', 'topo=complete']) {
+    const text = `v=1&alg=neighbours&n=7&values=3&seed=5&${graph}`;
+    const run = load(text);
+    const { inputs, edges, complete } = run.trace.header;
+    assert.deepEqual(load(setInput(run, text, 3, 'c').text).trace.header.inputs, inputs.with(3, 2));
+    const once = toggleEdge(run, text, 4, 1);
+    assert.deepEqual(parse(once.text).errors, []);
+    const changed = load(once.text);
+    const count = (complete ? 21 : edges.length) + (once.edit.kind === 'link' ? 1 : -1);
+    assert.equal(changed.trace.header.edges.length, count, graph);
+    const twice = load(toggleEdge(changed, once.text, 1, 4).text);
+    assert.deepEqual(twice.trace.header.inputs, inputs);
+    assert.deepEqual(twice.report.decisions, run.report.decisions);
+    if (!complete) assert.deepEqual(twice.trace.header.edges, edges);
+  }
+});

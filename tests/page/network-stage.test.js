@@ -1,0 +1,198 @@
+// The picture of a network that relays items: every message in transit is drawn once and found
+// where it is drawn; offline peers are struck through; items held, waiting messages, lost messages
+// and cuts are drawn.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ITEM, realIndex, smallIndex } from './support/network-run.js';
+import { hitTest } from '../../www/views/stage/frame.js';
+import { contentOf } from '../../www/views/stage/dots/nodes.js';
+import { layOut } from '../../www/views/stage/dots/layout.js';
+import { draw, sceneAt } from './support/stage.js';
+
+const SIZE = { width: 900, height: 640 };
+const GOSSIP = 'v=1&alg=gossip&n=25&loc=course&downtime=random&bandwidth=free&validate=on';
+
+test('every message of any type is drawn once while it is in transit', () => {
+  const run = realIndex(GOSSIP);
+  const { departed, arrived } = run.trace.messages;
+  for (const item of [null, run.net.list[4].id]) {
+    for (let i = 1; i <= 30; i++) {
+      const t = Math.floor((run.trace.header.ticks * i) / 31);
+      const expected = Array.from(departed, (_, id) => id).filter(
+        (id) => departed[id] <= t && t < arrived[id],
+      );
+      const { drawn, text } = draw(sceneAt(run, { t, followedItem: item }));
+      assert.deepEqual(
+        [...drawn].sort((a, b) => a - b),
+        expected,
+      );
+      const marks = Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id));
+      assert.deepEqual(
+        marks.sort((a, b) => a - b),
+        expected,
+        `${item} at ${t}`,
+      );
+      assert.doesNotMatch(text, /NaN|undefined|Infinity/);
+    }
+  }
+});
+
+// A canvas throws an error for a negative radius, and then the stage would stop.
+test('in a small frame the network is drawn, and the parts below it are left out', () => {
+  const run = realIndex(GOSSIP);
+  const item = run.net.list[3].id;
+  const t = run.trace.header.ticks / 2;
+  for (const layout of /** @type {const} */ (['place', 'force', 'hops', 'race'])) {
+    for (const width of [1, 200, 320, 720]) {
+      for (const height of [1, 60, 120, 190, 240, 320]) {
+        const scene = sceneAt(run, { t, followedItem: item, layout });
+        const { text } = draw(scene, { width, height });
+        const where = `${layout} in ${width} x ${height}`;
+        assert.doesNotMatch(text, /NaN|undefined|Infinity/, where);
+        const { rings = [], regions = [], r, charts } = layOut(scene, { width, height });
+        assert.ok(
+          [...rings, ...regions].every(({ rx, ry }) => rx > 0 && ry > 0),
+          where,
+        );
+        assert.ok(r > 0 && height - charts.top < Math.max(60, height * 0.55), where);
+      }
+    }
+  }
+  const texts = [120, 180, 300, 600].map(
+    (height) => draw(sceneAt(run, { t }), { width: 720, height }).text,
+  );
+  const shown = (/** @type {string} */ words) => texts.map((text) => text.includes(words));
+  assert.deepEqual(shown('data-tally'), [false, true, true, true]);
+  assert.deepEqual(shown('how many payments it has'), [false, false, true, true]);
+  assert.deepEqual(shown('kB/s'), [false, false, false, true]);
+});
+
+test('a node and a message are found where they are drawn', () => {
+  const scene = sceneAt(smallIndex(), { t: 3300 });
+  const frame = draw(scene);
+  const { layout, drawn } = frame;
+  layout.nodes.forEach(({ x, y }, id) =>
+    assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id }),
+  );
+  assert.deepEqual([...drawn].sort(), [2, 4]);
+  const { x, y } = layout.route(0, 2).at((3300 - 2100) / 2100);
+  assert.deepEqual(hitTest(frame, x, y), { kind: 'message', id: 4 });
+});
+
+// Seed row 30.
+test('an offline node is struck through, and its label says so when it is selected', () => {
+  const run = smallIndex();
+  const struck = (/** @type {object} */ more) =>
+    Array.from(draw(sceneAt(run, more)).text.matchAll(/data-offline="(\d+)"/g), ([, id]) => id);
+  assert.deepEqual(
+    [3499, 3500, 6000].map((t) => struck({ t })),
+    [[], ['3'], []],
+  );
+  const selection = { kind: 'node', id: 3 };
+  assert.match(draw(sceneAt(run, { t: 4000, selection })).text, />offline<\/text>.*>offline</s);
+});
+
+test('a node shows its version of the followed item, or the number of items it holds', () => {
+  const run = smallIndex();
+  const held = (/** @type {object} */ more) =>
+    [0, 1, 2, 3].map((id) => contentOf(sceneAt(run, more), id));
+  assert.deepEqual(
+    held({ t: 3000, followedItem: ITEM }).map(({ value }) => value),
+    ['a', 'b', undefined, undefined],
+  );
+  assert.deepEqual(held({ t: 3000 })[1], { parts: [['b', 1]] });
+  assert.deepEqual(held({ t: 500 })[1], { parts: [] });
+});
+
+test('the tally counts the versions of the followed item, and the nodes without one', () => {
+  const run = smallIndex();
+  const counts = (/** @type {number} */ t) =>
+    Array.from(
+      draw(sceneAt(run, { t, followedItem: ITEM })).text.matchAll(
+        /data-tally="([^"]*)" data-count="(\d+)"/g,
+      ),
+      ([, name, count]) => `${name} ${count}`,
+    );
+  assert.deepEqual(counts(1000), ['none 4 4']);
+  assert.deepEqual(counts(4500), ['a 1', 'b 2', 'none 1 1']);
+});
+
+test('waiting messages are drawn at the node, and lost ones are marked for a moment', () => {
+  const run = smallIndex();
+  const { text } = draw(sceneAt(run, { t: 4300 }));
+  assert.match(text, /data-inbox="2"/);
+  assert.match(draw(sceneAt(run, { t: 5600 })).text, /data-undelivered="3"/);
+  assert.doesNotMatch(draw(sceneAt(run, { t: 7600 })).text, /data-undelivered/);
+});
+
+test('a cut is drawn while it lasts', () => {
+  const run = smallIndex({ part: [0, 1], partFrom: 2000, partTo: 3000 });
+  assert.match(draw(sceneAt(run, { t: 2500 })).text, />network split</);
+  assert.doesNotMatch(draw(sceneAt(run, { t: 3000 })).text, />network split</);
+});
+
+test('an item has a flag; pings and items that are not followed are drawn faintly', () => {
+  const shown = (/** @type {number} */ t) =>
+    draw(sceneAt(smallIndex(), { t })).messages.map(({ box, value }) => box && value);
+  assert.deepEqual(shown(1500), ['a', 'b']);
+  assert.deepEqual(shown(4100), [null]);
+  const run = realIndex(GOSSIP);
+  const [first, , , , later] = run.net.list;
+  const hasFlags = (/** @type {number} */ followedItem) =>
+    draw(sceneAt(run, { t: first.tick + 1, followedItem })).messages.some(
+      ({ content }) => content === 'value',
+    );
+  assert.deepEqual([first.id, later.id].map(hasFlags), [true, false]);
+});
+
+test('the curves end at the values at the end of the run', () => {
+  const run = realIndex(GOSSIP);
+  const scene = sceneAt(run);
+  const { ticks } = run.trace.header;
+  const held = run.net.loyal.reduce((sum, id) => sum + run.net.holds(ticks, id).count, 0);
+  const { history } = layOut(scene, SIZE).charts;
+  assert.ok(history);
+  const { steps: counts, max: all } = history.spread;
+  assert.equal(
+    counts.at(-1)?.reduce((sum, count) => sum + count, 0),
+    held,
+  );
+  assert.equal(all, run.net.loyal.length * run.net.list.length);
+  const sent = history.traffic.steps.flat().reduce((sum, count) => sum + count, 0);
+  assert.equal(sent, run.trace.messages.length);
+});
+
+test('in a lottery every node shows how high its chain is', () => {
+  const run = realIndex('v=1&alg=lottery&n=6&mine_mean=60000&produce_count=2&blocks=12');
+  const t = run.trace.header.ticks;
+  const { chain } = run.index;
+  for (const id of run.net.loyal) {
+    const content = contentOf(sceneAt(run, { t }), id);
+    assert.ok(content && 'height' in content);
+    assert.equal(content.height, chain?.heightOf(chain.head(t, id)));
+  }
+  assert.match(
+    draw(sceneAt(run, { t: Math.floor(t / 2), layout: 'force' })).text,
+    /last block of \d+ chains/,
+  );
+});
+
+test('thousands of nodes are drawn as a field, and their messages in transit are counted', () => {
+  const run = realIndex('v=1&alg=gossip&n=400&topo=gnm&links=900&until=1200000');
+  const { drawn, text } = draw(sceneAt(run, { t: 5000 }));
+  assert.deepEqual(drawn, []);
+  assert.match(text, /400 nodes, one square each/);
+});
+
+for (const then of ['majority', 'om&t=2&then_adv=equivocate']) {
+  test(`after the decision a node shows the version it decided for: ${then}`, () => {
+    const run = realIndex(`v=1&alg=gossip&n=9&produce_count=3&then=${then}`);
+    const shown = (/** @type {number} */ t) =>
+      run.net.loyal.map((id) => JSON.stringify(contentOf(sceneAt(run, { t }), id)));
+    const { ticks } = run.trace.header;
+    assert.equal(run.report.verdict?.agreement, 'held');
+    assert.equal(new Set(shown(ticks)).size, 1);
+    assert.ok(new Set(shown((run.net.info.phase ?? 0) - 1)).size > 1);
+  });
+}

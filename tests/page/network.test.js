@@ -1,0 +1,139 @@
+// The picture of a network: nodes are inside and apart, the messages drawn in transit agree with
+// the trace, the pointer finds what is drawn under it, and the same run always has the same
+// picture.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LIGHT } from '../../www/draw/palette.js';
+import { CORNERS, valueStyle } from '../../www/draw/values.js';
+import { load } from './support/store.js';
+import { hitTest } from '../../www/views/stage/frame.js';
+import { draw, sceneAt } from './support/stage.js';
+
+const SIZES = [
+  [390, 420],
+  [708, 480],
+  [1100, 680],
+];
+const NETWORKS = [
+  'topo=er',
+  'topo=ring',
+  'topo=grid',
+  'topo=star',
+  'topo=ws',
+  'topo=ba',
+  'topo=complete',
+  'topo=er&clients=3',
+];
+
+/** @param {string} text */
+const sceneOf = (text) => sceneAt(load(text));
+
+test('nodes are inside and apart, and each is found where it is drawn', () => {
+  for (const network of NETWORKS) {
+    const scene = sceneOf(`v=1&alg=neighbours&n=25&t=5&rounds=3&${network}`);
+    for (const [width, height] of SIZES) {
+      const frame = draw(scene, { width, height });
+      const r = frame.layout.outline.rx;
+      frame.layout.nodes.forEach(({ x, y }, id) => {
+        const where = `${network} in ${width} x ${height}`;
+        assert.ok(x > r && x < width - r && y > r && y < height - r, where);
+        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id }, where);
+      });
+    }
+  }
+});
+
+test('the same network is laid out the same twice', () => {
+  const text = 'v=1&alg=neighbours&n=40&t=5&rounds=3';
+  const [one, other] = [sceneOf(text), sceneOf(text)].map((scene) => draw(scene).text);
+  assert.equal(one, other);
+});
+
+// Seed row 63.
+test('every message in flight is drawn once, and no other', () => {
+  for (const text of [
+    'v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4',
+    'v=1&alg=benor&n=6&t=1',
+    'v=1&alg=neighbours&n=12&t=2&adv=silent&rounds=4',
+  ]) {
+    const scene = sceneOf(text);
+    const { departed, arrived, outcome } = scene.trace.messages;
+    const silent = scene.trace.header.outcomes.indexOf('withheld');
+    for (let i = 0; i < 20; i++) {
+      const t = Math.floor((scene.trace.header.ticks * i) / 19);
+      const expected = Array.from(departed, (_, id) => id).filter(
+        (id) => outcome[id] !== silent && departed[id] <= t && t < arrived[id],
+      );
+      const { drawn } = draw({ ...scene, t });
+      assert.deepEqual(
+        [...drawn].sort((a, b) => a - b),
+        expected,
+        `${text} at ${t}`,
+      );
+    }
+  }
+});
+
+test('the bar under the network says how many of the loyal hold each value', () => {
+  const scene = sceneOf('v=1&alg=majority&n=25&t=5&values=4');
+  const { text } = draw(scene);
+  const shown = Array.from(text.matchAll(/data-tally="(\w)" data-count="(\d+)"/g), ([, , count]) =>
+    Number(count),
+  );
+  assert.deepEqual(
+    shown,
+    (scene.index.votes?.counts(0) ?? []).filter((count) => count > 0),
+  );
+});
+
+test('hidden traitors are drawn like everybody else', () => {
+  const scene = { ...sceneOf('v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4'), t: 4000 };
+  const { text } = draw({ ...scene, hideTraitors: true });
+  assert.ok(!text.includes(LIGHT.violated));
+  assert.ok(!text.includes('Byzantine'));
+  assert.ok(draw(scene).text.includes('Byzantine'));
+});
+
+test('a node that only crashes has a cross and no mask, and the legend says which is which', () => {
+  const MASK = 'M-11 -7Q0 -11 11 -7';
+  const marks = (/** @type {string} */ settings, share = 1) => {
+    const scene = sceneOf(`v=1&${settings}`);
+    const { text } = draw({ ...scene, t: share * scene.trace.header.ticks });
+    return [MASK, '>Byzantine<', 'data-crashed', '>crashed<'].filter((mark) => text.includes(mark));
+  };
+  assert.deepEqual(marks('alg=benor&n=6&t=1&adv=flip'), [MASK, '>Byzantine<']);
+  for (const settings of [
+    'alg=benor&n=6&t=1&adv=crash',
+    'alg=floodset&n=4&t=1',
+    'alg=om&n=4&m=1&t=0&do=5000-crash-2',
+  ]) {
+    assert.deepEqual(marks(settings), ['data-crashed', '>crashed<'], settings);
+    assert.ok(!marks(settings, 0).includes(MASK), settings);
+  }
+});
+
+test('thousands of nodes are a field of squares, and the picture says so', () => {
+  const scene = sceneOf('v=1&alg=neighbours&n=1000&topo=gnm&links=3000&t=9&rounds=2&update=sync');
+  const { text, drawn } = draw({ ...scene, t: 5000 });
+  assert.deepEqual(drawn, []);
+  assert.match(text, /1,000 nodes, one square each/);
+  assert.match(text, /not drawn: 3,000 connections, [\d,]+ messages/);
+});
+
+test('tens of thousands of votes are a matrix of senders and receivers, and the picture says so', () => {
+  const scene = sceneOf('v=1&alg=majority&n=160&t=9&values=3&adv=equivocate');
+  const { text } = draw({ ...scene, t: 5000 });
+  assert.match(text, /25,440 messages on the way: one row for each sender/);
+  assert.doesNotMatch(text, /NaN|undefined/);
+  // All cells of one colour and shade are one stroke, so there are few strokes.
+  assert.ok(text.length < 1_500_000 && text.split('<path').length < 2000, String(text.length));
+});
+
+test('every value that can be voted about has a letter, a hue and a shape of its own', () => {
+  const looks = [...'abcdefghu'].map(valueStyle);
+  for (const part of /** @type {const} */ (['letter', 'token', 'shape'])) {
+    assert.equal(new Set(looks.map((look) => look[part])).size, looks.length, part);
+  }
+  for (const { shape } of looks) assert.ok(CORNERS[shape].length >= 3);
+});

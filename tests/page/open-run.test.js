@@ -1,0 +1,118 @@
+// Opening a scenario: what the reader is told about a link that was changed or truncated.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { reduce } from '../../www/store/reducer.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { createStore } from '../../www/store/store.js';
+import { describe, parse, run } from './support/core.js';
+
+/** @import { Opened } from '../../www/store/state.js' */
+
+const TEXT = 'v=1&alg=om&n=4&t=1';
+const { digest } = run(TEXT).report;
+
+/** An engine that answers at once. */
+const engine = /** @type {any} */ ({
+  describe: async () => describe(),
+  parse: async (/** @type {string} */ text) => parse(text),
+  run: async (/** @type {string} */ text) => run(text),
+});
+
+function page() {
+  const store = createStore(reduce, INITIAL_STATE, () => {});
+  return {
+    store,
+    ...createOpenRun(store, engine, () => {}),
+  };
+}
+
+/** @param {Partial<Opened>} how */
+async function opened({ text = TEXT, from = 'link' }) {
+  const { store, openRun } = page();
+  await openRun(text, { from });
+  const { phase, notices, matchesLink, scenario } = store.state();
+  return { phase, codes: notices.map(({ code }) => code), notices, matchesLink, scenario };
+}
+
+test('a replay with the digest of its link, or its beginning, is the shared run', async () => {
+  for (const d of [digest, digest.slice(0, 8)]) {
+    const { phase, codes, matchesLink } = await opened({ text: `${TEXT}&d=${d}` });
+    assert.deepEqual([phase, codes, matchesLink], ['ready', [], true]);
+  }
+});
+
+test('a replay that differs from its link says so, and is not the shared run', async () => {
+  const { phase, notices, codes, matchesLink } = await opened({
+    text: `${TEXT}&seed=2&d=${digest}`,
+  });
+  assert.deepEqual([phase, codes, matchesLink], ['ready', ['E_DIGEST'], false]);
+  assert.match(notices[0]?.message ?? '', /^This run is not the same/);
+});
+
+test('a changed scenario no longer expects the digest of its link', async () => {
+  const changed = await opened({ text: `${TEXT}&seed=2&d=${digest}`, from: 'settings' });
+  assert.deepEqual([changed.codes, changed.matchesLink], [[], true]);
+  assert.equal(changed.scenario, `${TEXT}&seed=2`);
+});
+
+test('a truncated link opens with its valid part and a warning', async () => {
+  const { phase, codes, matchesLink } = await opened({ text: 'v=1&c=0000&alg=om&n=4' });
+  assert.deepEqual([phase, codes, matchesLink], ['ready', ['E_CUT'], false]);
+});
+
+test('a valid link with a title and a moment still opens the shared run', async () => {
+  const text = 'v=1&alg=lottery&n=3&topo=edges&edges=0-1&power=1.1.0&clients=0&blocks=3';
+  const { phase, codes, notices, matchesLink } = await opened({ text });
+  assert.deepEqual([phase, codes, matchesLink], ['ready', ['NO_BLOCKS'], true]);
+  assert.match(notices[0]?.message ?? '', /^blocks: node 2 can neither mine nor receive a block/);
+});
+
+test('of two scenarios that are opened at once the second is shown', async () => {
+  const { store, openRun } = page();
+  const both = [openRun(TEXT), openRun('v=1&alg=om&n=5')];
+  assert.deepEqual(await Promise.all(both), [false, true]);
+  assert.deepEqual([store.state().phase, store.state().n], ['ready', 5]);
+});
+
+test('the end of a run does not replace the text that the reader is writing', async () => {
+  const { store, openRun } = page();
+  await openRun(TEXT);
+  const draft = (/** @type {string} */ text) =>
+    store.dispatch({
+      type: 'draft',
+      text,
+      autoRun: true,
+      editedField: { key: 'title', value: text.slice(-1), base: TEXT },
+    });
+  draft(`${TEXT}&title=a`);
+  const older = openRun(`${TEXT}&title=a`, { from: 'settings' });
+  draft(`${TEXT}&title=b`);
+  await older;
+  assert.equal(store.state().draft, `${TEXT}&title=b`);
+  assert.equal(store.state().editedField?.value, 'b');
+  await openRun(`${TEXT}&title=b`, { from: 'settings' });
+  assert.deepEqual([store.state().draft, store.state().scenario], [null, `${TEXT}&title=b`]);
+});
+
+test('a link that a chat changed opens with a notice, and is the shared run', async () => {
+  const link = 'v=1&alg=om&n=4&t_pm=250';
+  const { scenario } = await opened({ text: link });
+  for (const text of [
+    link.replace('_', '\\_'),
+    `${link}»`,
+    `${link}”`,
+    `${link}**`,
+    link.replace('alg', 'a\u200blg'),
+    link.replace('alg', 'a\nlg'),
+    encodeURIComponent(link),
+  ]) {
+    const found = await opened({ text });
+    assert.deepEqual(
+      [found.scenario, found.codes, found.matchesLink],
+      [scenario, ['REPAIRED'], true],
+      text,
+    );
+  }
+});

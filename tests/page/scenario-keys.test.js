@@ -1,0 +1,72 @@
+// The table of docs/scenarios.md says what the core says: which keys a scenario may have, and what
+// each does.
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { t } from '../../www/i18n/index.js';
+import { allowedText, helpOf } from '../../www/i18n/core.js';
+import { describe } from './support/core.js';
+import { table } from './support/message-tables.js';
+
+/** @import { Param } from '../../www/pkg/types.js' */
+
+const DOCS = new URL('../../docs/scenarios.md', import.meta.url);
+const GROUPS = {
+  algorithm: 'The algorithm',
+  generals: 'The nodes',
+  network: 'The network',
+  model: 'The fault model',
+  run: 'The run',
+  text: 'The text itself',
+};
+
+/** @param {Param} param @returns {string} what is so without the key */
+const otherwise = ({ default: { type, ...value } }) =>
+  'text' in value ? `\`${value.text}\`` : type === 'required' ? 'required' : '';
+
+/** @param {Param} param @returns {string} */
+function allowed({ kind, unit }) {
+  if (kind.type === 'choice') return kind.values.map((value) => `\`${value}\``).join(', ');
+  if (kind.type === 'int')
+    return `${kind.min} to ${kind.max} ${unit && t(`core-units.${unit}`)}`.trim();
+  return allowedText(kind);
+}
+
+/** @param {Param} param @returns {string[]} */
+const row = (param) => [
+  `\`${param.key}\``,
+  param.algorithms.map((name) => `\`${name}\``).join(', '),
+  allowed(param),
+  otherwise(param),
+  helpOf(param.algorithms[0], param.key),
+];
+
+/** @returns {Param[]} without the algorithms of the library, which have the keys of a program */
+function builtInParams() {
+  const { params, library } = describe();
+  const builtIn = (/** @type {string[]} */ names) => names.filter((name) => !library[name]);
+  return params
+    .filter(({ algorithms }) => !library[algorithms[0]])
+    .map(({ kind, ...param }) => ({
+      ...param,
+      algorithms: builtIn(param.algorithms),
+      kind:
+        param.key === 'alg' && 'values' in kind ? { ...kind, values: builtIn(kind.values) } : kind,
+    }));
+}
+
+test('the documentation lists every key of a scenario', () => {
+  const params = builtInParams();
+  const tables = Object.entries(GROUPS).map(
+    ([group, title]) =>
+      `\n## ${title}\n\n${table(
+        ['key', 'for', 'may be', 'without it', 'what it does'],
+        params.filter((/** @type {Param} */ param) => param.group === group).map(row),
+      )}`,
+  );
+  const text = readFileSync(DOCS, 'utf8');
+  const made = `${text.split('<!-- tables -->')[0]}<!-- tables -->\n${tables.join('')}`;
+  if (process.env.BLESS) writeFileSync(DOCS, made);
+  else assert.equal(text, made, 'BLESS=1 writes it anew');
+});

@@ -1,0 +1,43 @@
+// Every event of the core has a sentence, and the numbers in explanations are right.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { t } from '../../www/i18n/index.js';
+import { plainText } from '../../www/ui/values.js';
+import { describe } from './support/core.js';
+import { tellEverything } from './support/sentences.js';
+
+/** This event needs a run that is too long for this test. Another test covers it with a row of its
+ * own. */
+const RARE = ['reverse'];
+
+test('every event of every shipped run is a sentence', () => {
+  const { kinds } = tellEverything();
+  assert.deepEqual([...kinds, ...RARE].sort(), [...describe().kinds].sort());
+});
+
+test('a name that looks like markup is shown as text', () => {
+  const sentence = `<img onerror=x> says {a:attack}`;
+  assert.equal(plainText(sentence), '<img onerror=x> says attack');
+});
+
+/** The chance that an attacker with a share q reverses a payment that is z blocks deep, as in
+ * Nakamoto's paper and exactly (Rosenfeld 2012). @param {number} q @param {number} z */
+function reversed(q, z) {
+  const [p, mean] = [1 - q, (z * q) / (1 - q)];
+  let [poisson, ways, table, exact] = [Math.exp(-mean), 1, 1, 1];
+  for (let k = 0; k <= z; k++) {
+    table -= poisson * (1 - (q / p) ** (z - k));
+    if (k < z) exact -= ways * (p ** z * q ** k - q ** z * p ** k);
+    poisson *= mean / (k + 1);
+    ways *= (k + z) / (k + 1);
+  }
+  return [table, exact].map((share) => `${(100 * share).toFixed(1)} %`);
+}
+
+test('the page says how far the cited table is from the exact values', () => {
+  const [table, exact] = reversed(0.3, 10);
+  assert.deepEqual([table, exact], ['4.2 %', '6.5 %']);
+  const answers = t('question-confirmations.answer');
+  assert.ok(answers.includes(`it says ${table}. The exact result is ${exact}`));
+});

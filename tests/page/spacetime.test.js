@@ -1,0 +1,202 @@
+// The space-time view of real runs: heights lead back to their moments, every message has an arrow,
+// 100,000 messages are counted instead, and the causes of a decision are marked.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LIGHT } from '../../www/draw/palette.js';
+import { serialize, svgPen } from '../../www/draw/svg.js';
+import { causalPastOf, decisionRow } from '../../www/trace/causal-past.js';
+import { decode } from '../../www/trace/decode.js';
+import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { drawSpacetime, lineOf, messagesIn } from '../../www/views/spacetime/draw.js';
+import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
+import { nextMessage, hitTest } from '../../www/views/spacetime/view.js';
+import { run } from './support/core.js';
+
+/** @import { TimeScaleKind } from '../../www/trace/time-scale.js' */
+
+const SIZE = { width: 520, height: 700 };
+const SEVEN = 'v=1&alg=om&n=7&t=2&rule=flat';
+const VOTE = 'v=1&alg=neighbours&n=9&t=2&adv=silent&loss_pm=200';
+
+/** @param {string} text */
+function sceneOf(text) {
+  const trace = decode(run(text).buffer);
+  return {
+    trace,
+    index: indexTrace(trace),
+    t: trace.header.ticks,
+    selection: null,
+    hover: null,
+    hideTraitors: false,
+    past: null,
+  };
+}
+
+/** @param {ReturnType<typeof sceneOf>} scene @param {TimeScaleKind} by @param {number} [zoom] */
+const whole = (scene, by, zoom = zoomToFit(scene, SIZE, by)) =>
+  layOutSpacetime(scene, SIZE, { by, zoom, scrolled: 0 });
+
+/** @param {Parameters<typeof drawSpacetime>[1]} scene
+ * @param {Parameters<typeof drawSpacetime>[2]} layout */
+function draw(scene, layout) {
+  const { pen, tree } = svgPen(SIZE, LIGHT);
+  drawSpacetime(pen, scene, layout);
+  return serialize(tree);
+}
+
+test('later moments are never above earlier ones, and a height leads back to its moment', () => {
+  for (const text of [SEVEN, VOTE, 'v=1&alg=benor&n=6&t=1', 'v=1&alg=om&n=1&t=0']) {
+    const scene = sceneOf(text);
+    const { ticks } = scene.trace.header;
+    for (const by of TIME_SCALES) {
+      const scale = timeScaleOf(scene, by);
+      let before = -1;
+      for (let i = 0; i <= 200; i++) {
+        const t = (ticks * i) / 200;
+        const height = scale.height(t);
+        assert.ok(height >= before && height <= scale.length, `${text} ${by} ${t}: ${height}`);
+        assert.ok(Math.abs(scale.moment(height) - t) <= ticks * 1e-6 + 1e-6, `${text} ${by} ${t}`);
+        before = height;
+      }
+    }
+  }
+});
+
+test('by events every tick with a row is one step', () => {
+  const scene = sceneOf(SEVEN);
+  const ticks = [...new Set(scene.trace.rows.time)];
+  const { height } = timeScaleOf(scene, 'events');
+  assert.deepEqual(
+    ticks.map(height),
+    ticks.map((_, i) => i),
+  );
+});
+
+test('if the whole run is visible, every message has an arrow that goes downward', () => {
+  const scene = sceneOf(SEVEN);
+  for (const by of TIME_SCALES) {
+    const layout = whole(scene, by);
+    const ids = messagesIn(scene, layout) ?? [];
+    assert.deepEqual(
+      [...ids].sort((a, b) => a - b),
+      Array.from({ length: 156 }, (_, id) => id),
+    );
+    for (const id of ids) {
+      const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
+      assert.ok(y2 > y1 && x1 !== x2);
+      assert.ok([x1, x2].every((x) => x > layout.left && x < SIZE.width));
+    }
+    const text = draw(scene, layout);
+    assert.equal(text.match(/data-message=/g)?.length, 156);
+    assert.doesNotMatch(text, /NaN|undefined|Infinity/);
+  }
+});
+
+test('only what is in the window is drawn', () => {
+  const scene = sceneOf(SEVEN);
+  const { messages } = scene.trace;
+  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
+  const seen = new Set(messagesIn(scene, layout));
+  for (let id = 0; id < messages.length; id++) {
+    const inside = messages.departed[id] <= layout.until && messages.arrived[id] > layout.from;
+    assert.equal(seen.has(id), inside, String(id));
+  }
+  assert.ok(seen.size > 0 && seen.size < 60);
+});
+
+test('100,000 messages are drawn as bars, and as arrows after zooming in', () => {
+  const scene = sceneOf('v=1&alg=om&n=13&t=4&rule=flat');
+  assert.ok(scene.trace.messages.length > 100_000);
+  const layout = whole(scene, 'events');
+  assert.equal(messagesIn(scene, layout), null);
+  const text = draw(scene, layout);
+  assert.match(text, /Bars show/);
+  assert.ok(text.length < 1_500_000);
+  const close = messagesIn(scene, whole(scene, 'events', 0));
+  assert.ok(close && close.length < 100);
+});
+
+test('a message that is on its way at the end is not crossed out', () => {
+  const scene = sceneOf('v=1&alg=paxos&n=5');
+  const { header, messages } = scene.trace;
+  assert.ok(messages.outcome.includes(header.outcomes.indexOf('cut')));
+  assert.ok(!draw(scene, whole(scene, 'time')).includes(LIGHT.violated));
+});
+
+test('lies, silence and loss are marked, and hidden roles also hide the lies', () => {
+  const lies = sceneOf(SEVEN);
+  assert.match(draw(lies, whole(lies, 'time')), new RegExp(`${LIGHT.violated}"[^>]*dasharray`));
+  const hidden = { ...lies, hideTraitors: true };
+  assert.ok(!draw(hidden, whole(lies, 'time')).includes(LIGHT.violated));
+  const lossy = sceneOf(VOTE);
+  const { header, messages } = lossy.trace;
+  const count = (/** @type {string} */ name) =>
+    Array.from(messages.outcome).filter((outcome) => header.outcomes[outcome] === name).length;
+  assert.ok(count('lost') > 0 && count('withheld') > 0);
+  const layout = layOutSpacetime(
+    lossy,
+    { width: 520, height: 4000 },
+    { by: 'time', zoom: -1, scrolled: 0 },
+  );
+  const text = draw(lossy, layout);
+  const drawn = new Set(Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id)));
+  const all = Array.from(messages.outcome, (_, id) => id);
+  const silent = all.filter((id) => header.outcomes[messages.outcome[id]] === 'withheld');
+  assert.ok(silent.slice(0, 50).every((id) => drawn.has(id)));
+});
+
+test('arrows and nodes are found where they are drawn, and keys move between arrows', () => {
+  const scene = sceneOf(SEVEN);
+  const layout = layOutSpacetime(scene, SIZE, { by: 'events', zoom: 1, scrolled: 0 });
+  for (const id of (messagesIn(scene, layout) ?? []).slice(0, 8)) {
+    const { x1, y1, x2, y2 } = lineOf(scene, layout, id);
+    const found = [0.3, 0.5, 0.7].map(
+      (u) => hitTest(scene, layout, x1 + u * (x2 - x1), y1 + u * (y2 - y1))?.id,
+    );
+    assert.ok(found.includes(id), String(id));
+  }
+  assert.deepEqual(hitTest(scene, layout, layout.x(4), 20), { kind: 'node', id: 4 });
+  const start = nextMessage({ ...scene, t: 0 }, 1);
+  assert.equal(start, 0);
+  const walk = [Number(start)];
+  for (let i = 0; i < 155; i++) {
+    walk.push(Number(nextMessage({ ...scene, selection: { kind: 'message', id: walk[i] } }, 1)));
+  }
+  assert.equal(new Set(walk).size, 156);
+  const last = walk[155];
+  const back = nextMessage({ ...scene, selection: { kind: 'message', id: last } }, -1);
+  assert.equal(back, walk[154]);
+});
+
+test('the bars, too, count only what led to a decision while the reader asks about it', () => {
+  const scene = sceneOf('v=1&alg=om&n=11&t=3');
+  const { header } = scene.trace;
+  const layout = whole(scene, 'events');
+  assert.equal(messagesIn(scene, layout), null);
+  const past = causalPastOf(scene, decisionRow(scene, 2, header.ticks));
+  assert.ok(past && past.count < scene.trace.messages.length / 2);
+  const bars = (/** @type {string} */ text) =>
+    Array.from(
+      text.matchAll(
+        new RegExp(`<path d="([^"]*)" fill="(?:${LIGHT.attack}|${LIGHT.retreat})"`, 'g'),
+      ),
+      ([, path]) => path.split('M').length - 1,
+    ).reduce((sum, count) => sum + count, 0);
+  const all = bars(draw(scene, layout));
+  const led = bars(draw({ ...scene, past }, layout));
+  assert.ok(led > 0 && led < all, `${led} of ${all}`);
+});
+
+test('a message with a kind has a label once it is sent, and equal labels do not crowd', () => {
+  const py = `def start(me):
+    if me.id == 0: me.broadcast(kind='ping')
+def receive(me, message):
+    if me.id == 3: me.send(0, kind='pong')`;
+  const scene = sceneOf(`v=1&alg=program&n=4&py=${encodeURIComponent(py)}`);
+  const labels = (/** @type {number} */ t) =>
+    draw({ ...scene, t }, whole(scene, 'time')).match(/(?<=>)p[io]ng(?=<)/g);
+  assert.deepEqual(labels(0), ['ping']);
+  assert.deepEqual(labels(scene.t), ['ping', 'pong']);
+});

@@ -1,0 +1,171 @@
+// The stage of real runs, drawn as SVG: the messages drawn in transit agree with the trace, the
+// pointer finds what is drawn under it, and hidden roles are not drawn.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LIGHT } from '../../www/draw/palette.js';
+import { serialize, svgPen } from '../../www/draw/svg.js';
+import { messagesPerBrick } from '../../www/views/stage/camps/tally.js';
+import { picture, selectionAfter } from '../../www/views/stage/view.js';
+import { load, storeAt } from './support/store.js';
+import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { formFor } from '../../www/views/stage/messages.js';
+import { draw, sceneAt } from './support/stage.js';
+
+/** @import { Scene } from '../../www/views/stage/scene.js' */
+
+const SIZE = { width: 1060, height: 700 };
+const SEVEN = 'v=1&alg=om&n=7&m=2&bad=5.6&order=a';
+
+/** @param {string} text @returns {Scene} */
+const sceneOf = (text) => sceneAt(load(text));
+
+/** @param {Scene} scene @param {number} count @returns {Scene[]} the scene at even moments */
+const moments = (scene, count) =>
+  Array.from({ length: count }, (_, i) => ({
+    ...scene,
+    t: Math.floor((scene.trace.header.ticks * i) / (count - 1)),
+  }));
+
+test('every message in flight is drawn once, and no other', () => {
+  for (const adv of ['retreat', 'silent', 'split']) {
+    for (const scene of moments(sceneOf(`${SEVEN}&adv=${adv}`), 25)) {
+      const { drawn, text } = draw(scene);
+      const { departed, arrived, outcome } = scene.trace.messages;
+      const silent = scene.trace.header.outcomes.indexOf('withheld');
+      const expected = Array.from(departed, (_, id) => id).filter(
+        (id) => outcome[id] !== silent && departed[id] <= scene.t && scene.t < arrived[id],
+      );
+      assert.deepEqual(
+        [...drawn].sort((a, b) => a - b),
+        expected,
+      );
+      const riders = Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id));
+      assert.deepEqual(
+        riders.sort((a, b) => a - b),
+        expected,
+      );
+    }
+  }
+});
+
+test('the same scene always gives the same picture, without invalid numbers', () => {
+  for (const n of [3, 4, 9, 13]) {
+    const scene = { ...sceneOf(`v=1&alg=om&n=${n}&m=1&bad=2&order=a`), t: 15000 };
+    assert.equal(draw(scene).text, draw(scene).text);
+    assert.doesNotMatch(draw(scene).text, /NaN|undefined|Infinity/);
+  }
+});
+
+test('at a messenger its message is found, and at a camp its node', () => {
+  for (const scene of moments(sceneOf(SEVEN), 25)) {
+    const frame = draw(scene);
+    for (const { x, y } of frame.messages) assert.equal(hitTest(frame, x, y - 20)?.kind, 'message');
+  }
+  const scene = sceneOf(SEVEN);
+  const quiet = { ...scene, t: scene.trace.header.ticks };
+  const frame = draw(quiet);
+  for (const [id, { x, y }] of frame.layout.nodes.entries()) {
+    assert.deepEqual(hitTest(frame, x, y - 10), { kind: 'node', id });
+  }
+  assert.equal(hitTest(frame, 3, 3), null);
+});
+
+test('with hidden roles neither traitors nor lies nor silence are marked', () => {
+  const scene = sceneOf(SEVEN);
+  const lying = { ...scene, t: scene.trace.messages.departed[scene.index.lies[0]] };
+  assert.ok(draw(lying).text.includes(LIGHT.violated));
+  const concealed = draw({ ...lying, hideTraitors: true });
+  assert.ok(!concealed.text.includes(LIGHT.violated));
+  assert.ok(concealed.drawn.includes(scene.index.lies[0]));
+  assert.ok(!describeNode({ ...lying, hideTraitors: true }, 5).includes('traitor'));
+  assert.ok(describeNode(lying, 5).includes('traitor'));
+});
+
+// Seed row 8.
+test('while the run is paused, a lie shows what was heard and what is said', () => {
+  const scene = sceneOf(SEVEN);
+  const lying = { ...scene, t: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
+  assert.match(draw(lying).text, /heard A, says R/);
+  assert.doesNotMatch(draw({ ...lying, paused: false }).text, /heard A, says R/);
+});
+
+test('given names are shortened to the available room, or replaced by numbers', () => {
+  const scene = {
+    ...sceneOf(SEVEN),
+    names: ['Theodosius Magnus Maximus', '', 'Ann', 'Maximilian Alexander'],
+  };
+  const { text } = draw(scene);
+  for (const name of ['>Theodosius', '…<', '>General 1<', '>Ann<', '>Maximilian']) {
+    assert.ok(text.includes(name), name);
+  }
+  assert.ok(!text.includes('Alexander<'));
+  const crowd = draw({ ...sceneOf('v=1&alg=om&n=24&m=1&bad=2'), names: scene.names }).text;
+  assert.ok(crowd.includes('>3<') && !crowd.includes('Maxi'));
+});
+
+test('the legend explains shared messengers, but not those for one message', () => {
+  const says = (/** @type {string} */ text) =>
+    ['waits for the messenger', 'rides back'].map((words) =>
+      draw(sceneOf(text)).text.includes(words),
+    );
+  assert.deepEqual(says(SEVEN), [true, true]);
+  assert.deepEqual(says(`${SEVEN}&messengers=each`), [false, false]);
+});
+
+test('silence is shown where a message should be', () => {
+  const scene = sceneOf(`${SEVEN}&adv=silent`);
+  const silent = scene.trace.header.outcomes.indexOf('withheld');
+  const id = scene.trace.messages.outcome.indexOf(silent);
+  const { text } = draw({ ...scene, t: scene.trace.messages.queued[id] });
+  assert.match(text, />missing</);
+});
+
+test('the number of messages in transit decides how they are drawn, and the stage says so', () => {
+  const form = (/** @type {number} */ inFlight, /** @type {number} */ n, size = SIZE) =>
+    formFor(inFlight, draw(sceneOf(`v=1&alg=om&n=${n}&m=0&t=0`), size).layout);
+  assert.equal(form(40, 7), 'figures');
+  assert.equal(form(40, 7, { width: 320, height: 340 }), 'dots');
+  assert.equal(form(20_000, 7), 'dots');
+  assert.equal(form(20_001, 13), 'ribbons');
+  assert.equal(form(20_001, 100), 'matrix');
+  const scene = sceneOf('v=1&alg=om&n=10&m=3&bad=9&order=a&messengers=each');
+  const busiest = moments(scene, 60)
+    .map((moment) => draw(moment))
+    .reduce((a, b) => (a.drawn.length > b.drawn.length ? a : b));
+  assert.equal(busiest.form, 'dots');
+  assert.match(busiest.text, /on the way, one dot each/);
+});
+
+test('once a general has decided by OM(2), its blocks are the votes of that decision', () => {
+  const store = storeAt('v=1&alg=om&n=7&bad=0&m=2&adv=split', 1);
+  // General 1 heard "attack" 15 times and "retreat" 11 times, and retreats: three votes are a tie.
+  assert.deepEqual(store.run()?.index.heard(store.state().t, 1), [11, 15]);
+  assert.deepEqual(store.run()?.report.votes?.[1], [3, 3]);
+  const { pen, tree } = svgPen(SIZE, LIGHT);
+  picture(store, SIZE)?.draw(pen);
+  const text = serialize(tree);
+  assert.doesNotMatch(text, />15</);
+  assert.match(text, />=</);
+  assert.match(text, /blocks: messages heard, then votes/);
+});
+
+test('a block stands for one, two or five times a power of ten', () => {
+  const worth = (/** @type {number} */ mostHeard) => {
+    const scene = sceneOf('v=1&alg=om&n=4&m=1&bad=3&order=a');
+    return messagesPerBrick({ ...scene, index: { ...scene.index, mostHeard } });
+  };
+  assert.deepEqual([0, 16, 17, 33, 81, 161, 2000].map(worth), [1, 1, 2, 5, 10, 20, 200]);
+});
+
+test('arrow keys select the next camp, and Escape selects nothing', () => {
+  assert.deepEqual(selectionAfter('ArrowRight', 4, null), { kind: 'node', id: 0 });
+  assert.deepEqual(selectionAfter('ArrowLeft', 4, null), { kind: 'node', id: 3 });
+  assert.deepEqual(selectionAfter('ArrowDown', 4, { kind: 'node', id: 3 }), {
+    kind: 'node',
+    id: 0,
+  });
+  assert.equal(selectionAfter('Escape', 4, { kind: 'node', id: 3 }), null);
+  assert.equal(selectionAfter('Escape', 4, null), undefined);
+  assert.equal(selectionAfter('x', 4, null), undefined);
+});

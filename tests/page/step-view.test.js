@@ -1,0 +1,456 @@
+// What a step shows: its worlds, the followed general, arrows and armies. The expected values are
+// those of Lamport, Shostak and Pease (1982, sections 2 and 3), and the numbers in the lessons'
+// texts.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { readLesson } from '../../www/lessons/check.js';
+import { liesText } from '../../www/lessons/games.js';
+import { parseLesson } from '../../www/lessons/parse.js';
+import { worldScenario } from '../../www/lessons/show.js';
+import { withSettings } from '../../www/lessons/tasks.js';
+import { remarksOn, SHOW_ALL } from '../../www/store/lesson-state.js';
+import { INITIAL_STATE } from '../../www/store/state.js';
+import { paramsOf, withoutMoment } from '../../www/trace/scenario.js';
+import { sourcesOf } from '../../www/trace/sources.js';
+import { UNSURE } from '../../www/trace/votes.js';
+import { inboxTable } from '../../www/views/inbox.js';
+import { arrowsOf } from '../../www/views/stage/camps/arrows.js';
+import { chanceOfEqual, thresholdsOf, worstCaseOf } from '../../www/views/vote-limits.js';
+import { knownTable } from '../../www/views/worlds/votes.js';
+import { voteTable, votesOf } from '../../www/views/vote-tables.js';
+import { hasSameInbox, violationIn } from '../../www/views/worlds/facts.js';
+import { ask, parse, reportTree } from './support/core.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load, narrationAt } from './support/store.js';
+import { markupOf } from './support/template.js';
+
+/** @param {string} name */
+const stepsOf = (name) =>
+  parseLesson(readFileSync(new URL(`../../www/lessons/en/${name}.md`, import.meta.url), 'utf8'))
+    .steps;
+
+const [, , RULES, , SIX, PAIRS, , SEVEN] = stepsOf('three-generals');
+const OM = 'v=1&alg=om&messengers=each';
+
+/** @param {string} choice */
+const worldsWith = (choice) =>
+  RULES.show.worlds.map((world) => load(worldScenario(RULES.scenario, world, paramsOf(choice))));
+
+/** @param {object} change @returns {object} a state with a step that shows this */
+const showing = (change) => ({ lesson: { show: { ...SHOW_ALL, ...change } } });
+
+test('each of the four rules for three generals fails in some world', () => {
+  const broken = RULES.trial?.choices.map(({ value }) =>
+    worldsWith(value).map((run) => violationIn(run, Infinity)),
+  );
+  assert.deepEqual(broken, [
+    ['validity', null, null],
+    [null, null, 'validity'],
+    [null, 'agreement', null],
+    ['validity', 'agreement', 'validity'],
+  ]);
+});
+
+test('two inboxes are the same only for a loyal general, and once they are complete', () => {
+  const [one, two, three] = worldsWith('line=return order');
+  const { ticks } = one.trace.header;
+  const same = (/** @type {typeof one} */ other, tick = ticks) =>
+    [1, 2].filter((node) => hasSameInbox(two, other, node, tick));
+  assert.deepEqual([same(one), same(three), same(one, ticks / 2)], [[1], [2], []]);
+  assert.ok(!hasSameInbox(one, load(RULES.scenario.replace('flip', 'honest')), 1, ticks));
+});
+
+/** The words in the inbox of General 1. @param {string} scenario */
+function inboxOf(scenario, share = 1) {
+  const run = load(withoutMoment(scenario).plain);
+  const { ticks, settings } = run.trace.header;
+  const tree = reportTree(Math.round(share * ticks), 1);
+  return wordsOf(inboxTable({ state: INITIAL_STATE, run, tree, isFlat: settings.rule === 'flat' }));
+}
+
+/** @param {unknown} template */
+const wordsOf = (template) =>
+  markupOf(template)
+    .replace(/<[^>]*>/g, '')
+    .replace(/\s+/g, ' ');
+
+test('the inbox has the counts that the lessons name, and no result before it is known', () => {
+  const six = inboxOf(SIX.scenario);
+  assert.equal(six.match(/tie 2 : 2/g)?.length, 2);
+  assert.match(six, /1 × attack, 4 × retreat.*so it retreats/);
+  assert.doesNotMatch(inboxOf(SIX.scenario, 0.5), /2 : 2|so it/);
+  const seven = inboxOf(SEVEN.scenario);
+  assert.equal(seven.match(/3 : 2/g)?.length, 3);
+  assert.match(seven, /4 × attack, 2 × retreat.*so it attacks/);
+  const [flat, , ten] = stepsOf('count-sources');
+  assert.match(inboxOf(flat.scenario), /10 × attack, 16 × retreat/);
+  assert.match(inboxOf(ten.scenario), /86 × attack, 315 × retreat/);
+});
+
+test('after three rounds of passing on, the inbox opens a true answer that is outvoted', () => {
+  assert.match(
+    inboxOf(`${OM}&n=6&t=2&m=3`),
+    /loyal General 3 say about General 2\?.* 2→3→1 Aattack2→3→4 , traitor→1 Rretreat, a lie2→3→5 , traitor→1 Rretreat, a lie1 : 2/,
+  );
+  assert.doesNotMatch(inboxOf(`${OM}&n=8&t=2&m=3`), /marked cell/);
+});
+
+test('the votes about each general are those of the report tree of the core', () => {
+  for (const m of [1, 2]) {
+    for (const rest of ['adv=split', 'adv=silent', 'adv=random', 'adv=random&tie=first']) {
+      const run = load(`${OM}&n=6&bad=0.3&m=${m}&${rest}`);
+      const { ticks } = run.trace.header;
+      const [order, direct] = reportTree(ticks, 1).levels;
+      const votes = sourcesOf(run, 1, ticks).map(({ vote }) => vote);
+      assert.equal(votes.join(''), (order.heard + direct.answer).replaceAll('s', 'r'), rest);
+    }
+  }
+});
+
+test('the inbox tells lies from their copies', () => {
+  // Each of two traitors lies about three loyal generals and itself, and four others pass that on.
+  const words = inboxOf(SEVEN.scenario);
+  const counts = [/, a lie/g, /, the copy of a lie/g].map((note) => words.match(note)?.length);
+  assert.deepEqual(counts, [8, 8]);
+});
+
+test('what the remarks say of other runs is true', () => {
+  const [local, common] = stepsOf('chance');
+  const longest = [local.scenario, `${common.scenario}&coin=common`].map((text) =>
+    ask('greatest rounds in 500 runs', text),
+  );
+  assert.deepEqual(
+    longest.map(({ answer }) => answer),
+    ['16', '5'],
+  );
+  const [slow, fast] = longest.map(({ scenario }) => load(scenario ?? ''));
+  const [sixteen, five] = [slow, fast].map((run) => wordsOf(voteTable('rounds', run, Infinity)));
+  const leaders = [...sixteen.matchAll(/(\d)×[AB]/g)].map(([, count]) => Number(count));
+  assert.equal(
+    leaders.findIndex((count) => count >= 7),
+    14,
+  );
+  assert.match(sixteen, /9×A ?one node decides.*9×A ?the rest decide/);
+  assert.deepEqual(five.match(/but|all equal/g), ['but', 'but', 'but', 'all equal']);
+  assert.deepEqual(
+    fast.index.votes?.loyal.map((node) => fast.index.votes?.toss(4, node)),
+    Array(9).fill(0),
+  );
+});
+
+test('a loyal pair gets the same messages in two worlds, as a general among three does', () => {
+  const [one, two, three] = PAIRS.show.worlds.map((world) =>
+    load(worldScenario(PAIRS.scenario, world)),
+  );
+  const same = (/** @type {typeof one} */ other) =>
+    [0, 1, 2, 3, 4, 5].filter((node) => hasSameInbox(two, other, node, Infinity));
+  assert.deepEqual(
+    [same(one), same(three)],
+    [
+      [2, 3],
+      [4, 5],
+    ],
+  );
+  assert.deepEqual(
+    [one, two, three].map((run) => violationIn(run, Infinity)),
+    ['validity', null, null],
+  );
+});
+
+test('the arrows follow the report of the general whose row is marked', () => {
+  const run = load(SIX.scenario);
+  const lesson = { show: SIX.show, remarks: SIX.remarks, phase: 'done' };
+  const scene = sceneAt(run, { t: run.trace.header.ticks, lesson });
+  const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
+  const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
+  assert.equal(
+    arrows
+      .map(({ route, values }) => `${route} ${values}`)
+      .sort()
+      .join(', '),
+    '2→1 a, 2→3 a, 2→4 a, 2→5 a, 3→1 a, 4→1 r, 5→1 r',
+  );
+});
+
+test('only if they pass messages on twice do two generals know all that a traitor said', () => {
+  const { scenario, show } = stepsOf('three-m-plus-one')[5];
+  const known = show.worlds.map((world) => {
+    const run = load(worldScenario(scenario, world));
+    const table = knownTable(sceneAt(run, { t: run.trace.header.ticks }), [3, 1], 6);
+    return wordsOf(table)
+      .split('knows')
+      .slice(1)
+      .map((row) => row.match(/[AR→]/g)?.join(''));
+  });
+  assert.deepEqual(known, [
+    ['R→R', 'A→A'],
+    ['ARRAA→A', 'ARRAA→A'],
+  ]);
+});
+
+test('the worst round leaves enough true proposals exactly if n > 5f', () => {
+  for (let f = 0; f <= 4; f++) {
+    for (let n = f + 1; n <= 25; n++) {
+      const { sure, needed } = worstCaseOf({ n, settings: { mode: 'b', f: String(f) } });
+      assert.equal(sure >= needed, n > 5 * f, `n=${n}, f=${f}`);
+    }
+  }
+});
+
+test('the chance of equal coins is that of counting all tosses', () => {
+  const heads = Array.from(
+    { length: 512 },
+    (_, bits) => bits.toString(2).replaceAll('0', '').length,
+  );
+  const equal = heads.filter((count) => count >= 7 || count <= 2).length;
+  assert.ok(Math.abs(chanceOfEqual(7, 9) - equal / 512) < 1e-12);
+});
+
+test('a node proposes a value exactly if it has counted as many as the tables name', () => {
+  for (const settings of ['n=7&t=2&mode=a&adv=crash', 'n=11&t=2&adv=split']) {
+    for (let seed = 1; seed <= 5; seed++) {
+      const { trace, index } = load(`v=1&alg=benor&${settings}&seed=${seed}`);
+      const { header, messages, rows } = trace;
+      const needed = thresholdsOf(header)?.propose ?? NaN;
+      for (const node of index.votes?.loyal ?? []) {
+        const heard = Array.from(index.arrivals(Infinity, node), (row) => rows.message[row])
+          .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
+          .map((id) => messages.value[id]);
+        // The trace does not record the message of a node to itself, which comes first.
+        const counted = [header.inputs[node], ...heard].slice(0, header.n - 2);
+        const winner = [0, 1].find((one) => counted.filter((v) => v === one).length >= needed);
+        assert.equal(index.votes?.proposal(1, node), winner ?? UNSURE, `${settings}, ${seed}`);
+      }
+    }
+  }
+});
+
+/** How many votes a node counts for each value. @param {string} scenario */
+function countedIn(scenario) {
+  const run = load(scenario);
+  const { votes, decision } = run.index;
+  assert.ok(votes);
+  return votes.loyal.map((node) => {
+    const all = votesOf({ run, votes, tick: run.trace.header.ticks }, node);
+    const counts = run.trace.header.values.map(
+      (_, i) => all.filter(({ value }) => value === i).length,
+    );
+    return { counts, decided: decision(Infinity, node) ?? -1 };
+  });
+}
+
+test('the table of inboxes has the votes by which the core has decided', () => {
+  for (let seed = 1; seed <= 10; seed++) {
+    // Ben-Or (1983): more than f proposals in protocol A, and more than (n + f) / 2 in protocol B.
+    for (const [settings, least] of Object.entries({
+      'n=5&t=2&mode=a&adv=crash': 3,
+      'n=6&t=1&adv=split': 4,
+      'n=11&t=2&adv=split': 7,
+    })) {
+      const scenario = `v=1&alg=benor&${settings}&seed=${seed}`;
+      assert.equal(thresholdsOf(load(scenario).trace.header)?.decide, least);
+      for (const { counts, decided } of countedIn(scenario))
+        assert.ok(counts[decided] >= least, `${settings}, seed ${seed}`);
+    }
+    for (const f of [0, 1]) {
+      const all = countedIn(
+        `v=1&alg=consistency&n=4&t=1&f=${f}&values=3&adv=equivocate&seed=${seed}`,
+      );
+      for (const { counts, decided } of all) {
+        const most = Math.max(...counts);
+        assert.equal(
+          decided,
+          counts.indexOf(most) === counts.lastIndexOf(most) ? counts.indexOf(most) : 0,
+        );
+        if (f === 1) assert.deepEqual(counts, all[0].counts);
+      }
+    }
+  }
+});
+
+test('the table of rounds grows with the playhead, up to the last decision', () => {
+  const run = load('v=1&alg=benor&n=11&t=2&adv=split&coin=common&seed=4');
+  const at = (/** @type {number} */ tick) => wordsOf(voteTable('rounds', run, tick));
+  assert.doesNotMatch(at(0), /all equal|all decide/);
+  assert.match(at(run.trace.header.ticks), /all equal ?2(A ?){9} ?9×A ?all decide Circle/);
+});
+
+test('each remark of the lessons on generals and votes fits a run that its step shows', () => {
+  const names = [
+    'three-generals',
+    'two-generals',
+    'count-sources',
+    'three-m-plus-one',
+    'own-plans',
+    'signatures',
+    'crash-or-lie',
+    'chance',
+    'neighbours',
+  ];
+  for (const { scenario, show, remarks, question, goal } of names.flatMap(stepsOf)) {
+    if (remarks.length === 0) continue;
+    const { plain } = withoutMoment(scenario);
+    const solved = withSettings(plain, paramsOf(goal?.solution ?? ''));
+    const asked = question?.ask ?? goal?.want;
+    const texts = show.worlds.map((world) => worldScenario(plain, world));
+    if (texts.length === 0) texts.push(plain, (asked && ask(asked, solved).scenario) || plain);
+    const lesson = /** @type {any} */ ({ remarks, phase: 'done' });
+    const fitting = texts
+      .map((text) => load(text))
+      .flatMap((run) =>
+        remarks.flatMap(({ from }) =>
+          remarksOn({ ...INITIAL_STATE, lesson, t: from ?? run.trace.header.ticks }, run),
+        ),
+      );
+    assert.deepEqual(
+      remarks.filter((remark) => !fitting.includes(remark)),
+      [],
+    );
+  }
+});
+
+test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
+  const found = [1, 2, 3].map((m) => {
+    const [enough, fewer] = [3 * m + 1, 3 * m].map((n) => `${OM}&n=${n}&t=${m}&m=${m}`);
+    return [ask('unbreakable', enough), ask('validity', fewer), ask('messages', enough)];
+  });
+  assert.deepEqual(
+    found.map((answers) => answers.map(({ answer }) => answer).join()),
+    ['yes,violated,9', 'yes,violated,156', 'yes,violated,3609'],
+  );
+});
+
+test('only the messages to the followed node are drawn, whatever the algorithm', () => {
+  for (const scenario of [SIX.scenario, 'v=1&alg=majority&n=7']) {
+    const run = load(scenario);
+    const t = run.trace.messages.departed[run.trace.messages.length - 1];
+    const receivers = (/** @type {object} */ state) =>
+      new Set(draw(sceneAt(run, { t, ...state })).drawn.map((id) => run.trace.messages.to[id]));
+    assert.ok(receivers({}).size > 1);
+    assert.deepEqual([...receivers(showing({ follow: 2 }))], [2]);
+  }
+});
+
+test('a step hides charts and ids unless it names them', () => {
+  const run = load('v=1&alg=gossip&n=25&loc=course&until=1000000');
+  const has = (/** @type {string[]} */ parts) => {
+    const { text } = draw(sceneAt(run, showing({ parts })));
+    return [text.includes('over time'), text.includes('>24<')];
+  };
+  assert.deepEqual(
+    [has([]), has(['charts']), has(['ids'])],
+    [
+      [false, false],
+      [true, false],
+      [false, true],
+    ],
+  );
+});
+
+test('at the end the arrows stay, only loyal armies march, and the traitor has no flag', () => {
+  const run = load(`${OM}&n=3&t=1`);
+  const words = (/** @type {object} */ state) => {
+    const { text } = draw({ ...sceneAt(run, state), isThumbnail: true });
+    // A text with a halo is drawn twice.
+    return text
+      .replace(/<text[^>]* stroke=[^<]*/g, '')
+      .match(/(?<=>)(attacks?|retreats?|A|R)(?=<)/g)
+      ?.sort()
+      .join(' ');
+  };
+  const t = run.trace.header.ticks;
+  assert.equal(words({ t }), 'A R attack attack attack attacks retreat retreats');
+  assert.equal(words({ t, hideTraitors: true }), 'A A R attack attack attack retreat');
+});
+
+test('if the receipts stop early, the narration says that both generals retreat', () => {
+  const run = load(`${OM}&n=2&t=0&receipts=4&do=drop-0-1-2`);
+  assert.match(
+    narrationAt(run, run.trace.header.ticks).sentence,
+    /Both generals decide to retreat/,
+  );
+});
+
+test('the last step of a lesson shows the solved run', () => {
+  for (const name of ['count-sources', 'three-m-plus-one', 'own-plans', 'crash-or-lie']) {
+    const run = load(withoutMoment(stepsOf(name).at(-1)?.scenario ?? '').plain);
+    assert.equal(run.report.verdict?.agreement, 'held', name);
+    assert.equal(violationIn(run, Infinity), null, name);
+  }
+});
+
+test('“Be the traitor” says when the round of passing on is removed', () => {
+  for (let number = 0; number < 28; number++) {
+    const text = liesText(number);
+    assert.equal(text.includes('that round is removed'), text.includes('&m=0'), text);
+  }
+});
+
+/** @param {string[]} lines after a run of four generals */
+const read = (...lines) =>
+  readLesson(`# T\n\n## S\n\n::run{scenario="${OM}&n=4"}\n\n${lines.join('\n\n')}`, {
+    preview: parse,
+    ask,
+  });
+
+test('what a step shows holds until the next run', async () => {
+  const { lesson } = await read(
+    '::show{view="tree"}',
+    '## B',
+    '## C',
+    `::run{scenario="${OM}&n=5"}`,
+  );
+  assert.deepEqual(
+    lesson?.steps.map(({ show }) => show.view),
+    ['tree', 'tree', 'stage'],
+  );
+});
+
+test('a remark is shown from its tick on, in the runs that it is about, after the answer', async () => {
+  const { lesson } = await read(
+    '::remark[Early]{node="1" from="5"}',
+    '::remark[Gone]{node="3" from="0" until="4"}',
+    '::remark[Late]{node="2"}',
+    '::remark[Five]{node="4" with="n=5"}',
+    '## B',
+  );
+  const [{ remarks }, next] = lesson?.steps ?? [];
+  const shown = (/** @type {number} */ n, /** @type {number} */ t, phase = 'done') => {
+    const state = { t, lesson: { show: SHOW_ALL, remarks, phase } };
+    return draw(sceneAt(load(`${OM}&n=${n}`), state))
+      .text.match(/Early|Late|Five|Gone/g)
+      ?.join();
+  };
+  assert.deepEqual(
+    [shown(4, 4), shown(4, 5), shown(4, 1e6), shown(5, 1e6), shown(4, 1e6, 'asking')],
+    [undefined, 'Early', 'Early,Late', 'Early,Late,Five', undefined],
+  );
+  assert.equal(shown(4, 3), 'Gone');
+  assert.deepEqual(next.remarks, []);
+});
+
+test('mistakes in what a step shows are named', async () => {
+  /** @type {[string, RegExp][]} */
+  const wrong = [
+    ['::show{view="film"}', /“film”. Allowed: stage, /],
+    ['::show{view="chain"}', /does not have the view “chain”/],
+    ['::show{follow="4"}', /“4”. Allowed: 0 … 3/],
+    ['::show{hide="ids"}', /“hide”. Allowed: view, follow, table, parts/],
+    ['::show{parts="ids all"}', /“all”. Allowed: charts, /],
+    ['::world[A]{with="n=2000"}', /2000/],
+    ['::remark{node="1"}', /0 characters. Allowed: 1 to 200/],
+    ['::remark[A]{node="4"}', /“4”. Allowed: 0 … 3/],
+    ['::remark[A]{with="rule=dice"}', /dice/],
+    ['::remark[A]{rows="2"}', /Follow a general/],
+    ['::show{table="rounds"}', /alg=benor or alg=consistency/],
+    ['::world[A]{groups-of="2"}', /Groups of 2/],
+    ['::world[A]\n'.repeat(4), /at most 3 worlds/],
+    [':::try\nTry.\n\n- `m=0` No\n:::', /needs at least one ::world/],
+    ['::world[A]\n\n:::try\nTry.\n\n- `rule=dice` No\n:::', /dice/],
+  ];
+  for (const [text, problem] of wrong) {
+    assert.match((await read(text)).problems[0]?.problem ?? '', problem, text);
+  }
+});

@@ -1,0 +1,36 @@
+// The core under Node, as a worker of the page has it.
+
+import { readFileSync } from 'node:fs';
+import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
+
+export { call };
+
+const module = readFileSync(new URL('../../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url));
+const core = initSync({ module });
+
+/** @returns {number} how much memory the instance has, in bytes */
+export const memoryBytes = () => core.memory.buffer.byteLength;
+
+export const describe = () => call({ describe: {} });
+
+/** Tests know which texts are valid, so they need not ask. @param {string} text @returns {any} */
+export const parse = (text) => call({ parse: { text, file: false } });
+
+/** Runs a scenario to its end. @param {string} text */
+export const run = (text) => call({ run: { text } });
+
+/** @param {number} t @param {number} node */
+export const answers = (t, node) => call({ answers: { t, node } });
+
+/** @param {number} t @param {number} node */
+export const reportTree = (t, node) => call({ report_tree: { t, node } });
+
+/** @param {string} text @param {number[]} path */
+export const pathMessages = (text, path) => call({ path_messages: { text, path } });
+
+/** @param {string} question as lessons ask it @param {string} text */
+export const ask = (question, text) => call({ question: { question, text } });
+
+/** What many runs of a scenario led to. @param {string} text @param {number} runs @returns {any} */
+export const sample = (text, runs) =>
+  call({ outcome: { text, parts: [call({ sample: { text, from: 0, to: runs } })] } });

@@ -1,0 +1,128 @@
+// The pictures that are kept as text, one of every view.
+
+import { NAMED, themed } from '../../../crate/xtask/build/thumbnails.js';
+import { asSvg } from '../../../www/ui/picture.js';
+import * as graph from '../../../www/views/graph/view.js';
+import * as spacetime from '../../../www/views/spacetime/view.js';
+import * as stage from '../../../www/views/stage/view.js';
+import * as tree from '../../../www/views/tree/view.js';
+import * as votes from '../../../www/views/votes.js';
+import { gallery } from './gallery.js';
+import { storeAt } from './store.js';
+
+/** @import { State } from '../../../www/store/state.js' */
+/** @import { Store } from '../../../www/store/store.js' */
+/** @import { Run } from '../../../www/trace/run.js' */
+/** @import { Picture } from '../../../www/ui/picture.js' */
+
+/** Scenarios whose messages are too many to be traced, so they have no stage. */
+export const UNSENT = ['fifteen-ten'];
+
+/** @typedef {(store: Store, size: { width: number, height: number }) => Picture | null} Draw */
+/** @typedef {{ name: string, scenario: string, view: Draw, size: [number, number], share: number,
+ *   change?: Partial<State> | ((run: Run) => Partial<State>), other?: string }} Kept */
+
+/** One moment for each way of drawing that tests of the texts do not cover.
+ * @type {Kept[]} */
+export const KEPT = [
+  {
+    name: 'stage-generals',
+    scenario: 'seven-two',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+    change: { selection: { kind: 'node', id: 3 } },
+  },
+  {
+    name: 'stage-votes',
+    scenario: 'neighbours-sync',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+  },
+  {
+    name: 'stage-places',
+    scenario: 'then-majority',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+  },
+  {
+    name: 'stage-blocks',
+    scenario: 'lottery-forks',
+    view: stage.picture,
+    size: [1000, 660],
+    share: 0.42,
+    change: { layout: 'force' },
+  },
+  {
+    name: 'graph-notebook',
+    scenario: 'notebook-4-2',
+    view: graph.picture,
+    size: [700, 720],
+    share: 1,
+  },
+  {
+    name: 'graph-bundled',
+    scenario: 'seven-two',
+    view: graph.picture,
+    size: [700, 720],
+    share: 0.6,
+  },
+  {
+    name: 'spacetime',
+    scenario: 'split-commander',
+    view: spacetime.picture,
+    size: [700, 820],
+    share: 0.2,
+  },
+  {
+    name: 'tree',
+    scenario: 'seven-two',
+    view: tree.picture,
+    size: [1000, 620],
+    share: 1,
+    change: { viewSettings: { by: 'events', zoom: 0, folded: 1 } },
+  },
+  {
+    name: 'tree-icicle',
+    scenario: 'notebook-9-3',
+    view: tree.picture,
+    size: [1000, 620],
+    share: 0.7,
+  },
+  { name: 'votes', scenario: 'neighbours-sync', view: votes.picture, size: [800, 0], share: 0.6 },
+  { name: 'votes-coins', scenario: 'benor-cell', view: votes.picture, size: [800, 0], share: 1 },
+  { name: 'chain', scenario: 'lottery-forks', view: stage.picture, size: [1000, 620], share: 0.5 },
+  {
+    name: 'chain-robbed',
+    scenario: 'double-spend',
+    view: stage.picture,
+    size: [1000, 620],
+    share: 1,
+  },
+];
+
+/** One element a line, so that a change can be read. @param {string} svg */
+const lined = (svg) => `${svg.replaceAll('><', '>\n<')}\n`;
+
+/** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as an export of each view */
+export async function* pictures() {
+  const texts = gallery();
+  for (const {
+    name,
+    scenario,
+    view,
+    size: [width, height],
+    share,
+    change,
+    other,
+  } of KEPT) {
+    const text = texts.get(scenario) ?? '';
+    const store = storeAt(text, share, change, other ? texts.get(other) : null);
+    const picture = view(store, { width, height });
+    if (!picture) throw new Error(`${name} is no picture`);
+    const svg = await asSvg(picture, `${scenario} at ${share}`, NAMED).text();
+    yield { name, svg: lined(themed(svg)) };
+  }
+}

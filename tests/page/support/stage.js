@@ -1,0 +1,22 @@
+// Draws the stage as SVG, for tests.
+
+import { LIGHT } from '../../../www/draw/palette.js';
+import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { INITIAL_STATE } from '../../../www/store/state.js';
+import { drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
+import { sceneOf } from '../../../www/views/stage/scene.js';
+
+/** @import { Run } from '../../../www/trace/run.js' */
+/** @import { Frame, Scene } from '../../../www/views/stage/scene.js' */
+
+/** @param {Pick<Run, 'trace' | 'index'>} run @param {object} [state] what differs from the start */
+export const sceneAt = (run, state) =>
+  sceneOf(/** @type {Run} */ (run), { ...INITIAL_STATE, ...state });
+
+/** @param {Scene} scene @returns {Frame & {text: string, drawn: number[]}} */
+export function draw(scene, size = { width: 1060, height: 700 }) {
+  const frame = frameOf(scene, layOut(scene, size));
+  const { pen, tree } = svgPen(size, LIGHT);
+  drawFrame(pen, frame);
+  return { ...frame, text: serialize(tree), drawn: frame.messages.map(({ id }) => id) };
+}

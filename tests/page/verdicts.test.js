@@ -1,0 +1,147 @@
+// The verdicts and the round that the page shows along a run. What is expected follows from the
+// definitions in the papers, applied here to the inputs, decisions and messages of the run.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { programIn } from '../../www/programs/index.js';
+import { narrationOf } from '../../www/views/narration/view.js';
+import { boundText, verdicts } from '../../www/views/verdicts.js';
+import { parse } from './support/core.js';
+import { storeAt } from './support/store.js';
+import { markupOf } from './support/template.js';
+
+/** @param {string} text */
+function open(text) {
+  const store = storeAt(text, 0);
+  const run = store.run() ?? assert.fail();
+  const markup = (/** @type {number} */ t) => markupOf(verdicts({ ...store.state(), t }, run));
+  return {
+    ...run,
+    markup,
+    moments: [...new Set(run.trace.rows.time)],
+    narration: (/** @type {number} */ t) => narrationOf({ ...store.state(), t }, run, null),
+    shown: (/** @type {number} */ t) =>
+      Object.fromEntries(
+        Array.from(
+          markup(t).matchAll(/data-verdict-name="?(\w+)"?\s+data-verdict="?(\w+)/g),
+          ([, name, status]) => [name, status],
+        ),
+      ),
+  };
+}
+
+/** @param {string} source @param {string} settings */
+const program = (source, settings) =>
+  `v=1&alg=program&${settings}&py=${encodeURIComponent(source)}`;
+
+test('the input of a node that crashes may be decided', () => {
+  const { moments, shown, report } = open(
+    'v=1&alg=benor&mode=a&n=3&bad=2&f=1&adv=crash&inputs=a.a.b&seed=4',
+  );
+  assert.equal(report.decisions[0], 'b');
+  for (const t of [77_659, ...moments]) assert.equal(shown(t).validity, 'vacuous', `at ${t}`);
+});
+
+// Seed row 11.
+test('IC1 and IC2 are shown at each moment as the decisions so far give them', () => {
+  const seen = new Set();
+  for (let seed = 1; seed <= 12; seed++) {
+    const { moments, shown, index, trace } = open(
+      `v=1&alg=om&n=5&m=1&bad=3.4&adv=random&seed=${seed}`,
+    );
+    for (const t of moments) {
+      const values = [1, 2].flatMap((node) => index.decision(t, node) ?? []);
+      const otherwise = values.length === 2 ? 'held' : 'undecided';
+      assert.deepEqual(shown(t), {
+        agreement: new Set(values).size > 1 ? 'violated' : otherwise,
+        validity: values.some((value) => value !== trace.header.order) ? 'violated' : otherwise,
+        termination: values.length === 2 ? 'reached' : 'undecided',
+      });
+      seen.add(shown(t).agreement);
+    }
+  }
+  assert.equal(seen.size, 3);
+});
+
+test('a program breaks validity at its first wrong decision, and the page names the node', () => {
+  const { shown, markup } = open(
+    program(
+      'def start(me):\n    me.wake_in(me.id + 1)\n' +
+        "def wake(me, name):\n    me.decide('aba'[me.id])",
+      'n=3&inputs=a.a.a',
+    ),
+  );
+  assert.deepEqual(
+    [1999, 2000].map((t) => shown(t).validity),
+    ['undecided', 'violated'],
+  );
+  assert.match(markup(2000), /See node 1\./);
+});
+
+test('a program with properties of its own gets their verdict, and none about decisions', () => {
+  const { shown, markup, narration } = open(
+    program(
+      'def start(me):\n    me.count = 0\n    me.wake_in(2)\n' +
+        'def wake(me, name):\n    me.count = 1\n    me.broadcast(None)\n' +
+        'def invariant_zero(nodes):\n    return nodes[0].count == 0',
+      'n=3&faults=crash&timing=sync&problem=custom',
+    ),
+  );
+  assert.deepEqual([shown(1999), shown(2000)], [{}, { violation: 'violated' }]);
+  assert.match(markup(2000), /Violated: .*zero/);
+  assert.doesNotMatch(JSON.stringify([narration(0), narration(2000)]), /agree|decide/);
+});
+
+test('among generals the heading names the first round that still has a message to come', () => {
+  const {
+    moments,
+    narration,
+    trace: { messages },
+    index,
+  } = open('v=1&alg=om&n=7&t=2');
+  for (const t of moments.slice(1, -1)) {
+    const round = Math.min(...messages.round.filter((_, id) => messages.arrived[id] >= t));
+    assert.match(narration(t).kicker, new RegExp(`^Round ${round} of 3`), `at ${t}`);
+    const { from, to } = index.roundBands()[round - 1];
+    assert.ok(from <= t && t <= to);
+  }
+});
+
+test('in a vote the heading and the timeline name the round of the slowest node', () => {
+  const {
+    moments,
+    narration,
+    trace: { messages },
+    index,
+    report,
+  } = open('v=1&alg=benor&n=6&f=1&t=0&inputs=a.a.a.b.b.b');
+  assert.ok(report.rounds > 1);
+  for (const t of moments.slice(1, -1)) {
+    const round = Math.min(
+      report.rounds,
+      ...[0, 1, 2, 3, 4, 5].map((node) =>
+        Math.max(
+          ...messages.round.filter(
+            (_, id) => messages.from[id] === node && messages.queued[id] <= t,
+          ),
+        ),
+      ),
+    );
+    assert.match(narration(t).kicker, new RegExp(`^Round ${round} of`), `at ${t}`);
+    assert.equal(index.roundBands().find(({ to }) => t < to)?.round, round);
+  }
+});
+
+test('Raft has terms, so the page names no round', () => {
+  const source = programIn('alg=raft');
+  const { moments, narration, index } = open(program(source, 'n=5'));
+  for (const t of moments.slice(1)) assert.doesNotMatch(JSON.stringify(narration(t)), /round/i);
+  assert.deepEqual(index.roundBands(), []);
+});
+
+test('the bound is written with the sign that holds', () => {
+  const bound = (/** @type {string} */ size) => boundText(parse(`v=1&alg=om&t=2&${size}`).valid, 2);
+  assert.equal(bound('n=7&m=2'), 'n = 7 ≥ 3·2 + 1');
+  assert.equal(bound('n=6&m=2'), 'n = 6 < 3·2 + 1');
+  assert.equal(bound('n=7&m=1'), 'n = 7 ≥ 3·1 + 1, but 2 traitors > m = 1');
+});

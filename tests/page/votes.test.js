@@ -1,0 +1,182 @@
+// Compares what the page says about votes with a simple count of the trace: the values held, the
+// rounds and the end. Every moment has a sentence.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { forAlgorithm, settingsOf } from '../../www/store/algorithms.js';
+import { decode } from '../../www/trace/decode.js';
+import { indexTrace } from '../../www/trace/trace-index.js';
+import { latestVotes, UNSURE, valueName } from '../../www/trace/votes.js';
+import { plainText } from '../../www/ui/values.js';
+import { endingOf } from '../../www/views/narration/ending.js';
+import { layOutVotes, votesAt } from '../../www/views/votes.js';
+import { describe, parse, run as compute } from './support/core.js';
+import { narrationAt } from './support/store.js';
+
+/** @import { VoteHistory } from '../../www/trace/votes.js' */
+
+const RUNS = [
+  'v=1&alg=majority&n=9&t=2&values=3&adv=equivocate',
+  'v=1&alg=neighbours&n=25&t=5&values=4',
+  'v=1&alg=neighbours&n=12&t=2&update=sync&clients=2',
+  'v=1&alg=neighbours&n=12&t=0&update=sync&topo=ring&values=2',
+  'v=1&alg=benor&n=6&t=1',
+  'v=1&alg=benor&n=5&t=1&adv=split&rounds=6',
+  'v=1&alg=majority&n=7&t=1&stop=local',
+  'v=1&alg=consistency&n=5&t=1&values=3',
+];
+
+/** @param {string} text */
+function open(text) {
+  const { buffer, report } = compute(text);
+  const trace = decode(buffer);
+  const index = indexTrace(trace);
+  const votes = /** @type {VoteHistory} */ (index.votes);
+  return { trace, index, report, votes, run: { trace, index, report } };
+}
+
+/** @param {ReturnType<typeof open>} run @returns {number[]} some moments, the first and the last */
+const moments = ({ trace: { header } }) =>
+  Array.from({ length: 15 }, (_, i) => Math.floor((header.ticks * i) / 14));
+
+for (const text of RUNS) {
+  test(`what nodes hold agrees with the rows: ${text}`, () => {
+    const run = open(text);
+    const { rows, header } = run.trace;
+    const hold = header.kinds.indexOf('hold');
+    for (const t of moments(run)) {
+      const held = new Array(header.n).fill(null);
+      for (let row = 0; row < rows.length && rows.time[row] <= t; row++) {
+        if (rows.kind[row] === hold) held[rows.node[row]] = rows.value[row];
+      }
+      held.forEach((value, node) => assert.equal(run.votes.held(t, node), value));
+      const counts = header.values.map(
+        (_, value) => run.votes.loyal.filter((node) => held[node] === value).length,
+      );
+      assert.deepEqual(run.votes.counts(t), counts);
+    }
+  });
+
+  test(`rounds follow each other and end with the run: ${text}`, () => {
+    const { votes, trace, report } = open(text);
+    const ends = Array.from({ length: votes.rounds + 1 }, (_, round) => votes.endOf(round));
+    assert.equal(ends[0], 0);
+    assert.equal(ends.at(-1), trace.header.ticks);
+    ends.forEach((end, round) => assert.ok(round === 0 || end >= ends[round - 1], `${ends}`));
+    assert.equal(votes.rounds, report.rounds);
+    for (const node of votes.loyal) {
+      assert.equal(votes.heldAfter(votes.rounds, node), votes.held(trace.header.ticks, node));
+    }
+  });
+
+  // Seed row 62.
+  test(`every moment has a sentence, and the last one agrees with the report: ${text}`, () => {
+    const run = open(text);
+    for (const t of moments(run)) {
+      for (const hideTraitors of [false, true]) {
+        const { kicker, sentence } = narrationAt(run.run, Math.max(t, 1), { hideTraitors });
+        assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
+        assert.doesNotMatch(kicker + sentence, /undefined|null|NaN/);
+      }
+    }
+    const ending = plainText(endingOf(run.run));
+    const agreed = run.report.verdict?.agreement === 'held';
+    assert.equal(/^All .* agree on/.test(ending), agreed, ending);
+    if (run.report.measures.stuck_period) assert.match(ending, /never agree/);
+    assert.doesNotMatch(ending, /undefined|null|NaN|[{}]/);
+  });
+
+  test(`agreement holds only while the honest nodes have one value: ${text}`, () => {
+    const run = open(text);
+    for (const t of moments(run)) {
+      const { status } = run.index.verdict(t, 'agreement');
+      const values = run.votes.loyal.map((node) => run.votes.held(t, node));
+      if (status === 'held' && run.trace.header.algorithm !== 'benor') {
+        assert.equal(new Set(values).size, 1);
+      }
+    }
+  });
+}
+
+test('rounds after the first unanimous one are counted too', () => {
+  const { votes, report } = open('v=1&alg=neighbours&n=25&t=5&update=sync&after=7');
+  assert.equal(votes.rounds, report.rounds + 7);
+});
+
+test('a node that waits for all messages of a phase has heard nobody twice', () => {
+  const run = open('v=1&alg=benor&n=6&t=1');
+  for (const t of moments(run)) {
+    const ids = latestVotes(run.run, t, 0);
+    const { from, round, phase } = run.run.trace.messages;
+    assert.equal(new Set(ids.map((id) => from[id])).size, ids.length);
+    assert.ok(new Set(ids.map((id) => `${round[id]} ${phase[id]}`)).size <= 1);
+  }
+});
+
+test('a click on the chart goes to the tick that is drawn there', () => {
+  for (const text of RUNS) {
+    const { trace, votes } = open(text);
+    const layout = layOutVotes(trace, votes, 480);
+    for (const t of [0, 0.2, 0.5, 0.9].map((share) => Math.floor(share * trace.header.ticks))) {
+      assert.ok(Math.abs(layout.t(layout.x(t)) - t) <= 1, `${text} at ${t}`);
+    }
+    const middle = layout.stripTop + layout.cell / 2;
+    assert.deepEqual(votesAt(layout, layout.left + layout.step * 1.5, middle), {
+      t: votes.endOf(1),
+      node: 0,
+    });
+  }
+});
+
+test('a proposal of no value has its own name', () => {
+  assert.equal(valueName({ values: ['a', 'b'] }, UNSURE), 'u');
+  assert.equal(valueName({ values: ['a', 'b'] }, 1), 'b');
+  assert.equal(valueName({ values: ['a', 'b'] }, null), null);
+});
+
+test('each algorithm has its own settings, and each topology its own keys', () => {
+  const keys = (/** @type {string} */ algorithm, /** @type {string} */ topology) => {
+    const { main, rest } = settingsOf(describe(), algorithm, () => topology);
+    return [...main, ...rest].map(({ key }) => key);
+  };
+  assert.ok(keys('om', 'complete').includes('m'));
+  assert.ok(!keys('om', 'complete').includes('values'));
+  assert.ok(keys('neighbours', 'er').includes('p_pm'));
+  assert.ok(!keys('neighbours', 'er').includes('attach'));
+  assert.ok(keys('neighbours', 'ba').includes('attach'));
+  assert.ok(!keys('neighbours', 'ba').includes('p_pm'));
+  assert.ok(keys('benor', 'complete').includes('coin'));
+  for (const algorithm of ['om', 'majority', 'neighbours', 'benor']) {
+    assert.equal(new Set(keys(algorithm, 'er')).size, keys(algorithm, 'er').length, algorithm);
+  }
+});
+
+test('a change of algorithm keeps the number of participants, the faulty ones and the seed', () => {
+  const text = forAlgorithm('v=1&alg=om&n=7&bad=5.6&m=2&order=r&seed=9&title=X', 'benor');
+  assert.equal(text, 'v=1&alg=benor&n=7&bad=5.6&seed=9');
+  assert.equal(parse(text).ok, true);
+});
+
+test('the heading of Ben-Or’s algorithm never goes back in time', () => {
+  const { run } = open('v=1&alg=benor&n=6&t=1&adv=split&seed=3');
+  const { ticks } = run.trace.header;
+  const places = Array.from({ length: 400 }, (_, i) => {
+    const { kicker } = narrationAt(run, Math.max(1, Math.floor((ticks * i) / 400)));
+    const [, round, phase = '1'] = /^Round (\d+) of \d+(?: · phase (\d))?/.exec(kicker) ?? [];
+    return 2 * Number(round) + Number(phase);
+  });
+  assert.ok(new Set(places).size > 3);
+  assert.deepEqual(
+    places,
+    [...places].sort((one, other) => one - other),
+  );
+});
+
+test('the last sentence follows the defaults of an algorithm of the library', () => {
+  const { buffer, report } = compute('v=1&alg=reliable-broadcast&n=4&inputs=a.b.a.b');
+  const trace = decode(buffer);
+  assert.match(
+    plainText(endingOf({ trace, index: indexTrace(trace), report })),
+    /Node 0 started with A\./,
+  );
+});
