@@ -23,7 +23,6 @@ const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 const OWN_SCRIPT = [
   'axe',
   'check',
-  'conceal',
   'idle',
   'faults',
   'map',

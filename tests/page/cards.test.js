@@ -140,9 +140,8 @@ test('in a lesson on a phone, the legend gives way to the cards', () => {
   assert.ok(layOut(at(0, load(scenario(5))), { width: 390, height: 280 }));
 });
 
-test('many nodes are dots, and so are nodes whose faults are hidden', () => {
+test('many nodes are dots', () => {
   assert.equal(layOut(at(0, load(scenario(12))), SIZES[0]), null);
-  assert.equal(layOut(sceneAt(RUN, { hideTraitors: true }), SIZES[0]), null);
 });
 
 test('idle time passes quickly, and messages keep their speed', () => {

@@ -8,7 +8,6 @@ import { plainText } from '../../www/ui/values.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { findEvent } from '../../www/views/log/view.js';
-import { concealedRun } from '../../www/trace/run.js';
 import { run } from './support/core.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -21,38 +20,33 @@ function runOf(text) {
 }
 
 const SEVEN = runOf('v=1&alg=om&n=7&t=2&rule=flat');
-/** @param {number} row @param {boolean} hideTraitors */
-const sentence = (row, hideTraitors) =>
-  plainText(eventText(hideTraitors ? concealedRun(SEVEN) : SEVEN, row));
+const sentence = (/** @type {number} */ row) => plainText(eventText(SEVEN, row));
 
 test('a search finds the next and the previous event, and continues at the other end', () => {
   const { length } = SEVEN.trace.rows;
-  for (const hideTraitors of [false, true]) {
-    const all = Array.from({ length }, (_, row) => row).filter((row) =>
-      sentence(row, hideTraitors).toLowerCase().includes('general 2 decides'),
-    );
-    assert.equal(all.length, 1);
-    for (const from of [0, all[0], all[0] + 1, length - 1, length, -1]) {
-      for (const step of /** @type {const} */ ([1, -1])) {
-        const found = findEvent(SEVEN, ' GENERAL 2 Decides', { from, step, hideTraitors });
-        assert.equal(found.row, all[0], `${from} by ${step}`);
-      }
+  const all = Array.from({ length }, (_, row) => row).filter((row) =>
+    sentence(row).toLowerCase().includes('general 2 decides'),
+  );
+  assert.equal(all.length, 1);
+  for (const from of [0, all[0], all[0] + 1, length - 1, length, -1]) {
+    for (const step of /** @type {const} */ ([1, -1])) {
+      const found = findEvent(SEVEN, ' GENERAL 2 Decides', { from, step });
+      assert.equal(found.row, all[0], `${from} by ${step}`);
     }
   }
 });
 
 test('repeated searches find each matching event once', () => {
-  const hideTraitors = false;
   const { length } = SEVEN.trace.rows;
   const lies = Array.from({ length }, (_, row) => row).filter((row) =>
-    sentence(row, hideTraitors).includes('This is a lie'),
+    sentence(row).includes('This is a lie'),
   );
   assert.ok(lies.length > 20);
   for (const step of /** @type {const} */ ([1, -1])) {
     const met = [];
     let from = step === 1 ? 0 : length - 1;
     while (met.length < lies.length) {
-      const { row } = findEvent(SEVEN, 'This is a lie', { from, step, hideTraitors });
+      const { row } = findEvent(SEVEN, 'This is a lie', { from, step });
       assert.notEqual(row, null);
       met.push(row);
       from = Number(row) + step;
@@ -61,12 +55,10 @@ test('repeated searches find each matching event once', () => {
   }
 });
 
-test('a search finds neither hidden texts, nor missing ones, nor the empty text', () => {
-  const how = /** @type {const} */ ({ from: 0, step: 1, hideTraitors: true });
+test('a search finds neither a missing text nor the empty text', () => {
+  const how = /** @type {const} */ ({ from: 0, step: 1 });
   const { length } = SEVEN.trace.rows;
-  for (const wanted of ['This is a lie', 'no such words']) {
-    assert.deepEqual(findEvent(concealedRun(SEVEN), wanted, how), { row: null, searched: length });
-  }
+  assert.deepEqual(findEvent(SEVEN, 'no such words', how), { row: null, searched: length });
   assert.deepEqual(findEvent(SEVEN, '  ', how), { row: null, searched: 0 });
   assert.deepEqual(findEvent(SEVEN, 'no such words', { ...how, limit: 10 }), {
     row: null,

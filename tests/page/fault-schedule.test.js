@@ -13,7 +13,6 @@ import {
   toggleFaulty,
 } from '../../www/store/fault-schedule.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
-import { concealedTrace } from '../../www/trace/run.js';
 import { decode } from '../../www/trace/decode.js';
 import { upperBound } from '../../www/trace/binary-search.js';
 import { parse, run as compute } from './support/core.js';
@@ -223,8 +222,7 @@ test('a command reaches the program as it was typed, also after another change',
   );
 });
 
-test('a faulty node that crashes is shown as crashed, unless the faulty are hidden', () => {
+test('a faulty node that crashes is shown as crashed', () => {
   const { trace, index } = at('v=1&alg=majority&n=5&t=1&adv=crash&after=6', 0).run;
   assert.equal(index.faults.crashed(trace.header.ticks, 4), true);
-  assert.equal(indexTrace(concealedTrace(trace)).faults.crashed(trace.header.ticks, 4), false);
 });

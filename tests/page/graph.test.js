@@ -32,7 +32,6 @@ function sceneOf(text) {
     t: trace.header.ticks,
     selection: null,
     hover: null,
-    hideTraitors: false,
     names: namesIn(trace.header),
   };
 }
@@ -81,7 +80,6 @@ test('an arrow is faint before its message departs, and dashed red if the messag
   const end = draw(scene, SIZES[1]);
   assert.ok(end.includes(LIGHT.violated));
   assert.match(end, /15 of 15 messages/);
-  assert.ok(!draw({ ...scene, hideTraitors: true }, SIZES[1]).includes(LIGHT.violated));
 });
 
 test('many messages are drawn as bundles with counts, and the view says so', () => {

@@ -52,7 +52,6 @@ function shown(link, t) {
   return {
     preview,
     t,
-    hideTraitors: false,
     scenario: withParams(preview.valid.scenario, { at: null }),
   };
 }
@@ -103,10 +102,9 @@ test('every shared link is valid, and ends with nothing that a chat tool would c
   assert.match(shareText(shown('v=1&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
 });
 
-test('a link stays unpacked if packing does not help, unless its traitors are hidden', () => {
+test('a link stays unpacked if packing does not help', () => {
   const short = shown('v=1&alg=om&n=7&t=2', 0);
   assert.match(shareText(short), /&alg=om&n=7&t=2$/);
-  assert.doesNotMatch(shareText({ ...short, hideTraitors: true }), /alg|bad|t=2/);
   const noise = createHash('shake256', { outputLength: 400 }).digest('base64url');
   assert.match(shareText(shown(`v=1&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
 });

@@ -194,14 +194,6 @@ test('every sentence about a general uses its given name', () => {
   assert.equal(fullName({ ...state, names: ['', 'Bob'] }, 1), 'General Bob');
 });
 
-test('with hidden traitors the end does not tell who they are', () => {
-  const { run, state } = open('v=1&alg=om&n=7&t=2&rule=flat');
-  const text = plainText(
-    narrationOf({ ...state, t: state.ticks, hideTraitors: true }, run, null).sentence,
-  );
-  assert.equal(text, '2 generals decided to attack, 4 to retreat.');
-});
-
 test('the title and the introduction count a node that will crash', () => {
   const { run, state } = open('v=1&alg=majority&n=4&t=0&do=9-crash-2');
   assert.match(titleOf(state), /4 nodes, 1 faulty$/);

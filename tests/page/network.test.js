@@ -4,7 +4,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../www/draw/palette.js';
 import { CORNERS, valueStyle } from '../../www/draw/values.js';
 import { load } from './support/store.js';
 import { hitTest } from '../../www/views/stage/frame.js';
@@ -87,11 +86,8 @@ test('the bar under the network says how many of the loyal hold each value', () 
   );
 });
 
-test('hidden traitors are drawn like everybody else', () => {
+test('the legend names Byzantine nodes', () => {
   const scene = { ...sceneOf('v=1&alg=neighbours&n=9&t=2&update=sync&rounds=4'), t: 4000 };
-  const { text } = draw({ ...scene, hideTraitors: true });
-  assert.ok(!text.includes(LIGHT.violated));
-  assert.ok(!text.includes('Byzantine'));
   assert.ok(draw(scene).text.includes('Byzantine'));
 });
 

@@ -29,7 +29,6 @@ function sceneOf(text) {
     t: trace.header.ticks,
     selection: null,
     hover: null,
-    hideTraitors: false,
     past: null,
   };
 }
@@ -125,11 +124,9 @@ test('a message that is on its way at the end is not crossed out', () => {
   assert.ok(!draw(scene, whole(scene, 'time')).includes(LIGHT.violated));
 });
 
-test('lies, silence and loss are marked, and hidden roles also hide the lies', () => {
+test('lies, silence and loss are marked', () => {
   const lies = sceneOf(SEVEN);
   assert.match(draw(lies, whole(lies, 'time')), new RegExp(`${LIGHT.violated}"[^>]*dasharray`));
-  const hidden = { ...lies, hideTraitors: true };
-  assert.ok(!draw(hidden, whole(lies, 'time')).includes(LIGHT.violated));
   const lossy = sceneOf(VOTE);
   const { header, messages } = lossy.trace;
   const count = (/** @type {string} */ name) =>

@@ -71,14 +71,10 @@ test('at a messenger its message is found, and at a camp its node', () => {
   assert.equal(hitTest(frame, 3, 3), null);
 });
 
-test('with hidden roles neither traitors nor lies nor silence are marked', () => {
+test('traitors and their lies are marked', () => {
   const scene = sceneOf(SEVEN);
   const lying = { ...scene, t: scene.trace.messages.departed[scene.index.lies[0]] };
   assert.ok(draw(lying).text.includes(LIGHT.violated));
-  const concealed = draw({ ...lying, hideTraitors: true });
-  assert.ok(!concealed.text.includes(LIGHT.violated));
-  assert.ok(concealed.drawn.includes(scene.index.lies[0]));
-  assert.ok(!describeNode({ ...lying, hideTraitors: true }, 5).includes('traitor'));
   assert.ok(describeNode(lying, 5).includes('traitor'));
 });
 

@@ -6,7 +6,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { readLesson } from '../../www/lessons/check.js';
-import { liesText } from '../../www/lessons/games.js';
 import { parseLesson } from '../../www/lessons/parse.js';
 import { worldScenario } from '../../www/lessons/show.js';
 import { withSettings } from '../../www/lessons/tasks.js';
@@ -362,7 +361,6 @@ test('at the end the arrows stay, only loyal armies march, and the traitor has n
   };
   const t = run.trace.header.ticks;
   assert.equal(words({ t }), 'A R attack attack attack attacks retreat retreats');
-  assert.equal(words({ t, hideTraitors: true }), 'A A R attack attack attack retreat');
 });
 
 test('if the receipts stop early, the narration says that both generals retreat', () => {
@@ -378,13 +376,6 @@ test('the last step of a lesson shows the solved run', () => {
     const run = load(withoutMoment(stepsOf(name).at(-1)?.scenario ?? '').plain);
     assert.equal(run.report.verdict?.agreement, 'held', name);
     assert.equal(violationIn(run, Infinity), null, name);
-  }
-});
-
-test('“Be the traitor” says when the round of passing on is removed', () => {
-  for (let number = 0; number < 28; number++) {
-    const text = liesText(number);
-    assert.equal(text.includes('that round is removed'), text.includes('&m=0'), text);
   }
 });
 

@@ -31,7 +31,6 @@ function sceneOf(text, node, share = 1) {
     folded: 0,
     selection: null,
     hover: null,
-    hideTraitors: false,
     why: null,
     rule: 'OM(2)',
     report,
@@ -108,7 +107,6 @@ test('the picture has a node for every report and marks only the edges of lies',
   ).length;
   assert.equal(count(text, 'stroke-dasharray="7 4"'), lies);
   assert.doesNotMatch(text, /NaN|undefined/);
-  assert.equal(count(draw({ ...scene, hideTraitors: true }), 'stroke-dasharray="7 4"'), 0);
 });
 
 test('before the decision the inner nodes and the root’s bar are empty', () => {

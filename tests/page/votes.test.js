@@ -73,11 +73,9 @@ for (const text of RUNS) {
   test(`every moment has a sentence, and the last one agrees with the report: ${text}`, () => {
     const run = open(text);
     for (const t of moments(run)) {
-      for (const hideTraitors of [false, true]) {
-        const { kicker, sentence } = narrationAt(run.run, Math.max(t, 1), { hideTraitors });
-        assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
-        assert.doesNotMatch(kicker + sentence, /undefined|null|NaN/);
-      }
+      const { kicker, sentence } = narrationAt(run.run, Math.max(t, 1));
+      assert.match(plainText(sentence), /^[A-Z\d].*\.$/);
+      assert.doesNotMatch(kicker + sentence, /undefined|null|NaN/);
     }
     const ending = plainText(endingOf(run.run));
     const agreed = run.report.verdict?.agreement === 'held';

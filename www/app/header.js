@@ -124,15 +124,6 @@ const linkedTick = (state) => hasPart(state, 'openPage') && state.t;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
-  reads: [
-    'preview',
-    titleOf,
-    'theme',
-    'savePower',
-    'settingsOpen',
-    'lesson',
-    'hideTraitors',
-    linkedTick,
-  ],
+  reads: ['preview', titleOf, 'theme', 'savePower', 'settingsOpen', 'lesson', linkedTick],
   render: (state) => header(state, store, services),
 }));

@@ -52,23 +52,19 @@ function advance(store, { lesson, answer, showSolution, go }, by) {
   if (by === 1 && now.phase === 'asking') answer(null);
   else if (by === 1 && now.phase === 'playing') store.dispatch({ type: 'seek', t: ticks });
   else if (by === 1 && now.phase === 'trying') showSolution();
-  else if (by === 1 && now.phase === 'accusing') {
-    store.dispatch({ type: 'lesson', change: { phase: 'done' } });
-  } else if (!steps[next]) return false;
+  else if (!steps[next]) return false;
   else go(next);
   return true;
 }
 
-/** Goes to the next moment that the timeline marks. If the traitors are hidden, it does
- * because the marks show who lies.
- * @param {Store} store */
+/** Goes to the next moment that the timeline marks. @param {Store} store */
 function nextMark(store) {
-  const { t, hideTraitors } = store.state();
+  const { t } = store.state();
   const next = store
     .run()
     ?.index.milestones()
     .find((one) => one.t > t);
-  if (next && !hideTraitors) store.dispatch({ type: 'seek', t: next.t });
+  if (next) store.dispatch({ type: 'seek', t: next.t });
 }
 
 /**
@@ -87,7 +83,6 @@ const keysFor = (page, store, control) => ({
     page.fullscreenElement
       ? page.exitFullscreen()
       : page.documentElement.requestFullscreen().catch(() => {}),
-  c: () => store.dispatch({ type: 'hideTraitors', on: !store.state().hideTraitors }),
 });
 
 /** @param {Window} from @param {Document} page @param {Store} store

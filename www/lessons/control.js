@@ -103,7 +103,7 @@ export function createOpener(store, services) {
   async function go(at, change = {}) {
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
-    const { question, goal, accusation, trial, scenario, show, remarks } = lesson.steps[index];
+    const { question, goal, trial, scenario, show, remarks } = lesson.steps[index];
     store.dispatch({
       type: 'lesson',
       change: {
@@ -118,7 +118,7 @@ export function createOpener(store, services) {
         remarks,
         runs: [],
         attempts: [],
-        phase: question ? 'asking' : (goal ?? trial) ? 'trying' : accusation ? 'accusing' : 'done',
+        phase: question ? 'asking' : (goal ?? trial) ? 'trying' : 'done',
       },
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);

@@ -158,22 +158,18 @@ export function createLessons(el, store, { commands, documents, href }) {
     openAnswers: (/** @type {OpenedFile} */ file) => openAnswers(store, progress, file),
     unsavedAnswers: progress.unsavedAnswers,
     current: progress.current,
-    list: async () => (await import('./list.js')).lessonList(progress, { open, openText }),
+    list: async () => (await import('./list.js')).lessonList(progress, open),
   };
 }
 
 /** With more generals, a class would need too much time to write the slips. */
 const GENERALS_MAX = 10;
 
-/** Whether the run can be played on paper: generals who pass on what they heard once. The cards
- * show the roles, so they must not be hidden.
- * @param {Pick<State, 'preview' | 'hideTraitors'>} state */
-export function canPrint({ preview, hideTraitors }) {
+/** Whether the run can be played on paper: generals who pass on what they heard once.
+ * @param {Pick<State, 'preview'>} state */
+export function canPrint({ preview }) {
   const valid = preview?.valid;
   return Boolean(
-    !hideTraitors &&
-    valid?.capabilities.commander &&
-    valid.values.m === '1' &&
-    valid.n <= GENERALS_MAX,
+    valid?.capabilities.commander && valid.values.m === '1' && valid.n <= GENERALS_MAX,
   );
 }

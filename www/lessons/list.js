@@ -5,7 +5,6 @@ import { html } from 'lit';
 import { language, t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { parseLesson } from './parse.js';
-import { accuseText, randomNumber, liesText, textOfDay } from './games.js';
 
 /** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
@@ -29,9 +28,8 @@ export const LESSONS = Object.values(COURSES).flat();
 export const loadLesson = async (name) =>
   parseLesson(await (FILES[`./${language}/${name}.md`] ?? FILES[`./en/${name}.md`])());
 
-/** @param {Progress} progress
- * @param {{ open: (name: string) => void, openText: (text: string) => void }} actions */
-export async function lessonList(progress, { open, openText }) {
+/** @param {Progress} progress @param {(name: string) => void} open */
+export async function lessonList(progress, open) {
   const all = await Promise.all(LESSONS.map(loadLesson));
   /** @param {string} name */
   const card = (name) => {
@@ -54,11 +52,5 @@ export async function lessonList(progress, { open, openText }) {
     ${Object.entries(COURSES).map(
       ([course, names]) => html`<h3 class="gallery-heading">${t(`lesson-course.${course}`)}</h3>
         <ol class="lesson-list">${names.map(card)}</ol>`,
-    )}
-    <p class="lesson-games"><button data-action="find-traitor"
-        @click=${() => openText(accuseText(randomNumber(crypto)))}>${t('game-accuse')}</button>
-      <button data-action="be-traitor"
-        @click=${() => openText(liesText(randomNumber(crypto)))}>${t('game-lies')}</button>
-      <button data-action="puzzle-of-the-day"
-        @click=${() => openText(textOfDay(new Date()))}>${t('game-today')}</button></p>`;
+    )}`;
 }

@@ -12,7 +12,7 @@ import { hasPart } from '../store/state.js';
 import { fullName } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
-import { accusePart, createLies } from './games.js';
+import { createLies } from './lies.js';
 import { homeworkCode } from './homework.js';
 import { answerButton, outcome } from './templates.js';
 import { LESSONS } from './list.js';
@@ -223,8 +223,8 @@ const choices = ({ key, choices: all }, now, control) =>
 
 /** Who is faulty now, because this can change with the settings. @param {State} state */
 function faultyNow(state) {
-  const { preview, bad, phase, hideTraitors } = state;
-  if (phase !== 'ready' || bad.length === 0 || hideTraitors) return nothing;
+  const { preview, bad, phase } = state;
+  if (phase !== 'ready' || bad.length === 0) return nothing;
   const names = bad.map((node) => fullName(state, node)).join(', ');
   const id = preview?.valid?.capabilities.commander ? 'lesson-traitors' : 'lesson-faulty';
   return html`<p class="quiet small" data-figure="faulty">${t(id, { names })}</p>`;
@@ -333,7 +333,7 @@ function foot({ step, phase, guess }, steps, control, store) {
   const forward = html`<button class=${isDone ? 'primary' : 'ghost'} data-action="lesson-next"
     @click=${go}>${text}</button>`;
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${(phase === 'trying' && guess === null) || phase === 'accusing' ? playButton(store, 'ghost') : nothing}
+    ${phase === 'trying' && guess === null ? playButton(store, 'ghost') : nothing}
     ${isDone ? again : nothing}
     ${last && !next ? nothing : forward}</footer>`;
 }
@@ -358,7 +358,7 @@ export const mount = defineView(({ el, store }, control) => {
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
-    const { heading, text: body, question, goal, accusation, trial, homework } = step;
+    const { heading, text: body, question, goal, trial, homework } = step;
     const isPractice = hasPart(state, 'practice');
     const isMarked = !isPractice || text.steps.some((one) => one.homework);
     const program = goal?.against ? lies(state) : programPart(step, lesson, control);
@@ -371,13 +371,12 @@ export const mount = defineView(({ el, store }, control) => {
       ${question ? questionPart(question, lesson, control, store) : nothing}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, program)}
       ${runsPart(lesson.runSets, state.scenario, control.watch)}
-      ${accusation ? accusePart(accusation, store) : nothing}
       ${trial ? trialPart(trial, store, lesson, control) : nothing}
       ${isMarked && !lesson.editing ? earlierResult(question, lesson) : nothing}
       ${homework ? homeworkPart(lesson, isPractice ? control.startAgain : null) : nothing}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
-  const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase', 'hideTraitors']);
+  const reads = /** @type {const} */ (['lesson', 'preview', 'playing', 'phase']);
   return {
     reads: [...reads, 'notStarted', hasEnded],
     render: template,

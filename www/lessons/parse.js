@@ -33,7 +33,6 @@ import { numberIn } from './tasks.js';
  * @property {Remark[]} remarks
  * @property {Question | null} question
  * @property {Goal | null} goal
- * @property {Accusation | null} accusation
  * @property {Trial | null} trial
  * @property {boolean} homework it ends with a code for the lecturer
  * @property {RootContent[]} notes only for whoever presents the lesson
@@ -61,10 +60,6 @@ import { numberIn } from './tasks.js';
  * @property {RootContent[]} reached shown when the goal is reached
  * @property {string} against the verdict that the reader breaks by choosing the traitors' lies;
  *   empty where settings are changed
- */
-/**
- * The roles are hidden, and the reader says who the traitors are.
- * @typedef {{ text: RootContent[], reached: RootContent[] }} Accusation
  */
 /**
  * The reader tries every choice in all worlds of the step.
@@ -134,14 +129,13 @@ const emptyStep = (node, before) => ({
   remarks: [],
   question: null,
   goal: null,
-  accusation: null,
   trial: null,
   homework: false,
   notes: [],
 });
 
 /** Parts that give the reader something to do. */
-const TASKS = ['question', 'goal', 'lies', 'accuse', 'try'];
+const TASKS = ['question', 'goal', 'lies', 'try'];
 
 /** @param {Step} step @param {RootContent} node @param {Report} report */
 function addToStep(step, node, report) {
@@ -149,7 +143,7 @@ function addToStep(step, node, report) {
     step.text.push(node);
     return;
   }
-  if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.accusation ?? step.trial)) {
+  if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.trial)) {
     report(node, t('lesson-problem-both'));
   } else if (node.name === 'run') {
     step.scenario = attribute(node, 'scenario', report);
@@ -176,8 +170,6 @@ function addToStep(step, node, report) {
       settings: [],
       line: lineOf(node),
     };
-  } else if (node.name === 'accuse' && node.type === 'containerDirective') {
-    step.accusation = textsOf(node);
   } else if (node.name === 'homework') {
     step.homework = true;
   } else if (node.name === 'notes' && node.type === 'containerDirective') {

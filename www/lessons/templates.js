@@ -1,4 +1,4 @@
-// The templates that lessons and games share.
+// The templates that the tasks of lessons share.
 
 import { html } from 'lit';
 import * as icons from '../ui/icons.js';

@@ -56,18 +56,14 @@ export function unusedWith(description, algorithm, key, value) {
 /** Keys that have a control of their own, or that readers do not change. */
 const HIDDEN = ['v', 'c', 'req', 'alg', 'at', 'd', 'bad', 'do', 'py'];
 
-/** Settings that show who is faulty. */
-const REVEALING = ['pick', 'say'];
-
 /**
  * @param {Description} description
  * @param {string} algorithm
  * @param {(key: string) => string} [value] the present values; without them all settings are
  * returned
- * @param {boolean} [hideTraitors]
  * @returns {{ main: Param[], rest: Param[] }}
  */
-export function settingsOf({ algorithms, params }, algorithm, value, hideTraitors = false) {
+export function settingsOf({ algorithms, params }, algorithm, value) {
   const own = params.filter(
     ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
   );
@@ -78,10 +74,9 @@ export function settingsOf({ algorithms, params }, algorithm, value, hideTraitor
     needs.every(([key, choices]) => !has(key) || choices.includes(value(key)));
   const single = (/** @type {Param} */ { kind }) =>
     kind.type === 'choice' && kind.values.length < 2;
-  const hidden = hideTraitors ? [...HIDDEN, ...REVEALING] : HIDDEN;
   const shown = own.filter(
     (param) =>
-      param.group !== 'model' && !hidden.includes(param.key) && !single(param) && matters(param),
+      param.group !== 'model' && !HIDDEN.includes(param.key) && !single(param) && matters(param),
   );
   const first = algorithms.find(({ name }) => name === algorithm)?.settings ?? [];
   const graph = shown.filter(({ needs }) => needs.some(([key]) => key === 'topo'));

@@ -77,10 +77,9 @@ export const SHOW_ALL = {
  * @property {boolean} editing the editor with its text is open
  * @property {readonly Problem[]} problems what is wrong with the text; then there are no steps
  * @property {number} step the current one, from 0
- * @property {'asking' | 'playing' | 'trying' | 'accusing' | 'done'} phase asking: a question waits
+ * @property {'asking' | 'playing' | 'trying' | 'done'} phase asking: a question waits
  *   for the guess; playing: the run shows the answer, or how the goal is reached; trying: the goal
- *   is not reached yet; accusing: the roles are hidden until the reader has named the traitors;
- *   done: also where there is nothing to do
+ *   is not reached yet; done: also where there is nothing to do
  * @property {string | null} guess
  * @property {string | null} answer the core's
  * @property {readonly import('../pkg/types.js').RunSet[]} runSets behind it, if it is about many
@@ -148,12 +147,12 @@ export function followedNode({ lesson, selection }, { trace: { header } }) {
   return candidates.find((id) => id < n && (commander === null || isLoyalLieutenant(id))) ?? null;
 }
 
-/** The remarks that fit a run at the playhead. They could answer an open question, or tell who the
- * traitors are. None fits a run that the reader has changed at a node.
- * @param {Pick<State, 'lesson' | 't' | 'hideTraitors' | 'history'>} state
+/** The remarks that fit a run at the playhead. None fits while a question is open, or a run that
+ * the reader has changed at a node.
+ * @param {Pick<State, 'lesson' | 't' | 'history'>} state
  * @param {Pick<Run, 'trace'>} run @returns {Remark[]} */
-export function remarksOn({ lesson, t, hideTraitors, history }, { trace: { header } }) {
-  if (!lesson?.remarks || lesson.phase === 'asking' || hideTraitors) return [];
+export function remarksOn({ lesson, t, history }, { trace: { header } }) {
+  if (!lesson?.remarks || lesson.phase === 'asking') return [];
   if (current(history)?.edit) return [];
   return lesson.remarks.filter(
     ({ from, until, settings }) =>
@@ -166,21 +165,19 @@ export function remarksOn({ lesson, t, hideTraitors, history }, { trace: { heade
 /** Parts that the page hides while a lesson is open. */
 const OUTSIDE = ['settings', 'branches', 'sweep', 'export', 'embed'];
 
-/** @typedef {Pick<State, 'lesson' | 'hiddenParts' | 'hideTraitors'>} Shown */
+/** @typedef {Pick<State, 'lesson' | 'hiddenParts'>} Shown */
 
 /** @param {Shown} state @param {Partial<LessonState> | null} change null closes the lesson
  * @returns {Shown} */
-export function withLesson({ lesson, hiddenParts, hideTraitors }, change) {
+export function withLesson({ lesson, hiddenParts }, change) {
   const others = hiddenParts.filter((part) => !OUTSIDE.includes(part));
   if (change === null) {
-    return { lesson: null, hiddenParts: lesson ? others : hiddenParts, hideTraitors };
+    return { lesson: null, hiddenParts: lesson ? others : hiddenParts };
   }
   const next = { ...OPENING, ...lesson, ...change };
-  const isOver = lesson?.phase === 'accusing';
   return {
     lesson: next,
     hiddenParts: lesson ? hiddenParts : [...others, ...OUTSIDE],
-    hideTraitors: next.phase === 'accusing' || (hideTraitors && !isOver),
   };
 }
 
@@ -193,5 +190,4 @@ const REVEALING = ['play', 'seek', 'tick', 'select'];
  * @param {Pick<State, 'lesson'>} state @param {Action} action @returns {boolean}
  */
 export const isBlockedByLesson = ({ lesson }, { type }) =>
-  (lesson?.phase === 'asking' && REVEALING.includes(type)) ||
-  (lesson?.phase === 'accusing' && type === 'hideTraitors');
+  lesson?.phase === 'asking' && REVEALING.includes(type);

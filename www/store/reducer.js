@@ -134,7 +134,6 @@ const CHANGES = {
   layout: (_, { layout }) => ({ layout }),
   why: (_, { row }) => ({ why: row }),
   viewSettings: (state, { change }) => ({ viewSettings: { ...state.viewSettings, ...change } }),
-  hideTraitors: (_, { on }) => ({ hideTraitors: on }),
   view: (state, { view }) =>
     view !== state.view && hasPart(state, view)
       ? { view, recentViews: [...new Set([state.view, ...state.recentViews])] }

@@ -22,15 +22,14 @@ export function fnv1a(text) {
 export const checksum = (text) => (fnv1a(text) & 0xffff).toString(16).padStart(4, '0');
 
 /**
- * The run and its moment, as the fragment of a link that leaves the page. With hidden traitors it
- * is always packed, because the plain text says who they are.
- * @param {Pick<State, 'scenario' | 'preview' | 't' | 'hideTraitors'>} state
+ * The run and its moment, as the fragment of a link that leaves the page.
+ * @param {Pick<State, 'scenario' | 'preview' | 't'>} state
  */
-export function shareText({ scenario, preview, t, hideTraitors }) {
+export function shareText({ scenario, preview, t }) {
   const rest = checkedPart(scenario, t, Object.keys(preview?.valid?.values ?? {}));
   const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
-  if (plain.length <= PACK_FROM && !hideTraitors) return plain;
+  if (plain.length <= PACK_FROM) return plain;
   // The checksum comes last here: base64url may end with punctuation, which chat tools leave out.
   const packed = scenarioWith({ z: pack(rest), c: checksum(rest) });
-  return hideTraitors || packed.length <= PACKED_SHARE * plain.length ? packed : plain;
+  return packed.length <= PACKED_SHARE * plain.length ? packed : plain;
 }

@@ -171,7 +171,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {readonly import('./lesson-state.js').Unplaced[]} unplaced
  * @property {number | null} followedItem the item whose spread the stage shows
  * @property {Layout} layout
- * @property {boolean} hideTraitors
  * @property {number | null} why the row whose causes are shown
  * @property {ViewSettings} viewSettings
  * @property {string} view the name of the view that was chosen; a run may lack it (`activeView`)
@@ -229,7 +228,7 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'unplaced', remarks: State['unplaced'] }
  *   | { type: 'why', row: number | null }
  *   | { type: 'viewSettings', change: Partial<ViewSettings> }
- *   | { type: 'hideTraitors', on: boolean } | { type: 'view', view: string }
+ *   | { type: 'view', view: string }
  *   | { type: 'theme', theme: Theme } | { type: 'savePower', on: boolean }
  *   | { type: 'dialog', dialog: DialogName, term?: string }
  *   | { type: 'explainAlgorithm', algorithm: string }
@@ -384,7 +383,6 @@ export const INITIAL_STATE = Object.freeze({
   speed: 1,
   layout: 'blocks',
   viewSettings: DEFAULT_VIEW_SETTINGS,
-  hideTraitors: false,
   view: 'inspector',
   recentViews: [],
   theme: 'auto',

@@ -2,8 +2,6 @@
 // actions changed the state. The large buffers of a run are beside the state, so they are never
 // copied.
 
-import { concealedRun } from '../trace/run.js';
-
 /** @import { State, Action } from './state.js' */
 /** @import { Run } from '../trace/run.js' */
 
@@ -12,8 +10,7 @@ import { concealedRun } from '../trace/run.js';
 /**
  * @typedef {object} Store
  * @property {() => State} state the state now; a new object after every change
- * @property {() => Run | null} run the finished run on the page; while the traitors are hidden, it
- *   does not say who they are
+ * @property {() => Run | null} run the finished run on the page
  * @property {(action: Action) => void} dispatch
  * @property {() => Run | null} otherRun the run that is compared with it
  * @property {(run: Run | null) => void} setRun sets the run on the page; only commands/open-run.js
@@ -39,9 +36,6 @@ export function createStore(reduce, initial, schedule) {
   /** @type {Set<Listener>} */
   const listeners = new Set();
 
-  /** @param {Run | null} known */
-  const shown = (known) => (known && state.hideTraitors ? concealedRun(known) : known);
-
   function notify() {
     const previous = announced;
     announced = state;
@@ -54,8 +48,8 @@ export function createStore(reduce, initial, schedule) {
 
   return {
     state: () => state,
-    run: () => shown(run),
-    otherRun: () => shown(other),
+    run: () => run,
+    otherRun: () => other,
     setRun(next) {
       run = next;
     },

@@ -196,11 +196,11 @@ const printedByRow = memoizeWeak((/** @type {Run} */ { trace: { rows }, report }
   return byRow;
 });
 
-/** An event and what programs printed with it, unless that could tell who is faulty.
+/** An event and what programs printed with it.
  * @param {Run} run @param {number} row */
-export function eventWithOutput(run, row, hideTraitors = false) {
+export function eventWithOutput(run, row) {
   const { name } = nodeNamesOf(run.trace.header);
-  const printed = hideTraitors ? [] : (printedByRow(run).get(row) ?? []);
+  const printed = printedByRow(run).get(row) ?? [];
   return sentences(
     eventText(run, row),
     ...printed.map(({ node, text }) => t('event-printed', { node: name(node), text })),
@@ -209,9 +209,9 @@ export function eventWithOutput(run, row, hideTraitors = false) {
 
 /** The shape of an event's value, its time and its sentence.
  * @param {Run} run @param {number} row */
-export function eventSentence(run, row, hideTraitors = false) {
+export function eventSentence(run, row) {
   const { letter, tick } = eventOf(run, row);
-  const text = coloredText(eventWithOutput(run, row, hideTraitors));
+  const text = coloredText(eventWithOutput(run, row));
   return html`<span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>
     <span class="event-dated">
       <span class="event-when">${timeText(run.trace.header, tick)}</span>
@@ -229,6 +229,6 @@ export function eventButton(store, run, row, { classes = '', isCurrent = false }
     aria-current=${isCurrent}
     @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
     @click=${() => store.dispatch({ type: 'seek', t: tick })}>
-    ${eventSentence(run, row, store.state().hideTraitors)}
+    ${eventSentence(run, row)}
   </button>`;
 }

@@ -32,7 +32,7 @@ import { inputValue } from './view.js';
 
 /** What all parts of a menu need.
  * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openBranch'>
- *   & { name: (node: number) => string, isOver: boolean, hideTraitors: boolean }} Menu */
+ *   & { name: (node: number) => string, isOver: boolean }} Menu */
 
 /** How many messages in transit, and how many pending messages, a node's menu shows. */
 const IN_TRANSIT_MAX = 8;
@@ -42,12 +42,12 @@ const BUTTONS_MAX = 8;
 
 /** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands
  * @returns {Menu | null} */
-function menuOf({ preview, scenario, t, ticks, hideTraitors }, { dispatch }, run, { openBranch }) {
+function menuOf({ preview, scenario, t, ticks }, { dispatch }, run, { openBranch }) {
   const valid = preview?.valid;
   if (!valid) return null;
   const { name } = nodeNamesOf(run.trace.header);
   const isOver = t > 0 && t >= ticks;
-  return { run, scenario, valid, t, dispatch, openBranch, name, isOver, hideTraitors };
+  return { run, scenario, valid, t, dispatch, openBranch, name, isOver };
 }
 
 /** @param {unknown} text */
@@ -86,9 +86,8 @@ function valueText(run, value) {
   return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
 }
 
-/** The name of a branch. @param {FaultEdit} edit @param {Run} run @param {boolean} hideTraitors */
-export function branchName({ kind, node = 0, peer = 0, value }, run, hideTraitors) {
-  if (hideTraitors && ['corrupt', 'restore', 'say'].includes(kind)) return t('fault-hidden');
+/** The name of a branch. @param {FaultEdit} edit @param {Run} run */
+export function branchName({ kind, node = 0, peer = 0, value }, run) {
   const { name, commander } = nodeNamesOf(run.trace.header);
   return t(`fault-branch.${kind}`, {
     node: name(node),
@@ -266,9 +265,9 @@ function nodeForms(menu, node) {
     @click=${() => menu.openBranch(toggleFaulty(menu, node))}>${label}</button>`;
   const isClient = node >= menu.valid.n;
   return html`${note(t('fault-intro'))}
-    ${isClient || menu.hideTraitors ? nothing : html`<div class="fault-row">${toggle}</div>`}
+    ${isClient ? nothing : html`<div class="fault-row">${toggle}</div>`}
     ${cutForm(menu, node)}${requestForm(menu, node)}${messagesInTransit(menu, node)}
-    ${isFaulty && !menu.hideTraitors && !payments ? lieForms(menu, node) : nothing}`;
+    ${isFaulty && !payments ? lieForms(menu, node) : nothing}`;
 }
 
 /** The faults of a node that need more than one click, and whether it is faulty.

@@ -54,13 +54,11 @@ export function fullName({ preview, names }, node) {
 
 /** @param {State} state @returns {string} */
 export function titleOf(state) {
-  const { preview, hideTraitors } = state;
-  const valid = preview?.valid;
+  const valid = state.preview?.valid;
   if (!valid) return '';
   if (state.lesson?.show.worlds.length) return t('lesson-view.worlds');
   const { algorithm, capabilities, title, n } = valid;
-  // A title may tell who lies.
-  if (title && !hideTraitors) return scenarioTitle(title);
+  if (title) return scenarioTitle(title);
   const faulty = faultyCount(state);
   if (capabilities.commander) return t('name-generals', { n, faulty });
   return t('name-peers', { algorithm: algorithmTitle(algorithm), n, faulty });

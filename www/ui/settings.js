@@ -104,9 +104,8 @@ function algorithmSelect({ text, algorithm }, algorithms, { editDraft }) {
 /** @param {unknown} text */
 const note = (text) => html`<p class="setting-note">${text}</p>`;
 
-/** A checkbox for each node. @param {SettingsForm} form @param {State} state */
-function faultyBoxes({ text, preview, change, capabilities }, state) {
-  if (state.hideTraitors) return note(t('settings-faulty-hidden'));
+/** A checkbox for each node. @param {SettingsForm} form */
+function faultyBoxes({ text, preview, change, capabilities }) {
   const valid = preview?.valid;
   if (!valid) return nothing;
   const error = preview.errors.find(({ key }) => FAULTY_KEYS.includes(key));
@@ -163,7 +162,6 @@ function otherErrors(preview, keys) {
 /** The scenario as text. A change here runs only when the reader clicks “Run”.
  * @param {State} state @param {Store} store @param {Commands} commands */
 function draftText(state, store, { editDraft }) {
-  if (state.hideTraitors) return note(t('settings-text.hidden'));
   const { editedField } = state;
   const text = textOf(state);
   const edit = (/** @type {Event} */ event) => {
@@ -180,9 +178,9 @@ function draftText(state, store, { editDraft }) {
 function settingsPanel(state, store, commands) {
   if (!state.settingsOpen || !state.description) return nothing;
   const form = formFor(state, store, commands);
-  const { description, hideTraitors } = state;
+  const { description } = state;
   const { algorithm, values, preview } = form;
-  const { main, rest } = settingsOf(description, algorithm, (key) => values[key], hideTraitors);
+  const { main, rest } = settingsOf(description, algorithm, (key) => values[key]);
   const valid = preview?.valid;
   const hasBoxes = (valid?.n ?? 0) <= BOXES_MAX;
   const count = description.params.filter(({ key }) => key === 't');
@@ -199,7 +197,7 @@ function settingsPanel(state, store, commands) {
     <div class="settings">
       ${algorithmSelect(form, description.algorithms, commands)}
       ${fields(form, main.slice(0, 2))}
-      ${hasBoxes ? faultyBoxes(form, state) : fields(form, count)}
+      ${hasBoxes ? faultyBoxes(form) : fields(form, count)}
       ${fields(form, main.slice(2))}
       <details class="more"><summary>${t('settings-more')}</summary>
         ${groups(form, hasBoxes ? rest : rest.filter(({ key }) => key !== 't'))}</details>
@@ -245,7 +243,6 @@ export const mount = defineView(({ el, store }, commands) => {
       'description',
       'preview',
       'scenario',
-      'hideTraitors',
     ],
     render: (state) => settingsPanel(state, store, commands),
     updated: (state) => {

@@ -37,7 +37,6 @@ export function whySection(state, store, run, node) {
   const asked = state.why !== null && run.trace.rows.node[state.why] === node ? state.why : null;
   const row = asked ?? decisionRow(run, node, state.t);
   if (row === null || node === run.trace.header.commander) return null;
-  if (state.hideTraitors && run.trace.rows.time[row] > state.t) return null;
   const question = questionOf(run, row);
   if (asked === null) {
     return html`<section class="part why-part"><h3>${t('why-title')}</h3>

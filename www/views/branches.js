@@ -19,8 +19,7 @@ import { t } from '../i18n/index.js';
 /** @param {Store} store @param {Step} step @returns {string} */
 function nameOf(store, step) {
   const run = store.run();
-  const { hideTraitors } = store.state();
-  return step.edit && run ? branchName(step.edit, run, hideTraitors) : t('branches-trunk');
+  return step.edit && run ? branchName(step.edit, run) : t('branches-trunk');
 }
 
 /** @param {Store} store @param {Commands} commands @param {Step} step */
@@ -84,7 +83,7 @@ function bar(state, store, commands) {
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ el, store }, { commands }) => ({
-  reads: ['history', 'phase', 'preview', 'hideTraitors'],
+  reads: ['history', 'phase', 'preview'],
   render: (state) => bar(state, store, commands),
   updated: ({ history }) => {
     el.classList.toggle('branches-shown', isShown(history));

@@ -227,7 +227,7 @@ export function inboxTable(inbox) {
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store }, { commands }) => ({
-  reads: ['t', 'phase', 'reportTree', 'selection', 'hideTraitors', 'lesson'],
+  reads: ['t', 'phase', 'reportTree', 'selection', 'lesson'],
   render(state) {
     const [run, tree] = [store.run(), state.reportTree];
     if (run && followedNode(state, run) === null) return nothing;

@@ -5,14 +5,11 @@ import { peersPicture, generalsPicture } from '../ui/participants.js';
 import { defineView } from '../ui/view.js';
 
 export const mount = defineView(() => ({
-  reads: ['phase', 'preview', 'hideTraitors'],
-  render: ({ phase, preview, hideTraitors }) => {
+  reads: ['phase', 'preview'],
+  render: ({ phase, preview }) => {
     const valid = preview?.valid;
     const bare = phase !== 'ready' && phase !== 'starting' && phase !== 'running';
     if (!valid || !bare) return nothing;
-    return (valid.capabilities.commander ? generalsPicture : peersPicture)(
-      valid.n,
-      hideTraitors ? [] : valid.bad,
-    );
+    return (valid.capabilities.commander ? generalsPicture : peersPicture)(valid.n, valid.bad);
   },
 }));

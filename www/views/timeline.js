@@ -20,8 +20,6 @@ import { stepFrom } from './narration/step.js';
 const PAGE_STEP = 0.1;
 /** Each round has a lane above the slider. */
 const LANES = { top: 2, height: 14 };
-/** While the traitors are hidden, no mark tells how the run goes on. */
-const NO_SPOILERS = ['fork', 'first-difference', 'partition_start', 'partition_end'];
 /** The labels of long rounds are placed before those of short ones. */
 const ROUND_RANK = 30;
 /** The order in which the labels of marks are placed. */
@@ -111,7 +109,7 @@ function bandShapes(state, { index }) {
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
-export function marks({ hideTraitors, compare, history, lesson }, { trace, index }) {
+export function marks({ compare, history, lesson }, { trace, index }) {
   // They would be those of only one world.
   if (lesson?.runs.length) return [];
   const parts =
@@ -121,7 +119,7 @@ export function marks({ hideTraitors, compare, history, lesson }, { trace, index
   const forks = new Set(branchesOf(history).flatMap(({ step }) => step.edit?.t ?? []));
   const forked = Array.from(forks, (t) => ({ kind: /** @type {const} */ ('fork'), t }));
   return [...index.milestones(), ...parts, ...forked]
-    .filter(({ kind }) => kind in RANK && (!hideTraitors || NO_SPOILERS.includes(kind)))
+    .filter(({ kind }) => kind in RANK)
     .filter(({ kind }) => !(isReplicatedLog(trace) && kind.endsWith('decision')))
     .filter(({ kind }) => index.votes || kind !== 'last-decision')
     .filter(({ kind }) => !(index.network && kind === 'first-decision'));
@@ -266,10 +264,8 @@ export const mount = defineView(({ el, store }) => {
   let positionedFor = '';
   const observer = new ResizeObserver(() => positionLabels(el));
   const onUpdate = (/** @type {State} */ state) => {
-    const { scenario, phase, hideTraitors, history, compare } = state;
-    const key = [scenario, phase, hideTraitors, history.made, compare.phase, compare.first].join(
-      ' ',
-    );
+    const { scenario, phase, history, compare } = state;
+    const key = [scenario, phase, history.made, compare.phase, compare.first].join(' ');
     if (key === positionedFor) return;
     positionedFor = key;
     // Called after the page has laid out the timeline. Reading widths here would force an extra
@@ -285,7 +281,6 @@ export const mount = defineView(({ el, store }) => {
       'speed',
       'scenario',
       'ticks',
-      'hideTraitors',
       'selection',
       'compare',
       'history',

@@ -39,18 +39,18 @@ const toneOf = (status) =>
   status === 'reached' ? 'held' : status === 'capped' ? 'violated' : status;
 
 /** @param {string} name @returns {Badge} */
-function undecided(name, help = '') {
-  return { name, status: 'undecided', label: t(`verdict-${name}`, { status: 'undecided' }), help };
+function undecided(name) {
+  const label = t(`verdict-${name}`, { status: 'undecided' });
+  return { name, status: 'undecided', label, help: '' };
 }
 
 /**
- * The verdict on a property. It counts only honest nodes, so it is hidden with the faulty ones.
+ * The verdict on a property. It counts only honest nodes.
  * @param {State} state @param {Run} run @param {string} property as the core names it
  * @param {string} [definition] `property-DEFINITION` explains it @returns {Badge}
  */
 function propertyBadge(state, { trace, index }, property, definition = property, note = '') {
   const name = property === 'convergence' ? 'agreement' : property;
-  if (state.hideTraitors) return undecided(name, t('event-hidden'));
   const { status, nodes } = index.verdict(state.t, property);
   const first = valueStyle(valueName(trace.header, 0) ?? '').letter;
   const id = `property-${definition}`;
@@ -77,7 +77,7 @@ function merchantBadge({ index: { ledger } }, tick) {
 
 /** @param {State} state @param {Run} run @returns {Badge[]} */
 function networkBadges(state, run) {
-  const { t: tick, hideTraitors } = state;
+  const { t: tick } = state;
   const statusOf = (/** @type {string} */ property) => run.index.verdict(tick, property).status;
   /** A count that is not complete is no violation: the run may end at any time.
    * @type {(name: string, property: string, count: number, all: number) => Badge} */
@@ -85,7 +85,7 @@ function networkBadges(state, run) {
     name,
     status: toneOf(statusOf(property)) === 'held' ? 'held' : 'undecided',
     label: t(`verdict-${name}`, { count, all, share: formatPercent(count / Math.max(all, 1)) }),
-    help: hideTraitors ? '' : t(`verdict-${name}.help`),
+    help: t(`verdict-${name}.help`),
   });
   const made = madeBy(run, tick).length;
   if (run.index.network?.blocksOnly || (run.index.chain && settling(run, tick))) {
@@ -108,7 +108,7 @@ function networkBadges(state, run) {
       propertyBadge(state, run, name, `payments-${name}`),
     );
     const count = countItems(run, tick, 'termination', 'reached');
-    if (!hideTraitors) termination.label = t('verdict-decided', { count, all: made });
+    termination.label = t('verdict-decided', { count, all: made });
     return [agreement, validity, termination];
   }
   const { cells, all } = heldAt(run, tick);
@@ -117,29 +117,29 @@ function networkBadges(state, run) {
 
 /** The property of the fault model that the run has violated by now, if any.
  * @param {State} state @param {Run} run @returns {Badge[]} */
-function violationBadges({ t: tick, hideTraitors }, { trace, report: { violation } }) {
-  if (!violation || hideTraitors || tick < Math.min(violation.t, trace.header.ticks)) return [];
+function violationBadges({ t: tick }, { trace, report: { violation } }) {
+  if (!violation || tick < Math.min(violation.t, trace.header.ticks)) return [];
   const label = t('verdict-violation', { property: propertyName(violation) });
   return [{ name: 'violation', status: 'violated', label, help: violationText(violation) }];
 }
 
 /** A replicated log is judged by the states that its nodes show, not by a decision.
  * @param {State} state @param {Run} run @returns {Badge[]} */
-function logBadges({ t: tick, hideTraitors }, run) {
+function logBadges({ t: tick }, run) {
   const { conflict, twoLeaders } = logHistory(run);
   const { epochName: epoch, hasRole } = formatOf(run.trace);
   const count = committedBy(run, tick);
   const isKnown = hasStates(run.trace, tick);
   /** @param {string} name @param {Status} known @returns {Badge} */
   const badge = (name, known) => {
-    const status = hideTraitors || (known === 'held' && !isKnown) ? 'undecided' : known;
+    const status = known === 'held' && !isKnown ? 'undecided' : known;
     const label = t(`verdict-log-${name}`, { status, epoch, count });
     return { name, status, label, help: t(`verdict-log-${name}.help`, { epoch }) };
   };
   return [
     ...(epoch && hasRole ? [badge('leaders', twoLeaders <= tick ? 'violated' : 'held')] : []),
     badge('entries', conflict <= tick ? 'violated' : 'held'),
-    ...(hideTraitors || !isKnown ? [] : [badge('committed', count > 0 ? 'held' : 'undecided')]),
+    ...(isKnown ? [badge('committed', count > 0 ? 'held' : 'undecided')] : []),
   ];
 }
 
@@ -213,6 +213,6 @@ function figures(state, run) {
 }
 
 export const mount = defineView(({ store }) => ({
-  reads: ['t', 'phase', 'preview', 'hideTraitors'],
+  reads: ['t', 'phase', 'preview'],
   render: (state) => html`${verdicts(state, store.run())}${figures(state, store.run())}`,
 }));

@@ -190,7 +190,7 @@ export function voteTable(name, run, tick) {
 }
 
 export const mount = defineView(({ store }) => ({
-  reads: ['t', 'phase', 'hideTraitors', 'lesson'],
+  reads: ['t', 'phase', 'lesson'],
   render({ lesson, t: now }) {
     const run = store.run();
     if (!run || !lesson?.show.table) return nothing;

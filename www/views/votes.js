@@ -68,8 +68,8 @@ export const mount = defineView((host) => {
 function drawVotes(pen, store, run, layout) {
   const { votes } = run.index;
   if (!votes) return;
-  const { t: tick, selection, hover, hideTraitors } = store.state();
-  const scene = { ...run, votes, t: tick, selection, hover, hideTraitors };
+  const { t: tick, selection, hover } = store.state();
+  const scene = { ...run, votes, t: tick, selection, hover };
   if (layout.nodes.length > 0) drawStrip(pen, scene, layout);
   drawChart(pen, scene, layout);
 }
@@ -178,7 +178,6 @@ export function votesAt({ t: tick, chart, stripTop, cell, nodes, left, step, eve
  * @property {number} t
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {boolean} hideTraitors
  */
 
 /** The least height and width of an area that has a letter. */
@@ -338,14 +337,13 @@ function noteOf(scene, layout) {
   const {
     votes,
     trace: { header },
-    hideTraitors,
     index,
     t: tick,
   } = scene;
   return [
     t('votes-chart-seek'),
     ...(layout.rounds.some((round) => round > votes.roundAt(tick)) ? [t('votes-chart-later')] : []),
-    ...(header.bad.length > 0 && !hideTraitors ? [t('votes-chart-faulty')] : []),
+    ...(header.bad.length > 0 ? [t('votes-chart-faulty')] : []),
     ...(votes.loyal.some((id) => index.decidedAt(id) !== null) ? [t('votes-chart-decided')] : []),
     ...(votes.phases > 1 ? [t('votes-chart-coin')] : []),
     ...(hasProposals(scene, layout) ? [t('votes-chart-proposal')] : []),
@@ -363,7 +361,6 @@ function cellsOf(scene, layout) {
     trace: { header },
     index,
     t: tick,
-    hideTraitors,
   } = scene;
   const over = votes.roundAt(tick);
   const wide = layout.step * layout.everyRound;
@@ -386,7 +383,7 @@ function cellsOf(scene, layout) {
           round,
           box,
           later: round > over,
-          faulty: !hideTraitors && index.faults.traitor(votes.endOf(round), node),
+          faulty: index.faults.traitor(votes.endOf(round), node),
         },
       ];
     }),
@@ -410,14 +407,14 @@ function drawProposals(pen, { votes, trace: { header } }, { step }, cells) {
  * @param {VotesLayout} layout
  */
 function drawRows(pen, scene, { nodes, cell, stripTop, left: side, size }) {
-  const { t: tick, hideTraitors, selection, hover } = scene;
+  const { t: tick, selection, hover } = scene;
   const stride = Math.max(1, Math.ceil(11 / cell));
   nodes.forEach((node, row) => {
     const y = stripTop + cell * row;
     const marked = [selection, hover].some(
       (target) => target?.kind === 'node' && target.id === node,
     );
-    const masked = !hideTraitors && scene.index.faults.byzantine(tick, node);
+    const masked = scene.index.faults.byzantine(tick, node);
     if (masked) pen.group({ x: side - 31, y: y + cell / 2, scale: 0.42 }, () => mask(pen));
     if (row % stride === 0 || marked) {
       pen.text(String(node), side - 5, y + cell / 2 + 4, marked ? 'axis-end-strong' : 'axis-end');

@@ -16,7 +16,7 @@ export async function assignmentList(store, { shippedAssignments, openAssignment
   const all = await shippedAssignments().catch(() => []);
   return html`<h3 class="gallery-heading">${t('assignment-list')}</h3>
     <p class="dialog-intro">${t('assignment-list.intro')}</p>
-    <p class="lesson-games">${all.map(
+    <p class="assignment-list">${all.map(
       ([name, { title }]) => html`<button data-assignment=${name}
         @click=${() => openAssignment(name).then(scrollToPanel)}>${translated(title)}</button>`,
     )}</p>`;

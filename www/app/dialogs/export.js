@@ -253,13 +253,8 @@ export function exportDialog(store, services, redraw) {
       if (!run) return html`<p>${t('export-no-run')}</p>`;
       if (!views) return null;
       const source = { store, run, views, services };
-      // The data show who the traitors are.
-      const hidden = store.state().hideTraitors;
-      return html`${pictureList(source, saving)}${
-        hidden
-          ? html`<p>${t('export-hidden')}</p>`
-          : html`${dataList(source, saving)}${citationPart(citationOf(source), copying)}`
-      }
+      return html`${pictureList(source, saving)}${dataList(source, saving)}
+        ${citationPart(citationOf(source), copying)}
         <p role="status" class="small export-said">${last.status}</p>
         ${
           last.text

@@ -42,10 +42,10 @@ export function shareDialog(store, services, redraw) {
     redraw();
   }
 
-  /** Saves the scenario as plain text, unless that would name hidden traitors. */
+  /** Saves the scenario as plain text. */
   function saveFile() {
     const state = store.state();
-    const whole = state.hideTraitors ? text : atTick(state.scenario, state.t);
+    const whole = atTick(state.scenario, state.t);
     download(
       `${fileName(titleOf(state))}.bivouac`,
       new Blob([`${whole}\n`], { type: 'text/plain' }),

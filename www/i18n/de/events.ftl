@@ -70,7 +70,6 @@ event-unanimous =
     Nach Runde { $round } halten alle ehrlichen Knoten Wert { $value }. Sie können das nicht wissen.
     Ein Beobachter sieht es.
     .network = Alle ehrlichen Knoten haben { $value }.
-event-hidden = Das ist verborgen, weil es zeigen würde, wer lügt.
 
 event-offline = { CAPITALIZE($node) } geht offline.
 event-online = { CAPITALIZE($node) } ist wieder online.

@@ -12,8 +12,6 @@ export-data = Daten
 export-data-note =
     Tabellen zeigen diesen Zeitpunkt. Listen von Ereignissen und Nachrichten enthalten den ganzen
     Lauf.
-export-hidden =
-    Es ist verborgen, wer lügt, also kann man nur Bilder speichern. Die Daten zeigen, wer lügt.
 export-table =
     .nodes = Teilnehmer
     .rounds = Der Wert jedes Knotens in jeder Runde

@@ -1,5 +1,4 @@
 fault-no-proposal = kein Vorschlag
-fault-hidden = Ein verborgener Eingriff
 fault-automatic = automatisch
 fault-automatic-value = automatisch: { $value }
 fault-to-all = An alle

@@ -5,11 +5,6 @@ inspector-hint =
         [true] Wähle einen General oder eine Nachricht aus, um Details zu sehen.
        *[false] Wähle einen Knoten oder eine Nachricht aus, um Details zu sehen.
     }
-inspector-hide =
-    { $generals ->
-        [true] Verräter verbergen
-       *[false] Fehlerhafte Knoten verbergen
-    }
 inspector-more-nodes = und { $count } weitere. Wähle einen in der Animation aus.
 inspector-so-far = Gezählt bis zum gezeigten Zeitpunkt.
 inspector-totals = Summen
@@ -30,24 +25,24 @@ inspector-logs = Logs der Knoten
 inspector-role =
     .general =
         { $status ->
-            [honest] Loyaler General
+           *[honest] Loyaler General
             [faulty] Verräter
-           *[hidden] General
         }
     .commander =
         { $status ->
-            [honest] Loyaler Befehlshaber
+           *[honest] Loyaler Befehlshaber
             [faulty] Verräter, Befehlshaber
-           *[hidden] Befehlshaber
         }
     .peer =
         { $status ->
-            [honest] Ehrlicher Knoten
+           *[honest] Ehrlicher Knoten
             [faulty] Fehlerhafter Knoten
             [crashed] Ausgefallener Knoten
-           *[hidden] Knoten
         }
     .client = Client, stimmt nicht ab
+inspector-column =
+    .general = General
+    .peer = Knoten
 inspector-neighbours = Nachbarn
     .some =
         { $count ->

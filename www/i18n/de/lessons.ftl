@@ -88,46 +88,10 @@ homework-mark =
     .shown = Lösung gezeigt
     .unchecked = nicht prüfbar
 
-## Games. Each becomes a lesson with one step.
+## The task “Be the traitor”.
 
-game-accuse-submit = Beschuldigen
-game-accuse-count =
-    { $count ->
-        [one] Es gibt einen Verräter.
-       *[other] Es gibt { $count } Verräter.
-    }
-game-accuse-fits = Deine Wahl passt zu den Nachrichten
-game-accuse-does-not-fit = Deine Wahl passt nicht zu den Nachrichten
-game-accuse-fitting =
-    { $fitting ->
-        [one] { $fitting } von { $all } möglichen Antworten passt zu dem, was du gesehen hast.
-       *[other] { $fitting } von { $all } möglichen Antworten passen zu dem, was du gesehen hast.
-    }
-game-accuse-were = Die Rollen waren verborgen. Verräter: { $names }.
-game-accuse = Finde den Verräter
-    .hook = Sieh dir die Nachrichten an und sag, wer lügt.
-    .heading = Wer ist der Verräter?
-    .text = Spiele den Lauf ab. Ein loyaler Befehlshaber sendet allen denselben Befehl. Ein loyaler
-        General gibt den Befehl weiter, den er gehört hat.
-    .task = Wer ist der Verräter?
-    .reached = Ein Verräter, der zufällig die Wahrheit sagt, sieht aus wie ein loyaler General. Dann
-        passen mehrere Antworten.
-game-lies = Sei der Verräter
-    .hook = Wähle die Lügen der Verräter, bis die loyalen Generäle nicht mehr dasselbe tun.
-    .heading = Sorge dafür, dass die loyalen Generäle nicht einig sind
-    .text = Du bestimmst, was die Verräter sagen. Wähle eine Nachricht, um sie zur Lüge oder wieder
-        wahr zu machen.
-    .task = Bring einige loyale Generäle zum Angriff und andere zum Rückzug. Lüge so selten wie
-        möglich.
-    .reached = Einige loyale Generäle greifen jetzt an, und andere ziehen sich zurück. Jeder hat
-        getan, was die meisten seiner Nachrichten sagten.
-    .no-relay = In diesem Spiel geben die Generäle den Befehl nicht weiter: Diese Runde fehlt. Mit
-        ihr könnte ein Verräter nicht schaden.
-    .two-traitors = In diesem Spiel gibt es zwei Verräter, aber die Generäle geben den Befehl nur
-        einmal weiter. Das genügt gegen einen Verräter, aber nicht gegen zwei.
-game-lies-count = Deine Lügen: { $lies }.
-game-lies-fewest = So wenige genügen: { $fewest }.
-game-today = Rätsel des Tages
+lesson-lies-count = Deine Lügen: { $lies }.
+lesson-lies-fewest = So wenige genügen: { $fewest }.
 
 ## The runs behind a question about many runs. $fact is the name of a measure.
 

@@ -88,11 +88,7 @@ narration-intro =
            *[false] Zahlungen.
         } Welche Version bekommt jeder Knoten?
 
-narration-values =
-    { $hidden ->
-        [true] Die Knoten halten { $counts }.
-       *[false] Die ehrlichen Knoten halten { $counts }.
-    }
+narration-values = Die ehrlichen Knoten halten { $counts }.
 narration-broadcast =
     { $complete ->
         [true] Jeder Knoten sagt allen anderen seinen Wert.
@@ -154,7 +150,6 @@ narration-chains =
                     { narration-blocks }. Die anderen haben eine andere.
             }
     }
-    .hidden = { $same } von { $peers } Knoten haben dieselbe Kette mit { narration-blocks }.
 
 ending-generals =
     .no-receipt =
@@ -164,11 +159,6 @@ ending-generals =
     .capped = Der Lauf endete, bevor jeder loyale General entschieden hatte.
     .split =
         Die loyalen Generäle sind sich nicht einig: Einige greifen an, andere ziehen sich zurück.
-    .hidden =
-        { $a } { $a ->
-            [one] General hat
-           *[other] Generäle haben
-        } sich für { $attack } entschieden, { $r } für { $retreat }.
     .obeyed =
         { $count ->
             [one] { CAPITALIZE($node) } entscheidet

@@ -1,12 +1,10 @@
 settings-algorithm = Algorithmus
     .help = Der Algorithmus, mit dem die Generäle oder Knoten sich einigen wollen.
-settings-faulty-hidden = Wer lügt, ist verborgen.
 settings-traitors = Wer ist ein Verräter?
     .box = { $node } ist ein Verräter
 settings-faulty = Welche Knoten sind fehlerhaft?
     .box = { $node } ist fehlerhaft
 settings-text = Als Text
-    .hidden = Das ist verborgen, weil es zeigen würde, wer lügt.
 settings-title = Einstellungen
 settings-close = Schließen
 settings-more = Weitere Einstellungen

@@ -205,7 +205,6 @@ stage-honest-peers =
     }
 stage-tally =
     .honest = Werte von { stage-honest-peers }
-    .all = Werte von { stage-peers }
     .item = { $item } bei { stage-honest-peers }
     .versions = Versionen der Zahlung bei { stage-honest-peers }
     .items = alle Zahlungen bei { stage-honest-peers }

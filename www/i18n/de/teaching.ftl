@@ -69,7 +69,7 @@ lesson-problem-many-steps = Eine Lektion darf höchstens { $most } Schritte habe
 lesson-problem-no-run = Dieser Schritt hat keinen Lauf. Schreibe eine Zeile wie:
     ::run{ "{" }scenario="v=1&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = Es gibt keinen Teil namens „{ $name }“. Es gibt ::run, ::show, ::world,
-    :::question, :::goal, :::try, :::lies, :::accuse, :::notes und ::homework.
+    :::question, :::goal, :::try, :::lies, :::notes und ::homework.
 lesson-problem-both = Dieser Schritt hat schon eine Aufgabe. Beginne für die nächste einen neuen
     Schritt.
 lesson-problem-attribute = Zu { $part } gehört { $name }="…".
@@ -134,7 +134,7 @@ presenter-last-step = Das ist der letzte Schritt.
 presenter-minutes = { $minutes } min, seit die Notizen offen sind
 presenter-keys = Tasten, in beiden Fenstern: Bild ab zeigt die Antwort und geht dann weiter, Bild
     auf geht zurück, M geht zur nächsten Marke der Zeitleiste, B macht den Bildschirm schwarz, F
-    füllt ihn, C verbirgt die Verräter.
+    füllt ihn.
 
 ## Role cards and slips, to play a run on paper.
 

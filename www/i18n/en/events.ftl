@@ -64,7 +64,6 @@ event-unanimous =
     After round { $round } all honest nodes hold value { $value }. They cannot know this. An
     observer sees it.
     .network = All honest nodes have { $value }.
-event-hidden = This is hidden, because it would tell who lies.
 
 ## Gossip and blockchains.
 

@@ -10,7 +10,6 @@ export-nothing =
 export-save = { $form } of { $what }
 export-data = Data
 export-data-note = Tables show this moment. Lists of events and messages contain the whole run.
-export-hidden = You can save only pictures, because the data would reveal the traitors.
 export-table =
     .nodes = Participants
     .rounds = The value of each node in each round

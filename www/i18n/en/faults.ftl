@@ -1,7 +1,6 @@
 ## The menus that edit the fault schedule. $node and $peer are names of nodes.
 
 fault-no-proposal = no proposal
-fault-hidden = A hidden change
 fault-automatic = automatic
 fault-automatic-value = automatic: { $value }
 fault-to-all = To all

@@ -7,11 +7,6 @@ inspector-hint =
         [true] Select a general or a message to see its details.
        *[false] Select a node or a message to see its details.
     }
-inspector-hide =
-    { $generals ->
-        [true] Hide the traitors
-       *[false] Hide the faulty nodes
-    }
 inspector-more-nodes = and { $count } more. Select one in the animation.
 inspector-so-far = Counts up to the moment shown.
 inspector-totals = Totals
@@ -34,24 +29,24 @@ inspector-logs = Logs of the nodes
 inspector-role =
     .general =
         { $status ->
-            [honest] Loyal general
+           *[honest] Loyal general
             [faulty] Traitor
-           *[hidden] General
         }
     .commander =
         { $status ->
-            [honest] Loyal commander
+           *[honest] Loyal commander
             [faulty] Traitor, commander
-           *[hidden] Commander
         }
     .peer =
         { $status ->
-            [honest] Honest node
+           *[honest] Honest node
             [faulty] Faulty node
             [crashed] Crashed node
-           *[hidden] Node
         }
     .client = Client, does not vote
+inspector-column =
+    .general = General
+    .peer = Node
 inspector-neighbours = Neighbours
     .some =
         { $count ->

@@ -87,44 +87,10 @@ homework-mark =
     .shown = solution shown
     .unchecked = could not be checked
 
-## Games. Each becomes a lesson with one step.
+## The task “Be the traitor”.
 
-game-accuse-submit = Accuse
-game-accuse-count =
-    { $count ->
-        [one] There is one traitor.
-       *[other] There are { $count } traitors.
-    }
-game-accuse-fits = Your choice fits the messages
-game-accuse-does-not-fit = Your choice does not fit the messages
-game-accuse-fitting =
-    { $fitting ->
-        [one] { $fitting } of { $all } possible choices fits what you saw.
-       *[other] { $fitting } of { $all } possible choices fit what you saw.
-    }
-game-accuse-were = The roles were hidden. Traitors: { $names }.
-game-accuse = Find the traitor
-    .hook = Watch the messages, and say who lies.
-    .heading = Who is the traitor?
-    .text = Play the run. A loyal commander sends the same order to everybody. A loyal general
-        passes on the order that it heard.
-    .task = Who is the traitor?
-    .reached = A traitor who happens to tell the truth looks like a loyal general. Then several
-        choices fit.
-game-lies = Be the traitor
-    .hook = Choose the lies of the traitors, until the loyal generals disagree.
-    .heading = Make the loyal generals disagree
-    .text = You decide what the traitors say. Select a message to make it a lie, or true again.
-    .task = Make some loyal generals attack and others retreat. Use as few lies as you can.
-    .reached = Some loyal generals now attack, and others retreat. Each of them did what most of its
-        messages said.
-    .no-relay = In this game the generals do not pass the order on: that round is removed. With it,
-        one traitor could do no harm.
-    .two-traitors = In this game there are two traitors, but the generals pass the order on only
-        once. That is enough against one traitor, and not against two.
-game-lies-count = Your lies: { $lies }.
-game-lies-fewest = The fewest that can do it: { $fewest }.
-game-today = Puzzle of the day
+lesson-lies-count = Your lies: { $lies }.
+lesson-lies-fewest = The fewest that can do it: { $fewest }.
 
 ## The runs behind a question about many runs. $fact is the name of a measure.
 

@@ -96,11 +96,7 @@ narration-intro =
 
 ## Between important events.
 
-narration-values =
-    { $hidden ->
-        [true] The nodes hold { $counts }.
-       *[false] The honest nodes hold { $counts }.
-    }
+narration-values = The honest nodes hold { $counts }.
 narration-broadcast =
     { $complete ->
         [true] Every node tells all others its value.
@@ -162,7 +158,6 @@ narration-chains =
                     The others have another one.
             }
     }
-    .hidden = { $same } of { $peers } nodes have the same chain of { narration-blocks }.
 
 ## How a run of generals ended. $count loyal generals decide, and $node is the first of them.
 
@@ -171,11 +166,6 @@ ending-generals =
     .nobody = No loyal general is left to decide.
     .capped = The run ended before every loyal general had decided.
     .split = The loyal generals disagree: some attack, others retreat.
-    .hidden =
-        { $a } { $a ->
-            [one] general
-           *[other] generals
-        } decided to { $attack }, { $r } to { $retreat }.
     .obeyed =
         { $count ->
             [one] { CAPITALIZE($node) } decides

@@ -2,13 +2,11 @@
 
 settings-algorithm = Algorithm
     .help = The algorithm with which the generals or nodes try to agree.
-settings-faulty-hidden = Who lies is hidden.
 settings-traitors = Who is a traitor?
     .box = { $node } is a traitor
 settings-faulty = Which nodes are faulty?
     .box = { $node } is faulty
 settings-text = As text
-    .hidden = This is hidden, because it would tell who lies.
 settings-title = Settings
 settings-close = Close
 settings-more = More settings

@@ -201,7 +201,6 @@ stage-honest-peers =
     }
 stage-tally =
     .honest = values of the { stage-honest-peers }
-    .all = values of the { stage-peers }
     .item = { $item } at { stage-honest-peers }
     .versions = versions of the payment at { stage-honest-peers }
     .items = all payments at { stage-honest-peers }

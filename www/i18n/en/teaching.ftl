@@ -64,7 +64,7 @@ lesson-problem-many-steps = A lesson may have at most { $most } steps.
 lesson-problem-no-run = This step has no run. Write a line such as:
     ::run{ "{" }scenario="v=1&alg=om&n=4&t=1"{ "}" }
 lesson-problem-unknown = There is no part called "{ $name }". There are ::run, ::show, ::world,
-    :::question, :::goal, :::try, :::lies, :::accuse, :::notes and ::homework.
+    :::question, :::goal, :::try, :::lies, :::notes and ::homework.
 lesson-problem-both = This step has a task already. Begin a new step for the next one.
 lesson-problem-attribute = The { $part } needs { $name }="…".
 lesson-problem-answers = A question needs a list of at least two answers.
@@ -124,8 +124,7 @@ presenter-next-step = Next: { $heading }
 presenter-last-step = This is the last step.
 presenter-minutes = { $minutes } min since the notes were opened
 presenter-keys = Keys, in both windows: Page Down shows the answer and then goes on, Page Up goes
-    back, M goes to the next mark of the timeline, B makes the screen black, F fills the screen, C
-    hides the traitors.
+    back, M goes to the next mark of the timeline, B makes the screen black, F fills the screen.
 
 ## Role cards and slips, to play a run on paper.
 

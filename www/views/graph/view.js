@@ -61,13 +61,12 @@ export function picture(store, size) {
 
 /** @param {Store} store @param {Run} run @returns {GraphScene} */
 function sceneOf(store, run) {
-  const { t: tick, selection, hover, hideTraitors, names, why } = store.state();
+  const { t: tick, selection, hover, names, why } = store.state();
   return {
     ...run,
     t: tick,
     selection,
     hover,
-    hideTraitors,
     names,
     past: causalPastOf(run, why),
   };
@@ -90,7 +89,6 @@ function sizeFor({ clientWidth, clientHeight }) {
  * @property {number} t
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {boolean} hideTraitors
  * @property {string[]} names given ones, by id
  * @property {CausalPast | null} [past]  the causes of an event, if the reader asked for them
  */
@@ -177,7 +175,7 @@ function sentOn({ trace: { messages }, t: tick }, arc) {
  * @returns {boolean}  a lie that may be shown was sent by now
  */
 function liesOn(scene, arc) {
-  if (scene.hideTraitors || !scene.index.faults.everTraitor(arc.from)) return false;
+  if (!scene.index.faults.everTraitor(arc.from)) return false;
   const first = arc.messages.findIndex(scene.index.isLie);
   return first >= 0 && first < sentOn(scene, arc);
 }
@@ -248,7 +246,7 @@ function drawNodes(pen, scene, { nodes, radius }) {
     const isHighlighted = [scene.selection, scene.hover].some(
       (one) => one?.kind === 'node' && one.id === id,
     );
-    const traitor = !scene.hideTraitors && scene.index.faults.traitor(scene.t, id);
+    const traitor = scene.index.faults.traitor(scene.t, id);
     const held = scene.index.valueHeld(scene.t, id);
     const opacity = scene.past && !scene.past.nodes[id] ? 0.3 : 1;
     pen.group({ opacity, data: { node: id } }, () => {

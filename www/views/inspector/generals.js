@@ -113,7 +113,7 @@ function majority({ run }, { flat, recursive }) {
 /** The search for the lies that do the most harm. @param {Context} context */
 function worstLies({ state, commands }) {
   const { search, scenario } = state;
-  if (!hasPart(state, 'search') || state.hideTraitors || state.bad.length === 0) return null;
+  if (!hasPart(state, 'search') || state.bad.length === 0) return null;
   const found = search.report?.scenario;
   const isOpened = Boolean(found && sameRun(found, scenario));
   const { report, message } =
@@ -170,7 +170,7 @@ export const generals = {
         ? valueLabel(trace.header, orderNumber(report.plan), t('inspector-generals.no-plan'))
         : t('inspector-not-yet');
     return {
-      facts: [!state.hideTraitors && fact(t('inspector-generals.plan'), plan)],
+      facts: [fact(t('inspector-generals.plan'), plan)],
       columns: [
         ...ruleColumns(received, isOver ? report : {}),
         { head: t('inspector-generals.decides'), cell: (node) => decision(context, node, '…') },

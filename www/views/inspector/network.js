@@ -208,8 +208,7 @@ export const network = {
     const type = messageTypeOf(trace, id);
     const hop = type === 'item' || type === 'block' ? trace.messages.round[id] : 0;
     const bytes = trace.messages.bytes[id];
-    const isForged =
-      !context.state.hideTraitors && carriedBy(trace, id).some(({ value }) => value === TAMPERED);
+    const isForged = carriedBy(trace, id).some(({ value }) => value === TAMPERED);
     return {
       subtitle: t(`inspector-type-${type}`),
       facts: [

@@ -67,15 +67,15 @@ export const cardHeader = ({ store }, title, ...subtitles) =>
 
 /** @param {State} state @param {Run | null} run null if it is only predicted
  * @param {number} node */
-export function roleOf({ t: tick, preview, hideTraitors }, run, node) {
+export function roleOf({ t: tick, preview }, run, node) {
   const { capabilities, n = 0, bad } = preview?.valid ?? {};
   const rank = node === COMMANDER ? 'commander' : 'general';
   const role = capabilities?.commander ? rank : node < n ? 'peer' : 'client';
   const faults = run?.index.faults;
-  const isFaulty = !hideTraitors && Boolean(faults?.traitor(tick, node) ?? bad?.includes(node));
+  const isFaulty = Boolean(faults?.traitor(tick, node) ?? bad?.includes(node));
   const health =
     role === 'peer' && faults?.crashed(tick, node) ? 'crashed' : isFaulty ? 'faulty' : 'honest';
-  const text = t(`inspector-role.${role}`, { status: hideTraitors ? 'hidden' : health });
+  const text = t(`inspector-role.${role}`, { status: health });
   return { role, isFaulty, text };
 }
 
@@ -102,10 +102,7 @@ export function nodeTable({ state, store, run }, nodes, columns, head) {
     </tr>`;
   };
   const role = state.preview?.valid?.capabilities.commander ? 'general' : 'peer';
-  const heads = [
-    head ?? t(`inspector-role.${role}`, { status: 'hidden' }),
-    ...columns.map((one) => one.head),
-  ];
+  const heads = [head ?? t(`inspector-column.${role}`), ...columns.map((one) => one.head)];
   const totals = columns.map(({ total }) => total);
   return table(heads, nodes.map(row), totals, run ? 'tally' : 'tally tally-dense');
 }

@@ -42,7 +42,7 @@ function pathMessages(context, { path, heard, rows, first, messages, goes_on: co
   );
   const values = new Map(rows.map(({ to, says }) => [to, says]));
   const cell = (/** @type {number} */ to) => {
-    const isLie = values.get(to) !== heard && !state.hideTraitors;
+    const isLie = values.get(to) !== heard;
     const follow = html`<button class="ghost" @click=${load([...path, to])}
       aria-label=${t('inspector-path.follow', { node: fullName(state, to) })}>→</button>`;
     return html`${isLie ? html`<span class="small quiet">${t('inspector-path.lie')}</span>` : null}

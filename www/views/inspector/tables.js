@@ -10,11 +10,11 @@ import { nodeName } from '../../ui/names.js';
 /** @import { Cells } from '../../trace/csv.js' */
 /** @import { ExportTable } from '../index.js' */
 
-/** @param {State} state @param {Run} run @param {number} node */
-function roleOf({ hideTraitors }, { trace: { header } }, node) {
+/** @param {Run} run @param {number} node */
+function roleOf({ trace: { header } }, node) {
   if (node === header.commander) return 'commander';
   if (node >= header.n - header.clients) return 'client';
-  return hideTraitors ? 'hidden' : header.bad.includes(node) ? 'faulty' : 'loyal';
+  return header.bad.includes(node) ? 'faulty' : 'loyal';
 }
 
 /** Of generals and voters: what each holds, has decided and has heard.
@@ -56,7 +56,7 @@ function nodes(state, run) {
     ...Array.from({ length: run.trace.header.n }, (_, node) => [
       node,
       nodeName(state.names, node),
-      roleOf(state, run, node),
+      roleOf(run, node),
       ...cells(node),
     ]),
   ];

@@ -59,14 +59,9 @@ function runCard(context, own) {
   const { state, store, run, commands } = context;
   const { n, capabilities } = run.trace.header;
   const nodes = [...Array(Math.min(n, NODES_MAX)).keys()];
-  const toggle = () => store.dispatch({ type: 'hideTraitors', on: !state.hideTraitors });
   return html`<article class="card">
     <h2>${titleOf(state)}</h2>
     <p class="role">${t('inspector-hint', { generals: capabilities.commander })}</p>
-    <label class="check">
-      <input type="checkbox" .checked=${state.hideTraitors} @change=${toggle}>
-      ${t('inspector-hide', { generals: capabilities.commander })}
-    </label>
     ${replicatedLogs(context, nodes)} ${facts(own.facts ?? [])} ${own.sections}
     ${nodeTable(context, nodes, own.columns ?? [])}
     ${note(n > NODES_MAX && t('inspector-more-nodes', { count: n - NODES_MAX }))}
@@ -77,7 +72,7 @@ function runCard(context, own) {
 /** The logs of the nodes side by side, if they keep any.
  * @param {Context} context @param {number[]} nodes */
 function replicatedLogs({ state, run: { trace, index } }, nodes) {
-  if (state.hideTraitors || trace.header.network || !hasLogs(trace)) return null;
+  if (trace.header.network || !hasLogs(trace)) return null;
   const logs = nodes.map((node) => logOf(trace, state.t, node));
   const length = Math.max(...logs.map(({ entries }) => entries.length));
   if (length === 0) {
@@ -157,7 +152,6 @@ function fieldFact([name, data]) {
 /** After gossip, a program has one state for each payment.
  * @param {Context} context @param {number} node */
 function nodeState({ state, run: { trace, index } }, node) {
-  if (state.hideTraitors) return null;
   if (!hasStates(trace, state.t)) return note(t('inspector-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
@@ -211,7 +205,7 @@ function messageCard(context, id, own) {
 
 /** The value of a message, if it has one, and whether that is a lie.
  * @param {Context} context @param {number} id */
-function messageValue({ state, run: { trace, index } }, id) {
+function messageValue({ run: { trace, index } }, id) {
   const { header, messages } = trace;
   const letters = [messages.value[id], messages.held[id]].map((one) => valueName(header, one));
   const isLie = index.isLie(id);
@@ -219,7 +213,6 @@ function messageValue({ state, run: { trace, index } }, id) {
   if (!isLie && letters[0] === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id)))
     return null;
   const says = fact(t('inspector-message.value'), valueLabel(header, messages.value[id]));
-  if (state.hideTraitors) return facts([says]);
   const both = facts([
     says,
     fact(t('inspector-message.held'), valueLabel(header, messages.held[id])),
@@ -270,7 +263,7 @@ export function card(state, store, commands) {
   const family = run.index.network ? network : run.index.votes ? votes : generals;
   const { kind, id = 0 } = selection ?? {};
   // A replicated log is about its entries, not about values and decisions.
-  const isLog = isReplicatedLog(run.trace) && !state.hideTraitors;
+  const isLog = isReplicatedLog(run.trace);
   if (kind === 'node') return nodeCard(context, id, isLog ? {} : family.node(context, id));
   if (kind === 'message') return messageCard(context, id, family.message(context, id));
   return (
@@ -293,7 +286,6 @@ export const mount = defineView(
       'answers',
       'reportTree',
       'why',
-      'hideTraitors',
       'scenario',
       'names',
       'followedItem',

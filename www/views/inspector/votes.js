@@ -79,7 +79,7 @@ export const votes = {
     const { header } = run.trace;
     const { hasRounds, rounds, roundAt, counts, held, heldAfter } = historyOf(context);
     const { tosses } = run.report.measures;
-    const showsTosses = tosses !== undefined && state.t >= state.ticks && !state.hideTraitors;
+    const showsTosses = tosses !== undefined && state.t >= state.ticks;
     const finished = t('inspector-part-of', { count: roundAt(state.t), all: rounds });
     const values = counts(state.t)
       .map((count, value) => ({ letter: valueName(header, value) ?? '', count }))
@@ -89,7 +89,7 @@ export const votes = {
         hasRounds && fact(t('inspector-votes.rounds'), finished),
         showsTosses && fact(t('inspector-votes.tosses'), formatNumber(tosses)),
       ],
-      sections: state.hideTraitors ? null : section(t('inspector-votes.values'), countBars(values)),
+      sections: section(t('inspector-votes.values'), countBars(values)),
       columns: [
         { head: t('inspector-votes.input'), cell: (id) => valueLabel(header, heldAfter(0, id)) },
         { head: t('inspector-votes.value'), cell: (id) => valueLabel(header, held(state.t, id)) },

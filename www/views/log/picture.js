@@ -42,7 +42,7 @@ export function picture(store, { width, height }) {
       glyph(pen, valueStyle(letter).shape, LEFT - 14, y - 4.5, 4.6);
       pen.paint(`dot.${letter}`);
     }
-    const sentence = plainText(eventWithOutput(run, row, state.hideTraitors));
+    const sentence = plainText(eventWithOutput(run, row));
     const size = Math.min(FONT, (FONT * (width - LEFT - 16)) / textWidth(sentence, FONT));
     pen.text(sentence, LEFT, y, lie ? 'log-lie' : 'log-text', { size });
   };
@@ -63,12 +63,11 @@ export function picture(store, { width, height }) {
 /** One line for each event: its tick and its sentence.
  * @param {Store} store @param {Run} run @returns {Generator<string, void>} in chunks */
 export function* text(store, run) {
-  const { hideTraitors } = store.state();
   const { length, time } = run.trace.rows;
   for (let first = 0; first < length; first += CHUNK) {
     let chunk = '';
     for (let row = first; row < Math.min(first + CHUNK, length); row++) {
-      chunk += `${time[row]}\t${plainText(eventWithOutput(run, row, hideTraitors))}\n`;
+      chunk += `${time[row]}\t${plainText(eventWithOutput(run, row))}\n`;
     }
     yield chunk;
   }

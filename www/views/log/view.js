@@ -43,15 +43,15 @@ export function windowOf(length, scrollTop, viewport) {
 /**
  * Searches forwards or backwards from a row, and continues at the other end.
  * @param {Run} run @param {string} query
- * @param {{ from: number, step: 1 | -1, hideTraitors: boolean, limit?: number }} options
+ * @param {{ from: number, step: 1 | -1, limit?: number }} options
  */
-export function findEvent(run, query, { from, step, hideTraitors, limit = SEARCH_ROWS_MAX }) {
+export function findEvent(run, query, { from, step, limit = SEARCH_ROWS_MAX }) {
   const { length } = run.trace.rows;
   const needle = query.trim().toLowerCase();
   const count = needle === '' ? 0 : Math.min(length, limit);
   for (let i = 0; i < count; i++) {
     const row = (((from + step * i) % length) + length) % length;
-    const sentence = plainText(eventWithOutput(run, row, hideTraitors));
+    const sentence = plainText(eventWithOutput(run, row));
     if (sentence.toLowerCase().includes(needle)) return { row, searched: i + 1 };
   }
   return { row: null, searched: count };
@@ -71,8 +71,7 @@ function continueSearch(store, last, step) {
   if (!run) return last;
   const skipped = last.row === null ? last.searched : 0;
   const from = currentRow(store, last.row) + step * (1 + skipped);
-  const { hideTraitors } = store.state();
-  const { row, searched } = findEvent(run, last.query, { from, step, hideTraitors });
+  const { row, searched } = findEvent(run, last.query, { from, step });
   if (row !== null) store.dispatch({ type: 'seek', t: run.trace.rows.time[row] });
   return { query: last.query, row, searched: skipped + searched };
 }
@@ -137,7 +136,7 @@ export const mount = defineView(({ el, store, query, update }) => {
     else scrollToCurrent();
   }
   return {
-    reads: ['t', 'preview', 'phase', 'hideTraitors', 'why'],
+    reads: ['t', 'preview', 'phase', 'why'],
     responsive: true,
     render(state) {
       const run = store.run();

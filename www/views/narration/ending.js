@@ -153,10 +153,9 @@ function validityText(run, votes, validity) {
 }
 
 /** How many peers have the most common chain. @param {Run} run @param {number} tick */
-export function chainsText(run, tick, hideTraitors = false) {
+export function chainsText(run, tick) {
   const heads = headsAt(run, tick);
-  const id = hideTraitors ? 'narration-chains.hidden' : 'narration-chains';
-  return t(id, { ...heads, all: heads.same === heads.peers });
+  return t('narration-chains', { ...heads, all: heads.same === heads.peers });
 }
 
 /** @param {Run} run @param {Network} network */

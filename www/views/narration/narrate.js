@@ -16,7 +16,7 @@ import { isCustom } from '../../trace/run.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
 import { branchName } from '../../ui/fault-menus.js';
 import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
-import { countsText, markedOrders, markedValue } from '../../ui/values.js';
+import { countsText, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
 import { isReplicatedLog } from '../stage/cards/logs.js';
 import { isFiltered } from '../stage/scene.js';
@@ -60,12 +60,11 @@ const RECENT_TICKS = 90_000;
 const ROUND_END_SHARE = 0.3;
 
 /** @param {State} state @param {Run} run
- * @param {string | null} hint what to look for in this run; it may tell who is faulty
+ * @param {string | null} hint what to look for in this run
  * @returns {Narration} */
 export function narrate(state, run, hint) {
-  const { hideTraitors } = state;
   if (state.t >= (state.lesson ? Math.min(state.ticks, run.trace.header.ticks) : state.ticks)) {
-    const sentence = hideTraitors ? summary(state, run, state.t) : endingOf(run, !state.lesson);
+    const sentence = endingOf(run, !state.lesson);
     return { kicker: t('narration-heading.end'), sentence };
   }
   const change = recentChange(state, run);
@@ -75,7 +74,7 @@ export function narrate(state, run, hint) {
       sentence: change,
     };
   if (state.t === 0) {
-    const sentence = (hideTraitors ? null : hint) ?? introduction(state, run);
+    const sentence = hint ?? introduction(state, run);
     return { kicker: t('narration-heading.start'), sentence };
   }
   const tick = narratedTick(state, run);
@@ -89,7 +88,7 @@ export function narrate(state, run, hint) {
   const row = run.index.items?.item(state.followedItem ?? -1) ? null : rowToNarrate(run, tick);
   const since =
     tick - READING_MS * playbackSpeedAt(run.trace, tick) * (state.playing ? state.speed : 0.5);
-  const stateChange = hideTraitors ? null : stateChangeText(run.trace, since, tick);
+  const stateChange = stateChangeText(run.trace, since, tick);
   return {
     kicker: headingParts(run, run.index.votes || run.index.network ? tick : state.t, row)
       .filter(Boolean)
@@ -98,7 +97,7 @@ export function narrate(state, run, hint) {
       stateChange ??
       (row === null
         ? summary(state, run, tick)
-        : sentences(eventText(run, row), !hideTraitors && decidedText(run, tick, row))),
+        : sentences(eventText(run, row), decidedText(run, tick, row))),
   };
 }
 
@@ -110,11 +109,11 @@ function narratedTick({ t: tick, playing, speed }, { trace }) {
 }
 
 /** The newest edit, as long as the playhead is near it. @param {State} state @param {Run} run */
-function recentChange({ history, t: tick, playing, hideTraitors, speed }, run) {
+function recentChange({ history, t: tick, playing, speed }, run) {
   const { interventions = [] } = run.report;
   const made = current(history)?.edit;
   if (made?.t === tick && !playing && interventions.every(({ missed }) => missed === null)) {
-    return `${branchName(made, run, hideTraitors)}.`;
+    return `${branchName(made, run)}.`;
   }
   const since = tick - READING_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 1);
   const rows = new Set(interventions.map(({ row }) => row));
@@ -238,27 +237,23 @@ function headingParts(run, tick, row) {
 
 /** What the nodes hold. @param {State} state @param {Run} run @param {number} tick */
 function summary(state, run, tick) {
-  const { hideTraitors, followedItem } = state;
+  const { followedItem } = state;
   const { votes, network, items, chain } = run.index;
-  if (isReplicatedLog(run.trace) && !hideTraitors) return logText(run, tick);
-  if (votes) return voteSummary(run, votes, tick, hideTraitors);
+  if (isReplicatedLog(run.trace)) return logText(run, tick);
+  if (votes) return voteSummary(run, votes, tick);
   if (network) {
     const followed = items?.item(followedItem ?? -1);
-    if (!followed && chain?.minedBy(tick)) return chainsText(run, tick, hideTraitors);
+    if (!followed && chain?.minedBy(tick)) return chainsText(run, tick);
     const item = followed ?? madeBy(run, tick).at(-1);
     return item
-      ? itemSummary(run, network, tick, item, hideTraitors)
+      ? itemSummary(run, network, tick, item)
       : t('narration-item.none', { links: run.trace.header.edges.length });
   }
-  if (tick < state.ticks) return introduction(state, run);
-  const [, ...decisions] = run.report.decisions;
-  const [a, r] = ['a', 'r'].map((letter) => decisions.filter((one) => one === letter).length);
-  return t('ending-generals.hidden', { a, r, ...markedOrders() });
+  return introduction(state, run);
 }
 
-/** @param {Run} run @param {Network} network @param {number} tick @param {Item} payment
- * @param {boolean} hideTraitors */
-function itemSummary(run, { peers, loyal }, tick, payment, hideTraitors) {
+/** @param {Run} run @param {Network} network @param {number} tick @param {Item} payment */
+function itemSummary(run, { peers, loyal }, tick, payment) {
   const { header } = run.trace;
   const item = itemName(namesIn(header), payment);
   if (payment.tick > tick) return t('narration-item.future', { item });
@@ -268,7 +263,7 @@ function itemSummary(run, { peers, loyal }, tick, payment, hideTraitors) {
   const decided = loyal.map(
     (node) => settlementOf(run)?.settled(tick, node, payment.position)?.value ?? null,
   );
-  const showsDecisions = !hideTraitors && decided.some((value) => valueName(header, value));
+  const showsDecisions = decided.some((value) => valueName(header, value));
   return sentences(
     t('narration-item', {
       item,
@@ -280,13 +275,13 @@ function itemSummary(run, { peers, loyal }, tick, payment, hideTraitors) {
   );
 }
 
-/** @param {Run} run @param {VoteHistory} votes @param {number} tick @param {boolean} hidden */
-function voteSummary(run, votes, tick, hidden) {
+/** @param {Run} run @param {VoteHistory} votes @param {number} tick */
+function voteSummary(run, votes, tick) {
   const { header } = run.trace;
   const { loyal, endOf, heldAfter, complete } = votes;
   const values = loyal.map((node) => votes.held(tick, node));
   const counts = countsText(header, values);
-  const holdings = t('narration-values', { hidden, counts });
+  const holdings = t('narration-values', { counts });
   if (tick >= header.ticks) return holdings;
   const turn = turnText(run, votes, tick);
   if (turn) return turn;
@@ -302,7 +297,6 @@ function voteSummary(run, votes, tick, hidden) {
       count > 0 && t('narration-proposals.empty', { count, value: markedValue(header, 'u') }),
     );
   }
-  if (hidden) return holdings;
   const last = votes.roundAt(tick);
   if (last > 0 && tick - endOf(last) < ROUND_END_SHARE * (endOf(last + 1) - endOf(last))) {
     const changed = loyal.filter((node) => heldAfter(last, node) !== heldAfter(last - 1, node));

@@ -80,7 +80,7 @@ export function nextStepOf({ n, m, bad, values, capabilities }, { agreement, val
 /** A lesson has next steps of its own.
  * @param {State} state @param {Store} store @param {Commands} commands */
 function nextStepButton(state, store, commands) {
-  if (state.t < state.ticks || state.lesson || state.hideTraitors) return null;
+  if (state.t < state.ticks || state.lesson) return null;
   const [valid, verdict] = [state.preview?.valid, store.run()?.report.verdict];
   const next = valid && verdict && nextStepOf(valid, verdict);
   if (!next) return null;
@@ -191,7 +191,6 @@ export const mount = defineView(({ el, store }, /** @type {Services} */ services
       'notices',
       'progress',
       'scenario',
-      'hideTraitors',
       'history',
       'followedItem',
       'unsavedDraft',

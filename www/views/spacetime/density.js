@@ -154,8 +154,7 @@ function binsOf({ head, foot, size, moment }) {
 
 /** Draws a red edge beside periods with lies; its length shows how many. @param {Pen} pen
  * @param {SpacetimeScene} scene @param {SpacetimeLayout} layout @param {ReturnType<typeof binsOf>} bins */
-function drawLies(pen, { trace: { messages }, index, hideTraitors }, layout, bins) {
-  if (hideTraitors) return;
+function drawLies(pen, { trace: { messages }, index }, layout, bins) {
   const before = (/** @type {number} */ t) => upperBoundBy(index.lies, messages.departed, t);
   const counts = bins.map(({ from, until }) => before(until) - before(from));
   const most = Math.max(1, ...counts);

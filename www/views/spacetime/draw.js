@@ -25,7 +25,6 @@ import { drawDensity } from './density.js';
  * @property {number} t
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {boolean} hideTraitors
  * @property {CausalPast | null} past   the causes of an event, if the reader asked for them
  * @property {NumberedStep[]} [steps] of a counterexample
  * @property {Set<number>} [told] the messages in its sentences
@@ -220,7 +219,6 @@ function drawHead(pen, scene, layout) {
     trace: { header },
     index,
     t: tick,
-    hideTraitors,
     selection,
     hover,
     past,
@@ -234,7 +232,7 @@ function drawHead(pen, scene, layout) {
     const isFocused = [selection, hover].some((one) => one?.kind === 'node' && one.id === node);
     if (r < 7 && node % every !== 0 && !isFocused) continue;
     const held = index.valueHeld(tick, node);
-    const bad = !hideTraitors && scene.index.faults.byzantine(tick, node);
+    const bad = scene.index.faults.byzantine(tick, node);
     const at = {
       x: layout.x(node),
       y,
@@ -324,7 +322,7 @@ export function lineOf({ trace: { messages } }, layout, id) {
 
 /** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether it is drawn as a
  * lie */
-const isVisibleLie = ({ hideTraitors, index }, id) => !hideTraitors && index.isLie(id);
+const isVisibleLie = ({ index }, id) => index.isLie(id);
 
 /** @param {SpacetimeScene} scene @param {number} id @returns {boolean} whether the message, its
  * sender or its receiver is selected */
@@ -425,10 +423,8 @@ function drawWithheld(pen, scene, layout) {
   const {
     trace: { messages },
     index,
-    hideTraitors,
     t: tick,
   } = scene;
-  if (hideTraitors) return;
   const ids = index.withheld(layout.until, layout.until - layout.from + 1);
   for (const id of ids.slice(0, WITHHELD_MAX)) {
     const [x1, x2, y] = [

@@ -29,8 +29,8 @@ const SCROLL_HEIGHT_MAX = 8_000_000;
 
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
 function sceneOf(store, run) {
-  const { t: tick, selection, hover, hideTraitors, why } = store.state();
-  const steps = hideTraitors ? [] : numberedSteps(store.state());
+  const { t: tick, selection, hover, why } = store.state();
+  const steps = numberedSteps(store.state());
   const { rows, messages } = run.trace;
   // The row of a decision has no message, but its cause may have one.
   const messageOf = (/** @type {number} */ row) =>
@@ -42,7 +42,6 @@ function sceneOf(store, run) {
     t: tick,
     selection,
     hover,
-    hideTraitors,
     past: causalPastOf(run, why),
     steps,
     told: new Set(told.filter((id) => id < messages.length)),
@@ -180,7 +179,7 @@ export const mount = defineView((host, { commands }) => {
     responsive: true,
     render: (state) => html`<div class="spacetime">
       <div class="canvas-tools">${tools(store, painted?.size ?? pictureSize)}
-        ${state.hideTraitors ? null : stepCaption(state, commands)}</div>
+        ${stepCaption(state, commands)}</div>
       <div class="canvas-scroll" tabindex="-1" @scroll=${update}><div class="canvas-tall">
         <canvas class="canvas-view" role="img" tabindex="0" @click=${onClick}
           @keydown=${(/** @type {KeyboardEvent} */ event) => onKey(event, store, box())}

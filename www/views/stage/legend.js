@@ -132,7 +132,7 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header, rows }, inde
 }));
 
 /** @param {Frame} frame @returns {(Entry | false)[]} */
-function faultEntries({ run, index, generals, hideTraitors, skin, t: now }) {
+function faultEntries({ run, index, generals, skin, t: now }) {
   const { crashes, lies, withheld, undelivered } = faultsIn(run);
   const isRejected = undelivered.size === 1 && undelivered.has('reject');
   /** @param {string} id @param {Entry['draw']} draw */
@@ -151,8 +151,8 @@ function faultEntries({ run, index, generals, hideTraitors, skin, t: now }) {
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     Boolean(index.network?.parted(now)) && fault('stage-partition', cut),
     index.faults.partitioned(now) && !skin.showsFaults && fault('stage-cut', cut),
-    lies && !hideTraitors && fault('stage-lie', (pen) => line(pen).paint('lie')),
-    withheld && !hideTraitors && fault('stage-missing', (pen) => line(pen).paint('silence')),
+    lies && fault('stage-lie', (pen) => line(pen).paint('lie')),
+    withheld && fault('stage-missing', (pen) => line(pen).paint('silence')),
     undelivered.size > 0 &&
       fault(
         isRejected ? 'stage-rejected' : 'stage-undelivered',

@@ -85,8 +85,8 @@ export function progress({ trace, t }, id) {
 }
 
 /** @param {Scene} scene */
-function justWithheld({ trace, index, t, hideTraitors }) {
-  if (hideTraitors || index.network) return [];
+function justWithheld({ trace, index, t }) {
+  if (index.network) return [];
   const span = index.votes ? index.votes.endOf(1) / 4 : trace.header.ticks / 40;
   return index.withheld(t, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
 }
@@ -109,7 +109,7 @@ function locate(scene, layout, id, share) {
     angle,
     content: contentOf(scene, id),
     value: valueOf(scene, id),
-    isLie: !scene.hideTraitors && scene.index.isLie(id),
+    isLie: scene.index.isLie(id),
     isHighlighted,
     isRelated: isHighlighted || end !== null,
     opacity: scene.past && !scene.past.messages[id] ? DIMMED : 1,

@@ -75,7 +75,7 @@ export function arrangementAt({ trace, index }, { layout, t }) {
 
 /** @param {Run} run @param {State} state */
 export function sceneOf(run, state) {
-  const { t, selection, hover, hideTraitors, names, followedItem } = state;
+  const { t, selection, hover, names, followedItem } = state;
   return {
     run,
     trace: run.trace,
@@ -83,7 +83,6 @@ export function sceneOf(run, state) {
     t,
     selection,
     hover,
-    hideTraitors,
     names,
     paused: !state.playing,
     arrangement: arrangementAt(run, state),
@@ -131,7 +130,7 @@ export function highlightOf({ selection, hover }, kind, id) {
  * @returns {'byzantine' | 'crash' | null} how a node is faulty, if the reader may know
  */
 export function faultOf(scene, id) {
-  if (scene.hideTraitors || !scene.index.faults.traitor(scene.t, id)) return null;
+  if (!scene.index.faults.traitor(scene.t, id)) return null;
   return scene.index.faults.byzantine(scene.t, id) ? 'byzantine' : 'crash';
 }
 

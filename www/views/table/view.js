@@ -314,14 +314,14 @@ function cellOf({ selection, table }, { item }, cell, node) {
 
 /** @param {State} state @param {TableModel} model @param {Row} row */
 function line(state, model, { node, cells, falses, byzantine, balance }) {
-  const { selection, hover, names, table, hideTraitors } = state;
+  const { selection, hover, names, table } = state;
   const is = (/** @type {State['hover']} */ target) =>
     target?.kind === 'node' && target.id === node;
   return html`<tr data-peer=${node} class="${is(selection) ? 'row-chosen' : ''} ${
     is(hover) ? 'row-near' : ''
   }"><th scope="row"><button class="plain" data-node=${node}
       aria-pressed=${is(selection)}>${nodeName(names, node)}${
-        byzantine && !hideTraitors
+        byzantine
           ? html`<span class="faulty-mark">${icons.mask}</span>${unseen(t('table-faulty'))}`
           : null
       }</button></th>

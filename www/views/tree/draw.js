@@ -22,7 +22,6 @@ import { t } from '../../i18n/index.js';
  * @property {number} folded      the highest level whose majorities are shown; 0 is the root
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {boolean} hideTraitors
  * @property {'alone' | 'flat' | null} why  the rule of the decision whose causes are shown
  * @property {string} rule        the name of the folding rule
  */
@@ -40,9 +39,9 @@ function isFocused({ reportTree, selection, hover }, { depth, position }) {
 }
 
 /** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether it is drawn as a lie */
-function isVisibleLie({ reportTree, index, hideTraitors }, { depth, position }) {
+function isVisibleLie({ reportTree, index }, { depth, position }) {
   const message = reportTree.levels[depth].message[position];
-  return !hideTraitors && message !== null && index.isLie(message);
+  return message !== null && index.isLie(message);
 }
 
 /** @param {TreeScene} scene @param {TreeNode} treeNode @returns {boolean} whether this report alone would

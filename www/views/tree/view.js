@@ -24,7 +24,7 @@ export const pictureSize = { width: 1100, height: 760 };
 
 /** @param {Store} store @param {Run} run @returns {TreeScene | null} */
 function sceneOf(store, run) {
-  const { reportTree, selection, hover, hideTraitors, why, viewSettings, preview } = store.state();
+  const { reportTree, selection, hover, why, viewSettings, preview } = store.state();
   const valid = preview?.valid;
   if (!reportTree || reportTree.levels.length === 0 || !valid) return null;
   const flat = valid.values.rule === 'flat';
@@ -34,7 +34,6 @@ function sceneOf(store, run) {
     reportTree,
     selection,
     hover,
-    hideTraitors,
     folded: Math.min(viewSettings.folded ?? 0, reportTree.levels.length - 1),
     why: why === null ? null : flat ? 'flat' : 'alone',
     rule: `OM(${valid.m ?? 0})`,

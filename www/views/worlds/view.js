@@ -4,7 +4,6 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { concealedRun } from '../../trace/run.js';
 import * as icons from '../../ui/icons.js';
 import { nodeNamesOf } from '../../ui/names.js';
 import { defineView, paintCanvas } from '../../ui/view.js';
@@ -30,11 +29,10 @@ const DESCRIBED_MAX = 12;
 
 /** Until a question is answered, the playhead may still be that of the step before.
  * @param {State} state */
-function worldsOf({ lesson, t: now, hideTraitors }) {
+function worldsOf({ lesson, t: now }) {
   const tick = lesson?.phase === 'asking' ? 0 : now;
-  return (lesson?.runs ?? []).map((known, i) => {
+  return (lesson?.runs ?? []).map((run, i) => {
     const { label, groupSize } = lesson?.show.worlds[i] ?? { label: '', groupSize: 1 };
-    const run = hideTraitors ? concealedRun(known) : known;
     return { run, tick, label, groupSize, triangle: isTriangle(run.trace.header, groupSize) };
   });
 }

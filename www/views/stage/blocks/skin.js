@@ -56,11 +56,11 @@ export const blocks = {
   describe(scene, id) {
     const { shares, tip, isSecret } = minersOf(scene.run);
     if (id >= shares.length) return '';
-    const block = (scene.hideTraitors ? chainIn(scene).head : tip)(scene.t, id);
+    const block = tip(scene.t, id);
     return t('blocks-miner', {
       share: formatShortPercent(shares[id]),
       height: chainIn(scene).heightOf(block),
-      secret: !scene.hideTraitors && block !== GENESIS && isSecret(scene.t, block),
+      secret: block !== GENESIS && isSecret(scene.t, block),
     });
   },
 };
@@ -214,7 +214,7 @@ function drawTeam(pen, tree, { next, discs, share, hides, nodes }) {
     if ((grid.isRoomy || (grid.hasLabels && !hides)) && grid.row >= 70) {
       const attackers = nodes.filter(tree.isAttacker).length;
       const who = attackers === 0 ? 'honest' : attackers === nodes.length ? 'attacker' : 'any';
-      const text = t(`blocks-team.${scene.hideTraitors ? 'any' : who}`, { count: nodes.length });
+      const text = t(`blocks-team.${who}`, { count: nodes.length });
       const top = Math.min(...discs.map(({ y, r }) => y - r));
       const half = textWidth(text, 12, 700) / 2;
       const middle = Math.max((discs[0].x + (discs.at(-1)?.x ?? 0)) / 2, x + half);

@@ -35,7 +35,7 @@ export const chainIn = ({ index }) => /** @type {Chain} */ (index.chain);
  * Public lanes count from 0 upwards, those of secret blocks from -1 downwards. A block continues the
  * lane of its parent if it can. Its lane does not depend on later blocks.
  */
-const lanesOf = memoizeLast((/** @type {Run} */ run, /** @type {boolean} */ concealed) => {
+const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = /** @type {Chain} */ (run.index.chain);
   const { hides, isSecret } = minersOf(run);
   /** @type {number[]} */
@@ -45,8 +45,7 @@ const lanesOf = memoizeLast((/** @type {Run} */ run, /** @type {boolean} */ conc
   for (const { position, parent, height, miner, tick } of blocks) {
     const continues = lanes[parent] < 0 && blocks[parent].miner === miner;
     const isPrivate = run.trace.header.settings.adv === 'private';
-    const secret =
-      !concealed && hides(tick, miner) && (isSecret(tick, position) || (continues && !isPrivate));
+    const secret = hides(tick, miner) && (isSecret(tick, position) || (continues && !isPrivate));
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
     const lane = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
     lanes[position] = lane;
@@ -85,7 +84,7 @@ export function steadyTick({ run, t, paused }) {
 /** @param {Scene} scene */
 export function treeOf(scene) {
   const chain = chainIn(scene);
-  const lanes = lanesOf(scene.run, scene.hideTraitors);
+  const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.minedBy(scene.t));
   /** The greatest height in each lane. */
   const ends = new Map([[0, 0]]);
@@ -105,8 +104,7 @@ export function treeOf(scene) {
     best: honest,
     /** From the most important one on. */
     heights: [top + 1, top, ...pinnedHeights(scene, teams, payment, lanes.secret === 0)],
-    isSecret: (/** @type {number} */ position) =>
-      !scene.hideTraitors && isSecret(scene.t, position),
+    isSecret: (/** @type {number} */ position) => isSecret(scene.t, position),
     isStale: (/** @type {number} */ position) =>
       chain.heightOf(position) <= chain.heightOf(honest) &&
       !teams.some(({ tip }) => chain.within(position, tip)),
@@ -117,17 +115,16 @@ export function treeOf(scene) {
 /** @param {Scene} scene @param {ReturnType<typeof lanesOf>} lanes
  * @param {Map<number, number>} ends @returns {Team[]} the highest first */
 function teamsOf(scene, lanes, ends) {
-  const { t, hideTraitors } = scene;
+  const { t } = scene;
   const chain = chainIn(scene);
   const miners = minersOf(scene.run);
   const active = [...miners.shares.keys()].filter((node) => !isCrashed(scene, node));
   const total = sum(active.map((node) => miners.shares[node])) || 1;
-  const tipOf = hideTraitors ? chain.head : miners.tip;
   const hides = (/** @type {number} */ node) => lanes.secret > 0 && miners.hides(t, node);
-  const groups = groupBy(active, (node) => `${tipOf(t, node)} ${hides(node)}`);
+  const groups = groupBy(active, (node) => `${miners.tip(t, node)} ${hides(node)}`);
   /** @type {Team[]} */
   const teams = Array.from(groups.values(), (nodes) => ({
-    tip: tipOf(t, nodes[0]),
+    tip: miners.tip(t, nodes[0]),
     nodes,
     share: sum(nodes.map((node) => miners.shares[node])) / total,
     hides: hides(nodes[0]),

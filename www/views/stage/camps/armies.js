@@ -17,12 +17,11 @@ const GENERALS_MAX = 10;
 /** The width in px that each army needs for a word. Otherwise it has only its colour and its way. */
 const LABEL_FROM = 70;
 
-/** While the traitors are hidden nobody marches, because only the loyal would.
- * @param {CampFrame} frame */
+/** @param {CampFrame} frame */
 export function armiesOf(frame) {
   const { trace, index, layout, t: now, lastTick } = frame;
   const { n, ticks, values, commander } = trace.header;
-  if (now < ticks || frame.hideTraitors || n > GENERALS_MAX || layout.figure === 'disc') return [];
+  if (now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const share = lastTick > ticks ? Math.min(1, (now - ticks) / (lastTick - ticks)) : 1;
   const scale = Math.max(0.5, layout.scale);
   return layout.nodes.flatMap((camp) => {

@@ -48,7 +48,7 @@ function isReportOf({ trace, index, followedNode }, id, general) {
 
 /** @param {Frame} frame @returns {Arrow[]} */
 export function arrowsOf(frame) {
-  const { trace, index, layout, followedNode, hideTraitors } = frame;
+  const { trace, index, layout, followedNode } = frame;
   const { n, values, outcomes, commander } = trace.header;
   const { from, to, arrived, value, outcome, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
@@ -67,7 +67,7 @@ export function arrowsOf(frame) {
     values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== commander,
-    hasLie: !hideTraitors && ids.some(index.isLie),
+    hasLie: ids.some(index.isLie),
   }));
 }
 

@@ -196,13 +196,12 @@ function legendRows(trace, { width, height }) {
 }
 
 /**
- * Null if the run is not one of a program, or if its cards do not fit. States would tell who is
- * faulty, so there are no cards while that is hidden.
+ * Null if the run is not one of a program, or if its cards do not fit.
  * @param {Scene} scene @param {Size} size
  */
-export function layOut({ trace, generals, hideTraitors, isThumbnail }, size) {
+export function layOut({ trace, generals, isThumbnail }, size) {
   const { n, network, capabilities } = trace.header;
-  if (!capabilities.editable || network || generals || hideTraitors || n > NODES_MAX) return null;
+  if (!capabilities.editable || network || generals || n > NODES_MAX) return null;
   let rows = isThumbnail ? 0 : legendRows(trace, size);
   let arranged = fit(trace, areaOf(size, rows));
   while (rows > 0 && (arranged?.scale ?? 0) < SCALE.legible)

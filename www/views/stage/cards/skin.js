@@ -143,8 +143,8 @@ function legend(frame) {
 /** What a card shows besides its value, for screen readers.
  * @param {Scene} scene @param {number} id @returns {(string | false)[]} */
 export function describeCard(scene, id) {
-  const { trace, index, names, hideTraitors } = scene;
-  if (!trace.header.capabilities.editable || trace.header.network || hideTraitors) return [];
+  const { trace, index, names } = scene;
+  if (!trace.header.capabilities.editable || trace.header.network) return [];
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
   const groups = index.faults.groups(scene.t);
   const peers = groups.find((group) => group.includes(id))?.filter((peer) => peer !== id) ?? [];

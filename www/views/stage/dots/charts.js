@@ -163,9 +163,9 @@ export function drawCharts(pen, scene, { bar, history }) {
 
 /** @param {Scene} scene @returns {{title: string, segments: Segment[]}} */
 function tallyOf(scene) {
-  const { trace, followed, names, hideTraitors } = scene;
+  const { trace, followed, names } = scene;
   const { chain, items } = scene.index;
-  const faulty = new Set(hideTraitors ? [] : trace.header.bad);
+  const faulty = new Set(trace.header.bad);
   const peers = [...Array(trace.header.n - trace.header.clients).keys()].filter(
     (id) => !faulty.has(id),
   );
@@ -177,9 +177,7 @@ function tallyOf(scene) {
       ? 'chains'
       : items
         ? 'items'
-        : hideTraitors
-          ? 'all'
-          : 'honest';
+        : 'honest';
   const item = followed && itemName(names, followed);
   const title = t(`stage-tally.${subject}`, { count: peers.length, item });
   if (chain && !followed) {

@@ -168,7 +168,7 @@ const SYMBOLS = {
 
 /** @param {DotFrame} frame */
 function legend(frame) {
-  const { trace, index, followed, layout, hideTraitors } = frame;
+  const { trace, index, followed, layout } = frame;
   const { network, votes, chain, traffic } = index;
   const faults = trace.header.bad.map((id) => faultOf(frame, id));
   /** Which symbols occur, the most important first.
@@ -177,8 +177,7 @@ function legend(frame) {
     'stage-offline': index.milestones().some(({ kind }) => kind === 'first-crash'),
     'stage-byzantine': faults.includes('byzantine'),
     'stage-may-crash': faults.includes('crash') && !layout.nodesOnly,
-    'stage-forged':
-      !hideTraitors && index.milestones().some(({ kind }) => kind === 'first-tampered'),
+    'stage-forged': index.milestones().some(({ kind }) => kind === 'first-tampered'),
     'stage-pie': network && !followed && !chain && trace.header.clients > 0,
     'stage-height': chain && !followed,
     'stage-behind': chain && !followed,

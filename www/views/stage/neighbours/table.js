@@ -55,7 +55,7 @@ export function nodeInTable({ peers, rows, cell, left, top }, x, y) {
 
 /** @param {Pen} pen @param {Scene} scene @param {Table} table @param {Focus | null} focus */
 export function drawTable(pen, scene, table, focus) {
-  const { run, trace, index, t: now, hideTraitors } = scene;
+  const { run, trace, index, t: now } = scene;
   const votes = /** @type {VoteHistory} */ (index.votes);
   const { peers, rows, cell, left, top } = table;
   const voted = turnTicks(run)
@@ -80,7 +80,7 @@ export function drawTable(pen, scene, table, focus) {
         node,
         round,
         box: boxOf(node, round),
-        faulty: !hideTraitors && index.faults.traitor(Math.min(now, votes.endOf(round)), node),
+        faulty: index.faults.traitor(Math.min(now, votes.endOf(round)), node),
       })),
   );
   drawCells(pen, { trace, votes }, cells);
@@ -124,8 +124,8 @@ function drawColumns(pen, scene, { peers, cell, left, top }, rows, focus) {
 }
 
 /** @param {Scene} scene @returns {{id: string, since: number} | null} how it ends, once it has */
-function endingOf({ run, trace, index, t: now, hideTraitors }) {
-  if (now < trace.header.ticks || hideTraitors) return null;
+function endingOf({ run, trace, index, t: now }) {
+  if (now < trace.header.ticks) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
   const agrees = index.verdict(now, 'agreement').status === 'held' && !lost;
   if (agrees) return { id: 'agreement', since: run.report.rounds };

@@ -1,0 +1,57 @@
+// The task “Be the traitor”: each message of the traitors is a button that makes it a lie, or true
+// again.
+
+import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
+import { fullName } from '../ui/names.js';
+import { orderLabel, orderNumber } from '../ui/values.js';
+import { pendingMessages } from '../store/fault-schedule.js';
+import { subjectOf } from '../ui/fault-menus.js';
+import { answerButton } from './templates.js';
+import { listOf } from '../trace/scenario.js';
+
+/** @import { Run } from '../trace/run.js' */
+/** @import { Store } from '../store/store.js' */
+/** @import { State } from '../store/state.js' */
+/** @import { MessageGroup, PendingMessage } from '../store/fault-schedule.js' */
+/** @import { LessonControl } from './control.js' */
+
+/** @param {Store} store @param {LessonControl} control
+ * @returns {(state: State) => unknown} the messages, and how many lies there are */
+export function createLies(store, control) {
+  /** The buttons stay while the next run is computed. @type {Run | null} */
+  let run = null;
+
+  /** @param {string[]} lies @param {PendingMessage} message */
+  function flip(lies, { target, says, scripted }) {
+    const others = lies.filter((lie) => lie !== `${target}-${says}`);
+    const next = scripted ? others : [...lies, `${target}-${says === 'a' ? 'r' : 'a'}`];
+    control.change({ say: next.join('.') });
+  }
+
+  /** @param {Run} now @param {string[]} lies @param {MessageGroup} group */
+  function messages(now, lies, group) {
+    const name = (/** @type {number} */ node) => fullName(store.state(), node);
+    const buttons = group.lines.map((line) => {
+      const label = html`<span>${name(line.to)}</span> ${orderLabel(orderNumber(line.says))}`;
+      return answerButton(label, { value: line.target, isChosen: line.scripted }, () =>
+        flip(lies, line),
+      );
+    });
+    return html`<fieldset class="lie-form">
+      <legend>${name(group.path[group.path.length - 1])} · ${subjectOf(now, group)}</legend>
+      <ul class="answers">${buttons}</ul></fieldset>`;
+  }
+
+  return (state) => {
+    run = (state.phase === 'ready' ? store.run() : null) ?? run;
+    if (!run || !state.lesson) return nothing;
+    const now = run;
+    const { settings, answer } = state.lesson;
+    const lies = listOf(settings.say);
+    const groups = now.trace.header.bad.flatMap((node) => pendingMessages(now, node, 0));
+    return html`<div class="lies">${groups.map((group) => messages(now, lies, group))}</div>
+      <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}
+        ${answer && t('lesson-lies-fewest', { fewest: answer })}</p>`;
+  };
+}
