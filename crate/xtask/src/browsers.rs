@@ -15,10 +15,11 @@ pub(crate) struct Browser {
     packages: &'static [&'static str],
 }
 
+/// The headless shell has no window around a page, and so opens one in less than half the time.
 pub(crate) const CHROMIUM: Browser = Browser {
     name: "Chromium",
-    programs: &[&["chromium", "chromium-browser", "google-chrome"]],
-    packages: &["chromium"],
+    programs: &[&["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]],
+    packages: &["chromium-headless-shell"],
 };
 
 pub(crate) const FIREFOX: Browser = Browser {
