@@ -45,11 +45,6 @@ const STATES = {
     await openView(page, 'log');
     await page.locator('[role=slider]').click();
   },
-  'with two runs compared': async (page) => {
-    await openView(page, 'compare');
-    await page.locator('[data-preset=rule]').click();
-    await page.locator('[data-difference]').waitFor();
-  },
   'with the export dialog open': async (page) => {
     await page.keyboard.press('x');
   },
@@ -138,20 +133,20 @@ const STATES = {
     await page.locator('tr[data-node="4"] button').click();
     await page.locator('[data-online]').waitFor();
   },
-  'with a branch, and a traitor played by hand': async (page) => {
+  'with an edit, and a traitor played by hand': async (page) => {
     await page.goto('about:blank');
     await page.goto('./#v=1&alg=om&n=5&t=1&at=4000');
     await page.locator('tr[data-node="2"] button').click();
     await page.locator('[data-fault=turn]').click();
     await page.locator('.lie-forms summary').click();
-    await page.locator('[data-branch]').first().waitFor();
+    await page.locator('[data-action=undo]').waitFor();
   },
   'with cards, and the actions of a node': async (page) => {
     await page.goto('about:blank');
     await page.goto('./#v=1&alg=raft&n=5&do=1000-fire-0&at=60000');
     await page.locator('tr[data-node="0"] button').click();
     await page.locator('[data-fault=partition]').click();
-    await page.locator('[data-branch]').first().waitFor();
+    await page.locator('[data-action=undo]').waitFor();
   },
   'with the chart of a vote': async (page) => {
     await page.goto(`./#${VOTE}`);

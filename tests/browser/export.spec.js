@@ -109,16 +109,6 @@ for (const [kind, scenario] of sampleOf(Object.entries(RUNS), 3)) {
   });
 }
 
-test('two compared runs are exported as one picture', async ({ page }) => {
-  await open(page, RUNS.generals);
-  await openView(page, 'compare');
-  await page.locator('[data-preset=rule]').click();
-  await page.locator('[data-difference]').waitFor();
-  await page.locator('[data-action=export]').click();
-  const digest = await page.locator('[data-digest]').first().getAttribute('data-digest');
-  await readsAsPictures(page, 'compare', digest ?? '');
-});
-
 test('a browser that returns noise instead of a picture gets advice and no PNG', async ({
   page,
 }) => {

@@ -1,5 +1,5 @@
-// Faults with the mouse and by keyboard alone, and undo. The verdict changes, the events
-// before stay, and every branch can be opened and compared.
+// Faults with the mouse and by keyboard alone, and undo. The verdict changes, and the events
+// before stay.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -33,9 +33,6 @@ async function choose(page, node) {
 
 /** @param {Page} page @param {string} fault */
 const act = (page, fault) => page.locator(`[data-fault="${fault}"]`);
-
-/** @param {Page} page */
-const branches = (page) => page.locator('[data-branch]');
 
 // Seed row 12.
 test('a second traitor breaks agreement, and undo and redo work', async ({ page }) => {
@@ -72,7 +69,6 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
   expect(await playhead(page)).toBe(t);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
   await expect(page.locator('[data-node="1"] .role')).toContainText('Traitor');
-  await expect(branches(page)).toHaveCount(2);
   await page.getByRole('button', { name: 'Previous event' }).click();
   await expect(page.locator('[data-node="1"] .role')).toContainText('Loyal');
 });
@@ -93,7 +89,6 @@ test('a message can be lost, delayed and changed, and each has a sentence', asyn
   await expect.poll(() => address(page)).toMatch(/delay-0-1-1-1234/);
   await act(page, 'drop').click();
   await expect(page.locator('[data-applied="drop"]')).toBeVisible();
-  await expect(branches(page)).toHaveCount(4);
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-entry]')).toHaveCount(3);
   await page.locator('[data-remove-fault="1"]').click();
@@ -117,30 +112,6 @@ test('a traitor sends each general the value that the reader chooses', async ({ 
   await expect.poll(() => address(page)).not.toContain('say=');
 });
 
-test('branches can be opened and compared, and a copied link opens its branch', async ({
-  page,
-  context,
-}) => {
-  await open(page, `${SEVEN}&adv=flip&at=4000`);
-  await choose(page, 2);
-  await act(page, 'crash').click();
-  await expect(branches(page)).toHaveCount(2);
-  await page.locator('[data-compare]').first().click();
-  await expect(page.locator('[data-difference]')).toBeVisible();
-  await expect(page.locator('[data-other]')).toBeVisible();
-  await page.locator('[data-branch] .chip').first().click();
-  await expect.poll(() => address(page)).not.toContain('crash');
-  await page.locator('[data-branch] .chip').nth(1).click();
-  await expect.poll(() => address(page)).toContain('crash-2');
-  const other = await context.newPage();
-  await other.goto(page.url());
-  await expect(other.locator('[data-digest]').first()).toBeVisible();
-  expect(await other.locator('[data-digest]').first().getAttribute('data-digest')).toBe(
-    await page.locator('[data-digest]').first().getAttribute('data-digest'),
-  );
-  await expect(other.locator('[data-entry]')).toContainText('General 2 crashes');
-});
-
 test('by keyboard alone a node is made faulty, a link is cut, and both are undone', async ({
   page,
 }) => {
@@ -160,7 +131,6 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
   await expect.poll(() => address(page)).not.toContain('do=');
-  await expect(branches(page)).toHaveCount(3);
 });
 
 test('the page says which interventions of a link had no effect', async ({ page }) => {

@@ -127,6 +127,6 @@ test('tabs and the timeline keep their place while the page changes', async ({ p
   await page.keyboard.press('ArrowRight');
   await openView(page, 'inspector');
   await page.locator('[data-fault=crash]').click();
-  await expect(page.locator('.branches-shown')).toBeVisible();
+  await expect(page.locator('[data-action=undo]')).toBeVisible();
   expect(await placeOf('.tool-play')).toEqual(play);
 });

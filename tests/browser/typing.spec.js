@@ -118,13 +118,3 @@ test('the search text of the log stays while another run is computed', async ({ 
   await expect(wanted).toHaveValue('node 3');
   await expect(wanted).toBeFocused();
 });
-
-test('a link that cannot be compared can be corrected', async ({ page }) => {
-  await openSettings(page, 'v=1&alg=om&n=4&bad=3&order=a');
-  await openView(page, 'compare');
-  const other = page.locator('#other-text');
-  await other.fill('v=1&alg=om&n=4&bad=9');
-  await other.press('Enter');
-  await expect(page.locator('#panel [role=alert]')).toContainText('Allowed: ids from 0 to 3');
-  await expect(other).toHaveValue('v=1&alg=om&n=4&bad=9');
-});

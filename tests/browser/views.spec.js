@@ -142,23 +142,3 @@ test('a question and its bar are no wider than the narrowest page', async ({ pag
   await expect(page.locator('.why-bar')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
 });
-
-test('a second run is beside the first, and both follow one playhead', async ({ page }) => {
-  await open(page, 'v=1&alg=om&n=3&m=1&bad=2&adv=flip&order=r');
-  await openView(page, 'compare');
-  await page.locator('[data-preset=commander]').click();
-  await expect(page.locator('[data-difference="0"]')).toBeVisible();
-  await page.getByRole('button', { name: 'To the end', exact: true }).click();
-  await expect(page.locator('[data-alike=yes]')).toContainText('the same 2 messages');
-  await page.getByRole('combobox', { name: 'Who', exact: true }).selectOption('2');
-  await expect(page.locator('[data-alike=no]')).toBeVisible();
-  await expect(page.locator('.compare-other-stage canvas')).toBeVisible();
-  await page.getByRole('button', { name: 'Close the comparison' }).click();
-  await expect(page.locator('.compare-other-stage')).toBeHidden();
-  await page.locator('[data-preset=rule]').click();
-  await expect(page.locator('.compare .same')).toContainText('Only the way to count is different');
-  await page.getByRole('button', { name: 'Close the comparison' }).click();
-  await page.getByLabel('A link or a scenario').fill('v=1&alg=om&n=4&m=9');
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(page.getByRole('alert')).toContainText('The other run failed');
-});

@@ -162,7 +162,7 @@ test('a dialog, a panel or a tab that a frame does not show cannot be opened', (
   assert.equal(reduce(full, { type: 'dialog', dialog: 'help' }).dialog, 'help');
   assert.equal(reduce(full, { type: 'view', view: 'map' }).view, 'inspector');
   const offered = viewsOf(full).map(({ name }) => name);
-  for (const name of ['inspector', 'graph', 'spacetime', 'tree', 'log', 'compare']) {
+  for (const name of ['inspector', 'graph', 'spacetime', 'tree', 'log']) {
     assert.ok(offered.includes(name), name);
   }
   for (const name of ['map', 'sweep', 'algorithm']) assert.ok(!offered.includes(name), name);

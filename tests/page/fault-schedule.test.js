@@ -62,8 +62,8 @@ function past({
     ]);
 }
 
-/** @param {Now} now @param {{ text: string }} forked @returns {Now} the branch at that moment */
-function branch(now, { text }) {
+/** @param {Now} now @param {{ text: string }} edited @returns {Now} the edited run at that moment */
+function opened(now, { text }) {
   const found = at(text, now.t);
   assert.deepEqual(past(found), past(now), text);
   for (const done of found.run.report.interventions ?? []) assert.equal(done.missed, null, text);
@@ -72,12 +72,12 @@ function branch(now, { text }) {
 
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
-  const turned = branch(now, toggleFaulty(now, 3));
+  const turned = opened(now, toggleFaulty(now, 3));
   const { traitor } = turned.run.index.faults;
   assert.deepEqual([traitor(0, 3), traitor(25000, 3), traitor(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].loyal, false);
   assert.deepEqual(turned.run.trace.header.bad, [3, 5]);
-  const back = branch(turned, toggleFaulty(turned, 3));
+  const back = opened(turned, toggleFaulty(turned, 3));
   assert.equal(back.run.index.faults.traitor(25000, 3), false);
   assert.equal(paramsOf(back.scenario).do?.split('.').length, 2);
 });
@@ -100,10 +100,10 @@ test('two faults at one moment have the same result in either order', () => {
     const now = at(text, t);
     const [one, two] = now.run.index.inFlight(t).slice(-2);
     const says = text === SEVEN ? 'r' : 'b';
-    const first = branch(now, addFault(now, { kind: 'drop', message: one }));
-    const both = branch(first, addFault(first, { kind: 'alter', message: two, value: says }));
-    const other = branch(now, addFault(now, { kind: 'alter', message: two, value: says }));
-    const again = branch(other, addFault(other, { kind: 'drop', message: one }));
+    const first = opened(now, addFault(now, { kind: 'drop', message: one }));
+    const both = opened(first, addFault(first, { kind: 'alter', message: two, value: says }));
+    const other = opened(now, addFault(now, { kind: 'alter', message: two, value: says }));
+    const again = opened(other, addFault(other, { kind: 'drop', message: one }));
     assert.equal(both.scenario, again.scenario);
     const {
       trace: { messages, header },
@@ -121,21 +121,21 @@ test('two faults at one moment have the same result in either order', () => {
 test('a message is delayed by the given time, also repeatedly', () => {
   const now = at(SEVEN, 25000);
   const [id] = now.run.index.inFlight(25000);
-  const once = branch(now, addFault(now, { kind: 'delay', message: id, value: 700 }));
-  const twice = branch(once, addFault(once, { kind: 'delay', message: id, value: 11 }));
+  const once = opened(now, addFault(now, { kind: 'delay', message: id, value: 700 }));
+  const twice = opened(once, addFault(once, { kind: 'delay', message: id, value: 11 }));
   assert.equal(twice.run.trace.messages.arrived[id], now.run.trace.messages.arrived[id] + 711);
   assert.ok(isInTransit(twice.run, id, 25000));
 });
 
 test('a crash and a cut work in a network, and a fork drops later faults', () => {
   const now = at(GOSSIP, 1200000);
-  const crashed = branch(now, addFault(now, { kind: 'crash', node: 2 }));
+  const crashed = opened(now, addFault(now, { kind: 'crash', node: 2 }));
   assert.equal(crashed.run.index.network?.offline(2000000, 2), true);
-  const cut = branch(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
+  const cut = opened(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, t: 600000 };
-  const forked = branch(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
-  assert.equal(paramsOf(forked.scenario).do?.split('.').length, 1);
+  const edited = opened(earlier, addFault(earlier, { kind: 'crash', node: 5 }));
+  assert.equal(paramsOf(edited.scenario).do?.split('.').length, 1);
 });
 
 test('the reader can change only those messages of a traitor that are not yet sent', () => {
@@ -148,9 +148,9 @@ test('the reader can change only those messages of a traitor that are not yet se
   );
   const targets = groups[0].lines.map(({ target }) => target);
   const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
-  const forked = setLies(first, 5, [targets[1]], 'x');
-  assert.equal(paramsOf(forked.text).say, '0-5-1-a.0-5-2-x');
-  const told = at(forked.text, 0);
+  const edited = setLies(first, 5, [targets[1]], 'x');
+  assert.equal(paramsOf(edited.text).say, '0-5-1-a.0-5-2-x');
+  const told = at(edited.text, 0);
   const heard = pendingMessages(told.run, 5, 0)[0].lines;
   assert.deepEqual(
     heard.map(({ says }) => says),
@@ -175,8 +175,8 @@ test('the reader chooses lies by round', () => {
 
 test('removing a fault keeps the others', () => {
   const now = at(SEVEN, 25000);
-  const once = branch(now, toggleFaulty(now, 3));
-  const twice = branch(once, addFault(once, { kind: 'crash', node: 1 }));
+  const once = opened(now, toggleFaulty(now, 3));
+  const twice = opened(once, addFault(once, { kind: 'crash', node: 1 }));
   assert.equal(at(removeFault(twice, 1).text, 0).scenario, once.scenario);
   assert.equal(paramsOf(removeFault(twice, 0).text).do, '25000-crash-1');
 });

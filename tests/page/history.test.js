@@ -1,15 +1,12 @@
-// The history of what was opened and made: a tree of steps, through which undo, redo and the
-// branches of a run go.
+// The history of what was opened and made: a list of steps, through which undo and redo go.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   redoStep,
   undoStep,
-  branchesOf,
   current,
   withStep,
-  movedTo,
   NO_HISTORY,
 } from '../../www/store/history.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
@@ -25,24 +22,17 @@ import { call } from './support/core.js';
 /** @type {FaultEdit} */
 const CRASH = { kind: 'crash', node: 1, t: 5 };
 
-test('steps are undone and redone one by one, and a new step ends redo', () => {
-  let history = ['a', 'b', 'c'].reduce((all, text) => withStep(all, { text }), NO_HISTORY);
-  assert.equal(current(history)?.text, 'c');
-  history = movedTo(history, undoStep(history)?.id ?? 0);
-  history = movedTo(history, undoStep(history)?.id ?? 0);
-  assert.deepEqual([current(history)?.text, undoStep(history)], ['a', null]);
-  assert.equal(redoStep(history)?.text, 'b');
-  history = withStep(movedTo(history, redoStep(history)?.id ?? 0), { text: 'd' });
-  history = movedTo(history, undoStep(history)?.id ?? 0);
-  assert.equal(redoStep(history)?.text, 'd', 'c is a branch by now');
+test('a new step takes the place of those that were undone', () => {
+  const all = ['a', 'b', 'c'].reduce((history, text) => withStep(history, { text }), NO_HISTORY);
+  const first = { ...all, at: 0 };
+  assert.deepEqual([undoStep(first), redoStep(first)?.text], [null, 'b']);
+  const next = withStep(first, { text: 'd' });
+  assert.deepEqual([undoStep(next)?.text, current(next)?.text, redoStep(next)], ['a', 'd', null]);
 });
 
-test('repeating a step adds none, and an earlier branch with the same change is reused', () => {
+test('repeating a step adds none', () => {
   const one = withStep(NO_HISTORY, { text: 'a' });
   assert.equal(withStep(one, { text: 'a' }), one);
-  const two = withStep(one, { text: 'b', edit: CRASH });
-  const back = movedTo(two, one.at ?? 0);
-  assert.deepEqual(withStep(back, { text: 'b', edit: CRASH }).at, two.at);
 });
 
 test('successive changes of one control are one step', () => {
@@ -56,32 +46,12 @@ test('successive changes of one control are one step', () => {
   assert.equal(withStep(moving, { text: 'n=7&m=2', whileMoving: true }).steps.length, 3);
 });
 
-test('branches are the changes of one run', () => {
-  const opened = withStep(withStep(NO_HISTORY, { text: 'other' }), { text: 'trunk' });
-  const one = withStep(opened, { text: 'one', edit: CRASH });
-  const two = withStep(movedTo(one, opened.at ?? 0), { text: 'two', edit: CRASH });
-  const deeper = withStep(two, { text: 'deeper', edit: CRASH });
-  assert.deepEqual(
-    branchesOf(deeper).map(({ step, depth }) => [step.text, depth]),
-    [
-      ['trunk', 0],
-      ['one', 1],
-      ['two', 1],
-      ['deeper', 2],
-    ],
-  );
-  assert.deepEqual(branchesOf(withStep(deeper, { text: 'changed' })).length, 1);
-});
-
 test('a history has a limit, and the oldest steps are dropped', () => {
   const texts = Array.from({ length: 200 }, (_, position) => String(position));
   const history = texts.reduce((all, text) => withStep(all, { text, edit: CRASH }), NO_HISTORY);
   assert.equal(history.steps.length, 60);
   assert.equal(current(history)?.text, '199');
-  assert.equal(branchesOf(history).length, 60);
-  let [at, count] = [history, 0];
-  for (let step = undoStep(at); step; step = undoStep(at), count++) at = movedTo(at, step.id);
-  assert.equal(count, 59);
+  assert.equal(history.steps[0].text, '140');
 });
 
 /** A page whose runs are there at once: the reducer and the commands, without an engine. */
@@ -113,15 +83,15 @@ function page() {
   return { store, openRun, ...createHistoryCommands(store, client, openRun) };
 }
 
-test('an edit of the faults forks the run at the playhead, and undo and redo leave it there', async () => {
-  const { store, openRun, openBranch, undo, redo } = page();
+test('an edit of the faults keeps the playhead, and so do its undo and redo', async () => {
+  const { store, openRun, openEdited, undo, redo } = page();
   openRun('alg=om&n=4');
   store.dispatch({ type: 'seek', t: 40 });
   store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
-  await openBranch({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', edit: CRASH });
-  const forked = store.state();
+  await openEdited({ text: 'alg=om&n=4&do=9-crash-1&d=12345678', edit: CRASH });
+  const edited = store.state();
   assert.deepEqual(
-    [forked.scenario, forked.t, forked.selection, forked.playing],
+    [edited.scenario, edited.t, edited.selection, edited.playing],
     ['alg=om&n=4&do=9-crash-1', 40, { kind: 'node', id: 1 }, false],
   );
   store.dispatch({ type: 'seek', t: 60 });
@@ -148,20 +118,20 @@ test('an edited scenario is a step of the same history and has its own playhead'
 });
 
 test('a changed run loses its title, unless the reader wrote it', async () => {
-  const { store, openRun, openBranch } = page();
+  const { store, openRun, openEdited } = page();
   openRun('alg=om&n=4&title=Four');
-  await openBranch({ text: 'alg=om&n=4&title=Four&do=9-crash-1', edit: CRASH });
+  await openEdited({ text: 'alg=om&n=4&title=Four&do=9-crash-1', edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4&do=9-crash-1');
   openRun('alg=om&n=4&do=9-crash-1&title=Mine', { from: 'settings' });
-  await openBranch({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', edit: CRASH });
+  await openEdited({ text: 'alg=om&n=4&title=Mine&do=9-crash-2', edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4&title=Mine&do=9-crash-2');
 });
 
 test('a fault schedule that the core refuses leaves the run as it is, and says why', async () => {
-  const { store, openRun, openBranch } = page();
+  const { store, openRun, openEdited } = page();
   openRun('alg=om&n=4');
   const crashes = Array.from({ length: 4097 }, (_, tick) => `${tick}-crash-1`);
-  await openBranch({ text: withParams('alg=om&n=4', { do: crashes }), edit: CRASH });
+  await openEdited({ text: withParams('alg=om&n=4', { do: crashes }), edit: CRASH });
   assert.equal(store.state().scenario, 'alg=om&n=4');
   assert.match(store.state().notices[0].message, /^do: .*4,?096/);
 });

@@ -30,7 +30,7 @@ import { createStore } from '../store/store.js';
 import { applyTheme } from './theme.js';
 import { activeView } from '../views/index.js';
 import { t } from '../i18n/index.js';
-import * as branches from '../views/branches.js';
+import * as undo from '../views/undo.js';
 import * as verdicts from '../views/verdicts.js';
 import * as narration from '../views/narration/view.js';
 import * as stageToolbar from '../views/stage/toolbar.js';
@@ -126,7 +126,7 @@ function partsOfPage(
     verdicts: () => verdicts.mount(byId('verdicts'), store),
     timeline: () => timeline.mount(byId('timeline'), store),
     print: () => print.mount(byId('print'), store),
-    branches: () => branches.mount(byId('branches'), store, { commands }),
+    undo: () => undo.mount(byId('undo'), store, { commands }),
     panel: () => panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY }),
     settings: () => settingsPanel.mount(byId('settings-panel'), store, commands),
     dialog: () =>

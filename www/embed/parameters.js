@@ -107,7 +107,7 @@ const ONLY_WHOLE_PAGE = [
   'lessonEditor',
   'selectionLink',
   'drop',
-  'branches',
+  'undo',
   'map',
   'algorithm',
   'sweep',

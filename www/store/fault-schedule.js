@@ -1,6 +1,5 @@
 // Edits the faults of a run: the fault schedule (`do`), the scripted lies (`say`), and who is faulty
-// from the start (`bad`). Each edit starts a branch at the playhead and keeps what happened before.
-// Later faults remain only in the old branch.
+// from the start (`bad`). An edit keeps what happened before the playhead, and drops later faults.
 
 import { listOf, paramsOf, withoutList, withoutParams, withParams } from '../trace/scenario.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
@@ -21,11 +20,11 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
 /**
- * What made a branch, for its name. A message is from `node` to `peer`.
+ * What the reader has changed, for a sentence about it. A message is from `node` to `peer`.
  * @typedef {{ kind: Fault['kind'] | 'corrupt' | 'restore' | 'say' | 'remove' | 'input'
  *   | 'link' | 'unlink', t: number, node?: number, peer?: number, value?: number | string }} FaultEdit
  */
-/** @typedef {{ text: string, edit: FaultEdit }} Branch `text` is its scenario */
+/** @typedef {{ text: string, edit: FaultEdit }} EditedRun `text` is its scenario */
 
 /** The name of a message in the fault schedule: sender, receiver and count.
  * @param {Run} run @param {number} message */
@@ -63,7 +62,7 @@ const pastEntries = ({ run, t }) =>
     .filter(({ tick }) => tick !== null && tick <= t)
     .map(({ text }) => text);
 
-/** @param {RunMoment} now @param {Fault} fault @returns {Branch} */
+/** @param {RunMoment} now @param {Fault} fault @returns {EditedRun} */
 export function addFault(now, fault) {
   const { from, to } = now.run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
@@ -73,7 +72,7 @@ export function addFault(now, fault) {
   };
 }
 
-/** @param {RunMoment} now @param {number} index in the fault schedule @returns {Branch} */
+/** @param {RunMoment} now @param {number} index in the fault schedule @returns {EditedRun} */
 export function removeFault({ run, scenario, t }, index) {
   const entries = (run.report.interventions ?? []).map(({ text }) => text);
   entries.splice(index, 1);
@@ -123,7 +122,7 @@ export function toggledFromStart(text, valid, node) {
 }
 
 /** Makes a node Byzantine or honest. The number of faults that the algorithm tolerates stays.
- * @param {RunMoment} now @param {number} node @returns {Branch} */
+ * @param {RunMoment} now @param {number} node @returns {EditedRun} */
 export function toggleFaulty(now, node) {
   const { run, scenario, valid, t } = now;
   const wasFaulty = run.index.faults.traitor(t, node);
@@ -137,7 +136,7 @@ export function toggleFaulty(now, node) {
 
 /** Gives a peer of a vote another value at the start.
  * @param {Run} run @param {string} scenario @param {number} node @param {string} value its letter
- * @returns {Branch} */
+ * @returns {EditedRun} */
 export function setInput({ trace: { header } }, scenario, node, value) {
   const inputs = header.inputs
     .slice(0, header.n - header.clients)
@@ -154,7 +153,7 @@ const GENERATED = ['p_pm', 'p_ppm', 'links', 'degree', 'rewire_pm', 'attach'];
 
 /** Adds the edge between two peers, or removes it. The scenario then lists all its edges.
  * @param {Run} run @param {string} scenario @param {number} node @param {number} peer
- * @returns {Branch} */
+ * @returns {EditedRun} */
 export function toggleEdge({ trace: { header } }, scenario, node, peer) {
   const ids = [...Array(header.n - header.clients).keys()];
   // The edges of clients are drawn by chance, and cannot be listed.
@@ -178,7 +177,7 @@ const targetOf = (lie) => lie.slice(0, lie.lastIndexOf('-'));
  * Sets what a Byzantine node says in some of its messages.
  * @param {RunMoment} now @param {number} node @param {string[]} targets of pending messages
  * @param {string | null} value null leaves it to the node's strategy
- * @returns {Branch}
+ * @returns {EditedRun}
  */
 export function setLies(now, node, targets, value) {
   const others = listOf(now.valid.values.say).filter((lie) => !targets.includes(targetOf(lie)));

@@ -163,7 +163,7 @@ export function remarksOn({ lesson, t, history }, { trace: { header } }) {
 }
 
 /** Parts that the page hides while a lesson is open. */
-const OUTSIDE = ['settings', 'branches', 'sweep', 'export', 'embed'];
+const OUTSIDE = ['settings', 'undo', 'sweep', 'export', 'embed'];
 
 /** @typedef {Pick<State, 'lesson' | 'hiddenParts'>} Shown */
 

@@ -1,13 +1,13 @@
 // How each action changes the state. Pure: it touches no document, no clock and no worker.
 
 import { isolateName } from '../i18n/given-name.js';
-import { movedTo, withPlayhead, withStep } from './history.js';
+import { withPlayhead, withStep } from './history.js';
 import { clampTick, DEFAULT_TABLE, hasPart, NO_RUN, sameTarget } from './state.js';
 import { invitesActions, isBlockedByLesson, withLesson } from './lesson-state.js';
 
 /** @import { Action, Target, State } from './state.js' */
 
-/** What stays selected when a run changes. Only a branch has the same messages.
+/** What stays selected when a run changes. Only an edit of the faults keeps the messages.
  * @param {State} state */
 function selectionAfterEdit({ opened, selection }) {
   if (opened?.from === 'settings') return selection?.kind === 'node' ? selection : null;
@@ -43,15 +43,16 @@ function ifInRun(target, n, messages) {
  *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
  */
 const CHANGES = {
-  open: (state, { text, from, play = false, edit = null, step = null }) => {
+  open: (state, { text, from, play = false, edit = null, step }) => {
     const edited = from === 'settings';
     const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
     const unsavedDraft = text === state.unsavedDraft ? null : state.unsavedDraft;
+    const history = withPlayhead(state.history, state.t);
     return {
       ...(staysInLesson ? {} : withLesson(state, null)),
       opened: { text, from, play, edit },
       playing: false,
-      history: movedTo(withPlayhead(state.history, state.t), step),
+      history: step === undefined ? history : { ...history, at: step },
       ...(edited
         ? { unsavedDraft }
         : {
@@ -151,11 +152,6 @@ const CHANGES = {
   search: (state, { change }) => ({ search: { ...state.search, ...change } }),
   assignment: (state, { change }) => ({ assignment: { ...state.assignment, ...change } }),
   embed: (state, { change }) => ({ embed: { ...state.embed, ...change } }),
-  compare: (state, { change, ticks = state.ticks }) => ({
-    compare: { ...state.compare, ...change },
-    ticks,
-    t: Math.min(state.t, ticks),
-  }),
   lesson: (state, { change }) => withLesson(state, change),
   stalled: (_, { stalled }) => ({ stalled }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),

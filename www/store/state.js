@@ -35,7 +35,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {'link' | 'gallery' | 'settings' | 'faults' | 'history' | 'file'
  *   | 'lesson'} from
  * @property {boolean} play start playing as soon as the run is ready
- * @property {FaultEdit | null} edit what makes this branch of a run
+ * @property {FaultEdit | null} edit of the faults that made it
  */
 
 /**
@@ -114,15 +114,6 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {'play' | 'hold'} slide
  */
 /**
- * A second run, compared with the first.
- * @typedef {object} Comparison
- * @property {string} text the scenario that was asked for
- * @property {'off' | 'running' | 'ready' | 'failed'} phase
- * @property {string} message what went wrong
- * @property {Preview | null} preview the result of parsing it
- * @property {number | null} first the tick at which the two first differ
- */
-/**
  * The sweep over a list of cases.
  * @typedef {object} Sweep
  * @property {string | null} cases as the reader wrote them; null: the page chooses some
@@ -192,7 +183,7 @@ import { decodeValue } from '../trace/scenario.js';
  * @property {LineMoments | null} lineMoments when a line of the program ran
  * @property {ReportTree | null} reportTree what a general heard, and from whom
  * @property {Notice[]} notices
- * @property {Sweep} sweep @property {Comparison} compare
+ * @property {Sweep} sweep
  * @property {TableSettings} table
  * @property {Check} check @property {Search} search @property {MapState} map
  * @property {AssignmentState} assignment
@@ -239,7 +230,6 @@ import { decodeValue } from '../trace/scenario.js';
  *   | { type: 'assignment', change: Partial<AssignmentState> }
  *   | { type: 'search', change: Partial<Search> }
  *   | { type: 'embed', change: Partial<EmbedSettings> }
- *   | { type: 'compare', change: Partial<Comparison>, ticks?: number }
  *   | { type: 'map', change: Partial<MapState> }
  *   | { type: 'lesson', change: Partial<LessonState> | null }
  *   | { type: 'stalled', stalled: boolean } | { type: 'discardDraft' }
@@ -337,14 +327,6 @@ export const NO_SWEEP = Object.freeze({
   message: '',
 });
 
-/** @type {Comparison} */
-const NO_COMPARISON = Object.freeze({
-  text: '',
-  phase: 'off',
-  message: '',
-  preview: null,
-  first: null,
-});
 /** @type {ViewSettings} */
 const DEFAULT_VIEW_SETTINGS = Object.freeze({ by: 'events', zoom: 0, folded: null });
 
@@ -367,7 +349,6 @@ export const NO_RUN = Object.freeze({
   lineMoments: null,
   explainedAlgorithm: null,
   progress: null,
-  compare: NO_COMPARISON,
   pathMessages: null,
 });
 

@@ -12,10 +12,7 @@
  * @property {() => State} state the state now; a new object after every change
  * @property {() => Run | null} run the finished run on the page
  * @property {(action: Action) => void} dispatch
- * @property {() => Run | null} otherRun the run that is compared with it
  * @property {(run: Run | null) => void} setRun sets the run on the page; only commands/open-run.js
- *   calls it
- * @property {(run: Run | null) => void} setOtherRun sets the other run; only commands/compare.js
  *   calls it
  * @property {(listener: Listener) => () => void} subscribe returns how to stop listening
  */
@@ -31,8 +28,6 @@ export function createStore(reduce, initial, schedule) {
   let announced = initial;
   /** @type {Run | null} */
   let run = null;
-  /** @type {Run | null} */
-  let other = null;
   /** @type {Set<Listener>} */
   const listeners = new Set();
 
@@ -49,12 +44,8 @@ export function createStore(reduce, initial, schedule) {
   return {
     state: () => state,
     run: () => run,
-    otherRun: () => other,
     setRun(next) {
       run = next;
-    },
-    setOtherRun(next) {
-      other = next;
     },
     dispatch(action) {
       const next = reduce(state, action);

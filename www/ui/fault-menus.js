@@ -1,5 +1,5 @@
 // The menus that edit the fault schedule: the actions at a node on the stage, and in Details the
-// forms for a node and for a message, and the list of the run's faults. Every edit opens a branch of the run.
+// forms for a node and for a message, and the list of the run's faults.
 
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
@@ -31,7 +31,7 @@ import { inputValue } from './view.js';
 /** @import { Run } from '../trace/run.js' */
 
 /** What all parts of a menu need.
- * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openBranch'>
+ * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'openEdited'>
  *   & { name: (node: number) => string, isOver: boolean }} Menu */
 
 /** How many messages in transit, and how many pending messages, a node's menu shows. */
@@ -42,12 +42,12 @@ const BUTTONS_MAX = 8;
 
 /** @param {State} state @param {Store} store @param {Run} run @param {Commands} commands
  * @returns {Menu | null} */
-function menuOf({ preview, scenario, t, ticks }, { dispatch }, run, { openBranch }) {
+function menuOf({ preview, scenario, t, ticks }, { dispatch }, run, { openEdited }) {
   const valid = preview?.valid;
   if (!valid) return null;
   const { name } = nodeNamesOf(run.trace.header);
   const isOver = t > 0 && t >= ticks;
-  return { run, scenario, valid, t, dispatch, openBranch, name, isOver };
+  return { run, scenario, valid, t, dispatch, openEdited, name, isOver };
 }
 
 /** @param {unknown} text */
@@ -59,7 +59,7 @@ const section = (name, title, body) =>
 
 /** @param {Menu} menu @param {Fault} fault */
 const faultButton = (menu, fault) => html`<button data-fault=${fault.kind}
-  @click=${() => menu.openBranch(addFault(menu, fault))}>${t(`fault-add.${fault.kind}`)}</button>`;
+  @click=${() => menu.openEdited(addFault(menu, fault))}>${t(`fault-add.${fault.kind}`)}</button>`;
 
 /** A form for a fault that needs a value.
  * @param {Menu} menu @param {Fault['kind']} kind @param {unknown} field with the name `value`
@@ -68,7 +68,7 @@ function faultForm(menu, kind, field, faultWith) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const value = new FormData(/** @type {HTMLFormElement} */ (event.target)).get('value');
-    menu.openBranch(addFault(menu, faultWith(String(value))));
+    menu.openEdited(addFault(menu, faultWith(String(value))));
   };
   return html`<form class="fault-form" @submit=${submit}>
     ${field}<button data-fault=${kind}>${t(`fault-add.${kind}`)}</button></form>`;
@@ -86,10 +86,10 @@ function valueText(run, value) {
   return plainText(markedValue(run.trace.header, value === 'x' ? null : value));
 }
 
-/** The name of a branch. @param {FaultEdit} edit @param {Run} run */
-export function branchName({ kind, node = 0, peer = 0, value }, run) {
+/** Says what an edit has changed. @param {FaultEdit} edit @param {Run} run */
+export function editText({ kind, node = 0, peer = 0, value }, run) {
   const { name, commander } = nodeNamesOf(run.trace.header);
-  return t(`fault-branch.${kind}`, {
+  return t(`fault-edited.${kind}`, {
     node: name(node),
     peer: name(peer),
     generals: commander !== null,
@@ -121,7 +121,7 @@ function lieSelect(menu, node, id, lines) {
   const isMixed = isAll && !chosen;
   const targets = lines.map(({ target }) => target);
   const choose = (/** @type {Event} */ event) =>
-    menu.openBranch(setLies(menu, node, targets, inputValue(event) || null));
+    menu.openEdited(setLies(menu, node, targets, inputValue(event) || null));
   const option = (/** @type {string} */ value, text = capitalize(valueText(menu.run, value))) =>
     html`<option value=${value} .selected=${live(!isMixed && value === chosen)}>${text}</option>`;
   const automatic =
@@ -246,7 +246,7 @@ export function nodeActions(state, store, run, node, commands) {
   const buttons = actionsOf(menu, node).map(
     ([fault, isPossible]) => html`<button data-fault=${fault.kind} aria-disabled=${!isPossible}
       title=${t(`fault-help.${fault.kind}`)}
-      @click=${() => isPossible && menu.openBranch(addFault(menu, fault))}
+      @click=${() => isPossible && menu.openEdited(addFault(menu, fault))}
       >${t(`fault-action.${fault.kind}`)}</button>`,
   );
   return html`<div role="group" aria-label=${t('fault-action', { node: menu.name(node) })}>${buttons}</div>`;
@@ -262,7 +262,7 @@ function nodeForms(menu, node) {
   const [honest, faulty] = commander ? ['loyal', 'traitor'] : ['honest', 'faulty'];
   const label = t(`fault-make-${menu.t === 0 ? 'start' : 'now'}.${isFaulty ? honest : faulty}`);
   const toggle = html`<button data-fault="turn"
-    @click=${() => menu.openBranch(toggleFaulty(menu, node))}>${label}</button>`;
+    @click=${() => menu.openEdited(toggleFaulty(menu, node))}>${label}</button>`;
   const isClient = node >= menu.valid.n;
   return html`${note(t('fault-intro'))}
     ${isClient ? nothing : html`<div class="fault-row">${toggle}</div>`}
@@ -285,7 +285,7 @@ function alterButtons(menu, message) {
   const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
   if (others.length === 0) return note(t('fault-no-value'));
   const button = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
-    @click=${() => menu.openBranch(addFault(menu, { kind: 'alter', message, value }))}>
+    @click=${() => menu.openEdited(addFault(menu, { kind: 'alter', message, value }))}>
     ${letterLabel(value)}</button>`;
   return html`<div class="fault-row" role="group" aria-label=${t('fault-label.alter')}>
     <span>${t('fault-label.alter')}</span>${others.slice(0, BUTTONS_MAX).map(button)}</div>`;
@@ -361,7 +361,7 @@ export function faultList(state, store, run, commands) {
   const items = byRow.map(
     ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
       <button class="small" data-remove-fault=${index}
-        @click=${() => menu.openBranch(removeFault(menu, index))}>${t('fault-remove')}</button>
+        @click=${() => menu.openEdited(removeFault(menu, index))}>${t('fault-remove')}</button>
     </li>`,
   );
   return section('list', t('fault-list'), html`<ol class="fault-list">${items}</ol>`);

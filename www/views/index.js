@@ -103,12 +103,6 @@ export const VIEWS = [
   view('log', 'events', () => import('./log/view.js')),
   view('map', 'runs', () => import('./map/view.js')),
   view('sweep', 'runs', () => import('./sweep.js')),
-  view(
-    'compare',
-    'runs',
-    () => import('./compare.js'),
-    ({ payments }) => !payments,
-  ),
 ];
 
 /** @typedef {ReturnType<typeof view>} ViewEntry */

@@ -5,7 +5,6 @@ import { html, svg } from 'lit';
 import { isReplicatedLog } from './stage/cards/logs.js';
 import { defineView, inputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
-import { branchesOf } from '../store/history.js';
 import { SPEEDS } from '../store/state.js';
 import { placeLabels } from '../draw/text-layout.js';
 import { libraryTitle } from '../i18n/core.js';
@@ -27,8 +26,6 @@ const RANK = /** @type {Record<string, number>} */ ({
   'first-unanimous': 0,
   'first-wrong-decision': 0,
   'first-decision': 2,
-  'first-difference': 1,
-  fork: 0.5,
   'first-lie': 40,
   'first-silence': 41,
   'last-decision': 60,
@@ -109,16 +106,11 @@ function bandShapes(state, { index }) {
 }
 
 /** The events to mark. @param {State} state @param {Run} run */
-export function marks({ compare, history, lesson }, { trace, index }) {
+export function marks({ lesson }, { trace, index }) {
   // They would be those of only one world.
   if (lesson?.runs.length) return [];
-  const parts =
-    compare.phase === 'ready' && compare.first !== null
-      ? [{ kind: /** @type {const} */ ('first-difference'), t: compare.first }]
-      : [];
-  const forks = new Set(branchesOf(history).flatMap(({ step }) => step.edit?.t ?? []));
-  const forked = Array.from(forks, (t) => ({ kind: /** @type {const} */ ('fork'), t }));
-  return [...index.milestones(), ...parts, ...forked]
+  return index
+    .milestones()
     .filter(({ kind }) => kind in RANK)
     .filter(({ kind }) => !(isReplicatedLog(trace) && kind.endsWith('decision')))
     .filter(({ kind }) => index.votes || kind !== 'last-decision')
@@ -264,8 +256,7 @@ export const mount = defineView(({ el, store }) => {
   let positionedFor = '';
   const observer = new ResizeObserver(() => positionLabels(el));
   const onUpdate = (/** @type {State} */ state) => {
-    const { scenario, phase, history, compare } = state;
-    const key = [scenario, phase, history.made, compare.phase, compare.first].join(' ');
+    const key = `${state.scenario} ${state.phase}`;
     if (key === positionedFor) return;
     positionedFor = key;
     // Called after the page has laid out the timeline. Reading widths here would force an extra
@@ -282,8 +273,6 @@ export const mount = defineView(({ el, store }) => {
       'scenario',
       'ticks',
       'selection',
-      'compare',
-      'history',
     ],
     render: (state) => html`${controls(state, store)}${slider(state, store)}`,
     updated: onUpdate,

@@ -73,24 +73,6 @@ const SCENES = {
       await page.locator('.lie-forms summary').click();
     },
   },
-  branches: {
-    run: 'seven-two',
-    go: async (page) => {
-      await choose(page, 3, 0.3);
-      await page.locator('[data-fault=turn]').click();
-      await page.locator('[data-branch]').nth(1).waitFor();
-      await page.locator('[data-fault=crash]').click();
-      await page.locator('[data-branch]').nth(2).waitFor();
-    },
-  },
-  compare: {
-    run: 'notebook-4-2',
-    go: async (page) => {
-      await openView(page, 'compare');
-      await page.getByRole('button', { name: 'Nobody is faulty' }).click();
-      await page.locator('[data-difference]').waitFor();
-    },
-  },
   worst: {
     run: 'three-m',
     go: async (page) => {

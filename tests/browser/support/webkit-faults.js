@@ -11,11 +11,10 @@ const SEVEN = 'v=1&alg=om&n=7&t=1&m=1&messengers=each&adv=flip';
 const GENERALS = 'v=1&alg=om&n=4&bad=3&order=a';
 
 const DIGEST = 'return document.querySelector("[data-digest]")?.dataset.digest ?? ""';
-/** JavaScript that is true if the page shows this digest and this number of branches.
+/** JavaScript that is true if the page shows this digest.
  * @param {string} digest */
 const isRun = (digest) => `return document.querySelector("[data-digest]")?.dataset.digest ===
   "${digest}"`;
-const BRANCHES = 'return document.querySelectorAll("[data-branch]").length';
 /** @param {string} selector */
 const press = (selector) => `const found = document.querySelector('${selector}');
   if (found && !found.disabled) found.click();
@@ -50,11 +49,10 @@ export function faultTests(browser, url) {
       await browser().until('return /do=\\d+-turn-1/.exec(window.location.hash)?.[0] ?? ""'),
     );
     assert.match(made, /^do=\d+-turn-1$/);
-    assert.equal(await browser().evaluate(BRANCHES), 2);
     const after = run(`${SEVEN}&${made}`).report.digest;
     assert.notEqual(after, before);
     assert.equal(await browser().until(isRun(after)), true);
-    await browser().evaluate(press('#branches button[aria-label=Undo]'));
+    await browser().evaluate(press('#undo button[aria-label=Undo]'));
     assert.equal(await browser().until(isRun(before)), true);
   });
 

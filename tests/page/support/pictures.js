@@ -20,7 +20,7 @@ export const UNSENT = ['fifteen-ten'];
 
 /** @typedef {(store: Store, size: { width: number, height: number }) => Picture | null} Draw */
 /** @typedef {{ name: string, scenario: string, view: Draw, size: [number, number], share: number,
- *   change?: Partial<State> | ((run: Run) => Partial<State>), other?: string }} Kept */
+ *   change?: Partial<State> | ((run: Run) => Partial<State>) }} Kept */
 
 /** One moment for each way of drawing that tests of the texts do not cover.
  * @type {Kept[]} */
@@ -116,10 +116,9 @@ export async function* pictures() {
     size: [width, height],
     share,
     change,
-    other,
   } of KEPT) {
     const text = texts.get(scenario) ?? '';
-    const store = storeAt(text, share, change, other ? texts.get(other) : null);
+    const store = storeAt(text, share, change);
     const picture = view(store, { width, height });
     if (!picture) throw new Error(`${name} is no picture`);
     const svg = await asSvg(picture, `${scenario} at ${share}`, NAMED).text();

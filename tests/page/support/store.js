@@ -25,11 +25,9 @@ export function load(text) {
  * @param {string} text
  * @param {number} [share] of the run's ticks that are over
  * @param {Partial<State> | ((run: Run) => Partial<State>)} [change] what else is chosen
- * @param {string | null} [other] a scenario to compare with
  * @returns {Store}
  */
-export function storeAt(text, share = 0.5, change = {}, other = null) {
-  const beside = other === null ? null : load(other);
+export function storeAt(text, share = 0.5, change = {}) {
   const known = load(text);
   const { n, bad, ticks, commander } = known.trace.header;
   const t = Math.round(ticks * share);
@@ -44,20 +42,12 @@ export function storeAt(text, share = 0.5, change = {}, other = null) {
   if (commander !== null && n > 1) {
     state = reduce(state, { type: 'detailsLoaded', change: { reportTree: reportTree(t, 1) } });
   }
-  if (other !== null) {
-    state = reduce(state, {
-      type: 'compare',
-      change: { text: other, phase: 'ready', preview: parse(other) },
-    });
-  }
   state = { ...state, ...(typeof change === 'function' ? change(known) : change) };
   return {
     state: () => state,
     run: () => known,
-    otherRun: () => beside,
     dispatch() {},
     setRun() {},
-    setOtherRun() {},
     subscribe: () => () => {},
   };
 }

@@ -6,7 +6,6 @@ export-pictures-note = Die Bilder zeigen diesen Zeitpunkt.
 export-nothing =
     .tree = Es gibt keinen General, der eine Nachricht bekommen könnte.
     .chain = In diesem Lauf werden keine Blöcke geschürft.
-    .compare = Es gibt keinen anderen Lauf.
 export-save = { $form }: { $what }
 export-data = Daten
 export-data-note =

@@ -62,7 +62,7 @@ fault-applied =
     .inject = Diese Nachricht wurde eingeschleust. Der Algorithmus hat sie nicht gesendet.
     .delay = Du hast diese Nachricht verzögert.
     .alter = Du hast diese Nachricht geändert. Ihr Absender hat nicht gelogen.
-fault-branch =
+fault-edited =
     .corrupt =
         { $generals ->
             [true] { CAPITALIZE($node) } wird zum Verräter

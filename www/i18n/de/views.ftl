@@ -19,7 +19,6 @@ view-chain = Kette
 view-editor = Programm
 view-spacetime = Raum-Zeit
 view-tree = Wer sagte wem
-view-compare = Zwei Läufe
 view-sweep = Fälle vergleichen
 view-map = Karte
 view-log = Ereignisse
@@ -37,15 +36,7 @@ panel-load-failed = Diese Ansicht konnte nicht geladen werden. Lade die Seite ne
 digest-label = Digest des Laufs:
 digest-note = Läufe mit demselben Digest haben dieselben Ereignisse.
 
-## The branches of a run.
+## Undo and redo.
 
-branches-list = Versionen dieses Laufs
-branches-undo = Rückgängig
-branches-redo = Wiederholen
-branches-trunk = Ohne Eingriffe
-branches-compare = Vergleichen mit „{ $name }“
-branches-at =
-    { $tick ->
-        [0] { $name }, von Anfang an
-       *[other] { $name }, Tick { $tick }
-    }
+history-undo = Rückgängig
+history-redo = Wiederholen

@@ -6,7 +6,6 @@ export-pictures-note = The pictures show this moment.
 export-nothing =
     .tree = There is no general who could receive a message.
     .chain = No blocks are mined in this run.
-    .compare = There is no other run.
 export-save = { $form } of { $what }
 export-data = Data
 export-data-note = Tables show this moment. Lists of events and messages contain the whole run.

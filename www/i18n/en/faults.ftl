@@ -63,7 +63,7 @@ fault-applied =
     .inject = This message was injected. The algorithm did not send it.
     .delay = You delayed this message.
     .alter = You changed this message. Its sender did not lie.
-fault-branch =
+fault-edited =
     .corrupt =
         { $generals ->
             [true] { CAPITALIZE($node) } becomes a traitor

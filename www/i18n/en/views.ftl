@@ -19,7 +19,6 @@ view-chain = Chain
 view-editor = Program
 view-spacetime = Space-time
 view-tree = Who told whom
-view-compare = Two runs
 view-sweep = Compare cases
 view-map = Map
 view-log = Events
@@ -37,15 +36,7 @@ panel-load-failed = This view could not be loaded. Reload the page to try again.
 digest-label = Digest of the run:
 digest-note = Runs with the same digest have the same events.
 
-## The branches of a run.
+## Undo and redo.
 
-branches-list = Versions of this run
-branches-undo = Undo
-branches-redo = Redo
-branches-trunk = Without changes
-branches-compare = Compare with “{ $name }”
-branches-at =
-    { $tick ->
-        [0] { $name }, from the start
-       *[other] { $name }, tick { $tick }
-    }
+history-undo = Undo
+history-redo = Redo

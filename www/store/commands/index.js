@@ -3,7 +3,6 @@
 
 import { createAssignments } from './assignment.js';
 import { createCheck } from './check.js';
-import { createCompare } from './compare.js';
 import { createEditDraft } from './edit-draft.js';
 import { createEditProgram } from './edit-program.js';
 import { createHistoryCommands } from './history.js';
@@ -12,6 +11,7 @@ import { createOpenRun } from './open-run.js';
 import { createSearch } from './search.js';
 import { createSweep } from './sweep.js';
 import { createQueries } from './queries.js';
+import { createComputeRuns } from './worlds.js';
 import { sleep } from '../../platform/browser.js';
 
 /** @import { Client } from '../../worker/client.js' */
@@ -27,7 +27,7 @@ import { sleep } from '../../platform/browser.js';
  * @param {object} parts
  * @param {Store} parts.store
  * @param {Client} parts.client runs the scenario on the page and answers questions about it
- * @param {Client} parts.otherClient runs what is compared with it
+ * @param {Client} parts.otherClient runs the worlds of lessons
  * @param {Pool} parts.pool runs many scenarios
  * @param {(text: string) => unknown} parts.openLesson
  * @param {(file: OpenedFile) => unknown} parts.openAnswers
@@ -35,12 +35,8 @@ import { sleep } from '../../platform/browser.js';
  */
 export function createCommands(parts) {
   const { store, client, otherClient, pool, openLesson, openAnswers, programDrafts } = parts;
-  const comparison = createCompare(store, otherClient);
   const search = createSearch(store, client);
-  const { openRun, stopRun } = createOpenRun(store, client, () => {
-    comparison.endComparison();
-    search.abort();
-  });
+  const { openRun, stopRun } = createOpenRun(store, client, search.abort);
   const program = createEditProgram(store, client, openRun, programDrafts);
   const assignments = createAssignments(store, { client, pool, openRun, programDrafts, program });
   return {
@@ -60,7 +56,7 @@ export function createCommands(parts) {
     ...createQueries(store, client, sleep),
     ...program,
     ...assignments,
-    ...comparison,
+    computeRuns: createComputeRuns(otherClient),
     search,
     ...createCheck(store, pool, openRun, program.runProgram),
     sweep: createSweep(store, client, pool),

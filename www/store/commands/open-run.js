@@ -163,9 +163,9 @@ export function createOpenRun(store, client, abortTasks) {
   /** @param {Request} request @param {Preview} preview @param {AbortSignal} signal */
   async function run(request, preview, signal) {
     const parsed = parsedAction(request, preview);
-    // A branch takes the place of the run on the page at once, without an empty stage between them.
-    const isBranch = ['faults', 'history'].includes(request.from);
-    const replaces = isBranch && isQuick(preview) && store.state().phase === 'ready';
+    // An edited run replaces the one on the page at once, without an empty stage between them.
+    const isEdit = ['faults', 'history'].includes(request.from);
+    const replaces = isEdit && isQuick(preview) && store.state().phase === 'ready';
     if (!replaces) {
       store.setRun(null);
       dispatch(parsed);

@@ -14,7 +14,7 @@ import { settlementOf } from '../../trace/settlement.js';
 import { latestVotes, UNSURE, valueName } from '../../trace/votes.js';
 import { isCustom } from '../../trace/run.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
-import { branchName } from '../../ui/fault-menus.js';
+import { editText } from '../../ui/fault-menus.js';
 import { faultyCount, itemName, namesIn, nodeNamesOf, timeText } from '../../ui/names.js';
 import { countsText, markedValue } from '../../ui/values.js';
 import { READING_MS } from '../../ui/live-region.js';
@@ -113,7 +113,7 @@ function recentChange({ history, t: tick, playing, speed }, run) {
   const { interventions = [] } = run.report;
   const made = current(history)?.edit;
   if (made?.t === tick && !playing && interventions.every(({ missed }) => missed === null)) {
-    return `${branchName(made, run)}.`;
+    return `${editText(made, run)}.`;
   }
   const since = tick - READING_MS * playbackSpeedAt(run.trace, tick) * (playing ? speed : 1);
   const rows = new Set(interventions.map(({ row }) => row));

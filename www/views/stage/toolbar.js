@@ -40,7 +40,7 @@ export const mount = defineView((host, /** @type {{ commands: Commands }} */ { c
     render(state) {
       const run = store.run();
       if (!run || state.phase !== 'ready' || !stepShows(state, 'tools')) return nothing;
-      if (hasRoundTable(run)) return hasPart(state, 'branches') ? tools(run) : nothing;
+      if (hasRoundTable(run)) return hasPart(state, 'undo') ? tools(run) : nothing;
       if (!run.index.items) return nothing;
       const isTree = arrangement(state) === 'blocks';
       return html`${arrangementButtons(store, run, isTree)}${itemMenu(store, isTree ? [] : run.index.items.list)}`;

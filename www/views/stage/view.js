@@ -24,7 +24,6 @@ import { sceneOf } from './scene.js';
 /**
  * @typedef {object} Options
  * @property {(task: () => void) => void} [defer] postpones the first picture of a run
- * @property {string} [prefix] of the ids of the nodes, unique in the page
  * @property {Commands} [commands] without them, a selected node has no actions
  */
 
@@ -36,7 +35,7 @@ const KEY_STEPS = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** @type {Mount<Options & {[service: string]: unknown}>} */
 export const mount = defineView((host, options) => {
-  const { commands, defer, prefix = 'stage-node' } = options;
+  const { commands, defer } = options;
   const { el, store, query, signal } = host;
   const layoutOf = layoutCache();
   /** The picture on the canvas, and how much a projector enlarges it. @type {Frame | null} */
@@ -70,7 +69,7 @@ export const mount = defineView((host, options) => {
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => [listBox(store, prefix, targetAt), commands && actions(store, commands, query)],
+    render: () => [listBox(store, targetAt), commands && actions(store, commands, query)],
     updated: () => (defer && store.run() !== frame?.run ? defer(repaint) : repaint()),
   };
 });
@@ -124,10 +123,10 @@ function layoutCache() {
 }
 
 /**
- * @param {Store} store @param {string} prefix
+ * @param {Store} store
  * @param {(event: MouseEvent) => State['selection']} targetAt
  */
-function listBox(store, prefix, targetAt) {
+function listBox(store, targetAt) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection, preview } = store.state();
@@ -148,12 +147,12 @@ function listBox(store, prefix, targetAt) {
     select(next);
   };
   /** @param {number} id */
-  const option = (id) => html`<div id="${prefix}-${id}" role="option"
+  const option = (id) => html`<div id="stage-node-${id}" role="option"
     aria-selected=${id === active}>${id === active ? description : id}</div>`;
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     ?data-tall=${capabilities?.editable || capabilities?.payments || algorithm === 'neighbours'}
     aria-label=${scene ? t('stage-label.keys', { generals: scene.generals }) : t('stage-label')}
-    aria-activedescendant=${active === null ? nothing : `${prefix}-${active}`}
+    aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
     @click=${(/** @type {MouseEvent} */ event) => select(targetAt(event))} @keydown=${onKey}>
     ${guard([n, active, description], () => Array.from(Array(n).keys(), option))}
   </canvas>`;

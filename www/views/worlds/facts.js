@@ -1,7 +1,8 @@
 // What is true of runs side by side: which of them break a property, and who cannot tell two apart.
 
 import { t } from '../../i18n/index.js';
-import { inboxes } from '../../trace/compare.js';
+import { absent } from '../../trace/decode.js';
+import { literalOf, valueName } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 
 /** @import { Capabilities } from '../../pkg/types.js' */
@@ -18,15 +19,34 @@ export const isTriangle = ({ n, capabilities }, groupSize) =>
 export const violationIn = ({ index }, tick) =>
   ['agreement', 'validity'].find((name) => index.verdict(tick, name).status === 'violated') ?? null;
 
+/** All that a node receives in a run: the values by round, phase and path. A literal stands for
+ * itself, because it may have another name in another run.
+ * @param {Run} run @param {number} node @returns {Map<string, string>} */
+function inboxOf({ trace: { header, rows, messages }, index }, node) {
+  const arrivals = node < header.n ? index.arrivals(Infinity, node) : [];
+  const ids = Array.from(arrivals, (row) => rows.message[row]);
+  return new Map(
+    ids
+      .filter((id) => id !== absent(rows.message))
+      .map((id) => {
+        const name = valueName(header, messages.value[id]) ?? '';
+        const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;
+        return [key, literalOf(name) || name];
+      }),
+  );
+}
+
 /** Whether a node is honest in two runs, and has by now received all that it will: the same in both.
  * @param {Run} here @param {Run} there @param {number} node @param {number} tick */
 export function hasSameInbox(here, there, node, tick) {
   if ([here, there].some(({ trace }) => trace.header.bad.includes(node))) return false;
-  const all = inboxes(here, there, node, Infinity);
-  const isOver = [here, there].every(
-    ({ index }) => index.arrivals(tick, node).length === all.length,
+  const [one, other] = [inboxOf(here, node), inboxOf(there, node)];
+  return (
+    one.size > 0 &&
+    one.size === other.size &&
+    [...one].every(([key, value]) => other.get(key) === value) &&
+    [here, there].every(({ index }) => index.arrivals(tick, node).length === one.size)
   );
-  return all.length > 0 && isOver && all.every((pair) => pair.here === pair.there);
 }
 
 /** The sentence above the worlds.

@@ -1,5 +1,5 @@
 // The buttons over a majority among neighbours. They change the first value of the selected peer, or
-// one of its edges. Each change is a branch of the run, so it has an undo and a link.
+// one of its edges. Each change makes a new scenario, so it has an undo and a link.
 
 import { html } from 'lit';
 import { t } from '../../../i18n/index.js';
@@ -9,7 +9,7 @@ import { nodeName } from '../../../ui/names.js';
 import { letterLabel } from '../../../ui/values.js';
 
 /** @import { Commands } from '../../../store/commands/index.js' */
-/** @import { Branch } from '../../../store/fault-schedule.js' */
+/** @import { EditedRun } from '../../../store/fault-schedule.js' */
 /** @import { Target } from '../../../store/state.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Host } from '../../../ui/view.js' */
@@ -19,17 +19,17 @@ const peerIn = ({ trace: { header } }, target) =>
   target?.kind === 'node' && target.id < header.n - header.clients ? target.id : null;
 
 /** @param {Host} host of the toolbar, which is inside the stage
- * @param {Pick<Commands, 'openBranch'>} commands @returns {(run: Run) => unknown} renders them */
+ * @param {Pick<Commands, 'openEdited'>} commands @returns {(run: Run) => unknown} renders them */
 export function createTools({ el, store, update, signal }, commands) {
   /** The first end of an edge, while the reader chooses the other one.
    * @type {{run: Run, node: number} | null} */
   let start = null;
   const canvas = () => el.parentElement?.querySelector('canvas');
 
-  /** The change is at the start, so the run is shown from there. @param {Branch} branch */
-  function open(branch) {
+  /** The change is at the start, so the run is shown from there. @param {EditedRun} edited */
+  function open(edited) {
     store.dispatch({ type: 'seek', t: 0 });
-    commands.openBranch(branch);
+    commands.openEdited(edited);
   }
 
   /** The stage has selected the other end by now. @param {Event} event */

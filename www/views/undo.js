@@ -1,0 +1,30 @@
+// Two buttons that undo and redo the reader's changes.
+
+import { html, nothing } from 'lit';
+import { t } from '../i18n/index.js';
+import { current, redoStep, undoStep } from '../store/history.js';
+import * as icons from '../ui/icons.js';
+import { defineView } from '../ui/view.js';
+
+/** @import { Commands } from '../store/commands/index.js' */
+/** @import { Mount } from '../ui/view.js' */
+
+/** @param {'undo' | 'redo'} action @param {boolean} enabled @param {() => void} onClick
+ * @param {string} keys */
+function button(action, enabled, onClick, keys) {
+  const label = t(`history-${action}`);
+  return html`<button class="tool" data-action=${action} aria-label=${label} title=${label}
+    aria-keyshortcuts=${keys} ?disabled=${!enabled} @click=${onClick}>${icons[action]}</button>`;
+}
+
+/** @type {Mount<{ commands: Commands }>} */
+export const mount = defineView((_, { commands }) => ({
+  reads: ['history'],
+  render({ history }) {
+    // Shown once the reader has changed something. The keyboard also undoes opening a scenario.
+    if (!current(history)?.madeHere && !redoStep(history)) return nothing;
+    return html`<div class="undo-tools">
+      ${button('undo', undoStep(history) !== null, commands.undo, 'Control+Z')}
+      ${button('redo', redoStep(history) !== null, commands.redo, 'Control+Shift+Z')}</div>`;
+  },
+}));
