@@ -131,8 +131,8 @@ test('the algorithm’s page is beside the run, and its marked step follows the 
   await expect(page.locator('.crumb-title')).toContainText('3m generals');
 });
 
-test('in forced colours and on paper all information is there', async ({ page, browserName }) => {
-  test.skip(browserName !== 'chromium', 'only Chromium can imitate forced colours and paper');
+test('in forced colours all information is there', async ({ page, browserName }) => {
+  test.skip(browserName !== 'chromium', 'only Chromium can imitate forced colours');
   await page.emulateMedia({ forcedColors: 'active' });
   await open(page, `./#${FOUR}`);
   await page.keyboard.press('End');
@@ -147,11 +147,6 @@ test('in forced colours and on paper all information is there', async ({ page, b
     };
   });
   expect(seen).toEqual({ forced: true, verdict: 'solid', play: 'solid', played: true });
-  await page.emulateMedia({ forcedColors: 'none', media: 'print' });
-  await expect(page.locator('.tools')).toBeHidden();
-  await expect(page.locator('#stage canvas')).toBeVisible();
-  await expect(page.locator('#verdicts')).toBeVisible();
-  await expect(page.locator('#panel')).toBeVisible();
 });
 
 test('for a projector the stage is larger, and a click finds the camp under it', async ({

@@ -258,7 +258,7 @@ test('a dropped Python file runs, and Export saves it again', async ({ page }) =
   // Undo belongs to one document.
   await page.keyboard.press('ControlOrMeta+z');
   await press(page, 'export');
-  const file = await saved(page, () => page.locator('[data-take=python]').click());
+  const file = await saved(page, () => page.locator('[data-take=py]').click());
   expect([file.name.slice(-3), String(file.bytes)]).toEqual(['.py', program]);
   await page.keyboard.press('Escape');
   await openDraft(page, 'Mine');

@@ -2,7 +2,6 @@
 // and on a phone. The pool uses real workers of the browser.
 
 import { expect, test } from './support/test.js';
-import { saved, watchSaves } from './support/downloads.js';
 import { openView } from './support/panel.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -180,20 +179,3 @@ for (const width of [320, 390]) {
     expect(box?.height).toBeGreaterThanOrEqual(32);
   });
 }
-
-test('a map can be exported as a picture and as a table', async ({ page }) => {
-  await watchSaves(page);
-  await openMap(page, GENERALS);
-  await redraw(page, '4, 6', '1, 2', '40');
-  await isDrawn(page);
-  await page.locator('[data-action=export]').click();
-  const take = async (/** @type {string} */ what) =>
-    String((await saved(page, () => page.locator(`[data-take=${what}]`).click())).bytes);
-  const svg = await take('map-svg');
-  expect(svg).toContain('Bivouac · map of v=1&amp;alg=om');
-  expect(svg.match(/data-kind="theorem"/g)).toHaveLength(2);
-  const lines = (await take('map')).trimEnd().split('\n');
-  expect(lines).toHaveLength(5);
-  expect(lines[0]).toMatch(/^n,t,m,within_bound,agreement,/);
-  expect(lines[4]).toMatch(/^6,2,2,false,violated,/);
-});

@@ -1,5 +1,4 @@
-// Other programs that act on the page: a browser translates its texts, a printer prints it, and a
-// presenter sends keys.
+// Other programs that act on the page: a browser translates its texts, and a presenter sends keys.
 
 import { expect, test } from './support/test.js';
 import { openView } from './support/panel.js';
@@ -76,28 +75,6 @@ test('the stage is drawn again at once on a sharper screen', async ({ page, brow
   // After this command alone Chromium does not look at its media queries again.
   await page.emulateMedia({ media: 'screen' });
   await expect.poll(ratio).toBe(2);
-});
-
-test('a long log prints 400 events, in light colours even if the screen is dark', async ({
-  page,
-  browserName,
-}) => {
-  await open(page, './?view=log&theme=dark#v=1&alg=om&n=10&t=3');
-  await page.locator('#panel .event').first().waitFor();
-  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-  const pages = page.locator('#print svg');
-  await expect(pages).toHaveCount(12);
-  await expect(pages.nth(1)).toContainText('Events 1 to 400 of ');
-  await expect(pages.nth(1)).toContainText('The commander orders General 1 to attack.');
-  await expect(page.locator('#print [fill="#fffdf9"]').first()).toBeAttached();
-  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
-  await expect(pages).toHaveCount(0);
-  if (browserName !== 'chromium') return;
-  const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
-  expect(pdf.match(/\/Type\s*\/Page\b/g)?.length).toBeLessThanOrEqual(13);
-  await page.emulateMedia({ media: 'print' });
-  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
-  await expect(page.locator('#stage')).toBeHidden();
 });
 
 test('Escape closes the menu and nothing else, and a presenter’s keys step', async ({ page }) => {

@@ -13,7 +13,6 @@ import { verdicts } from '../../www/views/verdicts.js';
 import { run, sample } from './support/core.js';
 import { load, storeAt } from './support/store.js';
 import { markupOf } from './support/template.js';
-import { outcomeTable } from '../../www/ui/many-runs.js';
 
 const PROGRAM = encodeValue("def start(me):\n    me.decide('a')\n    1//0\n");
 const ALONE = `v=1&alg=program&n=1&py=${PROGRAM}`;
@@ -50,9 +49,8 @@ test('a frame reports an error instead of a result', async () => {
 
 test('many runs count their errors, and a cell of the map opens the first', () => {
   const outcome = sample(ALONE, 5);
-  const [head, row] = outcomeTable([{ cell: {}, outcome, scenario: outcome.scenario }]);
-  assert.equal(row[head.indexOf('errors')], 5);
-  assert.ok(!head.includes('agreed'));
+  assert.equal(outcome.errors, 5);
+  assert.ok(!('agreed' in outcome.verdicts));
   const { kind, shows } = runState({ outcome, worstCase: null, refused: false }, 'agreed');
   assert.equal(kind, 'error');
   assert.equal(run(shows ?? '').report.verdict, null);

@@ -40,9 +40,7 @@ test('a message without a value shows its kind and fields everywhere', () => {
   assert.doesNotMatch(log(run), /\?/);
   const card = inspect(store, { kind: 'message', id: 0 });
   assert.match(card, /<code>Ask<\/code>.*<dt>last<\/dt>.*<code>\(1, 'x'\)<\/code>/s);
-  for (const table of /** @type {const} */ (['rows', 'messages'])) {
-    assert.match([...csvOf(trace, table)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
-  }
+  assert.match([...csvOf(trace)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
   const drawn = picture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);

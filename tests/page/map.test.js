@@ -30,7 +30,6 @@ import {
   cellDescriptions,
   cellLabel,
   cellSentence,
-  mapCells,
   sceneOf,
 } from '../../www/views/map/scene.js';
 import { card, cellAfter, tools } from '../../www/views/map/view.js';
@@ -285,7 +284,7 @@ test('arrow keys move from cell to cell and stop at the edges', () => {
   assert.equal(cellAfter('a', 0, layout), null);
 });
 
-test('as a table the map has a line a cell, and as a picture its cells, signs and bound', () => {
+test('the picture of the map has its cells, signs and bound', () => {
   const plan = planOf(
     { ...OM, across: { key: 't', values: '1, 2' }, down: { key: 'n', values: '4..6' } },
     'v=1&alg=om&n=4',
@@ -293,21 +292,6 @@ test('as a table the map has a line a cell, and as a picture its cells, signs an
   );
   assert.ok(plan);
   const cells = cellsOf(plan).map((_, index) => cellOf(cellText(plan, index)));
-  const [head, ...lines] = mapCells(plan, cells);
-  assert.equal(lines.length, 6);
-  assert.ok(lines.every((line) => line.length === head.length));
-  const at = (/** @type {string} */ name) => lines.map((line) => line[head.indexOf(name)]);
-  assert.deepEqual(at('n'), ['4', '4', '5', '5', '6', '6']);
-  assert.deepEqual(at('validity'), [
-    'theorem',
-    'violated',
-    'theorem',
-    'violated',
-    'theorem',
-    'violated',
-  ]);
-  assert.match(String(at('validity_broken_by')[1]), /^v=1&alg=om&n=4&t=2/);
-  assert.equal(at('scenario')[0], 'v=1&alg=om&n=4&t=1');
 
   const preview = parse('v=1&alg=om&n=4');
   const state = { ...INITIAL_STATE, preview, map: { ...INITIAL_STATE.map, plan, cells } };

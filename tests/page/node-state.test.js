@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dataText, fieldsText } from '../../www/trace/fields.js';
-import { changeCells, hasStates, statesAt } from '../../www/trace/node-state.js';
+import { hasStates, statesAt } from '../../www/trace/node-state.js';
 import { valueName } from '../../www/trace/votes.js';
 import { logOf } from '../../www/trace/node-state.js';
 import { call } from './support/core.js';
@@ -131,15 +131,17 @@ test('a program may have a helper with the name show', () => {
 test('a cancelled timer does not fire, and no round waits for it', () => {
   const { trace, report } = load(program(TIMERS));
   assert.equal(report.ticks, 40_000);
-  const ended = changeCells(trace)
-    .filter(([, node, , kind]) => node === 1 && /fired|cancelled/.test(`${kind}`))
-    .map(([t, , , kind, name]) => [t, kind, name]);
+  const { time, node, kind } = trace.changes;
+  const ended = [...kind.keys()]
+    .filter((at) => node[at] === 1)
+    .map((at) => [time[at], trace.header.change_kinds[kind[at]]])
+    .filter(([, name]) => /fired|cancelled/.test(`${name}`));
   assert.deepEqual(ended, [
-    [10_000, 'timer_fired', 'beat'],
-    [10_000, 'timer_cancelled', 'late'],
-    [10_000, 'timer_cancelled', 'late'],
-    [30_000, 'timer_fired', 'beat'],
-    [40_000, 'timer_fired', 'late'],
+    [10_000, 'timer_fired'],
+    [10_000, 'timer_cancelled'],
+    [10_000, 'timer_cancelled'],
+    [30_000, 'timer_fired'],
+    [40_000, 'timer_fired'],
   ]);
   assert.deepEqual(statesAt(trace, 10_000, 0)[0].timers, [
     { name: 'beat', since: 0, due: 30_000 },

@@ -29,7 +29,7 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
   assert.match(serialize(tree), />\w+ 2\.5</);
   const { header } = run.trace;
   assert.equal(plainText(countsText(header, header.inputs)), '2.5 ×2 · (1, 2) ×1');
-  assert.match([...csvOf(run.trace, 'messages')].join(''), /,"\(1, 2\)","\(1, 2\)",/);
+  assert.match([...csvOf(run.trace)].join(''), /,"\(1, 2\)",/);
 });
 
 test('a string is never read as markup, and a long one is cut', () => {

@@ -10,7 +10,6 @@ import * as drop from './file-drop.js';
 import * as header from './header.js';
 import * as keys from './keyboard.js';
 import * as panel from './panel.js';
-import * as print from './print.js';
 import * as dialogs from './dialogs/index.js';
 import { createLessons } from '../lessons/index.js';
 import { createScheduler } from './animation-frame.js';
@@ -125,7 +124,6 @@ function partsOfPage(
     drop: () => drop.mount(byId('file-drop'), store, { commands, announce }),
     verdicts: () => verdicts.mount(byId('verdicts'), store),
     timeline: () => timeline.mount(byId('timeline'), store),
-    print: () => print.mount(byId('print'), store),
     undo: () => undo.mount(byId('undo'), store, { commands }),
     panel: () => panel.mount(byId('panel'), store, { commands, galleryEntries: GALLERY }),
     settings: () => settingsPanel.mount(byId('settings-panel'), store, commands),

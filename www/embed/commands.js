@@ -120,7 +120,7 @@ async function svgSnapshot({ store, document, picture }, run) {
 /** @param {Run} run @returns {string} the events, or enough to see that they are too many */
 function rows({ trace }) {
   let text = '';
-  for (const piece of csvOf(trace, 'rows')) {
+  for (const piece of csvOf(trace)) {
     text += piece;
     if (text.length > SNAPSHOT_MAX) break;
   }

@@ -1,5 +1,5 @@
-// Writes a trace as comma-separated values: one line for each row or message, with names instead of
-// numbers. It returns the text in pieces, because a run can have millions of lines.
+// Writes the events of a trace as comma-separated values, with names instead of numbers. It returns
+// the text in pieces, because a run can have millions of events.
 
 import { absent, textAt } from './decode.js';
 import { kindOf } from './fields.js';
@@ -7,59 +7,38 @@ import { reportedValue } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
 
-/** @typedef {(index: number) => string | number} Writer */
+/** @typedef {(row: number) => string | number} Writer */
 
 const LINES = 4000;
 
-/**
- * @param {Trace} trace
- * @param {'rows' | 'messages'} name
- * @returns {Generator<string, void>}  the heading, then some lines at a time
- */
-export function* csvOf(trace, name) {
-  const table = trace[name];
-  const names = Object.keys(table)
-    .filter((key) => key !== 'length')
-    .concat(name === 'rows' ? ['message_kind', 'fields'] : ['fields']);
-  const columns = /** @type {Record<string, Column>} */ (/** @type {unknown} */ (table));
-  const writers = names.map((key) => writerOf(trace, name, key, columns[key]));
-  yield `${[name === 'rows' ? 'row' : 'message', ...names].join(',')}\n`;
-  for (let first = 0; first < table.length; first += LINES) {
+/** @param {Trace} trace @returns {Generator<string, void>} the heading, then some lines at a time */
+export function* csvOf(trace) {
+  const { rows, fields, fields_utf8: bytes } = trace;
+  const columns = /** @type {[string, Column][]} */ (
+    Object.entries(rows).filter(([key]) => key !== 'length')
+  );
+  /** @type {Writer[]} */
+  const writers = [
+    ...columns.map(([key, column]) => writerOf(trace, key, column)),
+    (row) => written(kindOf(trace, rows.message[row])),
+    (row) => written(textAt(fields, bytes, rows.message[row])),
+  ];
+  yield `row,${columns.map(([key]) => key).join(',')},message_kind,fields\n`;
+  for (let first = 0; first < rows.length; first += LINES) {
     let text = '';
-    const last = Math.min(first + LINES, table.length);
-    for (let index = first; index < last; index++) {
-      text += `${index},${writers.map((write) => write(index)).join(',')}\n`;
+    for (let row = first; row < Math.min(first + LINES, rows.length); row++) {
+      text += `${row},${writers.map((write) => write(row)).join(',')}\n`;
     }
     yield text;
   }
 }
 
-/**
- * @param {Trace} trace @param {'rows' | 'messages'} table @param {string} key
- * @param {Column} column
- * @returns {Writer}
- */
-function writerOf(trace, table, key, column) {
-  const { header, rows, messages, hops, fields, fields_utf8: bytes } = trace;
-  const message = (/** @type {number} */ index) => (table === 'rows' ? rows.message[index] : index);
-  if (key === 'fields') return (index) => written(textAt(fields, bytes, message(index)));
-  if (key === 'message_kind' || column === messages.kind) {
-    return (index) => written(kindOf(trace, message(index)));
-  }
+/** @param {Trace} trace @param {string} key @param {Column} column @returns {Writer} */
+function writerOf({ header }, key, column) {
+  if (key === 'kind') return (row) => header.kinds[column[row]];
+  if (key === 'value') return (row) => written(reportedValue(header, column[row]));
   const none = absent(column);
-  if (key === 'path' && table === 'messages') {
-    if (header.commander === null) return () => '';
-    return (id) =>
-      Array.from(hops.node.subarray(column[id], column[id] + messages.round[id])).join('>');
-  }
-  /** @type {Record<string, readonly string[]>} */
-  const lists = { kind: header.kinds, outcome: header.outcomes };
-  const list = lists[key];
-  if (list) return (index) => list[column[index]] ?? '';
-  if (key === 'value' || key === 'held') {
-    return (index) => written(reportedValue(header, column[index]));
-  }
-  return (index) => (column[index] === none ? '' : column[index]);
+  return (row) => (column[row] === none ? '' : column[row]);
 }
 
 /**

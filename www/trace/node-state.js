@@ -5,7 +5,6 @@ import { absent, textAt } from './decode.js';
 import { dataText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
 
-/** @import { Cells } from './csv.js' */
 /** @import { Trace } from './decode.js' */
 /** @import { Data, Tagged } from './fields.js' */
 
@@ -84,24 +83,6 @@ function stateAfter(trace, past) {
     ),
     timers: [...timers.values()].flat().sort((one, two) => one.due - two.due),
   };
-}
-
-/** @param {Trace} trace @returns {Cells} all changes; a last line says if more are missing */
-export function changeCells(trace) {
-  const [{ names, values }, { header, changes }] = [indexOf(trace), trace];
-  const truncated = header.changes_truncated;
-  return [
-    ['time', 'node', 'instance', 'kind', 'name', 'value'],
-    ...names.map((name, at) => [
-      changes.time[at],
-      changes.node[at],
-      changes.instance[at],
-      header.change_kinds[changes.kind[at]],
-      name,
-      values[at],
-    ]),
-    ...(truncated === null ? [] : [[truncated, null, null, 'truncated', null, null]]),
-  ];
 }
 
 /** For each field, all values that any node got in it, in the order of the run. */

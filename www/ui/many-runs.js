@@ -1,12 +1,11 @@
-// What the map and the sweep share: notes on their results, the formats of shares and means, and
-// the exported table.
+// What the map and the sweep share: notes on their results, and the formats of shares and means.
 
 import { html } from 'lit';
 import { errorText } from '../i18n/core.js';
 import { formatNumber, formatPercent, rounded, t } from '../i18n/index.js';
 import { labelOf, optionName } from './fields.js';
 
-/** @import { InputError, Outcome, Valid } from '../pkg/types.js' */
+/** @import { InputError, Valid } from '../pkg/types.js' */
 
 /** @param {Valid} valid @param {string} adv what the faulty did */
 export function behaviourLine(valid, adv) {
@@ -46,38 +45,3 @@ export const formatDecimal = (value) =>
 /** @param {{ [key: string]: string }} settings of the runs @param {InputError} fault */
 export const programFault = (settings, fault) =>
   html`<p class="program-error" role="alert">${t('map-fault', { cell: settingsText(settings) })} ${errorText(fault)}</p>`;
-
-const COUNTS = /** @type {const} */ (['runs', 'refused', 'errors']);
-const ESTIMATE = /** @type {const} */ (['of', 'share', 'low', 'high']);
-const STATISTICS = /** @type {const} */ (['n', 'mean', 'p50', 'p90', 'max']);
-
-/**
- * Results as a table for the export: settings, verdicts, measures and the scenario. Unknown values
- * are empty.
- * @param {{ cell: Record<string, string | number | null | undefined>, outcome: Outcome | null,
- *   scenario: string }[]} rows
- */
-export function outcomeTable(rows) {
-  const keysOf = (/** @type {object[]} */ records) => [...new Set(records.flatMap(Object.keys))];
-  const settings = keysOf(rows.map(({ cell }) => cell));
-  const verdicts = keysOf(rows.map(({ outcome }) => outcome?.verdicts ?? {})).sort();
-  const measures = keysOf(rows.map(({ outcome }) => outcome?.distributions ?? {})).sort();
-  const head = [
-    ...settings,
-    ...COUNTS,
-    ...verdicts.flatMap((name) => [name, ...ESTIMATE.map((key) => `${name}_${key}`)]),
-    ...measures.flatMap((name) => STATISTICS.map((key) => `${name}_${key}`)),
-    'scenario',
-  ];
-  const body = rows.map(({ cell, outcome, scenario }) => [
-    ...settings.map((key) => cell[key]),
-    ...COUNTS.map((key) => outcome?.[key]),
-    ...verdicts.flatMap((name) => [
-      outcome?.runs ? (outcome.verdicts[name]?.count ?? 0) : null,
-      ...ESTIMATE.map((key) => outcome?.verdicts[name]?.[key]),
-    ]),
-    ...measures.flatMap((name) => STATISTICS.map((key) => outcome?.distributions[name]?.[key])),
-    scenario,
-  ]);
-  return [head, ...body.map((row) => row.map((value) => value ?? null))];
-}

@@ -1,4 +1,4 @@
-// Exports the drawing of a view as SVG or PNG, with a caption below it.
+// Exports a picture as SVG or PNG, with a caption below it.
 
 import { canvasPen } from '../draw/canvas.js';
 import { textWidth } from '../draw/pen.js';

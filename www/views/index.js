@@ -1,18 +1,14 @@
-// The list of views, and the five tabs that hold them. The panel, the export, printing, the embed's
-// parameters and the keyboard read it. CONTRIBUTING.md explains how to add a view.
+// The list of views, and the five tabs that hold them. The panel, the embed's parameters and the
+// keyboard read it. CONTRIBUTING.md explains how to add a view.
 
 import { t } from '../i18n/index.js';
 import { hasPart } from '../store/state.js';
 
 /** @import { Preview, Capabilities } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Size } from '../draw/pen.js' */
 /** @import { GalleryEntry } from '../scenarios/gallery.js' */
-/** @import { Cells } from '../trace/csv.js' */
-/** @import { Picture } from '../ui/picture.js' */
 /** @import { Mount } from '../ui/view.js' */
 
 /** From left to right. */
@@ -21,23 +17,8 @@ export const TABS = /** @type {const} */ (['details', 'diagram', 'code', 'events
 /** @typedef {(typeof TABS)[number]} Tab */
 /** @typedef {(capabilities: Partial<Capabilities>, values: Record<string, string | undefined>) => unknown}
  *   Condition is true if a view can show a run with these capabilities and settings */
-/**
- * What the module of a view exports.
- * @typedef {object} ViewModule
- * @property {Mount<any>} mount made by `defineView`; its services are `ViewServices`
- * @property {(store: Store, size: Size) => Picture | null} [picture] the view as an exported
- *   picture, null if the run has none
- * @property {Size} [pictureSize] in px; where the height is 0, it follows from the content
- * @property {Size} [paperSize] the same when it is printed, if that is not the same
- * @property {(store: Store) => boolean} [hasPicture] whether the export offers the picture now;
- *   always, if it is missing
- * @property {(state: State) => string} [caption] under the picture, in place of the run's name
- * @property {Record<string, ExportTable>} [tables] what can be exported as CSV, by name
- * @property {(store: Store, run: Run) => Iterable<string>} [text] the view as plain text, in pieces
- */
+/** @typedef {{ mount: Mount<ViewServices> }} ViewModule `mount` is made by `defineView` */
 /** @typedef {{ commands: Commands, galleryEntries: GalleryEntry[] }} ViewServices */
-/** @typedef {{ has: (state: State, run: Run) => boolean,
- *   cells: (state: State, run: Run) => Cells }} ExportTable */
 
 /**
  * @param {string} name in links (`?view=name`) and in the id of its title (`view-name`)

@@ -22,7 +22,6 @@ import {
   fewHonestNote,
   formatDecimal,
   formatShare,
-  outcomeTable,
   programFault,
   settingsText,
 } from '../ui/many-runs.js';
@@ -34,7 +33,6 @@ import { wilsonInterval } from '../store/wilson-interval.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
-/** @import { ExportTable } from './index.js' */
 
 /** @typedef {[heading: string, cell: (outcome: Outcome) => unknown]} Column */
 
@@ -227,8 +225,3 @@ export const mount = defineView(({ store }, { commands }) => ({
   reads: ['sweep', 'preview', 'description'],
   render: () => sweepView(store, commands),
 }));
-
-/** @type {Record<string, ExportTable>} */
-export const tables = {
-  sweep: { has: hasResults, cells: ({ sweep }) => outcomeTable(sweep.rows) },
-};

@@ -9,23 +9,20 @@ import { wrapText } from '../draw/text-layout.js';
 import { countedValue, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { literalOf, reportedValue, valueName, valueNames } from '../trace/votes.js';
+import { literalOf, valueName, valueNames } from '../trace/votes.js';
 import { defineView, paint, trackHover } from '../ui/view.js';
 import { hasRoundTable } from './stage/scene.js';
 import { drawCells, drawDecisions, drawLetters } from './vote-cells.js';
 
 /** @import { Pen, Size } from '../draw/pen.js' */
-/** @import { Target, State } from '../store/state.js' */
+/** @import { Target } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
-/** @import { Cells } from '../trace/csv.js' */
 /** @import { Trace } from '../trace/decode.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Index } from '../trace/trace-index.js' */
 /** @import { VoteHistory } from '../trace/votes.js' */
 /** @import { Picture } from '../ui/picture.js' */
-/** @import { ExportTable } from './index.js' */
 
-export const pictureSize = { width: 1000, height: 700 };
 
 const layoutFor = memoizeLast((/** @type {Run | null} */ run, /** @type {number} */ width) =>
   run?.index.votes ? layOutVotes(run.trace, run.index.votes, width, !hasRoundTable(run)) : null,
@@ -422,26 +419,3 @@ function drawRows(pen, scene, { nodes, cell, stripTop, left: side, size }) {
     if (marked) pen.rect(side - 1, y - 0.5, size.width - side - 10, cell + 1).paint('row-chosen');
   });
 }
-
-/** @param {State} state @param {Run} run @returns {Cells} */
-function rounds({ t: tick }, { trace: { header }, index }) {
-  const votes = /** @type {VoteHistory} */ (index.votes);
-  const name = (/** @type {number | null} */ value) => reportedValue(header, value);
-  const over = Array.from({ length: votes.roundAt(tick) + 1 }, (_, round) => round);
-  return [
-    ['round', 'tick', 'node', 'holds', 'proposes', 'tosses'],
-    ...over.flatMap((round) =>
-      Array.from({ length: votes.peers }, (_, node) => [
-        round,
-        votes.endOf(round),
-        node,
-        name(votes.heldAfter(round, node)),
-        name(votes.proposal(round, node)),
-        name(votes.toss(round, node)),
-      ]),
-    ),
-  ];
-}
-
-/** @type {Record<string, ExportTable>} */
-export const tables = { rounds: { has: (_, { index }) => index.votes !== null, cells: rounds } };

@@ -3,8 +3,12 @@
 import { NAMED, themed } from '../../../crate/xtask/build/thumbnails.js';
 import { asSvg } from '../../../www/ui/picture.js';
 import * as graph from '../../../www/views/graph/view.js';
+import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
+import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import * as stage from '../../../www/views/stage/view.js';
+import { drawTree } from '../../../www/views/tree/draw.js';
+import { layOutTree } from '../../../www/views/tree/layout.js';
 import * as tree from '../../../www/views/tree/view.js';
 import * as votes from '../../../www/views/votes.js';
 import { gallery } from './gallery.js';
@@ -21,6 +25,23 @@ export const UNSENT = ['fifteen-ten'];
 /** @typedef {(store: Store, size: { width: number, height: number }) => Picture | null} Draw */
 /** @typedef {{ name: string, scenario: string, view: Draw, size: [number, number], share: number,
  *   change?: Partial<State> | ((run: Run) => Partial<State>) }} Kept */
+
+/** The part of the diagram around the playhead. @type {Draw} */
+function spacetimePicture(store, size) {
+  const run = /** @type {Run} */ (store.run());
+  const { viewSettings, t } = store.state();
+  const whole = layOutSpacetime(run, size, { ...viewSettings, scrolled: 0 });
+  const scrolled = whole.y(t) - size.height / 2;
+  const layout = layOutSpacetime(run, size, { ...viewSettings, scrolled });
+  return { size, draw: (pen) => drawSpacetime(pen, spacetime.sceneOf(store, run), layout) };
+}
+
+/** @type {Draw} */
+function treePicture(store, size) {
+  const scene = tree.sceneOf(store, /** @type {Run} */ (store.run()));
+  const layout = scene && layOutTree(scene.reportTree, size);
+  return layout && { size: layout.size, draw: (pen) => drawTree(pen, scene, layout) };
+}
 
 /** One moment for each way of drawing that tests of the texts do not cover.
  * @type {Kept[]} */
@@ -72,14 +93,14 @@ export const KEPT = [
   {
     name: 'spacetime',
     scenario: 'split-commander',
-    view: spacetime.picture,
+    view: spacetimePicture,
     size: [700, 820],
     share: 0.2,
   },
   {
     name: 'tree',
     scenario: 'seven-two',
-    view: tree.picture,
+    view: treePicture,
     size: [1000, 620],
     share: 1,
     change: { viewSettings: { by: 'events', zoom: 0, folded: 1 } },
@@ -87,7 +108,7 @@ export const KEPT = [
   {
     name: 'tree-icicle',
     scenario: 'notebook-9-3',
-    view: tree.picture,
+    view: treePicture,
     size: [1000, 620],
     share: 0.7,
   },
@@ -106,7 +127,7 @@ export const KEPT = [
 /** One element a line, so that a change can be read. @param {string} svg */
 const lined = (svg) => `${svg.replaceAll('><', '>\n<')}\n`;
 
-/** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as an export of each view */
+/** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as SVG */
 export async function* pictures() {
   const texts = gallery();
   for (const {

@@ -92,8 +92,6 @@ export function mount(el, store, services) {
 
   function show() {
     const { dialog } = store.state();
-    // A picture of the report tree needs it.
-    if (dialog === 'export') commands.loadReportTree();
     if (dialog) dialogs[dialog].open?.();
     draw();
     shown = dialog !== null;

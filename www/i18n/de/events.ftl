@@ -207,7 +207,6 @@ event-method =
        *[other] { $method }
     }
 
-events-range = Ereignisse { $from } bis { $to } von { $all }
 events-find = Ereignis suchen
     .next = Nächster Treffer
     .previous = Voriger Treffer

@@ -203,7 +203,6 @@ event-method =
 
 ## The view with all events.
 
-events-range = Events { $from } to { $to } of { $all }
 events-find = Find an event
     .next = Next match
     .previous = Previous match

@@ -41,7 +41,6 @@ import {
 import { predictionCard } from './prediction.js';
 import { votes } from './votes.js';
 
-export { tables } from './tables.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */

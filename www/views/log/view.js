@@ -12,14 +12,11 @@ import * as icons from '../../ui/icons.js';
 import { defineView, inputValue, isHovered } from '../../ui/view.js';
 import { whyButton } from '../../ui/why.js';
 
-export { text, picture } from './picture.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @typedef {{ query: string, row: number | null, searched: number }} Search `row` matches */
 
-export const pictureSize = { width: 900, height: 900 };
-export const paperSize = { width: 900, height: 0 };
 
 const ROW_PX = 76;
 /** Browsers cannot scroll a much taller box. Beyond it, rows move faster than the scroll bar. */

@@ -4,7 +4,7 @@
 import { capitalize, formatShortPercent, has, t } from '../../i18n/index.js';
 import { boundOf, cellsOf, cellText, lieState, runState, VERDICTS } from '../../store/map.js';
 import { labelOf } from '../../ui/fields.js';
-import { formatDecimal, formatShare, outcomeTable, settingsText } from '../../ui/many-runs.js';
+import { formatDecimal, formatShare, settingsText } from '../../ui/many-runs.js';
 import { layOutMap } from './diagram.js';
 
 /** @import { Capabilities } from '../../pkg/types.js' */
@@ -148,29 +148,4 @@ export function cellSentence({ kind, tried, runs, share, mean, lies }, what) {
     mean: formatCompact(mean ?? 0),
     ...(share && { ...share, ...formatShare(share) }),
   });
-}
-
-/** What trying all lies found. @param {MapCell} cell */
-const searchColumns = ({ worstCase }) =>
-  worstCase && {
-    m: worstCase.m,
-    within_bound: String(worstCase.bound),
-    agreement: worstCase.agreement.ground,
-    agreement_tried: worstCase.agreement.tried,
-    agreement_broken_by: worstCase.agreement.scenario,
-    validity: worstCase.validity.ground,
-    validity_tried: worstCase.validity.tried,
-    validity_broken_by: worstCase.validity.scenario,
-  };
-
-/** The map as a table for the export. @param {Plan} plan @param {MapCell[]} cells */
-export function mapCells(plan, cells) {
-  const settings = cellsOf(plan);
-  return outcomeTable(
-    cells.map((cell, index) => ({
-      cell: { ...settings[index], ...(plan.about === 'lies' && searchColumns(cell)) },
-      outcome: cell.outcome,
-      scenario: cellText(plan, index),
-    })),
-  );
 }

@@ -15,7 +15,7 @@ import {
   variable,
   VERDICTS,
 } from '../../store/map.js';
-import { paramsOf, sameRun, shortened } from '../../trace/scenario.js';
+import { paramsOf, sameRun } from '../../trace/scenario.js';
 import { labelOf } from '../../ui/fields.js';
 import * as icons from '../../ui/icons.js';
 import { behaviourLine, fewHonestNote, programFault, settingsText } from '../../ui/many-runs.js';
@@ -25,7 +25,6 @@ import {
   cellDescriptions,
   cellSentence,
   formatCompact,
-  mapCells,
   measureName,
   measuresOf,
   planShown,
@@ -36,46 +35,13 @@ import {
   subjectName,
 } from './scene.js';
 
-/** @import { Size } from '../../draw/pen.js' */
 /** @import { Algorithm, Bin, Outcome } from '../../pkg/types.js' */
 /** @import { MapState, State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { About, CellState, MapRequest, Plan } from '../../store/map.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { Picture } from '../../ui/picture.js' */
 /** @import { Mount } from '../../ui/view.js' */
-/** @import { ExportTable } from '../index.js' */
 /** @import { MapLayout, MapScene } from './diagram.js' */
-
-export const pictureSize = { width: 760, height: 0 };
-
-/** @param {Store} store @returns {boolean} whether a map was drawn */
-export const hasPicture = (store) => store.state().map.plan !== null;
-
-/** @param {State} state */
-export const caption = ({ map }) =>
-  t('export-map-caption', { scenario: shortened(map.plan?.base ?? '') });
-
-/** @type {Record<string, ExportTable>} */
-export const tables = {
-  map: {
-    has: ({ map }) => map.cells.length > 0,
-    cells: ({ map }) => (map.plan ? mapCells(map.plan, map.cells) : []),
-  },
-};
-
-/**
- * The map as a picture for the export.
- * @param {Store} store
- * @param {Size} size  of which the width counts
- * @returns {Picture | null}
- */
-export function picture(store, { width }) {
-  const made = sceneOf(store.state(), width, false);
-  if (!made) return null;
-  const { scene, layout } = made;
-  return { size: layout.size, draw: (pen) => drawMap(pen, { ...scene, chosen: null }, layout) };
-}
 
 /** @param {Store} store @param {Commands} commands */
 function handlers(store, commands) {

@@ -16,19 +16,19 @@ import { layOutSpacetime, windowHeight, ZOOM_MAX, zoomToFit } from './layout.js'
 /** @import { Target, State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Picture } from '../../ui/picture.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { ViewServices } from '../index.js' */
 /** @import { Line, SpacetimeScene } from './draw.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
 
-export const pictureSize = { width: 900, height: 1200 };
+/** Stands for the size of the box until the diagram is painted. */
+const FIRST_SIZE = { width: 900, height: 1200 };
 /** Browsers cannot scroll a much taller box. In a longer run, time moves faster than the scroll
  * bar. */
 const SCROLL_HEIGHT_MAX = 8_000_000;
 
 /** @param {Store} store @param {Run} run @returns {SpacetimeScene} */
-function sceneOf(store, run) {
+export function sceneOf(store, run) {
   const { t: tick, selection, hover, why } = store.state();
   const steps = numberedSteps(store.state());
   const { rows, messages } = run.trace;
@@ -46,22 +46,6 @@ function sceneOf(store, run) {
     steps,
     told: new Set(told.filter((id) => id < messages.length)),
   };
-}
-
-/**
- * The part of the diagram around the playhead, as a picture for the export.
- * @param {Store} store
- * @param {Size} size
- * @returns {Picture | null}
- */
-export function picture(store, size) {
-  const run = store.run();
-  if (!run) return null;
-  const { by, zoom } = store.state().viewSettings;
-  const whole = layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
-  const scrolled = whole.y(store.state().t) - size.height / 2;
-  const layout = layOutSpacetime(run, size, { by, zoom, scrolled });
-  return { size, draw: (pen) => drawSpacetime(pen, sceneOf(store, run), layout) };
 }
 
 /** @param {Store} store @param {Size} size */
@@ -178,7 +162,7 @@ export const mount = defineView((host, { commands }) => {
   return {
     responsive: true,
     render: (state) => html`<div class="spacetime">
-      <div class="canvas-tools">${tools(store, painted?.size ?? pictureSize)}
+      <div class="canvas-tools">${tools(store, painted?.size ?? FIRST_SIZE)}
         ${stepCaption(state, commands)}</div>
       <div class="canvas-scroll" tabindex="-1" @scroll=${update}><div class="canvas-tall">
         <canvas class="canvas-view" role="img" tabindex="0" @click=${onClick}

@@ -27,7 +27,6 @@ import { sceneOf } from './scene.js';
  * @property {Commands} [commands] without them, a selected node has no actions
  */
 
-export const pictureSize = { width: 1200, height: 760 };
 /** On a wide stage, the narration covers the upper corner. */
 const NARRATION = { from: 840, height: 56 };
 /** @type {Record<string, number>} */

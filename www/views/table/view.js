@@ -29,7 +29,6 @@ import {
 /** @import { ItemResult } from './item-results.js' */
 /** @import { Cell, Head, Marked, Row, TableModel } from './model.js' */
 
-export { tables } from './tables.js';
 
 const SHOWS = /** @type {TableSettings['show'][]} */ ([
   'versions',

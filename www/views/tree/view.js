@@ -9,21 +9,18 @@ import { defineView, paint, trackHover } from '../../ui/view.js';
 import { drawTree } from './draw.js';
 import { layOutTree, nodeAt } from './layout.js';
 
-/** @import { Size } from '../../draw/pen.js' */
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
-/** @import { Picture } from '../../ui/picture.js' */
 /** @import { Mount } from '../../ui/view.js' */
 /** @import { TreeNode, TreeScene } from './draw.js' */
 /** @import { TreeLayout } from './layout.js' */
 
-export const pictureSize = { width: 1100, height: 760 };
 
 /** @param {Store} store @param {Run} run @returns {TreeScene | null} */
-function sceneOf(store, run) {
+export function sceneOf(store, run) {
   const { reportTree, selection, hover, why, viewSettings, preview } = store.state();
   const valid = preview?.valid;
   if (!reportTree || reportTree.levels.length === 0 || !valid) return null;
@@ -38,20 +35,6 @@ function sceneOf(store, run) {
     why: why === null ? null : flat ? 'flat' : 'alone',
     rule: `OM(${valid.m ?? 0})`,
   };
-}
-
-/**
- * The whole tree as a picture for the export.
- * @param {Store} store
- * @param {Size} size
- * @returns {Picture | null}
- */
-export function picture(store, size) {
-  const run = store.run();
-  const scene = run && sceneOf(store, run);
-  if (!scene) return null;
-  const layout = layOutTree(scene.reportTree, size);
-  return { size: layout.size, draw: (pen) => drawTree(pen, scene, layout) };
 }
 
 /** @param {Store} store */
